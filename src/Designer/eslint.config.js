@@ -4,7 +4,14 @@ import ts from 'typescript-eslint';
 export default ts.config(
   { ignores: ['node_modules'] },
   ...ts.configs.recommendedTypeChecked,
-  { languageOptions: { parserOptions: { projectService: { allowDefaultProject: ['eslint*.config.js'] }, tsconfigRootDir: import.meta.dirname } } },
+  {
+    languageOptions: {
+      parserOptions: {
+        projectService: { allowDefaultProject: ['eslint*.config.js'] },
+        tsconfigRootDir: import.meta.dirname,
+      },
+    },
+  },
   hooks.configs.flat.recommended,
   {
     rules: {

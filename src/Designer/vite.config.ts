@@ -9,16 +9,33 @@ export default defineConfig({
   plugins: [react()],
   base: '/designer-app/',
   build: {
-    outDir: '../Api/Host/wwwroot/designer-app', emptyOutDir: true, cssCodeSplit: false, chunkSizeWarningLimit: 1500,
-    rolldownOptions: { input: 'main.tsx', output: { entryFileNames: 'designer.js', chunkFileNames: '[name].js', assetFileNames: 'designer[extname]' } },
+    outDir: '../Api/Host/wwwroot/designer-app',
+    emptyOutDir: true,
+    cssCodeSplit: false,
+    chunkSizeWarningLimit: 1500,
+    rolldownOptions: {
+      input: 'main.tsx',
+      output: { entryFileNames: 'designer.js', chunkFileNames: '[name].js', assetFileNames: 'designer[extname]' },
+    },
   },
   test: {
     // the largest forms take four seconds to draw in jsdom, on two cores that nothing else uses
     testTimeout: 60_000,
     // jsdom takes a second to start, so only the files that need a page get one
     projects: [
-      { extends: true, test: { name: 'page', include: needPage, environment: 'jsdom', setupFiles: ['./test/setup.ts'] } },
-      { extends: true, test: { name: 'model', include: ['**/*.test.ts'], exclude: [...needPage, '**/node_modules/**'], isolate: false } },
+      {
+        extends: true,
+        test: { name: 'page', include: needPage, environment: 'jsdom', setupFiles: ['./test/setup.ts'] },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'model',
+          include: ['**/*.test.ts'],
+          exclude: [...needPage, '**/node_modules/**'],
+          isolate: false,
+        },
+      },
     ],
   },
 });

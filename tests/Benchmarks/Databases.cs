@@ -13,10 +13,13 @@ internal abstract class Databases : IAsyncDisposable
 {
     public abstract string Name { get; }
     public abstract Task<Database> NewAsync();
+
     /// <summary>An equal one; nobody is connected to either.</summary>
     public abstract Task<Database> CopyAsync(Database of);
+
     /// <summary>After many rows were written: statistics, and nothing left for later.</summary>
     public abstract Task SettleAsync(Database database);
+
     /// <summary>What the server has computed so far; nothing where the database is in our own process.</summary>
     public abstract TimeSpan Cpu();
     public abstract Task<long> BytesAsync(Database database);
@@ -61,7 +64,8 @@ internal sealed class SqliteDatabases : Databases
         return ValueTask.CompletedTask;
     }
 
-    private Database Named() => new("Database:Sqlite", folder.File(string.Create(CultureInfo.InvariantCulture, $"store{++made}.db")));
+    private Database Named() =>
+        new("Database:Sqlite", folder.File(string.Create(CultureInfo.InvariantCulture, $"store{++made}.db")));
 
     private static void Execute(Database database, string sql)
     {
@@ -85,7 +89,9 @@ internal sealed class PostgresDatabases : Databases
     public override async Task<Database> CopyAsync(Database of)
     {
         NpgsqlConnection.ClearAllPools();
-        return await KnownAsync(await server.NewDatabaseAsync(new NpgsqlConnectionStringBuilder(of.Connection).Database));
+        return await KnownAsync(
+            await server.NewDatabaseAsync(new NpgsqlConnectionStringBuilder(of.Connection).Database)
+        );
     }
 
     public override async Task SettleAsync(Database database)
@@ -96,14 +102,16 @@ internal sealed class PostgresDatabases : Databases
 
     public override TimeSpan Cpu() => Machine.CpuOfTree(postmaster);
 
-    public override async Task<long> BytesAsync(Database database) => (long)(await ExecuteAsync(database, "select pg_database_size(current_database())"))!;
+    public override async Task<long> BytesAsync(Database database) =>
+        (long)(await ExecuteAsync(database, "select pg_database_size(current_database())"))!;
 
     public override ValueTask DisposeAsync() => server.DisposeAsync();
 
     private async Task<Database> KnownAsync(string connection)
     {
         var database = new Database("Database:Postgres", connection);
-        if (postmaster == 0) postmaster = Machine.ParentOf((int)(await ExecuteAsync(database, "select pg_backend_pid()"))!);
+        if (postmaster == 0)
+            postmaster = Machine.ParentOf((int)(await ExecuteAsync(database, "select pg_backend_pid()"))!);
         return database;
     }
 

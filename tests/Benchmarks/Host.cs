@@ -38,14 +38,36 @@ internal sealed class Host : IAsyncDisposable
     public CaseClock Clock => Get<CaseClock>();
     public ReferenceData Register => Get<ReferenceDataCache>().Current;
 
-    public T Get<T>() where T : notnull => services.GetRequiredService<T>();
+    public T Get<T>()
+        where T : notnull => services.GetRequiredService<T>();
 
     /// <param name="around">a store around the real one, to look at what it is given</param>
     /// <param name="settings">what else the host is told</param>
-    public static async Task<Host> StartAsync(Database database, Func<IStore, IStore>? around = null, IReadOnlyDictionary<string, string?>? settings = null)
+    public static async Task<Host> StartAsync(
+        Database database,
+        Func<IStore, IStore>? around = null,
+        IReadOnlyDictionary<string, string?>? settings = null
+    )
     {
-        var configuration = new ConfigurationBuilder().AddInMemoryCollection([new(database.Setting, database.Connection), new("Clock:Start", Start), .. settings ?? new Dictionary<string, string?>()]).Build();
-        var collection = new ServiceCollection().AddLogging().AddSingleton(TimeProvider.System).AddStorage(configuration).AddTimers(configuration).AddJobs(configuration).AddCases().AddWorkItems().AddCampaigns().AddOrganisations().AddImports(configuration).AddLists();
+        var configuration = new ConfigurationBuilder()
+            .AddInMemoryCollection([
+                new(database.Setting, database.Connection),
+                new("Clock:Start", Start),
+                .. settings ?? new Dictionary<string, string?>(),
+            ])
+            .Build();
+        var collection = new ServiceCollection()
+            .AddLogging()
+            .AddSingleton(TimeProvider.System)
+            .AddStorage(configuration)
+            .AddTimers(configuration)
+            .AddJobs(configuration)
+            .AddCases()
+            .AddWorkItems()
+            .AddCampaigns()
+            .AddOrganisations()
+            .AddImports(configuration)
+            .AddLists();
         if (around is not null)
         {
             var real = collection.Last(service => service.ServiceType == typeof(IStore));
@@ -63,10 +85,28 @@ internal sealed class Host : IAsyncDisposable
         var province = Province;
         var holders = province.Positions.Select(position => position.Person).ToHashSet();
         var password = PasswordHashes.Hash(DemoAccount.Password);
-        await Get<BulkRegister>().WriteAsync(new RegisterSeed(
-            province.Organisations, province.Positions, province.Absences, province.BodyMembers,
-            () => allMembers ? province.Members() : province.Members().Where(member => holders.Contains(member.Person)).Concat(beside ?? []),
-            [.. province.Accounts.Select(account => new AccountSeed(account.UserName, password, account.Person, account.Email))], DemoProvince.Start));
+        await Get<BulkRegister>()
+            .WriteAsync(
+                new RegisterSeed(
+                    province.Organisations,
+                    province.Positions,
+                    province.Absences,
+                    province.BodyMembers,
+                    () =>
+                        allMembers
+                            ? province.Members()
+                            : province.Members().Where(member => holders.Contains(member.Person)).Concat(beside ?? []),
+                    [
+                        .. province.Accounts.Select(account => new AccountSeed(
+                            account.UserName,
+                            password,
+                            account.Person,
+                            account.Email
+                        )),
+                    ],
+                    DemoProvince.Start
+                )
+            );
         await Get<DefinitionStore>().ImportAsync(await File.ReadAllTextAsync(ApprovalWork.File), publish: true);
     }
 

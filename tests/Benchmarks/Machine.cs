@@ -9,8 +9,12 @@ internal static class Machine
     public static string Describe()
     {
         var model = Value("/proc/cpuinfo", "model name");
-        var memory = long.Parse(Value("/proc/meminfo", "MemTotal").Split(' ')[0], CultureInfo.InvariantCulture) / 1024 / 1024;
-        return string.Create(CultureInfo.InvariantCulture, $"{Environment.ProcessorCount} cores of {model}, {memory + 1} GB, {RuntimeInformation.OSDescription}, .NET {Environment.Version}");
+        var memory =
+            long.Parse(Value("/proc/meminfo", "MemTotal").Split(' ')[0], CultureInfo.InvariantCulture) / 1024 / 1024;
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"{Environment.ProcessorCount} cores of {model}, {memory + 1} GB, {RuntimeInformation.OSDescription}, .NET {Environment.Version}"
+        );
     }
 
     /// <summary>The share of all cores that did nothing for a second: what others leave us.</summary>
@@ -32,7 +36,8 @@ internal static class Machine
         bool IsBelow(int id)
         {
             for (var at = id; parents.TryGetValue(at, out var process); at = process.Parent)
-                if (at == root) return true;
+                if (at == root)
+                    return true;
             return false;
         }
     }
@@ -42,10 +47,16 @@ internal static class Machine
     public static int ParentOf(int process) => Stat(process)?.Parent ?? 0;
 
     /// <summary>Memory of a process that lies in RAM, in bytes.</summary>
-    public static long Resident(int process) => long.Parse(Value($"/proc/{process}/status", "VmRSS").Split(' ')[0], CultureInfo.InvariantCulture) * 1024;
+    public static long Resident(int process) =>
+        long.Parse(Value($"/proc/{process}/status", "VmRSS").Split(' ')[0], CultureInfo.InvariantCulture) * 1024;
 
     private static IEnumerable<(int Id, int Parent, long Ticks)> Processes() =>
-        Directory.EnumerateDirectories("/proc").Select(Path.GetFileName).Where(name => char.IsAsciiDigit(name![0])).Select(name => Stat(int.Parse(name!, CultureInfo.InvariantCulture))).OfType<(int, int, long)>();
+        Directory
+            .EnumerateDirectories("/proc")
+            .Select(Path.GetFileName)
+            .Where(name => char.IsAsciiDigit(name![0]))
+            .Select(name => Stat(int.Parse(name!, CultureInfo.InvariantCulture)))
+            .OfType<(int, int, long)>();
 
     private static (int Id, int Parent, long Ticks)? Stat(int process)
     {
@@ -54,7 +65,11 @@ internal static class Machine
             // the name stands in brackets and may hold anything; times of children that have ended count too
             var text = File.ReadAllText($"/proc/{process}/stat");
             var fields = text[(text.LastIndexOf(')') + 2)..].Split(' ');
-            return (process, int.Parse(fields[1], CultureInfo.InvariantCulture), fields[11..15].Sum(field => long.Parse(field, CultureInfo.InvariantCulture)));
+            return (
+                process,
+                int.Parse(fields[1], CultureInfo.InvariantCulture),
+                fields[11..15].Sum(field => long.Parse(field, CultureInfo.InvariantCulture))
+            );
         }
         catch (IOException)
         {
@@ -64,10 +79,20 @@ internal static class Machine
 
     private static (long Idle, long All) Times()
     {
-        var fields = File.ReadLines("/proc/stat").First().Split(' ', StringSplitOptions.RemoveEmptyEntries).Skip(1).Take(8).Select(field => long.Parse(field, CultureInfo.InvariantCulture)).ToArray();
+        var fields = File.ReadLines("/proc/stat")
+            .First()
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Skip(1)
+            .Take(8)
+            .Select(field => long.Parse(field, CultureInfo.InvariantCulture))
+            .ToArray();
         return (fields[3] + fields[4], fields.Sum());
     }
 
     private static string Value(string file, string name) =>
-        File.ReadLines(file).FirstOrDefault(line => line.StartsWith(name, StringComparison.Ordinal))?.Split(':', 2)[1].Trim() ?? "unknown";
+        File.ReadLines(file)
+            .FirstOrDefault(line => line.StartsWith(name, StringComparison.Ordinal))
+            ?.Split(':', 2)[1]
+            .Trim()
+        ?? "unknown";
 }

@@ -6,7 +6,8 @@ namespace Procedures.Benchmarks;
 /// <param name="Cases">open cases in the store beside those that are measured; null: what the measure usually takes</param>
 internal sealed record Options(string Measure, int? Cases, double Seconds, bool Sqlite, bool Postgres)
 {
-    public const string Usage = "dotnet run -c Release --project tests/Benchmarks -- [steps|parts|pages|members|board|forms|sheets|open|campaign|rating|deadlines|morning|routing|start|mail|seed|import|size|lists|all] [--cases N] [--seconds S] [--sqlite|--postgres]";
+    public const string Usage =
+        "dotnet run -c Release --project tests/Benchmarks -- [steps|parts|pages|members|board|forms|sheets|open|campaign|rating|deadlines|morning|routing|start|mail|seed|import|size|lists|all] [--cases N] [--seconds S] [--sqlite|--postgres]";
 
     public static Options Parse(string[] arguments)
     {
@@ -30,7 +31,9 @@ internal sealed record Options(string Measure, int? Cases, double Seconds, bool 
 
     public IEnumerable<Databases> Databases()
     {
-        if (Sqlite) yield return new SqliteDatabases();
-        if (Postgres) yield return new PostgresDatabases();
+        if (Sqlite)
+            yield return new SqliteDatabases();
+        if (Postgres)
+            yield return new PostgresDatabases();
     }
 }

@@ -12,29 +12,47 @@ try
     }
     var options = Options.Parse(args);
     Console.WriteLine($"{Machine.Describe()}; every commit durable");
-    if (options.Measure is "lists" or "all") ListBenchmark.Run(options.Cases ?? 147_994);
-    if (options.Measure is "lists") return 0;
+    if (options.Measure is "lists" or "all")
+        ListBenchmark.Run(options.Cases ?? 147_994);
+    if (options.Measure is "lists")
+        return 0;
     foreach (var databases in options.Databases())
     {
         await using (databases)
         {
-            if (options.Measure is "parts" && databases is SqliteDatabases) await PartsBenchmark.RunAsync(databases, TimeSpan.FromSeconds(options.Seconds));
+            if (options.Measure is "parts" && databases is SqliteDatabases)
+                await PartsBenchmark.RunAsync(databases, TimeSpan.FromSeconds(options.Seconds));
             var lap = TimeSpan.FromSeconds(options.Seconds);
-            if (options.Measure is "start" or "all") await StartBenchmark.RunAsync(databases, options.Cases ?? 1_000);
-            if (options.Measure is "seed" or "open" or "all") await OpeningBenchmark.RunAsync(databases, open: options.Measure is not "seed");
-            if (options.Measure is "campaign" or "all") await CampaignBenchmark.RunAsync(databases);
-            if (options.Measure is "rating" or "all") await RatingBenchmark.RunAsync(databases);
-            if (options.Measure is "import" or "all") await ImportBenchmark.RunAsync(databases);
-            if (options.Measure is "pages" or "all") await PagesBenchmark.RunAsync(databases, options.Cases ?? 100_000);
-            if (options.Measure is "members" or "all") await MemberListBenchmark.RunAsync(databases);
-            if (options.Measure is "board" or "all") await BoardBenchmark.RunAsync(databases);
-            if (options.Measure is "forms" or "all") await FormsBenchmark.RunAsync(databases);
-            if (options.Measure is "sheets" or "all") await SheetsBenchmark.RunAsync(databases, options.Cases ?? 2_000);
-            if (options.Measure is "deadlines" or "all") await DeadlinesBenchmark.RunAsync(databases, options.Cases ?? 100_000);
-            if (options.Measure is "morning" or "all") await MorningBenchmark.RunAsync(databases);
-            if (options.Measure is "mail" or "all") await MailBenchmark.RunAsync(databases, options.Cases ?? 3_000, lap);
-            if (options.Measure is "routing" or "all") await RoutingBenchmark.RunAsync(databases, options.Cases ?? 147_994);
-            if (options.Measure is "size" or "all") await SizeBenchmark.RunAsync(databases, options.Cases ?? 5_000);
+            if (options.Measure is "start" or "all")
+                await StartBenchmark.RunAsync(databases, options.Cases ?? 1_000);
+            if (options.Measure is "seed" or "open" or "all")
+                await OpeningBenchmark.RunAsync(databases, open: options.Measure is not "seed");
+            if (options.Measure is "campaign" or "all")
+                await CampaignBenchmark.RunAsync(databases);
+            if (options.Measure is "rating" or "all")
+                await RatingBenchmark.RunAsync(databases);
+            if (options.Measure is "import" or "all")
+                await ImportBenchmark.RunAsync(databases);
+            if (options.Measure is "pages" or "all")
+                await PagesBenchmark.RunAsync(databases, options.Cases ?? 100_000);
+            if (options.Measure is "members" or "all")
+                await MemberListBenchmark.RunAsync(databases);
+            if (options.Measure is "board" or "all")
+                await BoardBenchmark.RunAsync(databases);
+            if (options.Measure is "forms" or "all")
+                await FormsBenchmark.RunAsync(databases);
+            if (options.Measure is "sheets" or "all")
+                await SheetsBenchmark.RunAsync(databases, options.Cases ?? 2_000);
+            if (options.Measure is "deadlines" or "all")
+                await DeadlinesBenchmark.RunAsync(databases, options.Cases ?? 100_000);
+            if (options.Measure is "morning" or "all")
+                await MorningBenchmark.RunAsync(databases);
+            if (options.Measure is "mail" or "all")
+                await MailBenchmark.RunAsync(databases, options.Cases ?? 3_000, lap);
+            if (options.Measure is "routing" or "all")
+                await RoutingBenchmark.RunAsync(databases, options.Cases ?? 147_994);
+            if (options.Measure is "size" or "all")
+                await SizeBenchmark.RunAsync(databases, options.Cases ?? 5_000);
             if (options.Measure is "steps" or "all")
                 foreach (var cases in options.Cases is { } asked ? new[] { asked } : [1_000, 100_000])
                     await StepsBenchmark.RunAsync(databases, cases, lap);

@@ -9,7 +9,8 @@ public sealed class AppProcess : IAsyncDisposable
     private readonly ChildProcess _process;
     private readonly TemporaryFolder? _folder;
 
-    private AppProcess(ChildProcess process, TemporaryFolder? folder, string url) => (_process, _folder, Url) = (process, folder, url);
+    private AppProcess(ChildProcess process, TemporaryFolder? folder, string url) =>
+        (_process, _folder, Url) = (process, folder, url);
 
     public string Url { get; }
     public IReadOnlyList<string> Output => _process.Lines;
@@ -17,8 +18,13 @@ public sealed class AppProcess : IAsyncDisposable
 
     /// <summary>Starts the program and waits until it is ready to work. Without a database in the settings it gets a prepared SQLite file.</summary>
     /// <param name="program">what dotnet runs; the built program when not told</param>
-    public static async Task<AppProcess> StartAsync(IReadOnlyDictionary<string, string?>? settings = null, int? port = null, string ready = "/health/ready",
-        IReadOnlyList<string>? program = null, IReadOnlyDictionary<string, string?>? environment = null)
+    public static async Task<AppProcess> StartAsync(
+        IReadOnlyDictionary<string, string?>? settings = null,
+        int? port = null,
+        string ready = "/health/ready",
+        IReadOnlyList<string>? program = null,
+        IReadOnlyDictionary<string, string?>? environment = null
+    )
     {
         settings ??= new Dictionary<string, string?>();
         var url = $"http://127.0.0.1:{port ?? Repository.FreePort()}";
@@ -31,7 +37,16 @@ public sealed class AppProcess : IAsyncDisposable
             await PreparedDatabases.FillAsync(settings);
         }
         arguments.AddRange(settings.Select(setting => $"--{setting.Key}={setting.Value}"));
-        var app = new AppProcess(ChildProcess.StartGuarded("dotnet", arguments, Path.Combine(Repository.Root, "src", "Api", "Host"), environment), folder, url);
+        var app = new AppProcess(
+            ChildProcess.StartGuarded(
+                "dotnet",
+                arguments,
+                Path.Combine(Repository.Root, "src", "Api", "Host"),
+                environment
+            ),
+            folder,
+            url
+        );
         try
         {
             await app.WaitAsync(ready);
@@ -53,21 +68,33 @@ public sealed class AppProcess : IAsyncDisposable
         _folder?.Dispose();
     }
 
-    public static string Program => Path.Combine(Repository.Root, "src", "Api", "Host", "bin", Repository.Configuration, "net10.0", "Procedures.Api.dll");
+    public static string Program =>
+        Path.Combine(
+            Repository.Root,
+            "src",
+            "Api",
+            "Host",
+            "bin",
+            Repository.Configuration,
+            "net10.0",
+            "Procedures.Api.dll"
+        );
 
     private async Task WaitAsync(string ready)
     {
         using var http = new HttpClient { BaseAddress = new Uri(Url) };
         using var patience = new CancellationTokenSource(Patience);
-        for (var lines = 0; ;)
+        for (var lines = 0; ; )
         {
             // a demo that lives through its past says how far it is
-            if (Output.Count > lines) patience.CancelAfter(Patience);
+            if (Output.Count > lines)
+                patience.CancelAfter(Patience);
             lines = Output.Count;
             try
             {
                 using var answer = await http.GetAsync(new Uri(ready, UriKind.Relative), patience.Token);
-                if (answer.IsSuccessStatusCode) return;
+                if (answer.IsSuccessStatusCode)
+                    return;
             }
             catch (HttpRequestException)
             {
@@ -77,7 +104,8 @@ public sealed class AppProcess : IAsyncDisposable
             {
                 throw Failed("is neither ready nor says anything");
             }
-            if (HasEnded) throw Failed("has ended");
+            if (HasEnded)
+                throw Failed("has ended");
             await Task.Delay(50);
         }
     }

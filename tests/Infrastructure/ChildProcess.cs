@@ -32,11 +32,17 @@ public sealed class ChildProcess : IAsyncDisposable
     {
         get
         {
-            lock (_lines) return [.. _lines];
+            lock (_lines)
+                return [.. _lines];
         }
     }
 
-    public static ChildProcess Start(string program, IEnumerable<string> arguments, string? folder = null, IReadOnlyDictionary<string, string?>? environment = null)
+    public static ChildProcess Start(
+        string program,
+        IEnumerable<string> arguments,
+        string? folder = null,
+        IReadOnlyDictionary<string, string?>? environment = null
+    )
     {
         var start = new ProcessStartInfo(program, arguments)
         {
@@ -45,13 +51,19 @@ public sealed class ChildProcess : IAsyncDisposable
             RedirectStandardError = true,
             WorkingDirectory = folder ?? Repository.Root,
         };
-        foreach (var (name, value) in environment ?? new Dictionary<string, string?>()) start.Environment[name] = value;
+        foreach (var (name, value) in environment ?? new Dictionary<string, string?>())
+            start.Environment[name] = value;
         return new ChildProcess(start);
     }
 
     /// <summary>For a program that does not watch its input: a shell does it, and stops the program by the signal when the tests are gone.</summary>
     public static ChildProcess StartGuarded(
-        string program, IEnumerable<string> arguments, string? folder = null, IReadOnlyDictionary<string, string?>? environment = null, string signal = "TERM")
+        string program,
+        IEnumerable<string> arguments,
+        string? folder = null,
+        IReadOnlyDictionary<string, string?>? environment = null,
+        string signal = "TERM"
+    )
     {
         var guard = $"""
             exec 3<&0
@@ -74,7 +86,8 @@ public sealed class ChildProcess : IAsyncDisposable
             lock (_lines)
             {
                 var found = _lines.Where(fits).ToArray();
-                if (found.Length >= count) return found;
+                if (found.Length >= count)
+                    return found;
                 more = _more.Task;
             }
             try
@@ -84,7 +97,8 @@ public sealed class ChildProcess : IAsyncDisposable
                     await _process.WaitForExitAsync(patience.Token); // the last lines are read by then
                     lock (_lines)
                     {
-                        if (_lines.Where(fits).ToArray() is var found && found.Length >= count) return found;
+                        if (_lines.Where(fits).ToArray() is var found && found.Length >= count)
+                            return found;
                     }
                     throw Failed($"has ended with {ExitCode}");
                 }
@@ -120,7 +134,8 @@ public sealed class ChildProcess : IAsyncDisposable
     /// <summary>SIGKILL: it gets no chance to tidy up.</summary>
     public async Task KillAsync()
     {
-        if (!_process.HasExited) _process.Kill(entireProcessTree: true);
+        if (!_process.HasExited)
+            _process.Kill(entireProcessTree: true);
         await _process.WaitForExitAsync();
     }
 
@@ -147,7 +162,8 @@ public sealed class ChildProcess : IAsyncDisposable
 
     private void Heard(object sender, DataReceivedEventArgs line)
     {
-        if (line.Data is null) return;
+        if (line.Data is null)
+            return;
         lock (_lines)
         {
             _lines.Add(line.Data);
@@ -156,5 +172,6 @@ public sealed class ChildProcess : IAsyncDisposable
         }
     }
 
-    private InvalidOperationException Failed(string what) => new($"{_process.StartInfo.FileName} {what}:\n{string.Join('\n', Lines)}");
+    private InvalidOperationException Failed(string what) =>
+        new($"{_process.StartInfo.FileName} {what}:\n{string.Join('\n', Lines)}");
 }

@@ -9,9 +9,11 @@ namespace Procedures.Tests;
 /// </summary>
 public sealed class EximPeer : IAsyncDisposable
 {
-    private const string Program = "/usr/sbin/exim4", User = "Debian-exim";
+    private const string Program = "/usr/sbin/exim4",
+        User = "Debian-exim";
     private const string IsProtected = "${if def:tls_in_cipher}";
-    private const string IsRightPassword = "${if and{{eq{$auth2}{" + SmtpPeer.UserName + "}}{eq{$auth3}{" + SmtpPeer.Password + "}}}}";
+    private const string IsRightPassword =
+        "${if and{{eq{$auth2}{" + SmtpPeer.UserName + "}}{eq{$auth3}{" + SmtpPeer.Password + "}}}}";
 
     private readonly TemporaryFolder _folder = new();
     private readonly TestCertificates _certificates = new(SmtpPeer.Host);
@@ -23,14 +25,18 @@ public sealed class EximPeer : IAsyncDisposable
         File.Copy(_certificates.CertificateFile, _folder.File("server.pem"));
         File.Copy(_certificates.KeyFile, _folder.File("server.key"));
         // it reads its settings from nobody but root, and writes as a user of its own
-        using (var chown = Process.Start("chown", ["-R", User, _folder.Path])) chown.WaitForExit();
+        using (var chown = Process.Start("chown", ["-R", User, _folder.Path]))
+            chown.WaitForExit();
         File.WriteAllText(_folder.File("exim.conf"), Settings());
         _process = ChildProcess.StartGuarded(Program, ["-C", _folder.File("exim.conf"), "-bdf"], folder: "/");
     }
 
     public static async Task<EximPeer> StartAsync()
     {
-        if (!File.Exists(Program)) throw new InvalidOperationException("This test needs the mail server Exim: install the package 'exim4-daemon-light'.");
+        if (!File.Exists(Program))
+            throw new InvalidOperationException(
+                "This test needs the mail server Exim: install the package 'exim4-daemon-light'."
+            );
         var server = new EximPeer();
         for (var started = Stopwatch.StartNew(); ; await Task.Delay(20))
         {
@@ -58,13 +64,15 @@ public sealed class EximPeer : IAsyncDisposable
             ["Smtp:From"] = "quytrinh@tinhuy.example",
             ["Smtp:TrustedCertificate"] = _certificates.AuthorityFile,
         };
-        if (password) (settings["Smtp:UserName"], settings["Smtp:Password"]) = (SmtpPeer.UserName, SmtpPeer.Password);
+        if (password)
+            (settings["Smtp:UserName"], settings["Smtp:Password"]) = (SmtpPeer.UserName, SmtpPeer.Password);
         return settings;
     }
 
     /// <summary>What the server has written down of a mail: how it came, its envelope and its headers.</summary>
     /// <param name="answer">the server's answer to the mail: "OK id=…"</param>
-    public string HeadOf(string answer) => File.ReadAllText(Path.Combine(_folder.Path, "input", answer.Split("id=")[1].Trim() + "-H"));
+    public string HeadOf(string answer) =>
+        File.ReadAllText(Path.Combine(_folder.Path, "input", answer.Split("id=")[1].Trim() + "-H"));
 
     public async ValueTask DisposeAsync()
     {
@@ -74,37 +82,38 @@ public sealed class EximPeer : IAsyncDisposable
         _folder.Dispose();
     }
 
-    private string Settings() => $"""
-        primary_hostname = mail.tinhuy.example
-        spool_directory = {_folder.Path}
-        log_file_path = {_folder.Path}/%slog
-        pid_file_path = {_folder.Path}/exim.pid
-        keep_environment =
-        local_interfaces = 127.0.0.1
-        daemon_smtp_ports = {_ports.Plain} : {_ports.Tls}
-        tls_on_connect_ports = {_ports.Tls}
-        tls_advertise_hosts = *
-        tls_certificate = {_folder.Path}/server.pem
-        tls_privatekey = {_folder.Path}/server.key
-        queue_only = true
-        acl_smtp_rcpt = recipient
+    private string Settings() =>
+        $"""
+            primary_hostname = mail.tinhuy.example
+            spool_directory = {_folder.Path}
+            log_file_path = {_folder.Path}/%slog
+            pid_file_path = {_folder.Path}/exim.pid
+            keep_environment =
+            local_interfaces = 127.0.0.1
+            daemon_smtp_ports = {_ports.Plain} : {_ports.Tls}
+            tls_on_connect_ports = {_ports.Tls}
+            tls_advertise_hosts = *
+            tls_certificate = {_folder.Path}/server.pem
+            tls_privatekey = {_folder.Path}/server.key
+            queue_only = true
+            acl_smtp_rcpt = recipient
 
-        begin acl
-        recipient:
-          deny message = No such user
-            local_parts = unknown
-          defer message = Try again later
-            local_parts = busy
-          accept
+            begin acl
+            recipient:
+              deny message = No such user
+                local_parts = unknown
+              defer message = Try again later
+                local_parts = busy
+              accept
 
-        begin authenticators
-        plain:
-          driver = plaintext
-          public_name = PLAIN
-          server_prompts = :
-          server_advertise_condition = {IsProtected}
-          server_condition = {IsRightPassword}
-          server_set_id = $auth2
+            begin authenticators
+            plain:
+              driver = plaintext
+              public_name = PLAIN
+              server_prompts = :
+              server_advertise_condition = {IsProtected}
+              server_condition = {IsRightPassword}
+              server_set_id = $auth2
 
-        """;
+            """;
 }

@@ -29,11 +29,28 @@ public sealed class PostgresServer : IAsyncDisposable
 
     /// <summary>Writes a database of <see cref="NewDatabaseAsync"/> as SQL, gzipped.</summary>
     public static void Dump(string database, string file) =>
-        Run([Path.Combine(Programs(), "pg_dump"), "--no-owner", "--no-privileges", "--compress=9", "--file", file, Address(database)]);
+        Run([
+            Path.Combine(Programs(), "pg_dump"),
+            "--no-owner",
+            "--no-privileges",
+            "--compress=9",
+            "--file",
+            file,
+            Address(database),
+        ]);
 
     /// <summary>Fills an empty database with the SQL of a file.</summary>
     public static void Restore(string file, string database) =>
-        Run([Path.Combine(Programs(), "psql"), "--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", "--single-transaction", "--file", file, Address(database)]);
+        Run([
+            Path.Combine(Programs(), "psql"),
+            "--no-psqlrc",
+            "--quiet",
+            "--set=ON_ERROR_STOP=1",
+            "--single-transaction",
+            "--file",
+            file,
+            Address(database),
+        ]);
 
     /// <summary>Is gone for a while, with everybody's connections, and comes back where it was. Only for a server of one's own.</summary>
     public async Task BeAwayAsync(Func<Task> meanwhile)
@@ -48,9 +65,23 @@ public sealed class PostgresServer : IAsyncDisposable
     private async Task<Running> StartAsync()
     {
         var folder = new TemporaryFolder();
-        if (IsRoot) Run("chown", "postgres:postgres", folder.Path);
+        if (IsRoot)
+            Run("chown", "postgres:postgres", folder.Path);
         var data = folder.File("data");
-        Run(AsPostgres("initdb", "-D", data, "-U", "postgres", "-E", "UTF8", "--locale=C.UTF-8", "--auth=trust", "--no-sync"));
+        Run(
+            AsPostgres(
+                "initdb",
+                "-D",
+                data,
+                "-U",
+                "postgres",
+                "-E",
+                "UTF8",
+                "--locale=C.UTF-8",
+                "--auth=trust",
+                "--no-sync"
+            )
+        );
         var port = Repository.FreePort();
         var running = new Running(Serve(folder, port), folder, port);
         await running.WaitAsync();
@@ -61,10 +92,17 @@ public sealed class PostgresServer : IAsyncDisposable
     {
         string[] settings =
         [
-            "listen_addresses=127.0.0.1", $"port={port}", $"unix_socket_directories={folder.Path}", "max_connections=400", "log_min_messages=warning",
+            "listen_addresses=127.0.0.1",
+            $"port={port}",
+            $"unix_socket_directories={folder.Path}",
+            "max_connections=400",
+            "log_min_messages=warning",
             .. IsDurable ? Array.Empty<string>() : ["fsync=off", "synchronous_commit=off", "full_page_writes=off"],
         ];
-        var command = AsPostgres("postgres", ["-D", folder.File("data"), .. settings.SelectMany(s => new[] { "-c", s })]);
+        var command = AsPostgres(
+            "postgres",
+            ["-D", folder.File("data"), .. settings.SelectMany(s => new[] { "-c", s })]
+        );
         return ChildProcess.StartGuarded(command[0], command[1..], folder: "/", signal: "INT");
     }
 
@@ -77,10 +115,18 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <summary>Debian keeps the server's programs out of the path, one folder for each version.</summary>
     private static string Programs() =>
         Environment.GetEnvironmentVariable("PG_BIN")
-        ?? (Directory.Exists("/usr/lib/postgresql")
-            ? Directory.GetDirectories("/usr/lib/postgresql").OrderByDescending(d => int.TryParse(Path.GetFileName(d), out var version) ? version : 0).Select(d => Path.Combine(d, "bin")).FirstOrDefault()
-            : null)
-        ?? throw new InvalidOperationException("These tests need PostgreSQL: install the package 'postgresql', or set PG_BIN to the folder of initdb.");
+        ?? (
+            Directory.Exists("/usr/lib/postgresql")
+                ? Directory
+                    .GetDirectories("/usr/lib/postgresql")
+                    .OrderByDescending(d => int.TryParse(Path.GetFileName(d), out var version) ? version : 0)
+                    .Select(d => Path.Combine(d, "bin"))
+                    .FirstOrDefault()
+                : null
+        )
+        ?? throw new InvalidOperationException(
+            "These tests need PostgreSQL: install the package 'postgresql', or set PG_BIN to the folder of initdb."
+        );
 
     /// <summary>A connection string as PostgreSQL's own programs take it.</summary>
     private static string Address(string database)
@@ -91,16 +137,25 @@ public sealed class PostgresServer : IAsyncDisposable
 
     private static void Run(params string[] command)
     {
-        using var process = Process.Start(new ProcessStartInfo(command[0], command[1..]) { RedirectStandardOutput = true, RedirectStandardError = true, WorkingDirectory = "/" })!;
+        using var process = Process.Start(
+            new ProcessStartInfo(command[0], command[1..])
+            {
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+                WorkingDirectory = "/",
+            }
+        )!;
         var output = Task.Run(process.StandardOutput.ReadToEnd);
         var error = process.StandardError.ReadToEnd();
         process.WaitForExit();
-        if (process.ExitCode != 0) throw new InvalidOperationException($"{string.Join(' ', command)}:\n{output.Result}{error}");
+        if (process.ExitCode != 0)
+            throw new InvalidOperationException($"{string.Join(' ', command)}:\n{output.Result}{error}");
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (!_running.IsValueCreated) return;
+        if (!_running.IsValueCreated)
+            return;
         await (await _running.Value).StopAsync();
     }
 
@@ -110,7 +165,8 @@ public sealed class PostgresServer : IAsyncDisposable
         public TemporaryFolder Folder => folder;
         public int Port => port;
 
-        public string ConnectionString(string database) => $"Host=127.0.0.1;Port={Port};Username=postgres;Database={database}";
+        public string ConnectionString(string database) =>
+            $"Host=127.0.0.1;Port={Port};Username=postgres;Database={database}";
 
         public async Task WaitAsync()
         {
@@ -127,7 +183,10 @@ public sealed class PostgresServer : IAsyncDisposable
                 }
                 catch (NpgsqlException e)
                 {
-                    throw new InvalidOperationException($"PostgreSQL does not start:\n{string.Join('\n', Process.Lines)}", e);
+                    throw new InvalidOperationException(
+                        $"PostgreSQL does not start:\n{string.Join('\n', Process.Lines)}",
+                        e
+                    );
                 }
             }
         }

@@ -23,16 +23,26 @@ namespace Procedures.Tests;
 /// </summary>
 public static class PreparedDatabases
 {
-    private const string Sqlite = "Database:Sqlite", Postgres = "Database:Postgres";
+    private const string Sqlite = "Database:Sqlite",
+        Postgres = "Database:Postgres";
 
     /// <summary>The settings that decide what the first start of a demo writes. Of any other host only the first one does.</summary>
-    private static readonly string[] Deciding = ["Workflows", "Demo:Enabled", "Demo:LivedIn", "Clock:Start", "Province"];
+    private static readonly string[] Deciding =
+    [
+        "Workflows",
+        "Demo:Enabled",
+        "Demo:LivedIn",
+        "Clock:Start",
+        "Province",
+    ];
 
     private static readonly ConcurrentDictionary<string, Lazy<Task<Original>>> Originals = [];
     private static readonly TemporaryFolder Folder = new();
 
     /// <summary>The demo's password under a hash of one round. With the real hundred thousand, signing in is much of what tests wait for.</summary>
-    private static readonly string QuickHash = new PasswordHasher<string>(Options.Create(new PasswordHasherOptions { IterationCount = 1 })).HashPassword("", "demo");
+    private static readonly string QuickHash = new PasswordHasher<string>(
+        Options.Create(new PasswordHasherOptions { IterationCount = 1 })
+    ).HashPassword("", "demo");
 
     static PreparedDatabases() => AppDomain.CurrentDomain.ProcessExit += (_, _) => Folder.Dispose();
 
@@ -43,14 +53,18 @@ public static class PreparedDatabases
     public static async Task FillAsync(IReadOnlyDictionary<string, string?> settings)
     {
         // the whole province is asked for once at most
-        if (settings.GetValueOrDefault("Demo:Full") == "true") return;
-        if (settings.GetValueOrDefault(Postgres) is { Length: > 0 } database) await FillPostgresAsync(database, Recipe(settings));
-        else await FillSqliteAsync(settings[Sqlite]!, Recipe(settings));
+        if (settings.GetValueOrDefault("Demo:Full") == "true")
+            return;
+        if (settings.GetValueOrDefault(Postgres) is { Length: > 0 } database)
+            await FillPostgresAsync(database, Recipe(settings));
+        else
+            await FillSqliteAsync(settings[Sqlite]!, Recipe(settings));
     }
 
     private static async Task FillSqliteAsync(string file, Dictionary<string, string?> recipe)
     {
-        if (File.Exists(file)) return;
+        if (File.Exists(file))
+            return;
         var original = await OriginalAsync(Sqlite, recipe, async () =>
         {
             var made = Folder.File($"{Guid.NewGuid():N}.db");
@@ -66,23 +80,31 @@ public static class PreparedDatabases
 
     private static async Task FillPostgresAsync(string database, Dictionary<string, string?> recipe)
     {
-        if (await ExecuteAsync(OnPostgres(database), "select 1 from pg_tables where schemaname = 'public'") is not null) return;
+        if (await ExecuteAsync(OnPostgres(database), "select 1 from pg_tables where schemaname = 'public'") is not null)
+            return;
         var target = new NpgsqlConnectionStringBuilder(database);
         var original = await OriginalAsync($"{Postgres} {target.Port}", recipe, async () =>
         {
-            var made = new NpgsqlConnectionStringBuilder(database) { Database = $"original_{Guid.NewGuid():N}" }.ConnectionString;
+            var made = new NpgsqlConnectionStringBuilder(database)
+            {
+                Database = $"original_{Guid.NewGuid():N}",
+            }.ConnectionString;
             await MakeAsync(new(recipe) { [Postgres] = made });
             await ExecuteAsync(OnPostgres(made), Tidying);
             return made;
         });
         var server = new NpgsqlConnectionStringBuilder(database) { Database = "postgres" }.ConnectionString;
         await ExecuteAsync(OnPostgres(server), $"drop database {target.Database}");
-        await ExecuteAsync(OnPostgres(server), $"create database {target.Database} template {new NpgsqlConnectionStringBuilder(original.Database).Database}");
+        await ExecuteAsync(
+            OnPostgres(server),
+            $"create database {target.Database} template {new NpgsqlConnectionStringBuilder(original.Database).Database}"
+        );
         await ExecuteAsync(OnPostgres(database), Rewinding(original));
     }
 
     /// <summary>Each copy makes its own keys of cookies.</summary>
-    private static string Tidying => $"delete from data_protection_keys; update accounts set password_hash = '{QuickHash}'";
+    private static string Tidying =>
+        $"delete from data_protection_keys; update accounts set password_hash = '{QuickHash}'";
 
     /// <summary>The case clock runs with real time. In a copy it goes on from where the original was left.</summary>
     private static string Rewinding(Original original)
@@ -96,12 +118,21 @@ public static class PreparedDatabases
         var isDemo = settings.GetValueOrDefault("Demo:Enabled") == "true";
         var recipe = (isDemo ? Deciding : Deciding[..1]).ToDictionary(name => name, settings.GetValueOrDefault);
         recipe["Workflows"] ??= Path.Combine(Repository.Root, "workflows");
-        if (isDemo) recipe["Clock:Start"] ??= DemoMode.Begins;
+        if (isDemo)
+            recipe["Clock:Start"] ??= DemoMode.Begins;
         return recipe.Where(setting => setting.Value is not null).ToDictionary();
     }
 
-    private static Task<Original> OriginalAsync(string store, Dictionary<string, string?> recipe, Func<Task<string>> make) =>
-        Originals.GetOrAdd($"{store} {JsonSerializer.Serialize(recipe)}", _ => new(() => Task.Run(async () => new Original(await make(), TimeProvider.System.GetUtcNow())))).Value;
+    private static Task<Original> OriginalAsync(
+        string store,
+        Dictionary<string, string?> recipe,
+        Func<Task<string>> make
+    ) =>
+        Originals
+            .GetOrAdd($"{store} {JsonSerializer.Serialize(recipe)}", _ =>
+                new(() => Task.Run(async () => new Original(await make(), TimeProvider.System.GetUtcNow())))
+            )
+            .Value;
 
     private static async Task MakeAsync(Dictionary<string, string?> settings)
     {
@@ -116,9 +147,11 @@ public static class PreparedDatabases
         await storage.PrepareStorageAsync();
     }
 
-    private static SqliteConnection OnSqlite(string file) => new(new SqliteConnectionStringBuilder { DataSource = file, Pooling = false }.ConnectionString);
+    private static SqliteConnection OnSqlite(string file) =>
+        new(new SqliteConnectionStringBuilder { DataSource = file, Pooling = false }.ConnectionString);
 
-    private static NpgsqlConnection OnPostgres(string database) => new(new NpgsqlConnectionStringBuilder(database) { Pooling = false }.ConnectionString);
+    private static NpgsqlConnection OnPostgres(string database) =>
+        new(new NpgsqlConnectionStringBuilder(database) { Pooling = false }.ConnectionString);
 
     private static async Task<object?> ExecuteAsync(DbConnection connection, string sql)
     {
@@ -136,11 +169,15 @@ public static class PreparedDatabases
     {
         protected override void ConfigureWebHost(IWebHostBuilder builder)
         {
-            foreach (var (name, value) in settings) builder.UseSetting(name, value);
+            foreach (var (name, value) in settings)
+                builder.UseSetting(name, value);
             builder.ConfigureTestServices(services =>
             {
-                var ownWork = services.Where(service => service.ServiceType == typeof(IHostedService) && service.ImplementationFactory is not null);
-                foreach (var service in ownWork.ToArray()) services.Remove(service);
+                var ownWork = services.Where(service =>
+                    service.ServiceType == typeof(IHostedService) && service.ImplementationFactory is not null
+                );
+                foreach (var service in ownWork.ToArray())
+                    services.Remove(service);
             });
         }
     }

@@ -6,7 +6,9 @@ namespace Procedures.Tests;
 /// <summary>Where things lie beside the tests.</summary>
 public static class Repository
 {
-    private const int FirstPort = 20_000, Ports = 12_000;
+    private const int FirstPort = 20_000,
+        Ports = 12_000;
+
     // two runs on one machine begin apart
     private static int lastPort = Environment.ProcessId % 24 * 500;
 
@@ -40,7 +42,8 @@ public static class Repository
     private static string FindRoot()
     {
         for (var folder = new DirectoryInfo(AppContext.BaseDirectory); folder is not null; folder = folder.Parent)
-            if (File.Exists(Path.Combine(folder.FullName, "Procedures.sln"))) return folder.FullName;
+            if (File.Exists(Path.Combine(folder.FullName, "Procedures.sln")))
+                return folder.FullName;
         throw new InvalidOperationException("The tests run inside the repository.");
     }
 

@@ -23,7 +23,8 @@ public static class SmallRating
     private static string Rule(string id, string content) =>
         $$"""{ "id": "small.{{id}}", "version": "1", "from": "2020-01-01", "to": null, "scope": "country", "state": "assumed", "basis": null, "vi": "{{id}}", "en": "{{id}}", "content": {{content}} }""";
 
-    private static string Rules => $$"""
+    private static string Rules =>
+        $$"""
         { "rules": [
           {{Rule("grades", """
             { "kind": "grades", "vi": "xếp loại", "en": "graded", "grades": [
@@ -43,32 +44,34 @@ public static class SmallRating
     private const string Body = """
         "body": { "kind": "cell-meeting", "of": "cell" }, "grades": "small.grades", "gates": "review.points", "threshold": "small.half", "quorum": "quorum.cell"
         """;
-    private const string Head = """[ "meetingDate", "chair", "minutesTaker", "standIn", "present", "issued", "collected", "tellers", "secondPerson" ]""";
+    private const string Head =
+        """[ "meetingDate", "chair", "minutesTaker", "standIn", "present", "issued", "collected", "tellers", "secondPerson" ]""";
 
-    public static string Procedure => $$"""
-        { "id": "small-rating-1", "definitionId": "small-rating", "name": "Xếp loại thử", "version": 1, "isLatest": true, "isPublished": true,
-          "customProperties": { "procedure": { "en": { "name": "Small rating" }, "prefix": "XT", "subject": "applicant", "class": "B", "start": { "who": {{Secretary}} } } },
-          "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1, "activities": [
-            { "id": "start", "type": "Elsa.Start" },
-            { "id": "review", "type": "Procedures.Task", "metadata": { "displayText": "Hồ sơ tự nhận" }, "en": { "displayText": "Self-reviews" }, "who": {{Secretary}},
-              "fields": [
-                { "id": "tasks", "type": "choice", "vi": "Nhiệm vụ", "en": "Tasks", "required": true, "options": [ { "id": "all", "vi": "Xong đúng hạn", "en": "In time" }, { "id": "late", "vi": "Có việc chậm", "en": "Some late" } ] },
-                { "id": "points", "type": "scores", "vi": "Tổng điểm", "en": "Points", "required": true, "criteria": "small.criteria", "by": "total", "column": "self", "bands": "small.bands", "gates": "small.gates", "grade": "grade" },
-                { "id": "grade", "type": "choice", "vi": "Tự nhận", "en": "Own grade", "required": true, "optionsFrom": "rule:small.grades" } ],
-              "together": { "sheet": "small-papers", "name": { "vi": "Hồ sơ", "en": "Papers" }, "columns": [ "tasks", "points", "grade" ], "order": "subject.name",
-                "same": [ { "vi": "Tất cả xong đúng hạn", "en": "All in time", "set": { "tasks": { "value": "all" } } } ] },
-              "outcomes": [ { "id": "sent", "vi": "Nộp", "en": "Sent" } ] },
-            { "id": "cell-vote", "type": "Procedures.GradedVote", "metadata": { "displayText": "Bỏ phiếu xếp loại" }, "en": { "displayText": "Ballot" }, "who": {{Secretary}}, {{Body}},
-              "together": { "sheet": "small-sitting", "name": { "vi": "Hội nghị", "en": "Meeting" }, "header": {{Head}}, "order": "subject.name" } },
-            { "id": "decide", "type": "Procedures.GradedVote", "metadata": { "displayText": "Quyết định danh sách" }, "en": { "displayText": "Decide the list" }, "who": {{Secretary}}, {{Body}}, "proposed": "cell-vote.grade",
-              "quota": { "rule": "small.quota", "grade": "excellent", "group": { "value": "thôn" }, "points": "review.points", "votes": "cell-vote" },
-              "together": { "sheet": "small-list", "list": true, "header": {{Head}}, "order": "subject.name",
-                "marks": [ { "id": "differs", "vi": "Khác tự nhận", "en": "Differs from their own", "when": { "field": "cell-vote.grade", "op": "is-not", "value": { "field": "review.grade" } } } ] } },
-            { "id": "end", "type": "Elsa.Finish", "metadata": { "displayText": "Đã xếp loại" }, "en": { "displayText": "Graded" } } ],
-          "connections": [
-            { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "review", "port": "In" } },
-            { "source": { "activity": "review", "port": "sent" }, "target": { "activity": "cell-vote", "port": "In" } },
-            { "source": { "activity": "cell-vote", "port": "decided" }, "target": { "activity": "decide", "port": "In" } },
-            { "source": { "activity": "decide", "port": "decided" }, "target": { "activity": "end", "port": "In" } } ] } }
-        """;
+    public static string Procedure =>
+        $$"""
+            { "id": "small-rating-1", "definitionId": "small-rating", "name": "Xếp loại thử", "version": 1, "isLatest": true, "isPublished": true,
+              "customProperties": { "procedure": { "en": { "name": "Small rating" }, "prefix": "XT", "subject": "applicant", "class": "B", "start": { "who": {{Secretary}} } } },
+              "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1, "activities": [
+                { "id": "start", "type": "Elsa.Start" },
+                { "id": "review", "type": "Procedures.Task", "metadata": { "displayText": "Hồ sơ tự nhận" }, "en": { "displayText": "Self-reviews" }, "who": {{Secretary}},
+                  "fields": [
+                    { "id": "tasks", "type": "choice", "vi": "Nhiệm vụ", "en": "Tasks", "required": true, "options": [ { "id": "all", "vi": "Xong đúng hạn", "en": "In time" }, { "id": "late", "vi": "Có việc chậm", "en": "Some late" } ] },
+                    { "id": "points", "type": "scores", "vi": "Tổng điểm", "en": "Points", "required": true, "criteria": "small.criteria", "by": "total", "column": "self", "bands": "small.bands", "gates": "small.gates", "grade": "grade" },
+                    { "id": "grade", "type": "choice", "vi": "Tự nhận", "en": "Own grade", "required": true, "optionsFrom": "rule:small.grades" } ],
+                  "together": { "sheet": "small-papers", "name": { "vi": "Hồ sơ", "en": "Papers" }, "columns": [ "tasks", "points", "grade" ], "order": "subject.name",
+                    "same": [ { "vi": "Tất cả xong đúng hạn", "en": "All in time", "set": { "tasks": { "value": "all" } } } ] },
+                  "outcomes": [ { "id": "sent", "vi": "Nộp", "en": "Sent" } ] },
+                { "id": "cell-vote", "type": "Procedures.GradedVote", "metadata": { "displayText": "Bỏ phiếu xếp loại" }, "en": { "displayText": "Ballot" }, "who": {{Secretary}}, {{Body}},
+                  "together": { "sheet": "small-sitting", "name": { "vi": "Hội nghị", "en": "Meeting" }, "header": {{Head}}, "order": "subject.name" } },
+                { "id": "decide", "type": "Procedures.GradedVote", "metadata": { "displayText": "Quyết định danh sách" }, "en": { "displayText": "Decide the list" }, "who": {{Secretary}}, {{Body}}, "proposed": "cell-vote.grade",
+                  "quota": { "rule": "small.quota", "grade": "excellent", "group": { "value": "thôn" }, "points": "review.points", "votes": "cell-vote" },
+                  "together": { "sheet": "small-list", "list": true, "header": {{Head}}, "order": "subject.name",
+                    "marks": [ { "id": "differs", "vi": "Khác tự nhận", "en": "Differs from their own", "when": { "field": "cell-vote.grade", "op": "is-not", "value": { "field": "review.grade" } } } ] } },
+                { "id": "end", "type": "Elsa.Finish", "metadata": { "displayText": "Đã xếp loại" }, "en": { "displayText": "Graded" } } ],
+              "connections": [
+                { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "review", "port": "In" } },
+                { "source": { "activity": "review", "port": "sent" }, "target": { "activity": "cell-vote", "port": "In" } },
+                { "source": { "activity": "cell-vote", "port": "decided" }, "target": { "activity": "decide", "port": "In" } },
+                { "source": { "activity": "decide", "port": "decided" }, "target": { "activity": "end", "port": "In" } } ] } }
+            """;
 }

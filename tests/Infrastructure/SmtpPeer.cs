@@ -5,16 +5,20 @@ namespace Procedures.Tests;
 /// <summary>A real SMTP server (npm smtp-server) that reads every mail back with a real parser (npm mailparser).</summary>
 public sealed class SmtpPeer : IAsyncDisposable
 {
-    public const string UserName = "procedures", Password = "mật khẩu";
+    public const string UserName = "procedures",
+        Password = "mật khẩu";
 
-    private const string ReadyMark = "{\"ready\"", MailMark = "{\"mail\"", ConnectMark = "{\"connect\"";
+    private const string ReadyMark = "{\"ready\"",
+        MailMark = "{\"mail\"",
+        ConnectMark = "{\"connect\"";
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web);
 
     private readonly ChildProcess _process;
     private readonly TestCertificates _certificates;
     private readonly string? _tokens;
 
-    private SmtpPeer(ChildProcess process, TestCertificates certificates, int port, string? tokens) => (_process, _certificates, Port, _tokens) = (process, certificates, port, tokens);
+    private SmtpPeer(ChildProcess process, TestCertificates certificates, int port, string? tokens) =>
+        (_process, _certificates, Port, _tokens) = (process, certificates, port, tokens);
 
     /// <summary>The server's name, as in its certificate.</summary>
     public const string Host = "localhost";
@@ -33,40 +37,57 @@ public sealed class SmtpPeer : IAsyncDisposable
     public static async Task<SmtpPeer> StartAsync(string mode = "starttls", int port = 0)
     {
         var certificates = new TestCertificates(Host);
-        var process = ChildProcess.Start("node", [Path.Combine(Repository.Peers, "smtp.mjs"), mode, port.ToString(System.Globalization.CultureInfo.InvariantCulture), certificates.KeyFile, certificates.CertificateFile]);
+        var process = ChildProcess.Start(
+            "node",
+            [
+                Path.Combine(Repository.Peers, "smtp.mjs"),
+                mode,
+                port.ToString(System.Globalization.CultureInfo.InvariantCulture),
+                certificates.KeyFile,
+                certificates.CertificateFile,
+            ]
+        );
         var ready = (await process.LinesAsync(line => line.StartsWith(ReadyMark, StringComparison.Ordinal)))[0];
         var says = JsonDocument.Parse(ready).RootElement;
-        return new(process, certificates, says.GetProperty("ready").GetInt32(), says.TryGetProperty("tokens", out var tokens) ? tokens.GetString() : null);
+        return new(
+            process,
+            certificates,
+            says.GetProperty("ready").GetInt32(),
+            says.TryGetProperty("tokens", out var tokens) ? tokens.GetString() : null
+        );
     }
 
     /// <summary>Waits until so many mails have arrived.</summary>
-    public async Task<IReadOnlyList<ReceivedMail>> MailsAsync(int count) => [.. (await _process.LinesAsync(IsMail, count)).Select(Read)];
+    public async Task<IReadOnlyList<ReceivedMail>> MailsAsync(int count) =>
+        [.. (await _process.LinesAsync(IsMail, count)).Select(Read)];
 
     /// <summary>The settings with which the host sends through this server.</summary>
-    public Dictionary<string, string?> Settings(string security = "StartTls") => new()
-    {
-        ["Smtp:Host"] = Host,
-        ["Smtp:Port"] = Port.ToString(System.Globalization.CultureInfo.InvariantCulture),
-        ["Smtp:Security"] = security,
-        ["Smtp:UserName"] = UserName,
-        ["Smtp:Password"] = Password,
-        ["Smtp:From"] = "quytrinh@tinhuy.example",
-        ["Smtp:FromName"] = "Hệ thống Quy trình",
-        ["Smtp:TrustedCertificate"] = Authority,
-    };
+    public Dictionary<string, string?> Settings(string security = "StartTls") =>
+        new()
+        {
+            ["Smtp:Host"] = Host,
+            ["Smtp:Port"] = Port.ToString(System.Globalization.CultureInfo.InvariantCulture),
+            ["Smtp:Security"] = security,
+            ["Smtp:UserName"] = UserName,
+            ["Smtp:Password"] = Password,
+            ["Smtp:From"] = "quytrinh@tinhuy.example",
+            ["Smtp:FromName"] = "Hệ thống Quy trình",
+            ["Smtp:TrustedCertificate"] = Authority,
+        };
 
     /// <summary>The same without a password.</summary>
     public Dictionary<string, string?> OpenSettings(string security) =>
         Settings(security).Where(setting => setting.Key is not ("Smtp:UserName" or "Smtp:Password")).ToDictionary();
 
     /// <summary>The same with access tokens instead of a password; of a server that runs in the mode tokens.</summary>
-    public Dictionary<string, string?> TokenSettings() => new(Settings().Where(setting => setting.Key is not "Smtp:Password"))
-    {
-        ["Smtp:OAuth:TokenEndpoint"] = _tokens,
-        ["Smtp:OAuth:ClientId"] = "procedures",
-        ["Smtp:OAuth:ClientSecret"] = "a-secret-for-tests-0123456789-0123456789",
-        ["Smtp:OAuth:Scope"] = "smtp.send",
-    };
+    public Dictionary<string, string?> TokenSettings() =>
+        new(Settings().Where(setting => setting.Key is not "Smtp:Password"))
+        {
+            ["Smtp:OAuth:TokenEndpoint"] = _tokens,
+            ["Smtp:OAuth:ClientId"] = "procedures",
+            ["Smtp:OAuth:ClientSecret"] = "a-secret-for-tests-0123456789-0123456789",
+            ["Smtp:OAuth:Scope"] = "smtp.send",
+        };
 
     public async ValueTask DisposeAsync()
     {
@@ -75,14 +96,33 @@ public sealed class SmtpPeer : IAsyncDisposable
     }
 
     private static bool IsMail(string line) => line.StartsWith(MailMark, StringComparison.Ordinal);
-    private static ReceivedMail Read(string line) => JsonDocument.Parse(line).RootElement.GetProperty("mail").Deserialize<ReceivedMail>(Json)!;
+
+    private static ReceivedMail Read(string line) =>
+        JsonDocument.Parse(line).RootElement.GetProperty("mail").Deserialize<ReceivedMail>(Json)!;
 }
 
 /// <summary>A mail as a stranger's parser understood it.</summary>
 /// <param name="Raw">Its octets, one character each.</param>
 public sealed record ReceivedMail(
-    bool Secure, string? User, string EnvelopeFrom, string[] EnvelopeTo, bool SmtpUtf8, string MessageId, string[] References, string? InReplyTo, DateTimeOffset Date,
-    ReceivedAddress[] From, ReceivedAddress[] To, string Subject, string Text, string? Html, string? AutoSubmitted, string[] Headers, ReceivedPart[] Parts, string Raw);
+    bool Secure,
+    string? User,
+    string EnvelopeFrom,
+    string[] EnvelopeTo,
+    bool SmtpUtf8,
+    string MessageId,
+    string[] References,
+    string? InReplyTo,
+    DateTimeOffset Date,
+    ReceivedAddress[] From,
+    ReceivedAddress[] To,
+    string Subject,
+    string Text,
+    string? Html,
+    string? AutoSubmitted,
+    string[] Headers,
+    ReceivedPart[] Parts,
+    string Raw
+);
 
 public sealed record ReceivedAddress(string Address, string Name);
 

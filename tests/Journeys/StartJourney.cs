@@ -19,9 +19,15 @@ public sealed class StartJourney(Browser browser)
     public async Task The_accessibility_check_finds_what_is_wrong_with_a_page()
     {
         var page = await browser.NewPageAsync("http://127.0.0.1");
-        await page.SetContentAsync("<!DOCTYPE html><html lang='vi'><head><title>Thử</title></head><body><main><h1>Thử</h1><img src='data:,'></main></body></html>");
-        (await Record.ExceptionAsync(page.ShouldBeAccessibleAsync)).ShouldBeOfType<ShouldAssertException>().Message.ShouldContain("image-alt");
-        await page.SetContentAsync("<!DOCTYPE html><html lang='vi'><head><title>Thử</title></head><body><main><h1>Thử</h1><p>Tốt</p></main></body></html>");
+        await page.SetContentAsync(
+            "<!DOCTYPE html><html lang='vi'><head><title>Thử</title></head><body><main><h1>Thử</h1><img src='data:,'></main></body></html>"
+        );
+        (await Record.ExceptionAsync(page.ShouldBeAccessibleAsync))
+            .ShouldBeOfType<ShouldAssertException>()
+            .Message.ShouldContain("image-alt");
+        await page.SetContentAsync(
+            "<!DOCTYPE html><html lang='vi'><head><title>Thử</title></head><body><main><h1>Thử</h1><p>Tốt</p></main></body></html>"
+        );
         await page.ShouldBeAccessibleAsync();
     }
 }

@@ -6,7 +6,11 @@ public sealed class RecentTests
     public void What_was_asked_lately_is_not_worked_out_again()
     {
         var asked = new List<int>();
-        var recent = new Recent<int, int>(4, number => { asked.Add(number); return number * 2; });
+        var recent = new Recent<int, int>(4, number =>
+        {
+            asked.Add(number);
+            return number * 2;
+        });
 
         ((int[])[1, 2, 1, 5, 2, 1, -3]).Select(recent.Of).ToArray().ShouldBe([2, 4, 2, 10, 4, 2, -6]);
         asked.ShouldBe([1, 2, 5, 1, -3], "5 has taken the place of 1");
@@ -15,7 +19,11 @@ public sealed class RecentTests
     [Fact]
     public void Threads_that_share_one_place_each_get_their_own_answer()
     {
-        var recent = new Recent<int, int>(1, number => -number, EqualityComparer<int>.Create((one, other) => one == other, _ => 0));
+        var recent = new Recent<int, int>(
+            1,
+            number => -number,
+            EqualityComparer<int>.Create((one, other) => one == other, _ => 0)
+        );
         ParallelEnumerable.Range(0, 200_000).Count(number => recent.Of(number % 3) != -(number % 3)).ShouldBe(0);
     }
 }

@@ -19,11 +19,13 @@ public sealed class SpellingTests
     [InlineData("𝐐𝐃", 3, "𝐐")]
     [InlineData("ha\u0323", 2, "h")]
     [InlineData("ngắn", 10, "ngắn")]
-    public void A_text_is_never_cut_in_the_middle_of_a_letter(string text, int length, string kept) => Spelling.Cut(text, length).ShouldBe(kept);
+    public void A_text_is_never_cut_in_the_middle_of_a_letter(string text, int length, string kept) =>
+        Spelling.Cut(text, length).ShouldBe(kept);
 
     [Theory]
     [InlineData("Biên bản họp chi bộ lần 2.pdf", 20, "Biên bản họp c…2.pdf")]
     [InlineData("𝐐𝐃𝐐𝐃𝐐𝐃.pdf", 12, "𝐐𝐃𝐐𝐃…pdf")]
     [InlineData("ngắn.pdf", 20, "ngắn.pdf")]
-    public void Of_a_name_that_is_too_long_the_beginning_and_the_ending_stay(string name, int length, string kept) => Spelling.Shorten(name, length).ShouldBe(kept);
+    public void Of_a_name_that_is_too_long_the_beginning_and_the_ending_stay(string name, int length, string kept) =>
+        Spelling.Shorten(name, length).ShouldBe(kept);
 }

@@ -25,8 +25,16 @@ if (string.CompareOrdinal(id, SqlMigrations.Sqlite.Ids[^1]) <= 0)
     Console.Error.WriteLine($"{id} would stand before the latest migration. Check the clock of this machine.");
     return 1;
 }
-Write("Sqlite", sqlite, "Microsoft.EntityFrameworkCore.Sqlite.Design.Internal.SqliteDesignTimeServices, Microsoft.EntityFrameworkCore.Sqlite");
-Write("Postgres", postgres, "Npgsql.EntityFrameworkCore.PostgreSQL.Design.Internal.NpgsqlDesignTimeServices, Npgsql.EntityFrameworkCore.PostgreSQL");
+Write(
+    "Sqlite",
+    sqlite,
+    "Microsoft.EntityFrameworkCore.Sqlite.Design.Internal.SqliteDesignTimeServices, Microsoft.EntityFrameworkCore.Sqlite"
+);
+Write(
+    "Postgres",
+    postgres,
+    "Npgsql.EntityFrameworkCore.PostgreSQL.Design.Internal.NpgsqlDesignTimeServices, Npgsql.EntityFrameworkCore.PostgreSQL"
+);
 return 0;
 
 void Write(string database, DbContext db, string designServices)
@@ -36,15 +44,20 @@ void Write(string database, DbContext db, string designServices)
     var model = db.GetService<IDesignTimeModel>().Model;
     var snapshot = db.GetService<IMigrationsAssembly>().ModelSnapshot!;
     File.WriteAllText(migration, Sql(db, snapshot, model));
-    File.WriteAllText(Path.Combine(folder, $"{snapshot.GetType().Name}.cs"), SnapshotCode(db, snapshot.GetType(), model, designServices));
+    File.WriteAllText(
+        Path.Combine(folder, $"{snapshot.GetType().Name}.cs"),
+        SnapshotCode(db, snapshot.GetType(), model, designServices)
+    );
     Console.WriteLine($"{database}: {Path.GetRelativePath(root.FullName, migration)}");
 }
 
 static string Sql(DbContext db, ModelSnapshot snapshot, IModel model)
 {
     var before = db.GetService<IModelRuntimeInitializer>().Initialize(snapshot.Model);
-    var changes = db.GetService<IMigrationsModelDiffer>().GetDifferences(before.GetRelationalModel(), model.GetRelationalModel());
-    var statements = db.GetService<IMigrationsSqlGenerator>().Generate(changes, model)
+    var changes = db.GetService<IMigrationsModelDiffer>()
+        .GetDifferences(before.GetRelationalModel(), model.GetRelationalModel());
+    var statements = db.GetService<IMigrationsSqlGenerator>()
+        .Generate(changes, model)
         .Select(command => command.CommandText.Trim())
         // SQLite ignores this switch inside a transaction, and the model has no foreign keys
         .Where(statement => !statement.StartsWith("PRAGMA foreign_keys", StringComparison.Ordinal))
@@ -55,7 +68,9 @@ static string Sql(DbContext db, ModelSnapshot snapshot, IModel model)
 static string SnapshotCode(DbContext db, Type snapshot, IModel model, string designServices)
 {
     var services = new ServiceCollection().AddEntityFrameworkDesignTimeServices().AddDbContextDesignTimeServices(db);
-    ((IDesignTimeServices)Activator.CreateInstance(Type.GetType(designServices, throwOnError: true)!)!).ConfigureDesignTimeServices(services);
+    (
+        (IDesignTimeServices)Activator.CreateInstance(Type.GetType(designServices, throwOnError: true)!)!
+    ).ConfigureDesignTimeServices(services);
     using var provider = services.BuildServiceProvider();
     using var scope = provider.CreateScope();
     var generator = scope.ServiceProvider.GetRequiredService<IMigrationsCodeGeneratorSelector>().Select("C#");

@@ -19,21 +19,22 @@ namespace Procedures.Api.Application;
 public static class ApplicationRegistration
 {
     /// <summary>The commands and queries of every subject. Needs the storage.</summary>
-    public static IServiceCollection AddApplication(this IServiceCollection services, IConfiguration configuration) => services
-        .AddUsers(configuration)
-        .AddTimers(configuration)
-        .AddCases()
-        .AddWorkItems()
-        .AddMeetings()
-        .AddRatings()
-        .AddCampaigns()
-        .AddCampaignService()
-        .AddOrganisations()
-        .AddFigures()
-        .AddPapers()
-        .AddOverrides()
-        .AddDesigning()
-        .AddImports(configuration)
-        .AddLists()
-        .AddSetup();
+    public static IServiceCollection AddApplication(this IServiceCollection services, IConfiguration configuration) =>
+        services
+            .AddUsers(configuration)
+            .AddTimers(configuration)
+            .AddCases()
+            .AddWorkItems()
+            .AddMeetings()
+            .AddRatings()
+            .AddCampaigns()
+            .AddCampaignService()
+            .AddOrganisations()
+            .AddFigures()
+            .AddPapers()
+            .AddOverrides()
+            .AddDesigning()
+            .AddImports(configuration)
+            .AddLists()
+            .AddSetup();
 }

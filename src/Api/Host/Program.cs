@@ -55,7 +55,8 @@ try
 
     await using var app = builder.Build();
     app.CheckSettings(serves: line.Command is null);
-    if (line.Command is not null) return await app.Services.RunAsync(line, Console.Out, Console.Error);
+    if (line.Command is not null)
+        return await app.Services.RunAsync(line, Console.Out, Console.Error);
     await app.Services.OwnStorageAsync();
     await app.Services.PrepareStorageAsync();
     await app.Services.SeedDemoAsync();

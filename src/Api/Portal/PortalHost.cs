@@ -40,11 +40,17 @@ public static class PortalHost
     {
         app.UseStatusCodePagesWithReExecute("/status/{0}", createScopeForStatusCodePages: true);
         // a page that does not know the form it was sent answers with nothing, but calls that a page
-        app.Use(async (http, next) =>
-        {
-            await next(http);
-            if (http.Response is { HasStarted: false, StatusCode: StatusCodes.Status400BadRequest, ContentLength: null }) http.Response.ContentType = null;
-        });
+        app.Use(
+            async (http, next) =>
+            {
+                await next(http);
+                if (
+                    http.Response is
+                    { HasStarted: false, StatusCode: StatusCodes.Status400BadRequest, ContentLength: null }
+                )
+                    http.Response.ContentType = null;
+            }
+        );
     }
 
     public static void MapPortal(this WebApplication app)
@@ -57,17 +63,31 @@ public static class PortalHost
         forms.MapPost("/language", ChooseLanguage).AllowAnonymous().DisableAntiforgery();
         forms.MapTyping();
         forms.MapSheets();
-        forms.MapGet("/rules/file/export", (OverrideExchange rules) => OverrideFiles.Download(rules)).RequireAuthorization(Policies.Rules);
+        forms
+            .MapGet("/rules/file/export", (OverrideExchange rules) => OverrideFiles.Download(rules))
+            .RequireAuthorization(Policies.Rules);
         forms.MapPost("/search", Search).RequireAuthorization(Policies.SignedIn);
         forms.MapGet("/sign-in/provider", ProviderSignIn.BeginAsync).AllowAnonymous();
     }
 
     private static IResult ChooseLanguage(HttpContext http, [FromForm] string? language, [FromForm] string? back)
     {
-        http.Response.Cookies.Append(Languages.Cookie, language == "en" ? "en" : "vi", new CookieOptions { MaxAge = TimeSpan.FromDays(365), SameSite = SameSiteMode.Lax, HttpOnly = true, Secure = http.Request.IsHttps, IsEssential = true });
+        http.Response.Cookies.Append(
+            Languages.Cookie,
+            language == "en" ? "en" : "vi",
+            new CookieOptions
+            {
+                MaxAge = TimeSpan.FromDays(365),
+                SameSite = SameSiteMode.Lax,
+                HttpOnly = true,
+                Secure = http.Request.IsHttps,
+                IsEssential = true,
+            }
+        );
         return Results.LocalRedirect(Addresses.Local(back));
     }
 
     /// <summary>The search of the header leads to the list of cases with the words sealed in its address.</summary>
-    private static IResult Search([FromForm] string? q, SealedWords words) => Results.LocalRedirect(Addresses.With("/cases", ("s", words.Seal(q))));
+    private static IResult Search([FromForm] string? q, SealedWords words) =>
+        Results.LocalRedirect(Addresses.With("/cases", ("s", words.Seal(q))));
 }

@@ -8,9 +8,14 @@ namespace Procedures.Api.Portal;
 /// <summary>A page of somebody signed in. It loads one view when it opens; its forms answer a post with a redirect, also to the same page with what is wrong.</summary>
 public abstract class PortalPage : PortalComponent
 {
-    [CascadingParameter] internal HttpContext Http { get; set; } = default!;
-    [Inject] internal NavigationManager Navigation { get; set; } = default!;
-    [Inject] internal PostedBack KeptForms { get; set; } = default!;
+    [CascadingParameter]
+    internal HttpContext Http { get; set; } = default!;
+
+    [Inject]
+    internal NavigationManager Navigation { get; set; } = default!;
+
+    [Inject]
+    internal PostedBack KeptForms { get; set; } = default!;
 
     private protected Viewer Viewer { get; private set; } = default!;
 
@@ -19,7 +24,8 @@ public abstract class PortalPage : PortalComponent
 
     private const string Again = "again";
     private IFormCollection? refusedForm;
-    private bool begun, isThere = true;
+    private bool begun,
+        isThere = true;
 
     /// <summary>Nothing is rendered before the page has loaded: a database that answers later would otherwise find a page without its view.</summary>
     public sealed override async Task SetParametersAsync(ParameterView parameters)
@@ -38,7 +44,8 @@ public abstract class PortalPage : PortalComponent
             await BeginAsync();
         }
         // half a page that is taken away again would be an error of its own
-        if (isThere) await base.SetParametersAsync(ParameterView.Empty);
+        if (isThere)
+            await base.SetParametersAsync(ParameterView.Empty);
     }
 
     private async Task BeginAsync()
@@ -49,7 +56,8 @@ public abstract class PortalPage : PortalComponent
             return;
         }
         Viewer = viewer;
-        if (!IsPost && Http.Request.Query.ContainsKey(Again) && KeptForms.Read(Http, viewer.Account) is { } back) (refusedForm, PostErrors) = back;
+        if (!IsPost && Http.Request.Query.ContainsKey(Again) && KeptForms.Read(Http, viewer.Account) is { } back)
+            (refusedForm, PostErrors) = back;
         await LoadAsync();
     }
 
@@ -58,7 +66,8 @@ public abstract class PortalPage : PortalComponent
     /// <summary>Redirects after a post: reloading a page never sends a form twice.</summary>
     protected void Go(string address)
     {
-        if (IsPost) KeptForms.Forget(Http);
+        if (IsPost)
+            KeptForms.Forget(Http);
         Navigation.NavigateTo(address);
     }
 
@@ -73,7 +82,8 @@ public abstract class PortalPage : PortalComponent
     /// <summary>Answers a post with the same page and everything typed, at another stage of it. A form too long for a redirect is shown at once.</summary>
     private protected void ShowAgain(string stage, IFormCollection? form = null, string at = "")
     {
-        if (KeptForms.Keep(Http, form ?? Posted, Viewer.Account, PostErrors)) Navigation.NavigateTo(Http.WithQuery(Again, stage) + at);
+        if (KeptForms.Keep(Http, form ?? Posted, Viewer.Account, PostErrors))
+            Navigation.NavigateTo(Http.WithQuery(Again, stage) + at);
     }
 
     /// <summary>The stage that the page is shown again at; null where nothing was posted here.</summary>
@@ -89,6 +99,8 @@ public abstract class PortalPage : PortalComponent
     }
 
     /// <summary>What is in the form: just posted, or refused and shown again.</summary>
-    protected IFormCollection Posted => Http.Request.HasFormContentType ? Http.Request.Form : refusedForm ?? FormCollection.Empty;
+    protected IFormCollection Posted =>
+        Http.Request.HasFormContentType ? Http.Request.Form : refusedForm ?? FormCollection.Empty;
+
     protected string? PostedWord(string name) => Posted[name].ToString() is { Length: > 0 } word ? word.Trim() : null;
 }

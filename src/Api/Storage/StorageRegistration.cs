@@ -32,10 +32,19 @@ public static class StorageRegistration
     /// </summary>
     public static IServiceCollection AddStorage(this IServiceCollection services, IConfiguration configuration)
     {
-        var workflows = configuration["Workflows"] is { Length: > 0 } folder ? folder : Path.Combine(AppContext.BaseDirectory, "workflows");
-        services.AddSingleton<IStore>(provider => configuration["Database:Postgres"] is { Length: > 0 } connection
-            ? new PostgresStore(connection, provider.GetService<ICommandWatch>())
-            : new SqliteStore(configuration["Database:Sqlite"] is { Length: > 0 } file ? file : Path.Combine("data", "procedures.db"), provider.GetService<ICommandWatch>()));
+        var workflows = configuration["Workflows"] is { Length: > 0 } folder
+            ? folder
+            : Path.Combine(AppContext.BaseDirectory, "workflows");
+        services.AddSingleton<IStore>(provider =>
+            configuration["Database:Postgres"] is { Length: > 0 } connection
+                ? new PostgresStore(connection, provider.GetService<ICommandWatch>())
+                : new SqliteStore(
+                    configuration["Database:Sqlite"] is { Length: > 0 } file
+                        ? file
+                        : Path.Combine("data", "procedures.db"),
+                    provider.GetService<ICommandWatch>()
+                )
+        );
         services.AddSingleton<IDatabase>(Store);
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton(_ => new ShippedFiles(workflows, configuration["Province"]));
@@ -81,14 +90,22 @@ public static class StorageRegistration
         services.AddSingleton<FileStore>();
         services.AddSingleton<IdempotencyStore>();
         services.AddSingleton(provider => new CaseRunner(
-            Store(provider), provider.GetRequiredService<ReferenceDataCache>(), provider.GetRequiredService<SettingStore>(), provider.GetRequiredService<CaseClock>())
+            Store(provider),
+            provider.GetRequiredService<ReferenceDataCache>(),
+            provider.GetRequiredService<SettingStore>(),
+            provider.GetRequiredService<CaseClock>()
+        )
         {
             TreeChanged = () => provider.GetService<IWorkRouter>()?.SoonAsync() ?? Task.CompletedTask,
         });
         services.AddSingleton<CaseDryRun>();
         services.AddSingleton<UnitPathStore>();
         services.AddSingleton<PersonStore>();
-        services.AddSingleton(provider => new ScenarioStore(Store(provider), Time(provider), provider.GetRequiredService<ShippedFiles>().Folder));
+        services.AddSingleton(provider => new ScenarioStore(
+            Store(provider),
+            Time(provider),
+            provider.GetRequiredService<ShippedFiles>().Folder
+        ));
         services.AddSingleton<Verification>();
         services.AddSingleton<CampaignStore>();
         services.AddSingleton<SubCaseStore>();
@@ -125,25 +142,34 @@ public static class StorageRegistration
         await new StoredSpelling(Store(services), settings).RenewAsync(cancel);
         await services.GetRequiredService<CaseClock>().LoadAsync(settings, cancel);
         await services.GetRequiredService<ReferenceDataCache>().RefreshAsync(cancel);
-        await services.GetRequiredService<DefinitionStore>().ImportFilesAsync(services.GetRequiredService<ShippedFiles>().Folder, cancel);
+        await services
+            .GetRequiredService<DefinitionStore>()
+            .ImportFilesAsync(services.GetRequiredService<ShippedFiles>().Folder, cancel);
     }
 
     /// <summary>Before <see cref="PrepareStorageAsync"/>: this host is going to serve from the database.</summary>
-    public static Task OwnStorageAsync(this IServiceProvider services, CancellationToken cancel = default) => Store(services).OwnAsync(cancel);
+    public static Task OwnStorageAsync(this IServiceProvider services, CancellationToken cancel = default) =>
+        Store(services).OwnAsync(cancel);
 
     /// <summary>For what reads a database that must be there: without it <see cref="PrepareStorageAsync"/> would make an empty one.</summary>
     public static async Task RequireStorageAsync(this IServiceProvider services, CancellationToken cancel = default)
     {
-        if (!await Store(services).ExistsAsync(cancel)) throw Backups.Absent();
+        if (!await Store(services).ExistsAsync(cancel))
+            throw Backups.Absent();
     }
 
     public static IDataProtectionBuilder AddKeysFromStorage(this IDataProtectionBuilder builder)
     {
-        builder.Services.AddSingleton<IConfigureOptions<KeyManagementOptions>>(provider =>
-            new ConfigureOptions<KeyManagementOptions>(options => options.XmlRepository = new StoredKeys(Store(provider))));
+        builder.Services.AddSingleton<IConfigureOptions<KeyManagementOptions>>(
+            provider => new ConfigureOptions<KeyManagementOptions>(options =>
+                options.XmlRepository = new StoredKeys(Store(provider))
+            )
+        );
         return builder;
     }
 
     private static IStore Store(IServiceProvider provider) => provider.GetRequiredService<IStore>();
-    private static TimeProvider Time(IServiceProvider provider) => provider.GetService<TimeProvider>() ?? TimeProvider.System;
+
+    private static TimeProvider Time(IServiceProvider provider) =>
+        provider.GetService<TimeProvider>() ?? TimeProvider.System;
 }

@@ -25,11 +25,31 @@ export interface Vocabulary {
   readonly today: string;
 }
 
-export interface RuleValue { readonly words: Text; readonly short?: Text | null; readonly from: string; readonly to: string | null; readonly state: 'confirmed' | 'reported' | 'assumed'; readonly basis: string | null }
-export interface Rule extends Option { readonly kind: string; readonly values: readonly RuleValue[] }
-export interface EffectKind { readonly kind: string; readonly label: Text; readonly values: readonly { readonly name: string; readonly type: string; readonly label: Text }[] }
-export interface RecordKind extends Option { readonly values: EffectKind['values'] }
-export interface SystemPath { readonly path: string; readonly type: string; readonly label: Text }
+export interface RuleValue {
+  readonly words: Text;
+  readonly short?: Text | null;
+  readonly from: string;
+  readonly to: string | null;
+  readonly state: 'confirmed' | 'reported' | 'assumed';
+  readonly basis: string | null;
+}
+export interface Rule extends Option {
+  readonly kind: string;
+  readonly values: readonly RuleValue[];
+}
+export interface EffectKind {
+  readonly kind: string;
+  readonly label: Text;
+  readonly values: readonly { readonly name: string; readonly type: string; readonly label: Text }[];
+}
+export interface RecordKind extends Option {
+  readonly values: EffectKind['values'];
+}
+export interface SystemPath {
+  readonly path: string;
+  readonly type: string;
+  readonly label: Text;
+}
 
 export const vocabulary = (): Promise<Vocabulary> => get<Vocabulary>('/api/designer/vocabulary');
 

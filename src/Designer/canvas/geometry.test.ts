@@ -16,7 +16,11 @@ describe('the drawing of a procedure', () => {
   it.each(['admission', 'recognition'])('is the same here and on a case: %s', async (procedure) => {
     const { cards, lines } = geometryOf(read(`workflows/${procedure}/workflow.json`) as Workflow, kinds);
     const rows = [
-      ...cards.map(({ activity, card, x, y }) => [activity.id, x, y, card.width, card.height, ...card.ports.map((port) => port.id)].join(' ')).toSorted(),
+      ...cards
+        .map(({ activity, card, x, y }) =>
+          [activity.id, x, y, card.width, card.height, ...card.ports.map((port) => port.id)].join(' '),
+        )
+        .toSorted(),
       ...lines.map(({ id, points }) => `${id} ${rounded(points)}`).toSorted(),
     ];
     await expect(`${rows.join('\n')}\n`).toMatchFileSnapshot(join(root, `tests/Examples/drawings/${procedure}.txt`));

@@ -25,15 +25,29 @@ function towards(from: Point, to: Point, most: number): Point {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   if (length === 0) return from;
   const share = Math.min(most, length / 2) / length;
-  return { x: Math.round((from.x + (to.x - from.x) * share) * 10) / 10, y: Math.round((from.y + (to.y - from.y) * share) * 10) / 10 };
+  return {
+    x: Math.round((from.x + (to.x - from.x) * share) * 10) / 10,
+    y: Math.round((from.y + (to.y - from.y) * share) * 10) / 10,
+  };
 }
 
 /** How a line runs from a port (below its card, or beside it for the overdue road) to the top of a card. */
-export function route(source: Point, target: Point, bends: readonly Point[], sideways: boolean, lane: number): readonly Point[] {
+export function route(
+  source: Point,
+  target: Point,
+  bends: readonly Point[],
+  sideways: boolean,
+  lane: number,
+): readonly Point[] {
   if (bends.length > 0) return [source, ...(sideways ? [{ x: source.x + 24, y: source.y }] : []), ...bends, target];
   if (sideways) {
-    const x = Math.max(source.x + 24 + lane * 8, target.x > source.x ? Math.min(target.x, source.x + 60) : source.x + 24);
-    return target.y > source.y ? [source, { x, y: source.y }, { x, y: target.y - 22 }, { x: target.x, y: target.y - 22 }, target] : back(source, target, lane, true);
+    const x = Math.max(
+      source.x + 24 + lane * 8,
+      target.x > source.x ? Math.min(target.x, source.x + 60) : source.x + 24,
+    );
+    return target.y > source.y
+      ? [source, { x, y: source.y }, { x, y: target.y - 22 }, { x: target.x, y: target.y - 22 }, target]
+      : back(source, target, lane, true);
   }
   if (target.y < source.y + 28) return back(source, target, lane, false);
   if (Math.abs(source.x - target.x) < 2) return [source, target];
@@ -46,7 +60,13 @@ export function route(source: Point, target: Point, bends: readonly Point[], sid
 function back(source: Point, target: Point, lane: number, sideways: boolean): readonly Point[] {
   const x = Math.max(source.x, target.x) + 170 + (lane % 6) * 12;
   const start = sideways ? [source] : [source, { x: source.x, y: source.y + 14 }];
-  return [...start, { x, y: sideways ? source.y : source.y + 14 }, { x, y: target.y - 18 }, { x: target.x, y: target.y - 18 }, target];
+  return [
+    ...start,
+    { x, y: sideways ? source.y : source.y + 14 },
+    { x, y: target.y - 18 },
+    { x: target.x, y: target.y - 18 },
+    target,
+  ];
 }
 
 /** The point half way along. */
@@ -56,7 +76,11 @@ export function middle(points: readonly Point[]): Point {
   let left = lengths.reduce((sum, each) => sum + each, 0) / 2;
   for (const [index, piece] of pieces.entries()) {
     const length = lengths[index] ?? 0;
-    if (left <= length && length > 0) return { x: piece.from.x + ((piece.to.x - piece.from.x) * left) / length, y: piece.from.y + ((piece.to.y - piece.from.y) * left) / length };
+    if (left <= length && length > 0)
+      return {
+        x: piece.from.x + ((piece.to.x - piece.from.x) * left) / length,
+        y: piece.from.y + ((piece.to.y - piece.from.y) * left) / length,
+      };
     left -= length;
   }
   return points[0] ?? { x: 0, y: 0 };

@@ -2,7 +2,12 @@ import type { Point } from '../model/workflow';
 
 export type Direction = 'up' | 'down' | 'left' | 'right';
 
-const axes: Readonly<Record<Direction, Point>> = { up: { x: 0, y: -1 }, down: { x: 0, y: 1 }, left: { x: -1, y: 0 }, right: { x: 1, y: 0 } };
+const axes: Readonly<Record<Direction, Point>> = {
+  up: { x: 0, y: -1 },
+  down: { x: 0, y: 1 },
+  left: { x: -1, y: 0 },
+  right: { x: 1, y: 0 },
+};
 
 /** The nearest in a direction: what lies straight ahead before what lies aside. */
 export function nearest(from: Point, direction: Direction, places: ReadonlyMap<string, Point>): string | undefined {

@@ -4,16 +4,33 @@ import { labelOf } from '../model/workflow';
 import type { Drawing, Step } from './drawing';
 
 /** Something wrong with a drawing: the step (null: the procedure's own part) and the JSON path inside it, so that a click leads to the field. Errors block publishing. */
-export interface Problem { readonly check: string; readonly severity: 'error' | 'warning'; readonly node: string | null; readonly path: string; readonly text: Text }
+export interface Problem {
+  readonly check: string;
+  readonly severity: 'error' | 'warning';
+  readonly node: string | null;
+  readonly path: string;
+  readonly text: Text;
+}
 
 /** One thing that can be wrong. The host has the same check, and many more; both are held to tests/Examples/checks. */
-export interface Check { readonly id: string; readonly find: (drawing: Drawing) => readonly Problem[] }
+export interface Check {
+  readonly id: string;
+  readonly find: (drawing: Drawing) => readonly Problem[];
+}
 
 type Found = Omit<Problem, 'check'>;
 
-export const check = (id: string, find: (drawing: Drawing) => readonly Found[]): Check => ({ id, find: (drawing) => find(drawing).map((found) => ({ check: id, ...found })) });
+export const check = (id: string, find: (drawing: Drawing) => readonly Found[]): Check => ({
+  id,
+  find: (drawing) => find(drawing).map((found) => ({ check: id, ...found })),
+});
 
-export const error = (node: string | null, path: string, vi: string, en: string): Found => ({ severity: 'error', node, path, text: text(vi, en) });
+export const error = (node: string | null, path: string, vi: string, en: string): Found => ({
+  severity: 'error',
+  node,
+  path,
+  text: text(vi, en),
+});
 
 /** "Thẩm định", and in English where it has one. */
 export const nameOf = (step: Step): { readonly vi: string; readonly en: string } => {

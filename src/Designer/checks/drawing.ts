@@ -28,14 +28,33 @@ export interface Drawing {
 }
 
 export function drawingOf(workflow: Workflow, kinds: Kinds): Drawing {
-  const steps = new Map(activitiesOf(workflow).map((activity) => [activity.id, stepOf(activity, kinds.get(activity.type))]));
-  const lines = connectionsOf(workflow).map((connection) => ({ from: connection.source.activity, port: portOf(connection), to: connection.target.activity }))
-    .filter((line) => steps.has(line.to) && (line.port === Overdue ? steps.has(line.from) : steps.get(line.from)?.ports.includes(line.port) === true));
+  const steps = new Map(
+    activitiesOf(workflow).map((activity) => [activity.id, stepOf(activity, kinds.get(activity.type))]),
+  );
+  const lines = connectionsOf(workflow)
+    .map((connection) => ({
+      from: connection.source.activity,
+      port: portOf(connection),
+      to: connection.target.activity,
+    }))
+    .filter(
+      (line) =>
+        steps.has(line.to) &&
+        (line.port === Overdue ? steps.has(line.from) : steps.get(line.from)?.ports.includes(line.port) === true),
+    );
   const connected = new Set(lines.map((line) => `${line.from}:${line.port}`));
   const procedure = procedureOf(workflow);
-  const first = activitiesOf(workflow).find((activity) => activity.type === 'Elsa.Start') ?? activitiesOf(workflow).find((activity) => !lines.some((line) => line.to === activity.id));
-  const roads = new Map<string, string[]>([...steps.values()].map((step) =>
-    [step.id, step.isHuman ? [...step.outcomes.flatMap((outcome) => stringsOf(outcome['returnsTo'])), stringOf(inputOf(step, 'reroute'))] : []]));
+  const first =
+    activitiesOf(workflow).find((activity) => activity.type === 'Elsa.Start') ??
+    activitiesOf(workflow).find((activity) => !lines.some((line) => line.to === activity.id));
+  const roads = new Map<string, string[]>(
+    [...steps.values()].map((step) => [
+      step.id,
+      step.isHuman
+        ? [...step.outcomes.flatMap((outcome) => stringsOf(outcome['returnsTo'])), stringOf(inputOf(step, 'reroute'))]
+        : [],
+    ]),
+  );
   for (const line of lines) roads.get(line.from)?.push(line.to);
   const reachable = new Set<string>();
   const open = [first?.id ?? '', ...objectsOf(procedure['interrupts']).map((one) => stringOf(one['goTo']))];
@@ -44,20 +63,38 @@ export function drawingOf(workflow: Workflow, kinds: Kinds): Drawing {
     reachable.add(id);
     open.push(...(roads.get(id) ?? []));
   }
-  return { procedure, steps, reachable, isConnected: (step, port) => connected.has(`${step}:${port}`), hasStepBefore: (step) => stepsBefore(workflow, step, kinds).length > 0 };
+  return {
+    procedure,
+    steps,
+    reachable,
+    isConnected: (step, port) => connected.has(`${step}:${port}`),
+    hasStepBefore: (step) => stepsBefore(workflow, step, kinds).length > 0,
+  };
 }
 
 function stepOf(activity: Activity, kind: StepKind | undefined): Step {
   const isHuman = kind?.isHuman === true;
   return {
-    id: activity.id, activity, kind, isHuman,
+    id: activity.id,
+    activity,
+    kind,
+    isHuman,
     outcomes: kind !== undefined && isHuman ? outcomesOf(activity, kind) : [],
     fields: isHuman ? objectsOf(unwrapped(activity['fields'])) : [],
-    ports: kind === undefined ? [] : portsOf(activity, kind).filter((port) => port.kind !== 'overdue').map((port) => port.id),
+    ports:
+      kind === undefined
+        ? []
+        : portsOf(activity, kind)
+            .filter((port) => port.kind !== 'overdue')
+            .map((port) => port.id),
   };
 }
 
-export const outcomeOf = (step: Step, id: string): JsonObject | undefined => step.outcomes.find((outcome) => outcome['id'] === id);
+export const outcomeOf = (step: Step, id: string): JsonObject | undefined =>
+  step.outcomes.find((outcome) => outcome['id'] === id);
 /** The place of an outcome in the file; the list itself when it is the kind's own. */
-export const outcomePath = (step: Step, id: string): string => { const index = objectsOf(unwrapped(step.activity['outcomes'])).findIndex((outcome) => outcome['id'] === id); return index < 0 ? 'outcomes' : `outcomes[${index}]`; };
+export const outcomePath = (step: Step, id: string): string => {
+  const index = objectsOf(unwrapped(step.activity['outcomes'])).findIndex((outcome) => outcome['id'] === id);
+  return index < 0 ? 'outcomes' : `outcomes[${index}]`;
+};
 export const inputOf = (step: Step, property: string): Json | undefined => unwrapped(step.activity[property]);

@@ -6,8 +6,27 @@ import { inputOf } from './drawing';
 export const stepWithoutWho = check('step-without-who', ({ steps, procedure }) => {
   const start = objectOf(procedure['start']);
   return [
-    ...[...steps.values()].filter((step) => step.isHuman && !(step.kind?.unattended !== undefined && inputOf(step, 'who') === undefined) && listOf(inputOf(step, 'who')).length === 0 && !isObject(inputOf(step, 'who'))).map((step) =>
-      error(step.id, 'who', `Bước “${nameOf(step).vi}” chưa có người xử lý.`, `Nobody handles the step “${nameOf(step).en}”.`)),
-    ...(listOf(start['who']).length === 0 && !isObject(start['who']) && !isObject(start['daily']) && listOf(start['openings']).length === 0 ? [error(null, 'start.who', 'Chưa chọn ai được mở hồ sơ.', 'Nobody may open a case.')] : []),
+    ...[...steps.values()]
+      .filter(
+        (step) =>
+          step.isHuman &&
+          !(step.kind?.unattended !== undefined && inputOf(step, 'who') === undefined) &&
+          listOf(inputOf(step, 'who')).length === 0 &&
+          !isObject(inputOf(step, 'who')),
+      )
+      .map((step) =>
+        error(
+          step.id,
+          'who',
+          `Bước “${nameOf(step).vi}” chưa có người xử lý.`,
+          `Nobody handles the step “${nameOf(step).en}”.`,
+        ),
+      ),
+    ...(listOf(start['who']).length === 0 &&
+    !isObject(start['who']) &&
+    !isObject(start['daily']) &&
+    listOf(start['openings']).length === 0
+      ? [error(null, 'start.who', 'Chưa chọn ai được mở hồ sơ.', 'Nobody may open a case.')]
+      : []),
   ];
 });

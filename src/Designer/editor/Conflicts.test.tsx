@@ -17,28 +17,54 @@ const first = emptyWorkflow('thu', 'Đầu', 'T');
 /** A server on which somebody else has saved in the meantime. */
 function begin(theirs: Workflow): { readonly session: Session; readonly saved: () => Workflow } {
   let stored = { workflow: theirs, revision: '"2"' };
-  vi.stubGlobal('fetch', () => Promise.resolve(new Response(JSON.stringify(stored.workflow), { headers: { ETag: stored.revision } })));
+  vi.stubGlobal('fetch', () =>
+    Promise.resolve(new Response(JSON.stringify(stored.workflow), { headers: { ETag: stored.revision } })),
+  );
   const save = ({ workflow, revision }: Draft): Promise<Draft> => {
     if (revision !== stored.revision) return Promise.reject(new ApiFailure('stale', 'stale-draft', []));
     stored = { workflow, revision: `"${Number(stored.revision.replaceAll('"', '')) + 1}"` };
     return Promise.resolve(stored);
   };
   let saving: Autosave | undefined = undefined;
-  const session = sessionOf(first, { kind: 'saved', at: undefined }, (workflow) => saving?.changed(workflow), { undone: '', redone: '' });
-  const started = autosave({ save, keeper: keeperOf('thu'), revision: '"1"', opened: first, tell: (state) => act(() => session.tell(state)), saved: () => undefined });
+  const session = sessionOf(first, { kind: 'saved', at: undefined }, (workflow) => saving?.changed(workflow), {
+    undone: '',
+    redone: '',
+  });
+  const started = autosave({
+    save,
+    keeper: keeperOf('thu'),
+    revision: '"1"',
+    opened: first,
+    tell: (state) => act(() => session.tell(state)),
+    saved: () => undefined,
+  });
   saving = started;
-  render(<SurroundingsContext value={surroundings}><SessionContext value={session}><Drafts id="thu" saving={started} kept={undefined} done={() => undefined} /></SessionContext></SurroundingsContext>);
+  render(
+    <SurroundingsContext value={surroundings}>
+      <SessionContext value={session}>
+        <Drafts id="thu" saving={started} kept={undefined} done={() => undefined} />
+      </SessionContext>
+    </SurroundingsContext>,
+  );
   return { session, saved: () => stored.workflow };
 }
 
-beforeEach(() => { vi.useFakeTimers({ shouldAdvanceTime: true }); localStorage.clear(); });
-afterEach(() => { vi.useRealTimers(); vi.unstubAllGlobals(); });
+beforeEach(() => {
+  vi.useFakeTimers({ shouldAdvanceTime: true });
+  localStorage.clear();
+});
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
 
 it('takes in what another has changed elsewhere, says so, and saves both', async () => {
   const { session, saved } = begin({ ...first, description: 'Của họ' });
   act(() => session.edit((workflow) => ({ ...workflow, name: 'Của tôi' })));
   expect(await screen.findByText(/đã gộp vào đây: Đổi mô tả của quy trình/)).toBeDefined();
-  await vi.waitFor(() => expect([saved().name, saved().description, session.state().save.kind]).toEqual(['Của tôi', 'Của họ', 'saved']));
+  await vi.waitFor(() =>
+    expect([saved().name, saved().description, session.state().save.kind]).toEqual(['Của tôi', 'Của họ', 'saved']),
+  );
   expect(screen.queryByRole('dialog')).toBeNull();
 });
 

@@ -17,17 +17,28 @@ export function Problems({ found, show }: { readonly found: Found; readonly show
   };
   return (
     <>
-      {found.all.length === 0 ? <p className="problems-none"><Icon name="circleCheck" />{t('Không có điểm nào cần xem.', 'Nothing to look at.')}</p> : <ul className="problems-list">
-        {found.all.map((problem, index) => (
-          <li key={index}>
-            <button type="button" className={problem.severity} onClick={() => open(problem)}>
-              <span className={`tag ${problem.severity === 'error' ? 'late' : 'soon'}`}>{problem.severity === 'error' ? t('Phải sửa', 'Must be mended') : t('Nên xem', 'Worth a look')}</span>
-              <span className="problem-step">{problem.node === null ? t('Quy trình', 'Procedure') : stepName(workflow, problem.node)}</span>
-              <span className="problem-text">{words(problem.text)}</span>
-            </button>
-          </li>
-        ))}
-      </ul>}
+      {found.all.length === 0 ? (
+        <p className="problems-none">
+          <Icon name="circleCheck" />
+          {t('Không có điểm nào cần xem.', 'Nothing to look at.')}
+        </p>
+      ) : (
+        <ul className="problems-list">
+          {found.all.map((problem, index) => (
+            <li key={index}>
+              <button type="button" className={problem.severity} onClick={() => open(problem)}>
+                <span className={`tag ${problem.severity === 'error' ? 'late' : 'soon'}`}>
+                  {problem.severity === 'error' ? t('Phải sửa', 'Must be mended') : t('Nên xem', 'Worth a look')}
+                </span>
+                <span className="problem-step">
+                  {problem.node === null ? t('Quy trình', 'Procedure') : stepName(workflow, problem.node)}
+                </span>
+                <span className="problem-text">{words(problem.text)}</span>
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
       {found.untranslated > 0 && <Untranslated count={found.untranslated} />}
     </>
   );
@@ -38,11 +49,25 @@ function Untranslated({ count }: { readonly count: number }) {
   const english = useEnglish();
   return (
     <p className="untranslated">
-      <span>{t(`Chưa có tiếng Anh: ${number(count)} chỗ. Người xem bản tiếng Anh thấy chữ tiếng Việt ở đó.`, `Without English: ${number(count)}. Who reads English sees the Vietnamese words there.`)}</span>
-      <button type="button" className="pick small" aria-pressed={english} onClick={() => showEnglish(!english)}>{english ? t('Thôi liệt kê', 'Do not list them') : t('Liệt kê từng chỗ', 'List them')}</button>
+      <span>
+        {t(
+          `Chưa có tiếng Anh: ${number(count)} chỗ. Người xem bản tiếng Anh thấy chữ tiếng Việt ở đó.`,
+          `Without English: ${number(count)}. Who reads English sees the Vietnamese words there.`,
+        )}
+      </span>
+      <button type="button" className="pick small" aria-pressed={english} onClick={() => showEnglish(!english)}>
+        {english ? t('Thôi liệt kê', 'Do not list them') : t('Liệt kê từng chỗ', 'List them')}
+      </button>
     </p>
   );
 }
 
 export const problemCount = (found: Found): string =>
-  found.all.length === 0 ? t('Không có lỗi', 'No errors') : [found.errors > 0 ? t(`${found.errors} phải sửa`, `${found.errors} to mend`) : '', found.warnings > 0 ? t(`${found.warnings} nên xem`, `${found.warnings} to look at`) : ''].filter(Boolean).join(', ');
+  found.all.length === 0
+    ? t('Không có lỗi', 'No errors')
+    : [
+        found.errors > 0 ? t(`${found.errors} phải sửa`, `${found.errors} to mend`) : '',
+        found.warnings > 0 ? t(`${found.warnings} nên xem`, `${found.warnings} to look at`) : '',
+      ]
+        .filter(Boolean)
+        .join(', ');

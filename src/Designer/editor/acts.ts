@@ -1,5 +1,18 @@
 import { layout } from '../canvas/layout';
-import { add, addAfter, clear, connect, copied, describeStep, disconnect, insertOn, paste, readClip, remove, stepOf } from '../model/edits';
+import {
+  add,
+  addAfter,
+  clear,
+  connect,
+  copied,
+  describeStep,
+  disconnect,
+  insertOn,
+  paste,
+  readClip,
+  remove,
+  stepOf,
+} from '../model/edits';
 import type { Edit } from '../model/edits';
 import { Pitch } from '../model/edits';
 import type { Port } from '../model/kinds';
@@ -13,7 +26,11 @@ import { workflowOf } from './session';
 
 /** What a person does at the designer, by intent: canvas, outline, palette and keyboard all call these. Each is said aloud. */
 export interface Acts {
-  readonly addKind: (type: string, at?: Point, from?: { readonly step: string; readonly port: string }) => string | undefined;
+  readonly addKind: (
+    type: string,
+    at?: Point,
+    from?: { readonly step: string; readonly port: string },
+  ) => string | undefined;
   readonly addAfterChosen: (type: string) => string | undefined;
   readonly insertOnLine: (line: string, type: string) => string | undefined;
   readonly connectTo: (from: string, port: string, to: string) => void;
@@ -30,7 +47,11 @@ export function actsOf(session: Session, { kinds }: Surroundings): Acts {
   const now = (): Workflow => workflowOf(session.state());
   const name = (id: string): string => words(describeStep(now(), id));
 
-  const put = (type: string, edit: (workflow: Workflow, step: ReturnType<typeof stepOf>) => Edit, at: Point = { x: 0, y: 0 }): string | undefined => {
+  const put = (
+    type: string,
+    edit: (workflow: Workflow, step: ReturnType<typeof stepOf>) => Edit,
+    at: Point = { x: 0, y: 0 },
+  ): string | undefined => {
     const kind = kinds.get(type);
     if (kind === undefined || session.state().heldBy !== undefined) return undefined;
     const step = stepOf(now(), kind, at);
@@ -40,11 +61,22 @@ export function actsOf(session: Session, { kinds }: Surroundings): Acts {
   };
 
   const acts: Acts = {
-    addKind: (type, at, from) => put(type, (workflow, step) => (before) => {
-      const low = Math.max(0, ...activitiesOf(workflow).map((each) => positionOf(each).y));
-      const placed = add({ ...step, metadata: { ...step.metadata, designer: { position: at ?? clear(workflow, { x: 0, y: low + Pitch }), size: { width: 0, height: 0 } } } })(before);
-      return from === undefined ? placed : connect(from.step, from.port, step.id)(placed);
-    }, at),
+    addKind: (type, at, from) =>
+      put(
+        type,
+        (workflow, step) => (before) => {
+          const low = Math.max(0, ...activitiesOf(workflow).map((each) => positionOf(each).y));
+          const placed = add({
+            ...step,
+            metadata: {
+              ...step.metadata,
+              designer: { position: at ?? clear(workflow, { x: 0, y: low + Pitch }), size: { width: 0, height: 0 } },
+            },
+          })(before);
+          return from === undefined ? placed : connect(from.step, from.port, step.id)(placed);
+        },
+        at,
+      ),
     addAfterChosen: (type) => {
       const id = session.state().chosen.at(-1) ?? endOf(now());
       return id === undefined ? acts.addKind(type) : put(type, (_, step) => addAfter(id, step, kinds));
@@ -53,7 +85,11 @@ export function actsOf(session: Session, { kinds }: Surroundings): Acts {
       const found = connectionsOf(now()).find((each) => lineId(each) === line);
       return found === undefined ? undefined : put(type, (_, step) => insertOn(found, step, kinds));
     },
-    connectTo: (from, port, to) => session.edit(connect(from, port, to), t(`Đã nối ${name(from)} đến ${name(to)}`, `Connected ${name(from)} to ${name(to)}`)),
+    connectTo: (from, port, to) =>
+      session.edit(
+        connect(from, port, to),
+        t(`Đã nối ${name(from)} đến ${name(to)}`, `Connected ${name(from)} to ${name(to)}`),
+      ),
     removeChosen: () => {
       const { chosen, line } = session.state();
       if (line !== undefined) {
@@ -62,7 +98,12 @@ export function actsOf(session: Session, { kinds }: Surroundings): Acts {
       } else if (chosen.length > 0) {
         const [first] = chosen;
         const next = connectionsOf(now()).find((each) => each.target.activity === first)?.source.activity;
-        session.edit(remove(new Set(chosen)), chosen.length === 1 && first !== undefined ? t(`Đã xóa bước ${name(first)}`, `Removed step ${name(first)}`) : t(`Đã xóa ${chosen.length} bước`, `Removed ${chosen.length} steps`));
+        session.edit(
+          remove(new Set(chosen)),
+          chosen.length === 1 && first !== undefined
+            ? t(`Đã xóa bước ${name(first)}`, `Removed step ${name(first)}`)
+            : t(`Đã xóa ${chosen.length} bước`, `Removed ${chosen.length} steps`),
+        );
         session.choose(next !== undefined && activityOf(now(), next) !== undefined ? [next] : []);
       }
     },
@@ -77,7 +118,7 @@ export function actsOf(session: Session, { kinds }: Surroundings): Acts {
       acts.removeChosen();
     },
     pasteClip: async (given) => {
-      const clip = readClip(given ?? await navigator.clipboard.readText().catch(() => ''));
+      const clip = readClip(given ?? (await navigator.clipboard.readText().catch(() => '')));
       if (clip === undefined) {
         session.say(t('Bộ nhớ tạm không có bước nào của quy trình', 'The clipboard holds no steps of a procedure'));
         return;

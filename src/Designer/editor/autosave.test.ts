@@ -9,30 +9,51 @@ import { autosave, keeperOf } from './autosave';
 const named = (name: string): Workflow => ({ ...emptyWorkflow('thu', name, 'T') });
 
 /** A server that holds one draft, guards it by its revision, knows what it has already, and can be out of reach, or its answers lost. */
-function server(): { readonly save: (draft: Draft) => Promise<Draft>; trouble: 'offline' | 'signed-out' | 'answer-lost' | undefined; name: string; revision: number; saves: number } {
+function server(): {
+  readonly save: (draft: Draft) => Promise<Draft>;
+  trouble: 'offline' | 'signed-out' | 'answer-lost' | undefined;
+  name: string;
+  revision: number;
+  saves: number;
+} {
   const own = {
-    trouble: undefined as 'offline' | 'signed-out' | 'answer-lost' | undefined, name: '', revision: 1, saves: 0,
+    trouble: undefined as 'offline' | 'signed-out' | 'answer-lost' | undefined,
+    name: '',
+    revision: 1,
+    saves: 0,
     save: ({ workflow, revision }: Draft): Promise<Draft> => {
-      if (own.trouble !== undefined && own.trouble !== 'answer-lost') return Promise.reject(new ApiFailure(own.trouble, own.trouble, []));
+      if (own.trouble !== undefined && own.trouble !== 'answer-lost')
+        return Promise.reject(new ApiFailure(own.trouble, own.trouble, []));
       if (own.name === workflow.name) return Promise.resolve({ workflow, revision: `"${own.revision}"` });
       if (revision !== `"${own.revision}"`) return Promise.reject(new ApiFailure('stale', 'stale-draft', []));
       own.saves++;
       own.name = workflow.name;
       own.revision++;
-      return own.trouble === 'answer-lost' ? Promise.reject(new ApiFailure('broken', 'gateway', [])) : Promise.resolve({ workflow, revision: `"${own.revision}"` });
+      return own.trouble === 'answer-lost'
+        ? Promise.reject(new ApiFailure('broken', 'gateway', []))
+        : Promise.resolve({ workflow, revision: `"${own.revision}"` });
     },
   };
   return own;
 }
 
 describe('the draft saves itself', () => {
-  beforeEach(() => { vi.useFakeTimers(); localStorage.clear(); });
+  beforeEach(() => {
+    vi.useFakeTimers();
+    localStorage.clear();
+  });
   afterEach(() => vi.useRealTimers());
 
   const begin = (host = server()) => {
     const told: SaveState[] = [];
     const keeper = keeperOf('thu');
-    const saving = autosave({ save: host.save, keeper, revision: '"1"', tell: (state) => told.push(state), saved: () => undefined });
+    const saving = autosave({
+      save: host.save,
+      keeper,
+      revision: '"1"',
+      tell: (state) => told.push(state),
+      saved: () => undefined,
+    });
     return { host, told, keeper, saving, last: () => told.at(-1)?.kind };
   };
 
@@ -61,7 +82,7 @@ describe('the draft saves itself', () => {
     expect(keeper.read()).toBeUndefined();
   });
 
-  it('does not take its own save, whose answer was lost, for somebody else\'s', async () => {
+  it("does not take its own save, whose answer was lost, for somebody else's", async () => {
     const { host, saving, keeper, told, last } = begin();
     host.trouble = 'answer-lost';
     saving.changed(named('Đã gửi'));
@@ -93,7 +114,11 @@ describe('the draft saves itself', () => {
     expect([saving.seen()?.stored.name, keeper.read()?.seen?.sent.name]).toEqual(['Như đã mở', 'Như đã mở']);
     await vi.advanceTimersByTimeAsync(1_000);
     saving.changed(named('Hai'));
-    expect([saving.seen()?.sent.name, keeper.read()?.seen?.stored.name, keeper.read()?.workflow.name]).toEqual(['Một', 'Một', 'Hai']);
+    expect([saving.seen()?.sent.name, keeper.read()?.seen?.stored.name, keeper.read()?.workflow.name]).toEqual([
+      'Một',
+      'Một',
+      'Hai',
+    ]);
   });
 
   it('holds still when somebody else has saved, until one of the two is chosen', async () => {

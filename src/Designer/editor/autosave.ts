@@ -15,7 +15,12 @@ export type SaveState =
   | { readonly kind: 'refused'; readonly sentences: readonly string[] };
 
 /** Edits that have not reached the server: kept in this browser until they have. */
-export interface Kept { readonly workflow: Workflow; readonly revision: string | undefined; readonly at: string; /** What they began from. */ readonly seen?: Seen | undefined }
+export interface Kept {
+  readonly workflow: Workflow;
+  readonly revision: string | undefined;
+  readonly at: string;
+  /** What they began from. */ readonly seen?: Seen | undefined;
+}
 
 export interface Keeper {
   readonly read: () => Kept | undefined;
@@ -27,17 +32,34 @@ export interface Keeper {
 
 export const keeperOf = (definitionId: string, storage: Storage = localStorage): Keeper => {
   const [key, begun] = [`draft:${definitionId}`, `draft:${definitionId}:begun`];
-  const parsed = <T>(name: string): T | undefined => { try { return JSON.parse(storage.getItem(name) ?? 'null') as T | null ?? undefined; } catch { return undefined; } };
+  const parsed = <T>(name: string): T | undefined => {
+    try {
+      return (JSON.parse(storage.getItem(name) ?? 'null') as T | null) ?? undefined;
+    } catch {
+      return undefined;
+    }
+  };
   // a full or forbidden storage loses nothing yet: the edits are still on the page
-  const put = (name: string, value: unknown): void => { try { storage.setItem(name, JSON.stringify(value)); } catch { storage.removeItem(name); } };
+  const put = (name: string, value: unknown): void => {
+    try {
+      storage.setItem(name, JSON.stringify(value));
+    } catch {
+      storage.removeItem(name);
+    }
+  };
   return {
     read: () => {
       const [kept, from] = [parsed<Kept>(key), parsed<{ readonly seen: Seen; readonly revision?: string }>(begun)];
-      return kept === undefined || from === undefined || from.revision !== kept.revision ? kept : { ...kept, seen: from.seen };
+      return kept === undefined || from === undefined || from.revision !== kept.revision
+        ? kept
+        : { ...kept, seen: from.seen };
     },
     write: (kept) => put(key, kept),
     begin: (seen, revision) => put(begun, { seen, revision }),
-    drop: () => { storage.removeItem(key); storage.removeItem(begun); },
+    drop: () => {
+      storage.removeItem(key);
+      storage.removeItem(begun);
+    },
   };
 };
 
@@ -68,7 +90,15 @@ const Pause = 700;
 const Retries = [2_000, 5_000, 10_000, 20_000];
 
 /** Saves the draft a moment after the last edit, one save at a time, each against the revision of the one before. */
-export function autosave({ save, keeper, revision: first, opened, tell, saved, now = () => new Date() }: Saving): Autosave {
+export function autosave({
+  save,
+  keeper,
+  revision: first,
+  opened,
+  tell,
+  saved,
+  now = () => new Date(),
+}: Saving): Autosave {
   let revision = first;
   let seen: Seen | undefined = opened === undefined ? undefined : { sent: opened, stored: opened };
   let begun = false;
@@ -119,12 +149,29 @@ export function autosave({ save, keeper, revision: first, opened, tell, saved, n
       unanswered = failure.kind === 'offline' || failure.kind === 'broken' ? workflow : undefined;
       keep(pending);
       switch (failure.kind) {
-        case 'stale': held = true; tell({ kind: 'stale' }); break;
-        case 'no-right': case 'missing': held = true; tell({ kind: 'no-right' }); break;
-        case 'refused': tell({ kind: 'refused', sentences: failure.sentences }); break;
-        case 'signed-out': tell({ kind: 'signed-out' }); later(again()); break;
-        case 'offline': case 'broken': tell({ kind: 'offline' }); later(again()); break;
-        default: failure.kind satisfies never;
+        case 'stale':
+          held = true;
+          tell({ kind: 'stale' });
+          break;
+        case 'no-right':
+        case 'missing':
+          held = true;
+          tell({ kind: 'no-right' });
+          break;
+        case 'refused':
+          tell({ kind: 'refused', sentences: failure.sentences });
+          break;
+        case 'signed-out':
+          tell({ kind: 'signed-out' });
+          later(again());
+          break;
+        case 'offline':
+        case 'broken':
+          tell({ kind: 'offline' });
+          later(again());
+          break;
+        default:
+          failure.kind satisfies never;
       }
       return false;
     }

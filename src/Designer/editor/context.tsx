@@ -6,7 +6,10 @@ import type { Session, State } from './session';
 import { workflowOf } from './session';
 
 /** What does not change while one edits: step kinds and the vocabulary. */
-export interface Surroundings { readonly kinds: Kinds; readonly vocabulary: Vocabulary }
+export interface Surroundings {
+  readonly kinds: Kinds;
+  readonly vocabulary: Vocabulary;
+}
 
 export const SessionContext = createContext<Session | undefined>(undefined);
 export const SurroundingsContext = createContext<Surroundings | undefined>(undefined);

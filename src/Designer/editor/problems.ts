@@ -15,7 +15,9 @@ const rankOf = (problem: Problem): number => (problem.severity === 'error' ? 0 :
 
 /** The gravest first. */
 export function foundOf(problems: readonly Problem[], english = false): Found {
-  const all = problems.filter((problem) => english || !isUntranslated(problem)).toSorted((a, b) => rankOf(a) - rankOf(b));
+  const all = problems
+    .filter((problem) => english || !isUntranslated(problem))
+    .toSorted((a, b) => rankOf(a) - rankOf(b));
   const of = new Map<string | null, Problem[]>();
   for (const problem of all) of.set(problem.node, [...(of.get(problem.node) ?? []), problem]);
   const errors = all.filter((problem) => problem.severity === 'error').length;

@@ -4,11 +4,17 @@ import { merged } from '../model/merge';
 import type { Workflow } from '../model/workflow';
 import { sessionOf, workflowOf } from './session';
 
-it('what another has drawn stays when one takes back one\'s own work', () => {
+it("what another has drawn stays when one takes back one's own work", () => {
   const first = emptyWorkflow('thu', 'Đầu', 'T');
   const sent: Workflow[] = [];
-  const session = sessionOf(first, { kind: 'saved', at: undefined }, (workflow) => sent.push(workflow), { undone: '', redone: '' });
-  const now = () => { const { name, description } = workflowOf(session.state()); return [name, description]; };
+  const session = sessionOf(first, { kind: 'saved', at: undefined }, (workflow) => sent.push(workflow), {
+    undone: '',
+    redone: '',
+  });
+  const now = () => {
+    const { name, description } = workflowOf(session.state());
+    return [name, description];
+  };
   session.edit((workflow) => ({ ...workflow, name: 'Của tôi' }));
   const theirs = { ...first, description: 'Của họ' };
   const join = (workflow: Workflow) => merged({ sent: first, stored: first }, workflow, theirs).workflow;

@@ -47,13 +47,32 @@ export interface Session {
   /** Another drawing altogether: a version restored, the other person's draft. Undo brings the old one back. */
   readonly replace: (workflow: Workflow, said: string) => void;
   /** What somebody else has drawn in the meantime comes into every step of undo, so that undo takes back only one's own work; then the drawings `after` it, one by one. Who works on a step goes on with it, by whatever id. */
-  readonly join: (theirs: (workflow: Workflow) => Workflow, after: readonly Workflow[], said: string, renamed?: ReadonlyMap<string, string>) => void;
+  readonly join: (
+    theirs: (workflow: Workflow) => Workflow,
+    after: readonly Workflow[],
+    said: string,
+    renamed?: ReadonlyMap<string, string>,
+  ) => void;
 }
 
 export const workflowOf = (state: State): Workflow => state.history.present;
 
-export function sessionOf(workflow: Workflow, save: SaveState, changed: (workflow: Workflow) => void, words: { readonly undone: string; readonly redone: string }): Session {
-  let state: State = { history: begin(workflow), chosen: [], choice: 0, line: undefined, focus: undefined, save, said: '', heldBy: undefined };
+export function sessionOf(
+  workflow: Workflow,
+  save: SaveState,
+  changed: (workflow: Workflow) => void,
+  words: { readonly undone: string; readonly redone: string },
+): Session {
+  let state: State = {
+    history: begin(workflow),
+    chosen: [],
+    choice: 0,
+    line: undefined,
+    focus: undefined,
+    save,
+    said: '',
+    heldBy: undefined,
+  };
   const listeners = new Set<() => void>();
 
   const set = (next: Partial<State>): void => {
@@ -67,9 +86,20 @@ export function sessionOf(workflow: Workflow, save: SaveState, changed: (workflo
   const become = (history: History<Workflow>, said: string, named: readonly string[] = state.chosen): void => {
     if (history === state.history) return;
     const changes = history.present !== state.history.present;
-    const chosen = named.every((id) => activityOf(history.present, id) !== undefined) ? named : named.filter((id) => activityOf(history.present, id) !== undefined);
-    const line = state.line !== undefined && connectionsOf(history.present).some((each) => lineId(each) === state.line) ? state.line : undefined;
-    set({ history, chosen, choice: chosen.length === state.chosen.length ? state.choice : state.choice + 1, line, ...(said === '' ? {} : { said: aloud(said) }) });
+    const chosen = named.every((id) => activityOf(history.present, id) !== undefined)
+      ? named
+      : named.filter((id) => activityOf(history.present, id) !== undefined);
+    const line =
+      state.line !== undefined && connectionsOf(history.present).some((each) => lineId(each) === state.line)
+        ? state.line
+        : undefined;
+    set({
+      history,
+      chosen,
+      choice: chosen.length === state.chosen.length ? state.choice : state.choice + 1,
+      line,
+      ...(said === '' ? {} : { said: aloud(said) }),
+    });
     if (changes) changed(history.present);
   };
 
@@ -83,8 +113,12 @@ export function sessionOf(workflow: Workflow, save: SaveState, changed: (workflo
       if (state.heldBy !== undefined) return;
       become(edited(state.history, resultsFollow(procedureFollows(edit))(state.history.present), burst), said);
     },
-    undo: () => { if (state.heldBy === undefined) become(undone(state.history), words.undone); },
-    redo: () => { if (state.heldBy === undefined) become(redone(state.history), words.redone); },
+    undo: () => {
+      if (state.heldBy === undefined) become(undone(state.history), words.undone);
+    },
+    redo: () => {
+      if (state.heldBy === undefined) become(redone(state.history), words.redone);
+    },
     pause: () => {
       const history = paused(state.history);
       if (history !== state.history) set({ history });
@@ -93,25 +127,58 @@ export function sessionOf(workflow: Workflow, save: SaveState, changed: (workflo
       const focus = path === undefined ? undefined : { path, turn: (state.focus?.turn ?? 0) + 1 };
       const unchanged = ids.length === state.chosen.length && ids.every((id, index) => state.chosen[index] === id);
       if (unchanged && focus === undefined && state.focus === undefined && state.line === undefined) return;
-      set({ chosen: unchanged ? state.chosen : ids, choice: unchanged ? state.choice : state.choice + 1, line: undefined, focus, history: paused(state.history) });
+      set({
+        chosen: unchanged ? state.chosen : ids,
+        choice: unchanged ? state.choice : state.choice + 1,
+        line: undefined,
+        focus,
+        history: paused(state.history),
+      });
     },
     rename: (from, to) => {
-      if (state.heldBy === undefined) become(edited(state.history, resultsFollow(renameStep(from, to))(state.history.present)), '', state.chosen.map((id) => (id === from ? to : id)));
+      if (state.heldBy === undefined)
+        become(
+          edited(state.history, resultsFollow(renameStep(from, to))(state.history.present)),
+          '',
+          state.chosen.map((id) => (id === from ? to : id)),
+        );
     },
-    chooseLine: (line) => { if (line !== state.line) set({ line, ...(line === undefined || state.chosen.length === 0 ? {} : { chosen: [], choice: state.choice + 1 }) }); },
+    chooseLine: (line) => {
+      if (line !== state.line)
+        set({
+          line,
+          ...(line === undefined || state.chosen.length === 0 ? {} : { chosen: [], choice: state.choice + 1 }),
+        });
+    },
     say: (said) => set({ said: aloud(said) }),
     tell: (next) => set({ save: next }),
-    hold: (heldBy) => { if (heldBy !== state.heldBy) set({ heldBy }); },
+    hold: (heldBy) => {
+      if (heldBy !== state.heldBy) set({ heldBy });
+    },
     adopt: ({ id, version, isLatest, isPublished, createdAt }) => {
       const now = state.history.present;
-      if (now.id === id && now.version === version && now.isPublished === isPublished && now.isLatest === isLatest) return;
-      const taken = { id, version, ...(isLatest === undefined ? {} : { isLatest }), ...(isPublished === undefined ? {} : { isPublished }), ...(createdAt === undefined ? {} : { createdAt }) };
+      if (now.id === id && now.version === version && now.isPublished === isPublished && now.isLatest === isLatest)
+        return;
+      const taken = {
+        id,
+        version,
+        ...(isLatest === undefined ? {} : { isLatest }),
+        ...(isPublished === undefined ? {} : { isPublished }),
+        ...(createdAt === undefined ? {} : { createdAt }),
+      };
       set({ history: replaced(state.history, (each) => ({ ...each, ...taken })) });
     },
     replace: (next, said) => become(edited(state.history, next), said),
     join: (theirs, after, said, renamed = new Map()) => {
-      const joined = after.reduce((history, next) => (same(next, history.present) ? history : edited(history, next)), replaced(state.history, theirs));
-      become(joined, said, state.chosen.map((id) => renamed.get(id) ?? id));
+      const joined = after.reduce(
+        (history, next) => (same(next, history.present) ? history : edited(history, next)),
+        replaced(state.history, theirs),
+      );
+      become(
+        joined,
+        said,
+        state.chosen.map((id) => renamed.get(id) ?? id),
+      );
     },
   };
 }

@@ -1,7 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
 import { whenStill } from './still';
 
-const pointer = (type: string, buttons = 0) => document.dispatchEvent(Object.assign(new Event(type, { bubbles: true }), { buttons }));
+const pointer = (type: string, buttons = 0) =>
+  document.dispatchEvent(Object.assign(new Event(type, { bubbles: true }), { buttons }));
 
 describe('what comes from elsewhere', () => {
   it('is shown at once while nothing is pressed', () => {
@@ -27,7 +28,9 @@ describe('what comes from elsewhere', () => {
     pointer('pointerdown');
     whenStill(show);
     pointer('pointermove', 1);
-    await new Promise((done) => { setTimeout(done); });
+    await new Promise((done) => {
+      setTimeout(done);
+    });
     expect(show).not.toHaveBeenCalled();
     pointer('pointermove', 0);
     await vi.waitFor(() => expect(show).toHaveBeenCalledOnce());

@@ -12,11 +12,23 @@ function letGo() {
   });
 }
 
-addEventListener('pointerdown', () => { pressed = true; }, { capture: true });
+addEventListener(
+  'pointerdown',
+  () => {
+    pressed = true;
+  },
+  { capture: true },
+);
 addEventListener('pointerup', letGo, { capture: true });
 addEventListener('pointercancel', letGo, { capture: true });
 // let go outside the window
-addEventListener('pointermove', (event) => { if (pressed && event.buttons === 0) letGo(); }, { capture: true });
+addEventListener(
+  'pointermove',
+  (event) => {
+    if (pressed && event.buttons === 0) letGo();
+  },
+  { capture: true },
+);
 
 /**
  * Runs what comes from elsewhere (an answer, a finding) and moves things on the page: at once, or while a button of the mouse is down as soon as it is up.

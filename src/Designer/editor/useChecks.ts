@@ -12,20 +12,46 @@ import { whenStill } from './still';
 export function useChecks(): { readonly found: Found; readonly known: boolean } {
   const workflow = useWorkflow();
   const { kinds } = useSurroundings();
-  const [answer, setAnswer] = useState<{ readonly of: unknown; readonly problems: readonly Problem[] }>({ of: undefined, problems: [] });
+  const [answer, setAnswer] = useState<{ readonly of: unknown; readonly problems: readonly Problem[] }>({
+    of: undefined,
+    problems: [],
+  });
   useEffect(() => {
     let gone = false;
-    const timer = setTimeout(() => { serverChecks(workflow).then((problems) => whenStill(() => { if (!gone) setAnswer({ of: workflow, problems }); }), () => undefined); }, 300);
-    return () => { gone = true; clearTimeout(timer); };
+    const timer = setTimeout(() => {
+      serverChecks(workflow).then(
+        (problems) =>
+          whenStill(() => {
+            if (!gone) setAnswer({ of: workflow, problems });
+          }),
+        () => undefined,
+      );
+    }, 300);
+    return () => {
+      gone = true;
+      clearTimeout(timer);
+    };
   }, [workflow]);
   const [settled, setSettled] = useState(workflow);
   useEffect(() => {
     let gone = false;
-    const timer = setTimeout(() => whenStill(() => { if (!gone) setSettled(workflow); }), 120);
-    return () => { gone = true; clearTimeout(timer); };
+    const timer = setTimeout(
+      () =>
+        whenStill(() => {
+          if (!gone) setSettled(workflow);
+        }),
+      120,
+    );
+    return () => {
+      gone = true;
+      clearTimeout(timer);
+    };
   }, [workflow]);
   const local = useMemo(() => problemsOf(settled, kinds), [settled, kinds]);
   const english = useEnglish();
-  const found = useMemo(() => foundOf([...local, ...answer.problems.filter((problem) => !isLocal(problem.check))], english), [local, answer.problems, english]);
+  const found = useMemo(
+    () => foundOf([...local, ...answer.problems.filter((problem) => !isLocal(problem.check))], english),
+    [local, answer.problems, english],
+  );
   return { found, known: answer.of !== undefined };
 }

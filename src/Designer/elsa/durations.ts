@@ -2,7 +2,10 @@ import type { Text } from '../model/text';
 import { text } from '../model/text';
 
 /** A length of time in seconds, and as people say it. */
-export interface Length { readonly seconds: number; readonly words: Text }
+export interface Length {
+  readonly seconds: number;
+  readonly words: Text;
+}
 
 export const Day = 86_400;
 
@@ -13,16 +16,31 @@ export function span(written: string): Length | undefined {
   const number = (part: string | undefined): number => Number(part ?? 0);
   if (net !== null) return said(number(net[1]) * Day + number(net[2]) * 3_600 + number(net[3]) * 60 + number(net[4]));
   if (iso === null || written.length < 3) return undefined;
-  return said(number(iso[1]) * 7 * Day + number(iso[2]) * Day + number(iso[3]) * 3_600 + number(iso[4]) * 60 + number(iso[5]));
+  return said(
+    number(iso[1]) * 7 * Day + number(iso[2]) * Day + number(iso[3]) * 3_600 + number(iso[4]) * 60 + number(iso[5]),
+  );
 }
 
 /** Whole days, a part of one counted as one; less than a day is none. */
 export const daysOf = ({ seconds }: Length): number => (seconds < Day ? 0 : Math.ceil(seconds / Day));
 
 function said(seconds: number): Length {
-  const parts = ([[Day, 'ngày', 'days'], [3_600, 'giờ', 'hours'], [60, 'phút', 'minutes'], [1, 'giây', 'seconds']] as const).flatMap(([size, vi, en], index, all) => {
+  const parts = (
+    [
+      [Day, 'ngày', 'days'],
+      [3_600, 'giờ', 'hours'],
+      [60, 'phút', 'minutes'],
+      [1, 'giây', 'seconds'],
+    ] as const
+  ).flatMap(([size, vi, en], index, all) => {
     const count = Math.floor((index === 0 ? seconds : seconds % (all[index - 1]?.[0] ?? 1)) / size);
     return count === 0 ? [] : [text(`${count} ${vi}`, `${count} ${en}`)];
   });
-  return { seconds, words: parts.length === 0 ? text('0 giây', '0 seconds') : text(parts.map((part) => part.vi).join(' '), parts.map((part) => part.en ?? '').join(' ')) };
+  return {
+    seconds,
+    words:
+      parts.length === 0
+        ? text('0 giây', '0 seconds')
+        : text(parts.map((part) => part.vi).join(' '), parts.map((part) => part.en ?? '').join(' ')),
+  };
 }

@@ -10,38 +10,114 @@ import { span } from './durations';
 import { taken, withoutIdle } from './fromElsa';
 import { plain } from './nearest';
 
-const kinds = kindsOf(JSON.parse(readFileSync(join(import.meta.dirname, '../../../tests/Examples/descriptors.json'), 'utf8')) as JsonObject[]);
+const kinds = kindsOf(
+  JSON.parse(
+    readFileSync(join(import.meta.dirname, '../../../tests/Examples/descriptors.json'), 'utf8'),
+  ) as JsonObject[],
+);
 const literal = (value: Json): JsonObject => ({ typeName: null, expression: { type: 'Literal', value } });
 const script = (value: string): JsonObject => ({ typeName: null, expression: { type: 'JavaScript', value } });
-const step = (type: string, id: string, own: JsonObject = {}, x?: number, y = 0): JsonObject =>
-  ({ ...own, id, type: `Elsa.${type}`, name: `${type}1`, version: 1, metadata: { displayText: id, ...(x === undefined ? {} : { designer: { position: { x, y } } }) } });
-const line = (from: string, to: string, port = 'Done'): JsonObject => ({ source: { activity: from, port }, target: { activity: to, port: 'In' } });
-const drawn = (activities: readonly JsonObject[], connections: readonly JsonObject[] = [], root: JsonObject = {}): Workflow =>
-  ({ definitionId: 'd', name: 'Mua sắm', version: 1, root: { id: 'r', type: 'Elsa.Flowchart', activities, connections, ...root } }) as unknown as Workflow;
+const step = (type: string, id: string, own: JsonObject = {}, x?: number, y = 0): JsonObject => ({
+  ...own,
+  id,
+  type: `Elsa.${type}`,
+  name: `${type}1`,
+  version: 1,
+  metadata: { displayText: id, ...(x === undefined ? {} : { designer: { position: { x, y } } }) },
+});
+const line = (from: string, to: string, port = 'Done'): JsonObject => ({
+  source: { activity: from, port },
+  target: { activity: to, port: 'In' },
+});
+const drawn = (
+  activities: readonly JsonObject[],
+  connections: readonly JsonObject[] = [],
+  root: JsonObject = {},
+): Workflow =>
+  ({
+    definitionId: 'd',
+    name: 'Mua sắm',
+    version: 1,
+    root: { id: 'r', type: 'Elsa.Flowchart', activities, connections, ...root },
+  }) as unknown as Workflow;
 const take = (file: Workflow) => taken(file, kinds, '2026-01-05T08:00:00Z');
-const lines = (workflow: Workflow) => connectionsOf(workflow).map((each) => `${each.source.activity}:${each.source.port ?? ''}>${each.target.activity}`).sort();
+const lines = (workflow: Workflow) =>
+  connectionsOf(workflow)
+    .map((each) => `${each.source.activity}:${each.source.port ?? ''}>${each.target.activity}`)
+    .sort();
 const the = (workflow: Workflow, id: string): Activity => activityOf(workflow, id) as Activity;
 
 describe('a procedure drawn with Elsa', () => {
   it('becomes the nearest steps here, each with a note, with what is to be decided, and with what stood in the file', () => {
-    const mail = step('SendEmail', 'bao-tin', { to: literal('["an@example.test"]'), subject: literal('Có đơn mới'), body: { expression: { type: 'Liquid', value: '<p>Đơn của {{ Variables.Ten }}</p><p>Xin xem</p>' } } });
-    const { workflow, became } = take(drawn([
-      step('Start', 'mo'), mail, step('Delay', 'cho', { timeSpan: literal('3.00:00:00') }), step('RunTask', 'duyet', { taskName: literal('Duyệt') }), step('WriteLine', 'ghi', { text: literal('Xong rồi') }), step('SetVariable', 'bien', { value: literal(1) }),
-    ], [line('mo', 'bao-tin'), line('bao-tin', 'cho'), line('cho', 'duyet'), line('duyet', 'ghi'), line('ghi', 'bien')]));
+    const mail = step('SendEmail', 'bao-tin', {
+      to: literal('["an@example.test"]'),
+      subject: literal('Có đơn mới'),
+      body: { expression: { type: 'Liquid', value: '<p>Đơn của {{ Variables.Ten }}</p><p>Xin xem</p>' } },
+    });
+    const { workflow, became } = take(
+      drawn(
+        [
+          step('Start', 'mo'),
+          mail,
+          step('Delay', 'cho', { timeSpan: literal('3.00:00:00') }),
+          step('RunTask', 'duyet', { taskName: literal('Duyệt') }),
+          step('WriteLine', 'ghi', { text: literal('Xong rồi') }),
+          step('SetVariable', 'bien', { value: literal(1) }),
+        ],
+        [
+          line('mo', 'bao-tin'),
+          line('bao-tin', 'cho'),
+          line('cho', 'duyet'),
+          line('duyet', 'ghi'),
+          line('ghi', 'bien'),
+        ],
+      ),
+    );
     expect(became.map((each) => [each.step, each.type, each.how])).toEqual([
-      ['mo', 'Elsa.Start', 'same'], ['bao-tin', 'Procedures.Notice', 'open'], ['cho', 'Procedures.Wait', 'nearest'], ['duyet', 'Procedures.Task', 'open'], ['ghi', 'Procedures.Notice', 'open'], ['bien', 'Procedures.RegisterChange', 'idle'],
+      ['mo', 'Elsa.Start', 'same'],
+      ['bao-tin', 'Procedures.Notice', 'open'],
+      ['cho', 'Procedures.Wait', 'nearest'],
+      ['duyet', 'Procedures.Task', 'open'],
+      ['ghi', 'Procedures.Notice', 'open'],
+      ['bien', 'Procedures.RegisterChange', 'idle'],
     ]);
-    expect(the(workflow, 'bao-tin')['mail']).toEqual({ subject: { vi: 'Có đơn mới' }, text: { vi: 'Đơn của …\nXin xem' } });
-    expect(notesOf(the(workflow, 'bao-tin'))[0]?.text).toBe('Trong tệp: gửi thư tới địa chỉ an@example.test. Ở đây thư gửi cho chức danh. Cần chọn gửi cho ai và viết lại nội dung thư.');
+    expect(the(workflow, 'bao-tin')['mail']).toEqual({
+      subject: { vi: 'Có đơn mới' },
+      text: { vi: 'Đơn của …\nXin xem' },
+    });
+    expect(notesOf(the(workflow, 'bao-tin'))[0]?.text).toBe(
+      'Trong tệp: gửi thư tới địa chỉ an@example.test. Ở đây thư gửi cho chức danh. Cần chọn gửi cho ai và viết lại nội dung thư.',
+    );
     expect(JSON.parse(valueAt(the(workflow, 'bao-tin'), ['metadata', 'original']) as string)).toEqual(mail);
     expect(the(workflow, 'cho')['until']).toEqual({ addDays: ['today', 3] });
-    expect(lines(workflow)).toEqual(['bao-tin:Done>cho', 'bien:Done>ket-thuc', 'cho:due>duyet', 'duyet:done>ghi', 'ghi:Done>bien', 'mo:Done>bao-tin']);
+    expect(lines(workflow)).toEqual([
+      'bao-tin:Done>cho',
+      'bien:Done>ket-thuc',
+      'cho:due>duyet',
+      'duyet:done>ghi',
+      'ghi:Done>bien',
+      'mo:Done>bao-tin',
+    ]);
   });
 
   it('leaves a place open where a script decided, and keeps the rest of the file', () => {
-    const { workflow, became } = take(drawn([
-      step('Start', 'mo'), step('FlowDecision', 'lon-hon', { condition: script('variables.Amount > 1000') }), step('FlowSwitch', 'hang', { cases: [{ label: 'Vang', condition: { type: 'JavaScript', value: 'a' } }] }), step('Finish', 'het'),
-    ], [line('mo', 'lon-hon'), line('lon-hon', 'hang', 'True'), line('lon-hon', 'het', 'False'), line('hang', 'het', 'Vang'), line('hang', 'het', 'Default')]));
+    const { workflow, became } = take(
+      drawn(
+        [
+          step('Start', 'mo'),
+          step('FlowDecision', 'lon-hon', { condition: script('variables.Amount > 1000') }),
+          step('FlowSwitch', 'hang', { cases: [{ label: 'Vang', condition: { type: 'JavaScript', value: 'a' } }] }),
+          step('Finish', 'het'),
+        ],
+        [
+          line('mo', 'lon-hon'),
+          line('lon-hon', 'hang', 'True'),
+          line('lon-hon', 'het', 'False'),
+          line('hang', 'het', 'Vang'),
+          line('hang', 'het', 'Default'),
+        ],
+      ),
+    );
     expect(the(workflow, 'lon-hon')['condition']).toBeUndefined();
     expect(the(workflow, 'hang')['cases']).toEqual([{ label: 'Vang' }]);
     expect(became.filter((each) => each.how === 'open').map((each) => each.step)).toEqual(['lon-hon', 'hang']);
@@ -52,63 +128,186 @@ describe('a procedure drawn with Elsa', () => {
 
   it('follows the answers of people where a script did no more than compare them', () => {
     const { workflow, became } = take({
-      ...drawn([
-        { ...step('RunTask', 'duyet'), result: { typeName: 'Object', memoryReference: { id: 'v1' } } }, step('FlowDecision', 'duoc-khong', { condition: script('getVariable("YKien") == "approved"') }), step('Finish', 'mua'), step('Finish', 'thoi'),
-      ], [line('duyet', 'duoc-khong'), line('duoc-khong', 'mua', 'True'), line('duoc-khong', 'thoi', 'False')]),
+      ...drawn(
+        [
+          { ...step('RunTask', 'duyet'), result: { typeName: 'Object', memoryReference: { id: 'v1' } } },
+          step('FlowDecision', 'duoc-khong', { condition: script('getVariable("YKien") == "approved"') }),
+          step('Finish', 'mua'),
+          step('Finish', 'thoi'),
+        ],
+        [line('duyet', 'duoc-khong'), line('duoc-khong', 'mua', 'True'), line('duoc-khong', 'thoi', 'False')],
+      ),
       variables: [{ id: 'v1', name: 'YKien' }],
     });
-    expect(the(workflow, 'duyet')['outcomes']).toEqual([{ id: 'approved', vi: 'Đồng ý', en: 'Agreed' }, { id: 'khac', vi: 'Không đồng ý', en: 'Not agreed' }]);
-    expect(valueAt(the(workflow, 'duoc-khong'), ['condition', 'expression'])).toEqual({ type: 'Condition', value: { field: 'duyet.outcome', op: 'is', value: 'approved' } });
+    expect(the(workflow, 'duyet')['outcomes']).toEqual([
+      { id: 'approved', vi: 'Đồng ý', en: 'Agreed' },
+      { id: 'khac', vi: 'Không đồng ý', en: 'Not agreed' },
+    ]);
+    expect(valueAt(the(workflow, 'duoc-khong'), ['condition', 'expression'])).toEqual({
+      type: 'Condition',
+      value: { field: 'duyet.outcome', op: 'is', value: 'approved' },
+    });
     expect(became.map((each) => each.how)).toEqual(['open', 'nearest', 'same', 'same']);
-    expect(lines(workflow)).toEqual(['bat-dau:Done>duyet', 'duoc-khong:False>thoi', 'duoc-khong:True>mua', 'duyet:approved>duoc-khong', 'duyet:khac>duoc-khong']);
+    expect(lines(workflow)).toEqual([
+      'bat-dau:Done>duyet',
+      'duoc-khong:False>thoi',
+      'duoc-khong:True>mua',
+      'duyet:approved>duoc-khong',
+      'duyet:khac>duoc-khong',
+    ]);
   });
 
   it('draws what stood inside branches, loops and sequences', () => {
-    const { workflow } = take(drawn([
-      step('If', 'co-tien', { condition: script('x'), then: step('Sequence', 's', { activities: [step('RunTask', 'mua'), step('RunTask', 'nhan')] }), else: step('RunTask', 'xin') }),
-      step('ForEach', 'moi-mon', { items: script('y'), body: step('RunTask', 'kiem') }),
-    ], [], { type: 'Elsa.Sequence' }));
-    expect(lines(workflow)).toEqual(['bat-dau:Done>co-tien', 'co-tien:False>xin', 'co-tien:True>mua', 'kiem:done>moi-mon', 'moi-mon:False>ket-thuc', 'moi-mon:True>kiem', 'mua:done>nhan', 'nhan:done>moi-mon', 'xin:done>moi-mon']);
+    const { workflow } = take(
+      drawn(
+        [
+          step('If', 'co-tien', {
+            condition: script('x'),
+            then: step('Sequence', 's', { activities: [step('RunTask', 'mua'), step('RunTask', 'nhan')] }),
+            else: step('RunTask', 'xin'),
+          }),
+          step('ForEach', 'moi-mon', { items: script('y'), body: step('RunTask', 'kiem') }),
+        ],
+        [],
+        { type: 'Elsa.Sequence' },
+      ),
+    );
+    expect(lines(workflow)).toEqual([
+      'bat-dau:Done>co-tien',
+      'co-tien:False>xin',
+      'co-tien:True>mua',
+      'kiem:done>moi-mon',
+      'moi-mon:False>ket-thuc',
+      'moi-mon:True>kiem',
+      'mua:done>nhan',
+      'nhan:done>moi-mon',
+      'xin:done>moi-mon',
+    ]);
   });
 
   it('draws a fork where one way led to several steps, and a join where they meet', () => {
-    const { workflow } = take(drawn([step('Start', 'mo'), step('RunTask', 'a'), step('RunTask', 'b'), step('RunTask', 'c')], [line('mo', 'a'), line('mo', 'b'), line('a', 'c'), line('b', 'c')]));
-    expect(lines(workflow)).toEqual(['a:done>cho-cac-nhanh', 'b:done>cho-cac-nhanh', 'c:done>het-viec', 'cho-cac-nhanh:Done>c', 'lam-song-song:a>a', 'lam-song-song:b>b', 'mo:Done>lam-song-song']);
+    const { workflow } = take(
+      drawn(
+        [step('Start', 'mo'), step('RunTask', 'a'), step('RunTask', 'b'), step('RunTask', 'c')],
+        [line('mo', 'a'), line('mo', 'b'), line('a', 'c'), line('b', 'c')],
+      ),
+    );
+    expect(lines(workflow)).toEqual([
+      'a:done>cho-cac-nhanh',
+      'b:done>cho-cac-nhanh',
+      'c:done>het-viec',
+      'cho-cac-nhanh:Done>c',
+      'lam-song-song:a>a',
+      'lam-song-song:b>b',
+      'mo:Done>lam-song-song',
+    ]);
   });
 
   it('begins where the file began: at a call, at its start, or at the first step', () => {
-    const call = take(drawn([{ ...step('HttpEndpoint', 'nhan-don', { path: literal('/don') }), customProperties: { canStartWorkflow: true } }, step('Finish', 'het')], [line('nhan-don', 'het')])).workflow;
+    const call = take(
+      drawn(
+        [
+          {
+            ...step('HttpEndpoint', 'nhan-don', { path: literal('/don') }),
+            customProperties: { canStartWorkflow: true },
+          },
+          step('Finish', 'het'),
+        ],
+        [line('nhan-don', 'het')],
+      ),
+    ).workflow;
     expect(the(call, 'nhan-don').type).toBe('Elsa.Start');
-    expect(activitiesOf(take(drawn([step('RunTask', 'a')])).workflow).map((each) => each.type)).toEqual(['Procedures.Task', 'Elsa.Start', 'Elsa.Finish']);
+    expect(activitiesOf(take(drawn([step('RunTask', 'a')])).workflow).map((each) => each.type)).toEqual([
+      'Procedures.Task',
+      'Elsa.Start',
+      'Elsa.Finish',
+    ]);
   });
 
   it('stands as it stood: what ran from left to right runs downwards, and no card lies on another', () => {
-    const { workflow } = take(drawn([step('Start', 'mo', {}, 0, 100), step('FlowDecision', 're', {}, 220, 100), step('RunTask', 'tren', {}, 440, 40), step('RunTask', 'duoi', {}, 440, 160)], [line('mo', 're'), line('re', 'tren', 'True'), line('re', 'duoi', 'False')]));
+    const { workflow } = take(
+      drawn(
+        [
+          step('Start', 'mo', {}, 0, 100),
+          step('FlowDecision', 're', {}, 220, 100),
+          step('RunTask', 'tren', {}, 440, 40),
+          step('RunTask', 'duoi', {}, 440, 160),
+        ],
+        [line('mo', 're'), line('re', 'tren', 'True'), line('re', 'duoi', 'False')],
+      ),
+    );
     const at = (id: string) => positionOf(the(workflow, id));
-    expect(at('mo').y < at('re').y && at('re').y < at('tren').y && at('tren').y === at('duoi').y && at('tren').x < at('duoi').x).toBe(true);
+    expect(
+      at('mo').y < at('re').y &&
+        at('re').y < at('tren').y &&
+        at('tren').y === at('duoi').y &&
+        at('tren').x < at('duoi').x,
+    ).toBe(true);
     const spots = activitiesOf(workflow).map(positionOf);
-    expect(spots.every((one, index) => spots.slice(index + 1).every((other) => Math.abs(one.x - other.x) >= 260 || Math.abs(one.y - other.y) >= 120))).toBe(true);
+    expect(
+      spots.every((one, index) =>
+        spots.slice(index + 1).every((other) => Math.abs(one.x - other.x) >= 260 || Math.abs(one.y - other.y) >= 120),
+      ),
+    ).toBe(true);
   });
 
   it('gives way to names where programs had made up ids, and reads the flat lines of old', () => {
-    const { workflow } = take(drawn([{ ...step('Start', '5587a73ad5b668fd'), metadata: {} }, { ...step('RunTask', 'Ab3-xY'), metadata: { displayText: 'Duyệt đơn' } }], [{ source: '5587a73ad5b668fd', target: 'Ab3-xY', sourcePort: 'Done' }]));
+    const { workflow } = take(
+      drawn(
+        [
+          { ...step('Start', '5587a73ad5b668fd'), metadata: {} },
+          { ...step('RunTask', 'Ab3-xY'), metadata: { displayText: 'Duyệt đơn' } },
+        ],
+        [{ source: '5587a73ad5b668fd', target: 'Ab3-xY', sourcePort: 'Done' }],
+      ),
+    );
     expect(lines(workflow)).toEqual(['bat-dau:Done>duyet-don', 'duyet-don:done>ket-thuc']);
   });
 
   it('loses the steps of machines alone when that is wished, without a gap', () => {
-    const { workflow, became } = take(drawn([step('Start', 'mo'), step('SetVariable', 'b'), step('SetOutput', 'c'), step('Finish', 'het')], [line('mo', 'b'), line('b', 'c'), line('c', 'het')]));
+    const { workflow, became } = take(
+      drawn(
+        [step('Start', 'mo'), step('SetVariable', 'b'), step('SetOutput', 'c'), step('Finish', 'het')],
+        [line('mo', 'b'), line('b', 'c'), line('c', 'het')],
+      ),
+    );
     expect(lines(withoutIdle(workflow, became))).toEqual(['mo:Done>het']);
   });
 });
 
 it('a drawing of ours stays as it is, but for a step that does not run here', () => {
-  const admission = JSON.parse(readFileSync(join(import.meta.dirname, '../../../workflows/admission/workflow.json'), 'utf8')) as Workflow;
+  const admission = JSON.parse(
+    readFileSync(join(import.meta.dirname, '../../../workflows/admission/workflow.json'), 'utf8'),
+  ) as Workflow;
   expect(take(admission)).toEqual({ workflow: admission, became: [], also: [] });
-  const added = { ...admission, root: { ...admission.root, activities: [...activitiesOf(admission), step('WriteLine', 'them', { text: literal('Chào') }) as unknown as Activity] } };
+  const added = {
+    ...admission,
+    root: {
+      ...admission.root,
+      activities: [
+        ...activitiesOf(admission),
+        step('WriteLine', 'them', { text: literal('Chào') }) as unknown as Activity,
+      ],
+    },
+  };
   expect(take(added).became.map((each) => each.step)).toEqual(['them']);
   expect(objectOf(the(take(added).workflow, 'them')['mail'])['text']).toEqual({ vi: 'Chào' });
 });
 
-it.each([['7.00:00:00', '7 ngày'], ['01:30:00', '1 giờ 30 phút'], ['00:00:05', '5 giây'], ['P1W', '7 ngày'], ['PT5M', '5 phút']])('%s is %s', (written, words) => { expect(span(written)?.words.vi).toBe(words); });
-it('knows no length in other words', () => { expect([span('tomorrow'), span('P'), span('')]).toEqual([undefined, undefined, undefined]); });
-it('takes the words out of HTML', () => { expect(plain('<style>p{}</style><h1>Chào</h1> <b>anh</b>&nbsp;&amp; chị<br>{% if x %}mai{% endif %}')).toBe('Chào\nanh & chị\nmai'); });
+it.each([
+  ['7.00:00:00', '7 ngày'],
+  ['01:30:00', '1 giờ 30 phút'],
+  ['00:00:05', '5 giây'],
+  ['P1W', '7 ngày'],
+  ['PT5M', '5 phút'],
+])('%s is %s', (written, words) => {
+  expect(span(written)?.words.vi).toBe(words);
+});
+it('knows no length in other words', () => {
+  expect([span('tomorrow'), span('P'), span('')]).toEqual([undefined, undefined, undefined]);
+});
+it('takes the words out of HTML', () => {
+  expect(plain('<style>p{}</style><h1>Chào</h1> <b>anh</b>&nbsp;&amp; chị<br>{% if x %}mai{% endif %}')).toBe(
+    'Chào\nanh & chị\nmai',
+  );
+});

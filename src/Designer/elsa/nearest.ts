@@ -25,91 +25,280 @@ export interface Nearest {
 
 const same = (port: string): string => port;
 const always = (port: string) => (): string => port;
-const brief = (words: string): string => { const line = words.replace(/\s+/g, ' ').trim(); return line.length > 300 ? `${line.slice(0, 300)}…` : line; };
+const brief = (words: string): string => {
+  const line = words.replace(/\s+/g, ' ').trim();
+  return line.length > 300 ? `${line.slice(0, 300)}…` : line;
+};
 const quoted = (words: string): string => (words === '' ? '' : ` “${brief(words)}”`);
 
 /** Words of a mail or message as people read them: without marks of HTML, and with a gap where a value was put in. */
-export const plain = (words: string): string => words
-  .replace(/<\/(p|div|li|tr|h\d)>|<br\s*\/?>/gi, '\n').replace(/<(style|script|head)[\s\S]*?<\/\1>|<[^>]*>/gi, '')
-  .replace(/\{%[\s\S]*?%\}/g, '').replace(/\{\{[\s\S]*?\}\}/g, '…').replace(/[{}]/g, '')
-  .replace(/&nbsp;/g, ' ').replace(/&lt;/g, '<').replace(/&gt;/g, '>').replace(/&amp;/g, '&').replace(/[ \t]+/g, ' ').replace(/ ?\n\s*/g, '\n').trim();
+export const plain = (words: string): string =>
+  words
+    .replace(/<\/(p|div|li|tr|h\d)>|<br\s*\/?>/gi, '\n')
+    .replace(/<(style|script|head)[\s\S]*?<\/\1>|<[^>]*>/gi, '')
+    .replace(/\{%[\s\S]*?%\}/g, '')
+    .replace(/\{\{[\s\S]*?\}\}/g, '…')
+    .replace(/[{}]/g, '')
+    .replace(/&nbsp;/g, ' ')
+    .replace(/&lt;/g, '<')
+    .replace(/&gt;/g, '>')
+    .replace(/&amp;/g, '&')
+    .replace(/[ \t]+/g, ' ')
+    .replace(/ ?\n\s*/g, '\n')
+    .trim();
 
 /** Somebody does it. Several ways on are several outcomes. */
-function task(did: Text, ports: readonly string[], open: Text = text('Cần chọn ai làm bước này, hoặc xóa bước nếu không cần.', 'Choose who does it, or remove the step if it is not needed.')): Nearest {
+function task(
+  did: Text,
+  ports: readonly string[],
+  open: Text = text(
+    'Cần chọn ai làm bước này, hoặc xóa bước nếu không cần.',
+    'Choose who does it, or remove the step if it is not needed.',
+  ),
+): Nearest {
   const several = ports.some((port) => port !== 'Done');
   const id = (port: string): string => kebab(port) || 'khac';
   return {
-    type: 'Procedures.Task', did, open, port: several ? id : always('done'),
-    own: { who: [], ...(several ? { outcomes: [...new Set(ports)].map((port) => ({ id: id(port), vi: port === 'Done' ? 'Xong' : port })) } : {}) },
+    type: 'Procedures.Task',
+    did,
+    open,
+    port: several ? id : always('done'),
+    own: {
+      who: [],
+      ...(several
+        ? { outcomes: [...new Set(ports)].map((port) => ({ id: id(port), vi: port === 'Done' ? 'Xong' : port })) }
+        : {}),
+    },
   };
 }
 
 function mail(did: Text, subject: string, body: string, rewrite: boolean): Nearest {
   return {
-    type: 'Procedures.Notice', own: { to: [], mail: { subject: { vi: subject }, text: { vi: body } } }, port: always('Done'), did,
-    open: rewrite ? text('Cần chọn gửi cho ai và viết lại nội dung thư.', 'Choose who gets it, and write the mail anew.') : text('Cần chọn gửi cho ai.', 'Choose who gets it.'),
+    type: 'Procedures.Notice',
+    own: { to: [], mail: { subject: { vi: subject }, text: { vi: body } } },
+    port: always('Done'),
+    did,
+    open: rewrite
+      ? text('Cần chọn gửi cho ai và viết lại nội dung thư.', 'Choose who gets it, and write the mail anew.')
+      : text('Cần chọn gửi cho ai.', 'Choose who gets it.'),
   };
 }
 
 /** A machine noted something for itself; here nothing happens, and the case goes on. */
-const passing = (did: Text, called: Text): Nearest => ({ type: 'Procedures.RegisterChange', own: { effects: [] }, port: always('Done'), did, called, idle: true });
+const passing = (did: Text, called: Text): Nearest => ({
+  type: 'Procedures.RegisterChange',
+  own: { effects: [] },
+  port: always('Done'),
+  did,
+  called,
+  idle: true,
+});
 
-const ending = (did: Text, result: string): Nearest => ({ type: 'Elsa.Finish', own: result === '' ? {} : { result }, port: same, did });
+const ending = (did: Text, result: string): Nearest => ({
+  type: 'Elsa.Finish',
+  own: result === '' ? {} : { result },
+  port: same,
+  did,
+});
 
 function wait(activity: JsonObject): Nearest {
   const value = said(activity, 'timeSpan', 'duration', 'interval', 'dateTime', 'cronExpression');
-  const until = (term: JsonObject | string, did: Text): Nearest => ({ type: 'Procedures.Wait', own: { until: term }, port: always('due'), did });
+  const until = (term: JsonObject | string, did: Text): Nearest => ({
+    type: 'Procedures.Wait',
+    own: { until: term },
+    port: always('due'),
+    did,
+  });
   const day = value?.words.match(/^\d{4}-\d{2}-\d{2}/)?.[0];
-  if (value !== undefined && !value.isScript && day !== undefined) return until({ value: day }, text(`Trong tệp: chờ đến${quoted(value.words)}.`, `In the file: waits until${quoted(value.words)}.`));
+  if (value !== undefined && !value.isScript && day !== undefined)
+    return until(
+      { value: day },
+      text(`Trong tệp: chờ đến${quoted(value.words)}.`, `In the file: waits until${quoted(value.words)}.`),
+    );
   const length = value === undefined || value.isScript ? undefined : span(value.words);
-  if (length === undefined) return {
-    type: 'Procedures.Wait', own: {}, port: always('due'), did: text(`Trong tệp: chờ theo${quoted(value?.words ?? '')}.`, `In the file: waits by${quoted(value?.words ?? '')}.`),
-    open: text('Cần chọn chờ đến ngày nào.', 'Choose the day to wait for.'),
-  };
+  if (length === undefined)
+    return {
+      type: 'Procedures.Wait',
+      own: {},
+      port: always('due'),
+      did: text(
+        `Trong tệp: chờ theo${quoted(value?.words ?? '')}.`,
+        `In the file: waits by${quoted(value?.words ?? '')}.`,
+      ),
+      open: text('Cần chọn chờ đến ngày nào.', 'Choose the day to wait for.'),
+    };
   const days = daysOf(length);
-  if (length.seconds === days * Day) return until({ addDays: ['today', days] }, text(`Trong tệp: chờ ${length.words.vi}.`, `In the file: waits ${length.words.en ?? ''}.`));
+  if (length.seconds === days * Day)
+    return until(
+      { addDays: ['today', days] },
+      text(`Trong tệp: chờ ${length.words.vi}.`, `In the file: waits ${length.words.en ?? ''}.`),
+    );
   return days === 0
-    ? until('today', text(`Trong tệp: chờ ${length.words.vi}. Ở đây tính theo ngày nên hồ sơ đi tiếp ngay.`, `In the file: waits ${length.words.en ?? ''}. Here days are counted, so the case goes on at once.`))
-    : until({ addDays: ['today', days] }, text(`Trong tệp: chờ ${length.words.vi}. Ở đây chờ ${days} ngày.`, `In the file: waits ${length.words.en ?? ''}. Here it waits ${days} days.`));
+    ? until(
+        'today',
+        text(
+          `Trong tệp: chờ ${length.words.vi}. Ở đây tính theo ngày nên hồ sơ đi tiếp ngay.`,
+          `In the file: waits ${length.words.en ?? ''}. Here days are counted, so the case goes on at once.`,
+        ),
+      )
+    : until(
+        { addDays: ['today', days] },
+        text(
+          `Trong tệp: chờ ${length.words.vi}. Ở đây chờ ${days} ngày.`,
+          `In the file: waits ${length.words.en ?? ''}. Here it waits ${days} days.`,
+        ),
+      );
 }
 
 type Made = (activity: JsonObject, ports: readonly string[]) => Nearest;
-const script = (words: string): Text => text(`Trong tệp có đoạn mã mà ở đây không chạy:${quoted(words)}.`, `The file has a script that does not run here:${quoted(words)}.`);
+const script = (words: string): Text =>
+  text(
+    `Trong tệp có đoạn mã mà ở đây không chạy:${quoted(words)}.`,
+    `The file has a script that does not run here:${quoted(words)}.`,
+  );
 const capital = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
-const asked = (what: string, en: string, ...names: readonly string[]): Made => (activity, ports) => {
-  const found = quoted(said(activity, ...names)?.words ?? '');
-  return { ...task(text(`Trong tệp: ${what}${found}.`, `In the file: ${en}${found}.`), ports), called: text(capital(what), capital(en)) };
-};
-const noted = (what: string, en: string, ...names: readonly string[]): Made => (activity) => {
-  const found = quoted(said(activity, ...names)?.words ?? '');
-  return passing(text(`Trong tệp: máy ${what}${found}. Ở đây hồ sơ đi qua, không làm gì; xóa bước cũng được.`, `In the file: the machine ${en}${found}. Here the case passes by; the step may be removed.`), text(capital(what), capital(en)));
-};
+const asked =
+  (what: string, en: string, ...names: readonly string[]): Made =>
+  (activity, ports) => {
+    const found = quoted(said(activity, ...names)?.words ?? '');
+    return {
+      ...task(text(`Trong tệp: ${what}${found}.`, `In the file: ${en}${found}.`), ports),
+      called: text(capital(what), capital(en)),
+    };
+  };
+const noted =
+  (what: string, en: string, ...names: readonly string[]): Made =>
+  (activity) => {
+    const found = quoted(said(activity, ...names)?.words ?? '');
+    return passing(
+      text(
+        `Trong tệp: máy ${what}${found}. Ở đây hồ sơ đi qua, không làm gì; xóa bước cũng được.`,
+        `In the file: the machine ${en}${found}. Here the case passes by; the step may be removed.`,
+      ),
+      text(capital(what), capital(en)),
+    );
+  };
 
 /** By the kinds' short names. What is not here, somebody does. */
 const table: Readonly<Record<string, Made>> = {
   SendEmail: (activity) => {
-    const [subject, body, to] = [said(activity, 'subject'), said(activity, 'body'), saidEach(activity, 'to').join(', ')];
+    const [subject, body, to] = [
+      said(activity, 'subject'),
+      said(activity, 'body'),
+      saidEach(activity, 'to').join(', '),
+    ];
     const gaps = [subject, body].some((part) => part?.isScript === true);
     // what was made by a script has no words to keep, but a text with gaps has
-    const kept = (part: typeof subject): string => (part === undefined || (part.isScript && !/\{[{%]/.test(part.words)) ? '' : plain(part.words));
-    return mail(text(`Trong tệp: gửi thư tới địa chỉ ${to || 'tính bằng mã'}. Ở đây thư gửi cho chức danh.`, `In the file: a mail to ${to || 'an address that a script finds'}. Here mails go to posts.`), kept(subject), kept(body), gaps);
+    const kept = (part: typeof subject): string =>
+      part === undefined || (part.isScript && !/\{[{%]/.test(part.words)) ? '' : plain(part.words);
+    return mail(
+      text(
+        `Trong tệp: gửi thư tới địa chỉ ${to || 'tính bằng mã'}. Ở đây thư gửi cho chức danh.`,
+        `In the file: a mail to ${to || 'an address that a script finds'}. Here mails go to posts.`,
+      ),
+      kept(subject),
+      kept(body),
+      gaps,
+    );
   },
-  WriteLine: (activity) => { const line = said(activity, 'text'); return mail(text(`Trong tệp: máy chủ ghi một dòng chữ${quoted(line?.words ?? '')}. Ở đây thành thông báo.`, `In the file: the server writes a line${quoted(line?.words ?? '')}. Here it is a notice.`), '', line === undefined || line.isScript ? '' : plain(line.words), line?.isScript === true); },
-  PublishEvent: (activity) => { const event = said(activity, 'eventName')?.words ?? ''; return mail(text(`Trong tệp: báo sự kiện${quoted(event)} cho quy trình khác. Ở đây thành thông báo.`, `In the file: tells other workflows of the event${quoted(event)}. Here it is a notice.`), event, '', true); },
-  Delay: wait, StartAt: wait, Timer: wait, Cron: wait,
-  SetVariable: (activity, ports) => { const name = stringOf(objectOf(activity['variable'])['name']); return noted(`ghi giá trị${name === '' ? '' : ` ${name}`}`, `sets the value${name === '' ? '' : ` ${name}`}`, 'value')(activity, ports); },
-  SetOutput: noted('trả giá trị ra ngoài', 'gives out the value', 'outputName'), SetName: noted('đặt tên lượt chạy', 'names the run', 'value'), Correlate: noted('gắn mã theo dõi', 'sets a tracking id', 'correlationId'),
-  Log: noted('ghi nhật ký', 'writes to its log', 'message'), WriteHttpResponse: noted('trả lời hệ thống đã gọi đến', 'answers the system that called', 'content'), WriteFileHttpResponse: noted('gửi tệp cho hệ thống đã gọi đến', 'sends a file to the system that called'),
-  RunJavaScript: (activity, ports) => task(script(said(activity, 'script')?.words ?? ''), ports), RunCSharp: (activity, ports) => task(script(said(activity, 'script')?.words ?? ''), ports), RunPython: (activity, ports) => task(script(said(activity, 'script')?.words ?? ''), ports),
-  RunTask: asked('giao việc cho hệ thống khác', 'gives another system the task', 'taskName'), Event: asked('chờ sự kiện', 'waits for the event', 'eventName'), HttpEndpoint: asked('chờ hệ thống khác gọi đến', 'waits for a call of another system at', 'path'),
-  SendHttpRequest: asked('gọi hệ thống khác', 'calls another system', 'url'), FlowSendHttpRequest: asked('gọi hệ thống khác', 'calls another system', 'url'),
-  ExecuteWorkflow: asked('chạy quy trình khác', 'runs another workflow', 'workflowDefinitionId'), DispatchWorkflow: asked('chạy quy trình khác', 'runs another workflow', 'workflowDefinitionId'), BulkDispatchWorkflows: asked('chạy nhiều lượt quy trình khác', 'runs another workflow many times', 'workflowDefinitionId'),
-  Fault: (activity) => ending(text(`Trong tệp: dừng vì lỗi${quoted(said(activity, 'message')?.words ?? '')}.`, `In the file: stops with a fault${quoted(said(activity, 'message')?.words ?? '')}.`), 'stopped'),
-  Complete: (activity) => { const outcome = saidEach(activity, 'outcomes')[0] ?? said(activity, 'outcomes')?.words ?? ''; return ending(text(`Trong tệp: kết thúc với kết quả${quoted(outcome)}.`, `In the file: ends with the outcome${quoted(outcome)}.`), kebab(outcome)); },
+  WriteLine: (activity) => {
+    const line = said(activity, 'text');
+    return mail(
+      text(
+        `Trong tệp: máy chủ ghi một dòng chữ${quoted(line?.words ?? '')}. Ở đây thành thông báo.`,
+        `In the file: the server writes a line${quoted(line?.words ?? '')}. Here it is a notice.`,
+      ),
+      '',
+      line === undefined || line.isScript ? '' : plain(line.words),
+      line?.isScript === true,
+    );
+  },
+  PublishEvent: (activity) => {
+    const event = said(activity, 'eventName')?.words ?? '';
+    return mail(
+      text(
+        `Trong tệp: báo sự kiện${quoted(event)} cho quy trình khác. Ở đây thành thông báo.`,
+        `In the file: tells other workflows of the event${quoted(event)}. Here it is a notice.`,
+      ),
+      event,
+      '',
+      true,
+    );
+  },
+  Delay: wait,
+  StartAt: wait,
+  Timer: wait,
+  Cron: wait,
+  SetVariable: (activity, ports) => {
+    const name = stringOf(objectOf(activity['variable'])['name']);
+    return noted(
+      `ghi giá trị${name === '' ? '' : ` ${name}`}`,
+      `sets the value${name === '' ? '' : ` ${name}`}`,
+      'value',
+    )(activity, ports);
+  },
+  SetOutput: noted('trả giá trị ra ngoài', 'gives out the value', 'outputName'),
+  SetName: noted('đặt tên lượt chạy', 'names the run', 'value'),
+  Correlate: noted('gắn mã theo dõi', 'sets a tracking id', 'correlationId'),
+  Log: noted('ghi nhật ký', 'writes to its log', 'message'),
+  WriteHttpResponse: noted('trả lời hệ thống đã gọi đến', 'answers the system that called', 'content'),
+  WriteFileHttpResponse: noted('gửi tệp cho hệ thống đã gọi đến', 'sends a file to the system that called'),
+  RunJavaScript: (activity, ports) => task(script(said(activity, 'script')?.words ?? ''), ports),
+  RunCSharp: (activity, ports) => task(script(said(activity, 'script')?.words ?? ''), ports),
+  RunPython: (activity, ports) => task(script(said(activity, 'script')?.words ?? ''), ports),
+  RunTask: asked('giao việc cho hệ thống khác', 'gives another system the task', 'taskName'),
+  Event: asked('chờ sự kiện', 'waits for the event', 'eventName'),
+  HttpEndpoint: asked('chờ hệ thống khác gọi đến', 'waits for a call of another system at', 'path'),
+  SendHttpRequest: asked('gọi hệ thống khác', 'calls another system', 'url'),
+  FlowSendHttpRequest: asked('gọi hệ thống khác', 'calls another system', 'url'),
+  ExecuteWorkflow: asked('chạy quy trình khác', 'runs another workflow', 'workflowDefinitionId'),
+  DispatchWorkflow: asked('chạy quy trình khác', 'runs another workflow', 'workflowDefinitionId'),
+  BulkDispatchWorkflows: asked(
+    'chạy nhiều lượt quy trình khác',
+    'runs another workflow many times',
+    'workflowDefinitionId',
+  ),
+  Fault: (activity) =>
+    ending(
+      text(
+        `Trong tệp: dừng vì lỗi${quoted(said(activity, 'message')?.words ?? '')}.`,
+        `In the file: stops with a fault${quoted(said(activity, 'message')?.words ?? '')}.`,
+      ),
+      'stopped',
+    ),
+  Complete: (activity) => {
+    const outcome = saidEach(activity, 'outcomes')[0] ?? said(activity, 'outcomes')?.words ?? '';
+    return ending(
+      text(
+        `Trong tệp: kết thúc với kết quả${quoted(outcome)}.`,
+        `In the file: ends with the outcome${quoted(outcome)}.`,
+      ),
+      kebab(outcome),
+    );
+  },
 };
 
 /** Properties that say what a step is, not what it does; and those that hold steps drawn for themselves. */
-const apart = new Set(['id', 'nodeId', 'name', 'type', 'version', 'metadata', 'customProperties', 'canStartWorkflow', 'runAsynchronously', 'source', 'line', 'displayName', 'then', 'else', 'body', 'default', 'activities', 'connections']);
+const apart = new Set([
+  'id',
+  'nodeId',
+  'name',
+  'type',
+  'version',
+  'metadata',
+  'customProperties',
+  'canStartWorkflow',
+  'runAsynchronously',
+  'source',
+  'line',
+  'displayName',
+  'then',
+  'else',
+  'body',
+  'default',
+  'activities',
+  'connections',
+]);
 
 /** What an activity becomes, by the ways on that the file draws from it. A kind that runs here stays; only scripts are taken out of it. */
 export function nearestOf(activity: JsonObject, type: string, ports: readonly string[], kinds: Kinds): Nearest {
@@ -117,18 +306,48 @@ export function nearestOf(activity: JsonObject, type: string, ports: readonly st
   if (kind === undefined) {
     // a workflow that is used as a step carries its id
     const known = table[activity['workflowDefinitionId'] === undefined ? shortType(activity) : 'ExecuteWorkflow'];
-    return known === undefined ? task(text(`Trong tệp: loại bước${quoted(stringOf(activity['type']))} không có ở đây.`, `In the file: a kind of step${quoted(stringOf(activity['type']))} that is not known here.`), ports) : known(activity, ports);
+    return known === undefined
+      ? task(
+          text(
+            `Trong tệp: loại bước${quoted(stringOf(activity['type']))} không có ở đây.`,
+            `In the file: a kind of step${quoted(stringOf(activity['type']))} that is not known here.`,
+          ),
+          ports,
+        )
+      : known(activity, ports);
   }
-  const { activity: clean, scripts } = withoutScripts(Object.fromEntries(Object.entries(activity).filter(([name]) => !apart.has(name))));
+  const { activity: clean, scripts } = withoutScripts(
+    Object.fromEntries(Object.entries(activity).filter(([name]) => !apart.has(name))),
+  );
   // an input without an expression, and an output, hold nothing
-  const isEmpty = (value: JsonObject[string]): boolean => value === null || value === undefined || (isObject(value) && 'typeName' in value && !('expression' in value));
+  const isEmpty = (value: JsonObject[string]): boolean =>
+    value === null || value === undefined || (isObject(value) && 'typeName' in value && !('expression' in value));
   const own = Object.fromEntries(Object.entries(clean).filter(([, value]) => !isEmpty(value)));
-  const cases = own['cases'] === undefined ? {} : { cases: listOf(own['cases']).map((each) => { const { activity: _, ...item } = objectOf(each); return item; }) };
+  const cases =
+    own['cases'] === undefined
+      ? {}
+      : {
+          cases: listOf(own['cases']).map((each) => {
+            const { activity: _, ...item } = objectOf(each);
+            return item;
+          }),
+        };
   const missing = type === 'Elsa.FlowDecision' && own['condition'] === undefined;
   return {
-    type, own: { ...own, ...cases }, port: same,
+    type,
+    own: { ...own, ...cases },
+    port: same,
     ...(scripts.length > 0 ? { did: script(scripts.join('; ')) } : {}),
-    ...(scripts.length > 0 || missing ? { open: type.startsWith('Elsa.Flow') ? text('Cần đặt lại điều kiện; hoặc xóa bước này và vẽ các kết quả ngay ở bước trước.', 'Set the condition anew, or remove this step and draw outcomes at the step before.') : text('Cần điền lại chỗ đó.', 'Fill it in anew.') } : {}),
+    ...(scripts.length > 0 || missing
+      ? {
+          open: type.startsWith('Elsa.Flow')
+            ? text(
+                'Cần đặt lại điều kiện; hoặc xóa bước này và vẽ các kết quả ngay ở bước trước.',
+                'Set the condition anew, or remove this step and draw outcomes at the step before.',
+              )
+            : text('Cần điền lại chỗ đó.', 'Fill it in anew.'),
+        }
+      : {}),
   };
 }
 
@@ -141,12 +360,26 @@ export function beginningOf(activity: JsonObject): Nearest {
   const value = quoted(said(activity, 'path', 'eventName', 'interval', 'cronExpression', 'dateTime')?.words ?? '');
   const did = ((): Text => {
     switch (shortType(activity)) {
-      case 'HttpEndpoint': return text(`Trong tệp: bắt đầu khi hệ thống khác gọi đến${value}.`, `In the file: begins when another system calls${value}.`);
-      case 'Event': return text(`Trong tệp: bắt đầu khi có sự kiện${value}.`, `In the file: begins with the event${value}.`);
-      default: return text(`Trong tệp: bắt đầu theo lịch${value}.`, `In the file: begins by a timetable${value}.`);
+      case 'HttpEndpoint':
+        return text(
+          `Trong tệp: bắt đầu khi hệ thống khác gọi đến${value}.`,
+          `In the file: begins when another system calls${value}.`,
+        );
+      case 'Event':
+        return text(`Trong tệp: bắt đầu khi có sự kiện${value}.`, `In the file: begins with the event${value}.`);
+      default:
+        return text(`Trong tệp: bắt đầu theo lịch${value}.`, `In the file: begins by a timetable${value}.`);
     }
   })();
-  return { type: 'Elsa.Start', own: {}, port: always('Done'), did: text(`${did.vi} Ở đây có người mở hồ sơ, hoặc hồ sơ mở theo kỳ.`, `${did.en ?? ''} Here somebody opens a case, or cases open by period.`) };
+  return {
+    type: 'Elsa.Start',
+    own: {},
+    port: always('Done'),
+    did: text(
+      `${did.vi} Ở đây có người mở hồ sơ, hoặc hồ sơ mở theo kỳ.`,
+      `${did.en ?? ''} Here somebody opens a case, or cases open by period.`,
+    ),
+  };
 }
 
 const inside = (vi: string, en: string): Text => text(`Trong tệp ${vi}`, `In the file ${en}`);
@@ -155,20 +388,61 @@ const inside = (vi: string, en: string): Text => text(`Trong tệp ${vi}`, `In t
 export function aroundOf(activity: JsonObject, kinds: Kinds): Nearest {
   const bare = { type: '', ...(activity['condition'] === undefined ? {} : { condition: activity['condition'] }) };
   switch (shortType(activity)) {
-    case 'Switch': case 'FlowSwitch': {
-      const made = nearestOf({ ...bare, cases: activity['cases'] ?? [], ...(activity['mode'] === undefined ? {} : { mode: activity['mode'] }) }, 'Elsa.FlowSwitch', [], kinds);
-      return { ...made, did: made.did ?? inside('các bước nằm bên trong từng trường hợp; ở đây mỗi trường hợp là một lối đi.', 'the steps stand inside each case; here each case is a way on.') };
+    case 'Switch':
+    case 'FlowSwitch': {
+      const made = nearestOf(
+        {
+          ...bare,
+          cases: activity['cases'] ?? [],
+          ...(activity['mode'] === undefined ? {} : { mode: activity['mode'] }),
+        },
+        'Elsa.FlowSwitch',
+        [],
+        kinds,
+      );
+      return {
+        ...made,
+        did:
+          made.did ??
+          inside(
+            'các bước nằm bên trong từng trường hợp; ở đây mỗi trường hợp là một lối đi.',
+            'the steps stand inside each case; here each case is a way on.',
+          ),
+      };
     }
     case 'If': {
       const made = nearestOf(bare, 'Elsa.FlowDecision', [], kinds);
-      return { ...made, did: made.did ?? inside('các bước nằm bên trong hai nhánh; ở đây là hai lối đi.', 'the steps stand inside both branches; here they are two ways on.') };
+      return {
+        ...made,
+        did:
+          made.did ??
+          inside(
+            'các bước nằm bên trong hai nhánh; ở đây là hai lối đi.',
+            'the steps stand inside both branches; here they are two ways on.',
+          ),
+      };
     }
-    case 'Fork': case 'Parallel': return { type: 'Elsa.FlowFork', own: {}, port: same, did: inside('các nhánh song song nằm bên trong bước này; ở đây được vẽ ra.', 'the branches stand inside this step; here they are drawn.') };
+    case 'Fork':
+    case 'Parallel':
+      return {
+        type: 'Elsa.FlowFork',
+        own: {},
+        port: same,
+        did: inside(
+          'các nhánh song song nằm bên trong bước này; ở đây được vẽ ra.',
+          'the branches stand inside this step; here they are drawn.',
+        ),
+      };
     default: {
       const rows = quoted(said(activity, 'items', 'condition')?.words ?? '');
       return {
-        type: 'Elsa.FlowDecision', own: nearestOf(bare, 'Elsa.FlowDecision', [], kinds).own, port: same,
-        did: inside(`các bước bên trong được lặp lại theo${rows || ' một danh sách'}. Ở đây hồ sơ quay lại cho đến khi điều kiện không còn đúng.`, `the steps inside are repeated by${rows || ' a list'}. Here the case comes back until the condition holds no more.`),
+        type: 'Elsa.FlowDecision',
+        own: nearestOf(bare, 'Elsa.FlowDecision', [], kinds).own,
+        port: same,
+        did: inside(
+          `các bước bên trong được lặp lại theo${rows || ' một danh sách'}. Ở đây hồ sơ quay lại cho đến khi điều kiện không còn đúng.`,
+          `the steps inside are repeated by${rows || ' a list'}. Here the case comes back until the condition holds no more.`,
+        ),
         open: text('Cần đặt điều kiện: còn phải làm nữa không.', 'Set the condition: is there more to do?'),
       };
     }

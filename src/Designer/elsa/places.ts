@@ -6,11 +6,18 @@ export const Across = Base + 72;
 export const Down = 190;
 const MostSpread = 4;
 
-export interface Spot { readonly at: Point; readonly columns: number; readonly rows: number }
+export interface Spot {
+  readonly at: Point;
+  readonly columns: number;
+  readonly rows: number;
+}
 
 /** Whether a drawing runs from left to right, as Elsa's do. */
 export function runsAcross(lines: readonly (readonly [Point, Point])[]): boolean {
-  const [x, y] = lines.reduce(([across, down], [from, to]) => [across + Math.abs(to.x - from.x), down + Math.abs(to.y - from.y)], [0, 0]);
+  const [x, y] = lines.reduce(
+    ([across, down], [from, to]) => [across + Math.abs(to.x - from.x), down + Math.abs(to.y - from.y)],
+    [0, 0],
+  );
   return x > y;
 }
 
@@ -20,15 +27,31 @@ export function runsAcross(lines: readonly (readonly [Point, Point])[]): boolean
  */
 export function placed(spots: readonly Spot[], across: boolean): readonly Point[] {
   const turned = spots.map(({ at }) => (across ? { x: at.y, y: at.x } : at));
-  const pairs = turned.flatMap((one, index) => turned.slice(index + 1).map((other) => ({ x: Math.abs(one.x - other.x), y: Math.abs(one.y - other.y) }))).filter(({ x, y }) => x < Across && y < Down && x + y > 0);
-  const apart = (size: number, gaps: readonly number[]): number => Math.min(MostSpread, Math.max(1, ...gaps.map((gap) => size / gap)));
-  const [wide, high] = [apart(Across, pairs.filter(({ x, y }) => x / Across > y / Down).map(({ x }) => x)), apart(Down, pairs.filter(({ x, y }) => x / Across <= y / Down).map(({ y }) => y))];
+  const pairs = turned
+    .flatMap((one, index) =>
+      turned.slice(index + 1).map((other) => ({ x: Math.abs(one.x - other.x), y: Math.abs(one.y - other.y) })),
+    )
+    .filter(({ x, y }) => x < Across && y < Down && x + y > 0);
+  const apart = (size: number, gaps: readonly number[]): number =>
+    Math.min(MostSpread, Math.max(1, ...gaps.map((gap) => size / gap)));
+  const [wide, high] = [
+    apart(
+      Across,
+      pairs.filter(({ x, y }) => x / Across > y / Down).map(({ x }) => x),
+    ),
+    apart(
+      Down,
+      pairs.filter(({ x, y }) => x / Across <= y / Down).map(({ y }) => y),
+    ),
+  ];
   // what was drawn out of a step takes the rows under it
-  const below = (y: number): number => spots.reduce((sum, spot, index) => ((turned[index]?.y ?? 0) < y ? sum + (spot.rows - 1) * Down : sum), 0);
+  const below = (y: number): number =>
+    spots.reduce((sum, spot, index) => ((turned[index]?.y ?? 0) < y ? sum + (spot.rows - 1) * Down : sum), 0);
   const taken: Point[] = [];
   return turned.map(({ x, y }) => {
     const place = { x: Math.round(x * wide), y: Math.round(y * high + below(y)) };
-    while (taken.some((other) => Math.abs(other.x - place.x) < Base && Math.abs(other.y - place.y) < Down / 2)) place.x += Across;
+    while (taken.some((other) => Math.abs(other.x - place.x) < Base && Math.abs(other.y - place.y) < Down / 2))
+      place.x += Across;
     taken.push(place);
     return place;
   });

@@ -10,31 +10,54 @@ export function asToday(file: JsonObject): JsonObject {
   return unlisted(named) as JsonObject;
 }
 
-const lowered = (value: Json): Json => (isList(value) ? value.map(lowered) : !isObject(value) ? value
-  : Object.fromEntries(Object.entries(value).map(([name, inner]) => [name.charAt(0).toLowerCase() + name.slice(1), inner === undefined ? inner : lowered(inner)])));
+const lowered = (value: Json): Json =>
+  isList(value)
+    ? value.map(lowered)
+    : !isObject(value)
+      ? value
+      : Object.fromEntries(
+          Object.entries(value).map(([name, inner]) => [
+            name.charAt(0).toLowerCase() + name.slice(1),
+            inner === undefined ? inner : lowered(inner),
+          ]),
+        );
 
 const unlisted = (value: Json): Json => {
   if (isList(value)) return value.map(unlisted);
   if (!isObject(value)) return value;
   if (isList(value['$values'])) return value['$values'].map(unlisted);
-  return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, inner === undefined ? inner : unlisted(inner)]));
+  return Object.fromEntries(
+    Object.entries(value).map(([name, inner]) => [name, inner === undefined ? inner : unlisted(inner)]),
+  );
 };
 
-export interface Way { readonly from: string; readonly port: string; readonly to: string; readonly line: JsonObject }
+export interface Way {
+  readonly from: string;
+  readonly port: string;
+  readonly to: string;
+  readonly line: JsonObject;
+}
 
 /** The lines of a flowchart, also in Elsa's flat form of old. */
-export const waysOf = (flowchart: JsonObject): readonly Way[] => objectsOf(flowchart['connections']).flatMap((line) => {
-  const flat = typeof line['source'] === 'string';
-  const from = stringOf(flat ? line['source'] : objectOf(line['source'])['activity']);
-  const to = stringOf(flat ? line['target'] : objectOf(line['target'])['activity']);
-  return from === '' || to === '' ? [] : [{ from, port: stringOf(flat ? line['sourcePort'] : objectOf(line['source'])['port']) || 'Done', to, line }];
-});
+export const waysOf = (flowchart: JsonObject): readonly Way[] =>
+  objectsOf(flowchart['connections']).flatMap((line) => {
+    const flat = typeof line['source'] === 'string';
+    const from = stringOf(flat ? line['source'] : objectOf(line['source'])['activity']);
+    const to = stringOf(flat ? line['target'] : objectOf(line['target'])['activity']);
+    return from === '' || to === ''
+      ? []
+      : [{ from, port: stringOf(flat ? line['sourcePort'] : objectOf(line['source'])['port']) || 'Done', to, line }];
+  });
 
 /** The kind of an activity without namespace, assembly and type arguments: "Elsa.SetVariable<String>" → "SetVariable". */
-export const shortType = (activity: JsonObject): string => (stringOf(activity['type']).split(/[,<`]/)[0] ?? '').split('.').at(-1) ?? '';
+export const shortType = (activity: JsonObject): string =>
+  (stringOf(activity['type']).split(/[,<`]/)[0] ?? '').split('.').at(-1) ?? '';
 
 /** The value of an input: plain words, or a script that would have made them. */
-export interface Said { readonly words: string; readonly isScript: boolean }
+export interface Said {
+  readonly words: string;
+  readonly isScript: boolean;
+}
 
 /** The first of these inputs that says something. */
 export function said(activity: JsonObject, ...names: readonly string[]): Said | undefined {
@@ -42,11 +65,25 @@ export function said(activity: JsonObject, ...names: readonly string[]): Said | 
     const value = activity[name];
     const expression = isObject(value) ? value['expression'] : undefined;
     if (typeof expression === 'string') return { words: expression, isScript: true };
-    const { type, value: inner } = isObject(expression) ? expression : { type: 'Literal', value: isObject(value) ? undefined : value };
-    const found = typeof inner === 'string' ? inner.trim() : typeof inner === 'number' || typeof inner === 'boolean' ? `${inner}` : isList(inner) ? JSON.stringify(inner) : isObject(inner) ? stringOf(inner['name']) : '';
+    const { type, value: inner } = isObject(expression)
+      ? expression
+      : { type: 'Literal', value: isObject(value) ? undefined : value };
+    const found =
+      typeof inner === 'string'
+        ? inner.trim()
+        : typeof inner === 'number' || typeof inner === 'boolean'
+          ? `${inner}`
+          : isList(inner)
+            ? JSON.stringify(inner)
+            : isObject(inner)
+              ? stringOf(inner['name'])
+              : '';
     if (found === '') continue;
     // a text without marks is what it says, in whatever language it was meant to be filled
-    return { words: found, isScript: type === 'Liquid' ? /\{[{%]/.test(found) : !understood.has(stringOf(type) || 'Literal') };
+    return {
+      words: found,
+      isScript: type === 'Liquid' ? /\{[{%]/.test(found) : !understood.has(stringOf(type) || 'Literal'),
+    };
   }
   return undefined;
 }
@@ -55,22 +92,42 @@ export function said(activity: JsonObject, ...names: readonly string[]): Said | 
 export function saidEach(activity: JsonObject, name: string): readonly string[] {
   const value = said(activity, name);
   if (value === undefined || value.isScript) return [];
-  try { return listOf(JSON.parse(value.words) as Json).map((each) => (typeof each === 'string' ? each : JSON.stringify(each))); } catch { return [value.words]; }
+  try {
+    return listOf(JSON.parse(value.words) as Json).map((each) =>
+      typeof each === 'string' ? each : JSON.stringify(each),
+    );
+  } catch {
+    return [value.words];
+  }
 }
 
 /** A step of ours without the scripts in it: what they stood in is left open. */
-export function withoutScripts(activity: JsonObject): { readonly activity: JsonObject; readonly scripts: readonly string[] } {
+export function withoutScripts(activity: JsonObject): {
+  readonly activity: JsonObject;
+  readonly scripts: readonly string[];
+} {
   const scripts: string[] = [];
   const isScript = (type: Json | undefined): boolean => typeof type === 'string' && !understood.has(type);
   const clean = (value: Json): Json | undefined => {
     if (isList(value)) return value.map(clean).filter((each) => each !== undefined);
     if (!isObject(value)) return value;
-    const expression = isObject(value['expression']) ? value['expression'] : 'value' in value && Object.keys(value).length <= 2 ? value : undefined;
+    const expression = isObject(value['expression'])
+      ? value['expression']
+      : 'value' in value && Object.keys(value).length <= 2
+        ? value
+        : undefined;
     if (expression !== undefined && isScript(expression['type'])) {
-      scripts.push(typeof expression['value'] === 'string' ? expression['value'] : JSON.stringify(expression['value'] ?? ''));
+      scripts.push(
+        typeof expression['value'] === 'string' ? expression['value'] : JSON.stringify(expression['value'] ?? ''),
+      );
       return undefined;
     }
-    return Object.fromEntries(Object.entries(value).flatMap(([name, inner]) => { const kept = inner === undefined ? undefined : clean(inner); return kept === undefined ? [] : [[name, kept]]; }));
+    return Object.fromEntries(
+      Object.entries(value).flatMap(([name, inner]) => {
+        const kept = inner === undefined ? undefined : clean(inner);
+        return kept === undefined ? [] : [[name, kept]];
+      }),
+    );
   };
   const cleaned = clean(activity) as JsonObject;
   return scripts.length === 0 ? { activity, scripts } : { activity: cleaned, scripts };

@@ -9,16 +9,48 @@ import type { Nearest } from './nearest';
 import { said, shortType } from './reading';
 
 /** What became of one step of the file. `open`: somebody has to decide something; `idle`: it does nothing here; `same`: it runs as it did. */
-export interface Became { readonly step: string; readonly name: string; readonly type: string; readonly how: 'open' | 'nearest' | 'idle' | 'same'; readonly did: Text | undefined; readonly open: Text | undefined }
+export interface Became {
+  readonly step: string;
+  readonly name: string;
+  readonly type: string;
+  readonly how: 'open' | 'nearest' | 'idle' | 'same';
+  readonly did: Text | undefined;
+  readonly open: Text | undefined;
+}
 
-export const becameOf = (step: Activity, name: string, { type, did, open, idle }: Nearest): Became =>
-  ({ step: step.id, name, type, how: open !== undefined ? 'open' : idle === true ? 'idle' : did === undefined ? 'same' : 'nearest', did, open });
+export const becameOf = (step: Activity, name: string, { type, did, open, idle }: Nearest): Became => ({
+  step: step.id,
+  name,
+  type,
+  how: open !== undefined ? 'open' : idle === true ? 'idle' : did === undefined ? 'same' : 'nearest',
+  did,
+  open,
+});
 
 /** A step of ours in the place of one of Elsa's: with a note of what it was, and with what stood in the file. */
-export function stepFrom(activity: JsonObject, nearest: Nearest, { id, called, name, at }: { readonly id: string; readonly called: string; readonly name: string; readonly at: string }): Activity {
+export function stepFrom(
+  activity: JsonObject,
+  nearest: Nearest,
+  {
+    id,
+    called,
+    name,
+    at,
+  }: { readonly id: string; readonly called: string; readonly name: string; readonly at: string },
+): Activity {
   const step: Activity = {
-    id, name: called, type: nearest.type, version: 1, ...(activity['en'] === undefined ? {} : { en: objectOf(activity['en']) }), ...nearest.own, customProperties: {},
-    metadata: { ...objectOf(activity['metadata']), displayText: name, ...(nearest.did === undefined ? {} : { original: JSON.stringify(activity) }) },
+    id,
+    name: called,
+    type: nearest.type,
+    version: 1,
+    ...(activity['en'] === undefined ? {} : { en: objectOf(activity['en']) }),
+    ...nearest.own,
+    customProperties: {},
+    metadata: {
+      ...objectOf(activity['metadata']),
+      displayText: name,
+      ...(nearest.did === undefined ? {} : { original: JSON.stringify(activity) }),
+    },
   };
   const note = [nearest.did, nearest.open].flatMap((each) => (each === undefined ? [] : [words(each)])).join(' ');
   return note === '' ? step : withNotes(step, [{ text: note, author: t('Nhập từ Elsa', 'Import from Elsa'), at }]);
@@ -26,13 +58,22 @@ export function stepFrom(activity: JsonObject, nearest: Nearest, { id, called, n
 
 /** The name that somebody gave the step; else what it says; else what it does. Names like "WriteLine1" say nothing. */
 export function nameFor(activity: JsonObject, nearest: Nearest, kinds: Kinds): string {
-  const shown = stringOf(objectOf(activity['metadata'])['displayText']) || stringOf(activity['displayName']) || (isAutomatic(activity) ? '' : stringOf(activity['name']));
+  const shown =
+    stringOf(objectOf(activity['metadata'])['displayText']) ||
+    stringOf(activity['displayName']) ||
+    (isAutomatic(activity) ? '' : stringOf(activity['name']));
   if (shown !== '') return shown.trim();
   const spoken = said(activity, 'taskName', 'text', 'eventName', 'subject');
-  return spoken === undefined || spoken.isScript || spoken.words.length > 60 ? words(nearest.called ?? kinds.get(nearest.type)?.name ?? { vi: nearest.type }) : spoken.words;
+  return spoken === undefined || spoken.isScript || spoken.words.length > 60
+    ? words(nearest.called ?? kinds.get(nearest.type)?.name ?? { vi: nearest.type })
+    : spoken.words;
 }
 
-export const isAutomatic = (activity: JsonObject): boolean => { const [name, type] = [stringOf(activity['name']), shortType(activity)]; return name === '' || (type !== '' && name.replace(/[\d_]+$/, '') === type); };
+export const isAutomatic = (activity: JsonObject): boolean => {
+  const [name, type] = [stringOf(activity['name']), shortType(activity)];
+  return name === '' || (type !== '' && name.replace(/[\d_]+$/, '') === type);
+};
 
 /** Whether somebody has chosen an id in our form; programs make up base64, hexadecimal and numbers. */
-export const isChosen = (id: string): boolean => /^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(id) && !/^[0-9a-f]{8,}$/.test(id) && !/\d{3}/.test(id);
+export const isChosen = (id: string): boolean =>
+  /^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(id) && !/^[0-9a-f]{8,}$/.test(id) && !/\d{3}/.test(id);

@@ -3,25 +3,41 @@ import { t, words } from '../words/say';
 import type { Became } from './steps';
 
 /** Steps that had the same lot, in one line. */
-export interface Lot { readonly names: readonly string[]; readonly now: string; readonly open: string }
-export interface Part { readonly how: Became['how']; readonly title: string; readonly lots: readonly Lot[] }
+export interface Lot {
+  readonly names: readonly string[];
+  readonly now: string;
+  readonly open: string;
+}
+export interface Part {
+  readonly how: Became['how'];
+  readonly title: string;
+  readonly lots: readonly Lot[];
+}
 
 const titles: readonly (readonly [Became['how'], (count: number) => string])[] = [
   ['open', (count) => t(`${count} bước cần quyết định thêm`, `${count} steps need a decision`)],
   ['nearest', (count) => t(`${count} bước thay bằng loại gần nhất`, `${count} steps became the nearest kind`)],
-  ['idle', (count) => t(`${count} bước chỉ máy tính làm; ở đây hồ sơ đi qua`, `${count} steps were a machine's own; here cases pass by`)],
+  [
+    'idle',
+    (count) =>
+      t(
+        `${count} bước chỉ máy tính làm; ở đây hồ sơ đi qua`,
+        `${count} steps were a machine's own; here cases pass by`,
+      ),
+  ],
   ['same', (count) => t(`${count} bước giữ nguyên`, `${count} steps stay as they are`)],
 ];
 
 /** What became of the steps of a file, in a few lines: what has to be decided stands first. */
-export const summaryOf = (became: readonly Became[], kinds: Kinds): readonly Part[] => titles.flatMap(([how, title]) => {
-  const own = became.filter((each) => each.how === how);
-  const lots = new Map<string, Lot>();
-  for (const each of own) {
-    const now = how === 'same' || how === 'idle' ? '' : words(kinds.get(each.type)?.name ?? { vi: each.type });
-    const open = each.open === undefined ? '' : words(each.open);
-    const lot = lots.get(`${now}|${open}`);
-    lots.set(`${now}|${open}`, { now, open, names: [...(lot?.names ?? []), each.name] });
-  }
-  return own.length === 0 ? [] : [{ how, title: title(own.length), lots: [...lots.values()] }];
-});
+export const summaryOf = (became: readonly Became[], kinds: Kinds): readonly Part[] =>
+  titles.flatMap(([how, title]) => {
+    const own = became.filter((each) => each.how === how);
+    const lots = new Map<string, Lot>();
+    for (const each of own) {
+      const now = how === 'same' || how === 'idle' ? '' : words(kinds.get(each.type)?.name ?? { vi: each.type });
+      const open = each.open === undefined ? '' : words(each.open);
+      const lot = lots.get(`${now}|${open}`);
+      lots.set(`${now}|${open}`, { now, open, names: [...(lot?.names ?? []), each.name] });
+    }
+    return own.length === 0 ? [] : [{ how, title: title(own.length), lots: [...lots.values()] }];
+  });

@@ -2,17 +2,30 @@ import type { Activity } from '../model/workflow';
 import type { Line } from './unfold';
 
 /** Lines of a drawing, and the steps that had to come between them. */
-export interface Joined { readonly lines: readonly Line[]; readonly added: readonly Added[] }
-export interface Added { readonly activity: Activity; readonly after?: string; readonly before?: string }
+export interface Joined {
+  readonly lines: readonly Line[];
+  readonly added: readonly Added[];
+}
+export interface Added {
+  readonly activity: Activity;
+  readonly after?: string;
+  readonly before?: string;
+}
 export type Between = (kind: 'fork' | 'join', at: string, ways: readonly string[]) => Activity;
 
 /**
  * In Elsa one way on may lead to several steps, which then run side by side, and what follows them waits for all. Here both is drawn: a fork, and a join where its
  * branches meet. `waits`: whether a step waits so; one that does not runs once for each branch.
  */
-export function drawnOut(lines: readonly Line[], types: ReadonlyMap<string, string>, between: Between, waits: (step: string) => boolean): Joined {
+export function drawnOut(
+  lines: readonly Line[],
+  types: ReadonlyMap<string, string>,
+  between: Between,
+  waits: (step: string) => boolean,
+): Joined {
   const ports = new Map<string, readonly Line[]>();
-  for (const line of lines) ports.set(`${line.step}:${line.port}`, [...(ports.get(`${line.step}:${line.port}`) ?? []), line]);
+  for (const line of lines)
+    ports.set(`${line.step}:${line.port}`, [...(ports.get(`${line.step}:${line.port}`) ?? []), line]);
   const added: Added[] = [];
   const known = new Map(types);
   const forks = [...types].filter(([, type]) => type === 'Elsa.FlowFork').map(([id]) => id);
@@ -31,27 +44,38 @@ export function drawnOut(lines: readonly Line[], types: ReadonlyMap<string, stri
     if (branches.length < 2) continue;
     const reach = branches.map((branch) => reachable(branch.to, fork, all, known));
     const by = (step: string): number => reach.filter((each) => each.has(step)).length;
-    const meetings = [...new Set(all.map((line) => line.to))].filter((step) => by(step) > 1 && !['Elsa.FlowJoin', 'Elsa.End'].includes(known.get(step) ?? '') && waits(step))
+    const meetings = [...new Set(all.map((line) => line.to))]
+      .filter((step) => by(step) > 1 && !['Elsa.FlowJoin', 'Elsa.End'].includes(known.get(step) ?? '') && waits(step))
       .filter((step) => all.some((line) => line.to === step && (line.step === fork || by(line.step) < by(step))));
     for (const step of meetings) {
       const activity = between('join', step, []);
       known.set(activity.id, activity.type);
       added.push({ activity, before: step });
-      const comes = (line: Line): boolean => line.to === step && (line.step === fork || (by(line.step) > 0 && by(line.step) < by(step)));
-      all = [...all.map((line) => (comes(line) ? { ...line, to: activity.id } : line)), { step: activity.id, port: 'Done', to: step }];
+      const comes = (line: Line): boolean =>
+        line.to === step && (line.step === fork || (by(line.step) > 0 && by(line.step) < by(step)));
+      all = [
+        ...all.map((line) => (comes(line) ? { ...line, to: activity.id } : line)),
+        { step: activity.id, port: 'Done', to: step },
+      ];
     }
   }
   return { lines: all, added };
 }
 
 /** Steps that a branch comes to before its fork or a join. */
-function reachable(from: string, fork: string, lines: readonly Line[], types: ReadonlyMap<string, string>): ReadonlySet<string> {
+function reachable(
+  from: string,
+  fork: string,
+  lines: readonly Line[],
+  types: ReadonlyMap<string, string>,
+): ReadonlySet<string> {
   const found = new Set<string>();
   const open = [from];
   for (let step = open.pop(); step !== undefined; step = open.pop()) {
     if (step === fork || found.has(step)) continue;
     found.add(step);
-    if (types.get(step) !== 'Elsa.FlowJoin') open.push(...lines.filter((line) => line.step === step).map((line) => line.to));
+    if (types.get(step) !== 'Elsa.FlowJoin')
+      open.push(...lines.filter((line) => line.step === step).map((line) => line.to));
   }
   return found;
 }

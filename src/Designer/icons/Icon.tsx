@@ -61,25 +61,100 @@ import workflow from 'lucide-static/icons/workflow.svg?raw';
 import x from 'lucide-static/icons/x.svg?raw';
 
 const drawings = {
-  arrowLeft, bookOpen, check, chevronDown, chevronRight, chevronUp, circleCheck, circleHelp, circleStop, clipboardPen, clock, cloudOff, columns, copy, database, download, ear, ellipsis, externalLink, fileBadge, flag, flask,
-  gitFork, gripVertical, history, hourglass, inbox, keyboard, layoutGrid, link, listChecks, listTree, lock, mail, maximize, merge, messageSquare, minus, network, play, plus, printer, redo, refresh, route, scale, search, settings,
-  shuffle, split, stamp, trash, triangleAlert, undo, upload, userCheck, users, vote, wand, workflow, x,
+  arrowLeft,
+  bookOpen,
+  check,
+  chevronDown,
+  chevronRight,
+  chevronUp,
+  circleCheck,
+  circleHelp,
+  circleStop,
+  clipboardPen,
+  clock,
+  cloudOff,
+  columns,
+  copy,
+  database,
+  download,
+  ear,
+  ellipsis,
+  externalLink,
+  fileBadge,
+  flag,
+  flask,
+  gitFork,
+  gripVertical,
+  history,
+  hourglass,
+  inbox,
+  keyboard,
+  layoutGrid,
+  link,
+  listChecks,
+  listTree,
+  lock,
+  mail,
+  maximize,
+  merge,
+  messageSquare,
+  minus,
+  network,
+  play,
+  plus,
+  printer,
+  redo,
+  refresh,
+  route,
+  scale,
+  search,
+  settings,
+  shuffle,
+  split,
+  stamp,
+  trash,
+  triangleAlert,
+  undo,
+  upload,
+  userCheck,
+  users,
+  vote,
+  wand,
+  workflow,
+  x,
 } as const;
 export type IconName = keyof typeof drawings;
 
 /** An icon by the name that Lucide gives it: "clipboard-pen". */
 export const iconNamed = (name: string): IconName => {
   const own = name.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
-  return own in drawings ? own as IconName : 'circleHelp';
+  return own in drawings ? (own as IconName) : 'circleHelp';
 };
 
 /** Only what stands between the tags of the drawing: the frame is ours. */
-const inner = Object.fromEntries(Object.entries(drawings).map(([name, svg]) => [name, svg.slice(svg.indexOf('>', svg.indexOf('<svg')) + 1, svg.lastIndexOf('</svg>'))])) as Record<IconName, string>;
+const inner = Object.fromEntries(
+  Object.entries(drawings).map(([name, svg]) => [
+    name,
+    svg.slice(svg.indexOf('>', svg.indexOf('<svg')) + 1, svg.lastIndexOf('</svg>')),
+  ]),
+) as Record<IconName, string>;
 
 /** A drawing that says nothing by itself: words stand beside it, or name its button. */
 export const Icon = ({ name, size = 18 }: { readonly name: IconName; readonly size?: number }) => (
-  <svg className="icon" width={size} height={size} viewBox="0 0 24 24" fill="none" stroke="currentColor" strokeWidth={2} strokeLinecap="round" strokeLinejoin="round" aria-hidden focusable={false}
-    dangerouslySetInnerHTML={{ __html: inner[name] }} />
+  <svg
+    className="icon"
+    width={size}
+    height={size}
+    viewBox="0 0 24 24"
+    fill="none"
+    stroke="currentColor"
+    strokeWidth={2}
+    strokeLinecap="round"
+    strokeLinejoin="round"
+    aria-hidden
+    focusable={false}
+    dangerouslySetInnerHTML={{ __html: inner[name] }}
+  />
 );
 
 export const iconInner = (name: IconName): string => inner[name];

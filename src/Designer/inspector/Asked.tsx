@@ -15,29 +15,49 @@ import { FrameContext, useFrame } from './frame';
 export function Asked({ of, children }: { readonly of: Whom; readonly children: ReactNode }) {
   const frame = useFrame();
   const activity = frame.step === undefined ? undefined : activityOf(frame.workflow, frame.step);
-  const opened = useDrawn(activity === undefined || of !== 'subCase' ? [] : proceduresOf(activity, frame.kinds.get(activity.type)?.inputs ?? []));
-  const theirs = useMemo(() => (of === 'subCase' ? ofSubCase(frame, opened) : { ...frame, paths: withOwn(ofScope(frame.paths), frame.paths) }), [of, frame, opened]);
+  const opened = useDrawn(
+    activity === undefined || of !== 'subCase'
+      ? []
+      : proceduresOf(activity, frame.kinds.get(activity.type)?.inputs ?? []),
+  );
+  const theirs = useMemo(
+    () =>
+      of === 'subCase' ? ofSubCase(frame, opened) : { ...frame, paths: withOwn(ofScope(frame.paths), frame.paths) },
+    [of, frame, opened],
+  );
   return <FrameContext value={theirs}>{children}</FrameContext>;
 }
 
 const inScope = t('Từng đơn vị, đảng viên', 'Each unit or member');
 const subCase = t('Hồ sơ con', 'The sub-case');
 
-const ofScope = (paths: Paths): readonly KnownPath[] => [...paths.values()].filter((path) => /^(organisation|subject)\./.test(path.path)).map((path) => ({ ...path, group: inScope }));
+const ofScope = (paths: Paths): readonly KnownPath[] =>
+  [...paths.values()]
+    .filter((path) => /^(organisation|subject)\./.test(path.path))
+    .map((path) => ({ ...path, group: inScope }));
 
 /** The steps of what is opened stand in place of this drawing's. */
 function ofSubCase(frame: Frame, opened: readonly Workflow[]): Frame {
-  const general = [...frame.paths.values()].filter((path) => path.group === caseGroup).map((path) => ({ ...path, group: subCase }));
+  const general = [...frame.paths.values()]
+    .filter((path) => path.group === caseGroup)
+    .map((path) => ({ ...path, group: subCase }));
   const steps = new Map(opened.flatMap((each) => activitiesOf(each)).map((each) => [each.id, each]));
   const first = opened[0] ?? frame.workflow;
   const workflow: Workflow = { ...first, root: { ...first.root, activities: [...steps.values()] } };
-  const own = opened.length === 0 ? [] : [...pathsFor(workflow, frame.vocabulary, frame.kinds, undefined).values()].filter((path) => path.group !== caseGroup);
+  const own =
+    opened.length === 0
+      ? []
+      : [...pathsFor(workflow, frame.vocabulary, frame.kinds, undefined).values()].filter(
+          (path) => path.group !== caseGroup,
+        );
   return { ...frame, workflow, step: undefined, fields: [], paths: withOwn([...own, ...general], frame.paths) };
 }
 
 /** What only this case knows comes after it. */
 function withOwn(theirs: readonly KnownPath[], own: Paths): Paths {
   const paths = new Map(theirs.map((path) => [path.path, path]));
-  for (const path of own.values()) if (!paths.has(path.path)) paths.set(path.path, { ...path, group: t(`Hồ sơ này: ${path.group}`, `This case: ${path.group}`) });
+  for (const path of own.values())
+    if (!paths.has(path.path))
+      paths.set(path.path, { ...path, group: t(`Hồ sơ này: ${path.group}`, `This case: ${path.group}`) });
   return paths;
 }

@@ -9,18 +9,43 @@ import { useFrame } from './frame';
 import { StepField } from './picks';
 
 /** How secret a step is: as its case, stricter for good, or stricter until another step is done (`{is, until, then}`). */
-export function ClassField({ label, help, edits, options }: { readonly label: string; readonly help?: string | undefined; readonly edits: Edits; readonly options: readonly Option[] }) {
+export function ClassField({
+  label,
+  help,
+  edits,
+  options,
+}: {
+  readonly label: string;
+  readonly help?: string | undefined;
+  readonly edits: Edits;
+  readonly options: readonly Option[];
+}) {
   const { workflow } = useFrame();
   const changes = isObject(edits.value) ? edits.value : undefined;
   const is = changes === undefined ? edits.value : changes['is'];
   const put = (next: Json | undefined, until: Json | undefined) => {
-    edits.change(next === undefined || until === undefined ? next : { is: next, until, then: changes?.['then'] ?? procedureOf(workflow)['class'] ?? 'B' });
+    edits.change(
+      next === undefined || until === undefined
+        ? next
+        : { is: next, until, then: changes?.['then'] ?? procedureOf(workflow)['class'] ?? 'B' },
+    );
   };
   return (
     <>
-      <SelectField label={label} help={help} edits={{ ...edits, value: is, change: (next) => put(next, changes?.['until']) }} options={options} empty={t('Như hồ sơ', 'As the case')} />
+      <SelectField
+        label={label}
+        help={help}
+        edits={{ ...edits, value: is, change: (next) => put(next, changes?.['until']) }}
+        options={options}
+        empty={t('Như hồ sơ', 'As the case')}
+      />
       {stringOf(is) !== '' && (
-        <StepField label={t('Chỉ giữ kín đến khi xong bước', 'Only until this step is done')} help={t('Để trống: giữ kín mãi', 'Empty: for good')} edits={{ path: `${edits.path}.until`, value: changes?.['until'], change: (until) => put(is, until) }} outcomes />
+        <StepField
+          label={t('Chỉ giữ kín đến khi xong bước', 'Only until this step is done')}
+          help={t('Để trống: giữ kín mãi', 'Empty: for good')}
+          edits={{ path: `${edits.path}.until`, value: changes?.['until'], change: (until) => put(is, until) }}
+          outcomes
+        />
       )}
     </>
   );

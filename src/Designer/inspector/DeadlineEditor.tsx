@@ -14,9 +14,14 @@ import { RuleField } from './picks';
 import { RealDates } from './RealDates';
 import { TermField } from './TermEditor';
 
-const ways = { lasts: t('Số ngày tự đặt, tính từ một ngày', 'A length of our own, counted from a day'), rule: t('Theo quy định, tính từ một ngày', 'By a rule, counted from a day'), due: t('Đến một ngày đã định', 'Until a fixed day') } as const;
+const ways = {
+  lasts: t('Số ngày tự đặt, tính từ một ngày', 'A length of our own, counted from a day'),
+  rule: t('Theo quy định, tính từ một ngày', 'By a rule, counted from a day'),
+  due: t('Đến một ngày đã định', 'Until a fixed day'),
+} as const;
 type Way = keyof typeof ways;
-const wayOf = (deadline: JsonObject): Way => (deadline['lasts'] !== undefined ? 'lasts' : deadline['due'] !== undefined ? 'due' : 'rule');
+const wayOf = (deadline: JsonObject): Way =>
+  deadline['lasts'] !== undefined ? 'lasts' : deadline['due'] !== undefined ? 'due' : 'rule';
 
 /** With what every deadline begins. */
 const usual: JsonObject = { statutory: false, ladder: 'ladder.internal' };
@@ -24,10 +29,14 @@ const usual: JsonObject = { statutory: false, ladder: 'ladder.internal' };
 /** With what each way begins. */
 const begun = (way: Way): JsonObject => {
   switch (way) {
-    case 'lasts': return { lasts: { amount: 5, unit: 'working-days' } };
-    case 'rule': return { rule: '', from: null };
-    case 'due': return { due: 'today' };
-    default: return way satisfies never;
+    case 'lasts':
+      return { lasts: { amount: 5, unit: 'working-days' } };
+    case 'rule':
+      return { rule: '', from: null };
+    case 'due':
+      return { due: 'today' };
+    default:
+      return way satisfies never;
   }
 };
 
@@ -36,20 +45,34 @@ export function DeadlineEditor({ edits }: { readonly edits: Edits }) {
   const { locked } = useFrame();
   const value = isObject(edits.value) ? edits.value : undefined;
   const length: Edits = {
-    value: usualOf(value?.['lasts']), path: value === undefined ? edits.path : `${edits.path}.lasts`,
+    value: usualOf(value?.['lasts']),
+    path: value === undefined ? edits.path : `${edits.path}.lasts`,
     change: (next, burst) => {
       if (!isObject(next)) return;
-      if (value === undefined) { if (next['amount'] !== undefined) edits.change({ lasts: next, ...usual }, burst); }
-      else edits.change({ ...value, lasts: withUsual(value['lasts'], next) }, burst);
+      if (value === undefined) {
+        if (next['amount'] !== undefined) edits.change({ lasts: next, ...usual }, burst);
+      } else edits.change({ ...value, lasts: withUsual(value['lasts'], next) }, burst);
     },
   };
   return (
     <>
       {/* the same field before and after a number has set the deadline: who types on loses no figure */}
-      {(value === undefined || wayOf(value) === 'lasts') && <LengthField label={t('Phải xong trong', 'Has to be done within')} edits={length} />}
-      {value === undefined
-        ? <button type="button" className="add" disabled={locked} onClick={() => edits.change({ ...begun('rule'), ...usual })}><Icon name="plus" size={16} />{t('Theo quy định hoặc đến một ngày', 'By a rule, or until a day')}</button>
-        : <Drawn edits={edits} value={value} />}
+      {(value === undefined || wayOf(value) === 'lasts') && (
+        <LengthField label={t('Phải xong trong', 'Has to be done within')} edits={length} />
+      )}
+      {value === undefined ? (
+        <button
+          type="button"
+          className="add"
+          disabled={locked}
+          onClick={() => edits.change({ ...begun('rule'), ...usual })}
+        >
+          <Icon name="plus" size={16} />
+          {t('Theo quy định hoặc đến một ngày', 'By a rule, or until a day')}
+        </button>
+      ) : (
+        <Drawn edits={edits} value={value} />
+      )}
     </>
   );
 }
@@ -61,25 +84,67 @@ function Drawn({ edits, value }: { readonly edits: Edits; readonly value: JsonOb
   const way = wayOf(value);
   return (
     <>
-      <div className="f"><span className="label">{t('Cách đặt', 'Kind')}</span>
+      <div className="f">
+        <span className="label">{t('Cách đặt', 'Kind')}</span>
         <div className="row">
-          <select aria-label={t('Cách đặt thời hạn', 'Kind of deadline')} value={way} disabled={locked} onChange={(event) => {
-            const next = (Object.keys(ways) as Way[]).find((each) => each === event.target.value);
-            const { rule, from, due, lasts, ...others } = value;
-            void rule; void due; void lasts;
-            if (next !== undefined) edits.change({ ...begun(next), ...(next === 'due' || from === undefined ? {} : { from }), ...others });
-          }}>
-            {Object.entries(ways).map(([each, name]) => <option key={each} value={each}>{name}</option>)}
+          <select
+            aria-label={t('Cách đặt thời hạn', 'Kind of deadline')}
+            value={way}
+            disabled={locked}
+            onChange={(event) => {
+              const next = (Object.keys(ways) as Way[]).find((each) => each === event.target.value);
+              const { rule, from, due, lasts, ...others } = value;
+              void rule;
+              void due;
+              void lasts;
+              if (next !== undefined)
+                edits.change({ ...begun(next), ...(next === 'due' || from === undefined ? {} : { from }), ...others });
+            }}
+          >
+            {Object.entries(ways).map(([each, name]) => (
+              <option key={each} value={each}>
+                {name}
+              </option>
+            ))}
           </select>
-          {!locked && <button type="button" className="quiet" onClick={() => edits.change(undefined)} aria-label={t('Bỏ thời hạn', 'Remove the deadline')}><Icon name="trash" size={16} /></button>}
+          {!locked && (
+            <button
+              type="button"
+              className="quiet"
+              onClick={() => edits.change(undefined)}
+              aria-label={t('Bỏ thời hạn', 'Remove the deadline')}
+            >
+              <Icon name="trash" size={16} />
+            </button>
+          )}
         </div>
       </div>
       {way === 'lasts' && <OtherLengths edits={at(own, 'lasts')} />}
-      {way === 'rule' && <RuleField label={t('Thời gian', 'How long')} edits={at(own, 'rule')} kinds={['duration', 'deadline']} />}
-      {way === 'due' ? <TermField label={t('Ngày đến hạn', 'Due day')} edits={at(own, 'due')} allowEmpty={false} /> : <Start own={own} />}
-      <CheckField label={t('Thời hạn pháp định', 'Statutory')} help={t('Vẫn tính khi yêu cầu bổ sung; quá hạn phải ghi lý do.', 'Runs on while papers are asked for; being late needs a reason.')} edits={{ ...at(own, 'statutory'), change: (next) => edits.change({ ...value, statutory: next === true }) }} />
+      {way === 'rule' && (
+        <RuleField label={t('Thời gian', 'How long')} edits={at(own, 'rule')} kinds={['duration', 'deadline']} />
+      )}
+      {way === 'due' ? (
+        <TermField label={t('Ngày đến hạn', 'Due day')} edits={at(own, 'due')} allowEmpty={false} />
+      ) : (
+        <Start own={own} />
+      )}
+      <CheckField
+        label={t('Thời hạn pháp định', 'Statutory')}
+        help={t(
+          'Vẫn tính khi yêu cầu bổ sung; quá hạn phải ghi lý do.',
+          'Runs on while papers are asked for; being late needs a reason.',
+        )}
+        edits={{ ...at(own, 'statutory'), change: (next) => edits.change({ ...value, statutory: next === true }) }}
+      />
       <Reminders own={own} />
-      <SelectField label={t('Trường ghi lý do quá hạn', 'Field for the reason of a delay')} edits={at(own, 'breachReason')} options={fields.filter((field) => field['type'] === 'longText' || field['type'] === 'text').map((field) => ({ id: stringOf(field['id']), label: textOf(field) }))} empty={t('Không đòi lý do', 'No reason asked')} />
+      <SelectField
+        label={t('Trường ghi lý do quá hạn', 'Field for the reason of a delay')}
+        edits={at(own, 'breachReason')}
+        options={fields
+          .filter((field) => field['type'] === 'longText' || field['type'] === 'text')
+          .map((field) => ({ id: stringOf(field['id']), label: textOf(field) }))}
+        empty={t('Không đòi lý do', 'No reason asked')}
+      />
       <RealDates deadline={value} />
     </>
   );
@@ -91,11 +156,28 @@ function Start({ own }: { readonly own: Edits<JsonObject> }) {
   const value = own.value ?? {};
   return (
     <>
-      <TermField label={t('Tính từ', 'Counted from')} help={t('Để trống: từ ngày bước mở.', 'Empty: from the day the step opened.')} edits={{ ...at(own, 'from'), change: (next, burst) => own.change({ ...value, from: next ?? null }, burst) }} />
-      <div className="f"><span className="label">{t('Tính từ ngày khác trong trường hợp', 'Counted from another day when')}</span>
-        <ListEditor value={objectsOf(value['when'])} path={`${own.path}.when`} name={t('Các trường hợp', 'Cases')} change={(next, burst) => at(own, 'when').change(next.length === 0 ? undefined : next, burst)} summary={(each) => conditionWords(each['when'], paths)}
-          fresh={() => ({ when: { field: '', op: 'is', value: '' }, from: 'today' })} addLabel={t('Thêm trường hợp', 'Add a case')}
-          body={(item) => <><ConditionField label={t('Khi', 'When')} edits={at(item, 'when')} /><TermField label={t('Tính từ', 'Counted from')} edits={at(item, 'from')} allowEmpty={false} /></>} />
+      <TermField
+        label={t('Tính từ', 'Counted from')}
+        help={t('Để trống: từ ngày bước mở.', 'Empty: from the day the step opened.')}
+        edits={{ ...at(own, 'from'), change: (next, burst) => own.change({ ...value, from: next ?? null }, burst) }}
+      />
+      <div className="f">
+        <span className="label">{t('Tính từ ngày khác trong trường hợp', 'Counted from another day when')}</span>
+        <ListEditor
+          value={objectsOf(value['when'])}
+          path={`${own.path}.when`}
+          name={t('Các trường hợp', 'Cases')}
+          change={(next, burst) => at(own, 'when').change(next.length === 0 ? undefined : next, burst)}
+          summary={(each) => conditionWords(each['when'], paths)}
+          fresh={() => ({ when: { field: '', op: 'is', value: '' }, from: 'today' })}
+          addLabel={t('Thêm trường hợp', 'Add a case')}
+          body={(item) => (
+            <>
+              <ConditionField label={t('Khi', 'When')} edits={at(item, 'when')} />
+              <TermField label={t('Tính từ', 'Counted from')} edits={at(item, 'from')} allowEmpty={false} />
+            </>
+          )}
+        />
       </div>
     </>
   );
@@ -108,8 +190,20 @@ function Reminders({ own }: { readonly own: Edits<JsonObject> }) {
   const days = value['remind'] !== undefined;
   return (
     <>
-      <CheckField label={t('Tự đặt ngày nhắc', 'Reminders on days of our own')} edits={{ value: days, path: `${own.path}.own`, change: (next) => own.change(next === true ? { ...others, remind: [-2, 0, 2] } : { ...others, ladder: 'ladder.internal' }) }} />
-      {days ? <RemindEditor edits={at(own, 'remind')} /> : <RuleField label={t('Mốc nhắc', 'Reminders')} edits={at(own, 'ladder')} kinds={['ladder']} />}
+      <CheckField
+        label={t('Tự đặt ngày nhắc', 'Reminders on days of our own')}
+        edits={{
+          value: days,
+          path: `${own.path}.own`,
+          change: (next) =>
+            own.change(next === true ? { ...others, remind: [-2, 0, 2] } : { ...others, ladder: 'ladder.internal' }),
+        }}
+      />
+      {days ? (
+        <RemindEditor edits={at(own, 'remind')} />
+      ) : (
+        <RuleField label={t('Mốc nhắc', 'Reminders')} edits={at(own, 'ladder')} kinds={['ladder']} />
+      )}
     </>
   );
 }

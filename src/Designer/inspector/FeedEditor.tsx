@@ -12,14 +12,33 @@ export function FeedEditor({ edits }: { readonly edits: Edits }) {
   const choose: Edits['change'] = (chosen) => edits.change(chosen === undefined ? undefined : { figure: chosen });
   return (
     <>
-      <SelectField label={t('Tính vào số liệu', 'Feeds the figure')} edits={{ ...figure, change: choose }} options={vocabulary.feeds} empty={t('Chưa chọn', 'None chosen')} />
+      <SelectField
+        label={t('Tính vào số liệu', 'Feeds the figure')}
+        edits={{ ...figure, change: choose }}
+        options={vocabulary.feeds}
+        empty={t('Chưa chọn', 'None chosen')}
+      />
       {figure.value === 'proposals' && (
         <>
-          <TextField label={t('Mã kết quả “đã trả lời”', 'Id of the outcome that answers')} edits={at(feed, 'counts')} mono />
-          <TextField label={t('Mã kết quả hồ sơ không tính', 'Id of the result that is left out')} edits={at(feed, 'leavesOut')} mono />
+          <TextField
+            label={t('Mã kết quả “đã trả lời”', 'Id of the outcome that answers')}
+            edits={at(feed, 'counts')}
+            mono
+          />
+          <TextField
+            label={t('Mã kết quả hồ sơ không tính', 'Id of the result that is left out')}
+            edits={at(feed, 'leavesOut')}
+            mono
+          />
         </>
       )}
-      {figure.value === 'tasks' && <TextField label={t('Mã kết quả “đúng hạn”', 'Id of the result that is in time')} edits={at(feed, 'counts')} mono />}
+      {figure.value === 'tasks' && (
+        <TextField
+          label={t('Mã kết quả “đúng hạn”', 'Id of the result that is in time')}
+          edits={at(feed, 'counts')}
+          mono
+        />
+      )}
     </>
   );
 }

@@ -16,19 +16,41 @@ import { enter } from './reach';
 import { TermField } from './TermEditor';
 
 /** Fields of a form, each with a value of this case: the first form of the procedure that is named beside it; where none is, the step's own. */
-export function GivenEditor({ label, help, edits }: { readonly label: string; readonly help: string | undefined; readonly edits: Edits }) {
+export function GivenEditor({
+  label,
+  help,
+  edits,
+}: {
+  readonly label: string;
+  readonly help: string | undefined;
+  readonly edits: Edits;
+}) {
   const { workflow, step, kinds, locked, fields: own } = useFrame();
   const [picking, setPicking] = useState(false);
   const list = useId();
-  const beside = valueAt(step === undefined ? procedureOf(workflow) : activityOf(workflow, step), pathOf(edits.path).slice(0, -1));
+  const beside = valueAt(
+    step === undefined ? procedureOf(workflow) : activityOf(workflow, step),
+    pathOf(edits.path).slice(0, -1),
+  );
   const procedure = stringOf(objectOf(beside)['procedure']);
   const opened = useDrawn(procedure === '' ? [] : [procedure])[0];
   const fields = procedure === '' ? own : opened === undefined ? [] : firstFormOf(opened, kinds);
   const value = objectOf(edits.value);
-  const given: Edits<JsonObject> = { value, path: edits.path, change: (next, burst) => edits.change(next === undefined || Object.keys(next).length === 0 ? undefined : next, burst) };
-  const nameOf = (id: string): string => { const field = fields.find((each) => each['id'] === id); return (field === undefined ? '' : words(textOf(field))) || id; };
+  const given: Edits<JsonObject> = {
+    value,
+    path: edits.path,
+    change: (next, burst) =>
+      edits.change(next === undefined || Object.keys(next).length === 0 ? undefined : next, burst),
+  };
+  const nameOf = (id: string): string => {
+    const field = fields.find((each) => each['id'] === id);
+    return (field === undefined ? '' : words(textOf(field))) || id;
+  };
   const add = (id: string) => {
-    flushSync(() => { if (!(id in value)) at(given, id).change(''); setPicking(false); });
+    flushSync(() => {
+      if (!(id in value)) at(given, id).change('');
+      setPicking(false);
+    });
     const term = document.getElementById(list)?.lastElementChild?.querySelector('select');
     if (term != null) enter(term);
   };
@@ -36,11 +58,35 @@ export function GivenEditor({ label, help, edits }: { readonly label: string; re
     <Field label={label} help={help} path={edits.path}>
       {({ id, describedBy }) => (
         <>
-          <div id={list}>{Object.keys(value).map((field) => <TermField key={field} label={nameOf(field)} edits={at(given, field)} />)}</div>
-          <button type="button" id={id} className="pick small" disabled={locked} aria-describedby={describedBy} aria-haspopup="dialog" onClick={() => setPicking(true)} aria-label={t(`${label}: chọn trường`, `${label}: choose a field`)}><Icon name="plus" size={14} />{t('Chọn trường', 'Choose a field')}</button>
+          <div id={list}>
+            {Object.keys(value).map((field) => (
+              <TermField key={field} label={nameOf(field)} edits={at(given, field)} />
+            ))}
+          </div>
+          <button
+            type="button"
+            id={id}
+            className="pick small"
+            disabled={locked}
+            aria-describedby={describedBy}
+            aria-haspopup="dialog"
+            onClick={() => setPicking(true)}
+            aria-label={t(`${label}: chọn trường`, `${label}: choose a field`)}
+          >
+            <Icon name="plus" size={14} />
+            {t('Chọn trường', 'Choose a field')}
+          </button>
           {picking && (
-            <Picker title={label} placeholder={t('Tên trường', 'Name of a field')} choices={fields.map((field) => ({ id: stringOf(field['id']), label: nameOf(stringOf(field['id'])) })).filter((field) => !(field.id in value))} free={asTyped}
-              close={() => setPicking(false)} choose={add} />
+            <Picker
+              title={label}
+              placeholder={t('Tên trường', 'Name of a field')}
+              choices={fields
+                .map((field) => ({ id: stringOf(field['id']), label: nameOf(stringOf(field['id'])) }))
+                .filter((field) => !(field.id in value))}
+              free={asTyped}
+              close={() => setPicking(false)}
+              choose={add}
+            />
           )}
         </>
       )}

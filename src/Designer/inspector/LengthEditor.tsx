@@ -10,7 +10,15 @@ import { at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
 
 /** "15 ngày làm việc": a number and its unit. Emptied it keeps its unit, for the next number. */
-export function LengthField({ label, help, edits }: { readonly label: string; readonly help?: string; readonly edits: Edits }) {
+export function LengthField({
+  label,
+  help,
+  edits,
+}: {
+  readonly label: string;
+  readonly help?: string;
+  readonly edits: Edits;
+}) {
   const { locked } = useFrame();
   const value: JsonObject = isObject(edits.value) ? edits.value : {};
   const { amount, ...others } = value;
@@ -19,10 +27,36 @@ export function LengthField({ label, help, edits }: { readonly label: string; re
     <Field label={label} path={edits.path} {...(help === undefined ? {} : { help })}>
       {({ id, describedBy, invalid }) => (
         <div className="pair">
-          <input id={id} type="number" inputMode="numeric" min={1} step={1} value={typeof amount === 'number' ? amount : ''} readOnly={locked} aria-describedby={describedBy} aria-invalid={invalid || undefined}
-            onChange={(event) => edits.change(Number.isNaN(event.target.valueAsNumber) ? { ...others, unit } : { ...others, amount: event.target.valueAsNumber, unit }, 'amount')} />
-          <select aria-label={t(`${label}: đơn vị`, `${label}: unit`)} value={unit} disabled={locked} onChange={(event) => edits.change({ ...value, unit: event.target.value })}>
-            {Object.entries(unitWords).map(([each, name]) => <option key={each} value={each}>{words(name)}</option>)}
+          <input
+            id={id}
+            type="number"
+            inputMode="numeric"
+            min={1}
+            step={1}
+            value={typeof amount === 'number' ? amount : ''}
+            readOnly={locked}
+            aria-describedby={describedBy}
+            aria-invalid={invalid || undefined}
+            onChange={(event) =>
+              edits.change(
+                Number.isNaN(event.target.valueAsNumber)
+                  ? { ...others, unit }
+                  : { ...others, amount: event.target.valueAsNumber, unit },
+                'amount',
+              )
+            }
+          />
+          <select
+            aria-label={t(`${label}: đơn vị`, `${label}: unit`)}
+            value={unit}
+            disabled={locked}
+            onChange={(event) => edits.change({ ...value, unit: event.target.value })}
+          >
+            {Object.entries(unitWords).map(([each, name]) => (
+              <option key={each} value={each}>
+                {words(name)}
+              </option>
+            ))}
           </select>
         </div>
       )}
@@ -31,14 +65,16 @@ export function LengthField({ label, help, edits }: { readonly label: string; re
 }
 
 const isUsual = (length: JsonObject): boolean => length['when'] === undefined;
-const allOf = (lasts: Json | undefined): readonly JsonObject[] => (isList(lasts) ? objectsOf(lasts) : isObject(lasts) ? [lasts] : []);
+const allOf = (lasts: Json | undefined): readonly JsonObject[] =>
+  isList(lasts) ? objectsOf(lasts) : isObject(lasts) ? [lasts] : [];
 
 /** The usual length of several, and those that hold under a condition. */
 export const usualOf = (lasts: Json | undefined): JsonObject | undefined => allOf(lasts).find(isUsual);
 const othersOf = (lasts: Json | undefined): readonly JsonObject[] => allOf(lasts).filter((each) => !isUsual(each));
 
 /** What holds under a condition is asked first; the usual length alone stands alone. */
-const lastsOf = (usual: JsonObject | undefined, others: readonly JsonObject[]): Json => (others.length === 0 && usual !== undefined ? usual : [...others, ...(usual === undefined ? [] : [usual])]);
+const lastsOf = (usual: JsonObject | undefined, others: readonly JsonObject[]): Json =>
+  others.length === 0 && usual !== undefined ? usual : [...others, ...(usual === undefined ? [] : [usual])];
 export const withUsual = (lasts: Json | undefined, usual: JsonObject): Json => lastsOf(usual, othersOf(lasts));
 
 /** Lengths that hold in place of the usual one. */
@@ -47,14 +83,44 @@ export function OtherLengths({ edits }: { readonly edits: Edits }) {
   const usual = usualOf(edits.value);
   return (
     <>
-      <div className="f"><span className="label">{t('Thời gian khác trong trường hợp', 'Another length when')}</span>
-        <ListEditor value={othersOf(edits.value)} path={edits.path} name={t('Thời gian khác', 'Other lengths')} change={(next, burst) => edits.change(lastsOf(usual, next), burst)} summary={(each) => lengthWords(each)} detail={(each) => conditionWords(each['when'], paths)}
-          fresh={() => ({ amount: 5, unit: 'working-days', when: { field: '', op: 'is', value: '' } })} addLabel={t('Thêm thời gian khác', 'Add another length')}
-          body={(item) => <><LengthField label={t('Thời gian', 'How long')} edits={{ ...item, change: (next, burst) => { if (isObject(next)) item.change(next, burst); } }} /><ConditionField label={t('Khi', 'When')} edits={at(item, 'when')} /></>} />
+      <div className="f">
+        <span className="label">{t('Thời gian khác trong trường hợp', 'Another length when')}</span>
+        <ListEditor
+          value={othersOf(edits.value)}
+          path={edits.path}
+          name={t('Thời gian khác', 'Other lengths')}
+          change={(next, burst) => edits.change(lastsOf(usual, next), burst)}
+          summary={(each) => lengthWords(each)}
+          detail={(each) => conditionWords(each['when'], paths)}
+          fresh={() => ({ amount: 5, unit: 'working-days', when: { field: '', op: 'is', value: '' } })}
+          addLabel={t('Thêm thời gian khác', 'Add another length')}
+          body={(item) => (
+            <>
+              <LengthField
+                label={t('Thời gian', 'How long')}
+                edits={{
+                  ...item,
+                  change: (next, burst) => {
+                    if (isObject(next)) item.change(next, burst);
+                  },
+                }}
+              />
+              <ConditionField label={t('Khi', 'When')} edits={at(item, 'when')} />
+            </>
+          )}
+        />
       </div>
       {typeof usual?.['amount'] === 'number' && (
-        <p className="hint">{t('Nhiều quy trình cùng dùng thời hạn này?', 'Do several procedures use it?')}{' '}
-          <a href={`/rules/rule/new?${new URLSearchParams({ as: 'duration', amount: `${usual['amount']}`, unit: stringOf(usual['unit']) }).toString()}`} target="_blank" rel="noreferrer">{t('Đưa thành quy định dùng chung', 'Make a rule of it')}</a></p>
+        <p className="hint">
+          {t('Nhiều quy trình cùng dùng thời hạn này?', 'Do several procedures use it?')}{' '}
+          <a
+            href={`/rules/rule/new?${new URLSearchParams({ as: 'duration', amount: `${usual['amount']}`, unit: stringOf(usual['unit']) }).toString()}`}
+            target="_blank"
+            rel="noreferrer"
+          >
+            {t('Đưa thành quy định dùng chung', 'Make a rule of it')}
+          </a>
+        </p>
       )}
     </>
   );
@@ -66,23 +132,60 @@ export function RemindEditor({ edits }: { readonly edits: Edits }) {
   const take = (next: readonly number[]) => edits.change([...new Set(next)].sort((a, b) => a - b));
   return (
     <div data-path={edits.path}>
-      <DaysField label={t('Nhắc trước hạn (số ngày làm việc)', 'Reminds before (working days)')} value={days.filter((day) => day < 0).map((day) => -day).reverse()} change={(next) => take([...next.map((day) => -day), ...days.filter((day) => day >= 0)])} />
-      <CheckField label={t('Nhắc đúng ngày hết hạn', 'Reminds on the due day')} edits={{ value: days.includes(0), path: `${edits.path}.due`, change: (next: Json | undefined) => take(next === true ? [...days, 0] : days.filter((day) => day !== 0)) }} />
-      <DaysField label={t('Nhắc sau hạn (số ngày làm việc)', 'Reminds after (working days)')} value={days.filter((day) => day > 0)} change={(next) => take([...days.filter((day) => day <= 0), ...next])} />
+      <DaysField
+        label={t('Nhắc trước hạn (số ngày làm việc)', 'Reminds before (working days)')}
+        value={days
+          .filter((day) => day < 0)
+          .map((day) => -day)
+          .reverse()}
+        change={(next) => take([...next.map((day) => -day), ...days.filter((day) => day >= 0)])}
+      />
+      <CheckField
+        label={t('Nhắc đúng ngày hết hạn', 'Reminds on the due day')}
+        edits={{
+          value: days.includes(0),
+          path: `${edits.path}.due`,
+          change: (next: Json | undefined) => take(next === true ? [...days, 0] : days.filter((day) => day !== 0)),
+        }}
+      />
+      <DaysField
+        label={t('Nhắc sau hạn (số ngày làm việc)', 'Reminds after (working days)')}
+        value={days.filter((day) => day > 0)}
+        change={(next) => take([...days.filter((day) => day <= 0), ...next])}
+      />
     </div>
   );
 }
 
 /** Whole numbers, separated by commas; taken when the field is left. */
-function DaysField({ label, value, change }: { readonly label: string; readonly value: readonly number[]; readonly change: (value: readonly number[]) => void }) {
+function DaysField({
+  label,
+  value,
+  change,
+}: {
+  readonly label: string;
+  readonly value: readonly number[];
+  readonly change: (value: readonly number[]) => void;
+}) {
   const { locked } = useFrame();
   const id = useId();
   const written = value.join(', ');
   return (
     <div className="f">
       <label htmlFor={id}>{label}</label>
-      <input key={written} id={id} type="text" inputMode="numeric" defaultValue={written} readOnly={locked} placeholder={t('ví dụ 5, 2', 'for example 5, 2')}
-        onBlur={(event) => { const next = (event.target.value.match(/\d+/g) ?? []).map(Number).filter((day) => day > 0); if (next.join() !== value.join()) change(next); }} />
+      <input
+        key={written}
+        id={id}
+        type="text"
+        inputMode="numeric"
+        defaultValue={written}
+        readOnly={locked}
+        placeholder={t('ví dụ 5, 2', 'for example 5, 2')}
+        onBlur={(event) => {
+          const next = (event.target.value.match(/\d+/g) ?? []).map(Number).filter((day) => day > 0);
+          if (next.join() !== value.join()) change(next);
+        }}
+      />
     </div>
   );
 }

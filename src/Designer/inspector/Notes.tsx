@@ -15,22 +15,49 @@ export function Notes({ activity, locked }: { readonly activity: Activity; reado
   const notes = notesOf(activity);
   const add = () => {
     if (typed.trim() === '') return;
-    session.edit(withActivity(activity.id, (step) => withNotes(step, [...notesOf(step), { text: typed.trim(), author: author(), at: new Date().toISOString() }])), t('Đã ghim ghi chú', 'Comment pinned'));
+    session.edit(
+      withActivity(activity.id, (step) =>
+        withNotes(step, [...notesOf(step), { text: typed.trim(), author: author(), at: new Date().toISOString() }]),
+      ),
+      t('Đã ghim ghi chú', 'Comment pinned'),
+    );
     setTyped('');
   };
   return (
     <div data-path="metadata.comments">
       <ul className="notes">
         {notes.map((note, index) => (
-          <li key={index}><p>{note.text}</p><small>{note.author} · {moment(note.at)}</small>
-            {!locked && <button type="button" className="quiet" aria-label={t('Xóa ghi chú', 'Remove the comment')} onClick={() => session.edit(withActivity(activity.id, (step) => withNotes(step, notesOf(step).toSpliced(index, 1))), t('Đã xóa ghi chú', 'Comment removed'))}><Icon name="trash" size={15} /></button>}</li>
+          <li key={index}>
+            <p>{note.text}</p>
+            <small>
+              {note.author} · {moment(note.at)}
+            </small>
+            {!locked && (
+              <button
+                type="button"
+                className="quiet"
+                aria-label={t('Xóa ghi chú', 'Remove the comment')}
+                onClick={() =>
+                  session.edit(
+                    withActivity(activity.id, (step) => withNotes(step, notesOf(step).toSpliced(index, 1))),
+                    t('Đã xóa ghi chú', 'Comment removed'),
+                  )
+                }
+              >
+                <Icon name="trash" size={15} />
+              </button>
+            )}
+          </li>
         ))}
       </ul>
       {!locked && (
         <div className="f">
           <label htmlFor="note">{t('Ghi chú cho người cùng thiết kế', 'A comment for who draws with you')}</label>
           <textarea id="note" rows={2} value={typed} onChange={(event) => setTyped(event.target.value)} />
-          <button type="button" className="pick small" disabled={typed.trim() === ''} onClick={add}><Icon name="plus" size={14} />{t('Ghim vào bước', 'Pin to the step')}</button>
+          <button type="button" className="pick small" disabled={typed.trim() === ''} onClick={add}>
+            <Icon name="plus" size={14} />
+            {t('Ghim vào bước', 'Pin to the step')}
+          </button>
         </div>
       )}
     </div>

@@ -15,7 +15,19 @@ import { ListEditor } from './ListEditor';
 type Draw = (input: Input, edits: Edits) => ReactNode;
 
 /** These leave their name to the section they stand in. */
-const unnamed: ReadonlySet<Input['editor']> = new Set(['who', 'form', 'dossier', 'outcomes', 'checks', 'reminders', 'effects', 'cases', 'branches', 'list', 'object']);
+const unnamed: ReadonlySet<Input['editor']> = new Set([
+  'who',
+  'form',
+  'dossier',
+  'outcomes',
+  'checks',
+  'reminders',
+  'effects',
+  'cases',
+  'branches',
+  'list',
+  'object',
+]);
 
 /** One property of an object; inside a row no section says what a list or a further object is for. */
 function Part({ field, edits, draw }: { readonly field: Input; readonly edits: Edits; readonly draw: Draw }) {
@@ -31,35 +43,97 @@ function Part({ field, edits, draw }: { readonly field: Input; readonly edits: E
 }
 
 /** An object that a kind describes property by property; without any it is taken away. */
-export function ObjectEditor({ edits, input, draw }: { readonly edits: Edits; readonly input: Input; readonly draw: Draw }) {
-  const own: Edits<JsonObject> = { value: objectOf(edits.value), path: edits.path, change: (next, burst) => edits.change(next === undefined || Object.keys(next).length === 0 ? undefined : next, burst) };
-  return <>{input.fields.map((field) => <Part key={field.property} field={field} edits={at(own, field.property)} draw={draw} />)}</>;
+export function ObjectEditor({
+  edits,
+  input,
+  draw,
+}: {
+  readonly edits: Edits;
+  readonly input: Input;
+  readonly draw: Draw;
+}) {
+  const own: Edits<JsonObject> = {
+    value: objectOf(edits.value),
+    path: edits.path,
+    change: (next, burst) =>
+      edits.change(next === undefined || Object.keys(next).length === 0 ? undefined : next, burst),
+  };
+  return (
+    <>
+      {input.fields.map((field) => (
+        <Part key={field.property} field={field} edits={at(own, field.property)} draw={draw} />
+      ))}
+    </>
+  );
 }
 
 /** A list of such objects. Items that are named have an id, which follows their words until somebody speaks of it. */
-export function ObjectsEditor({ edits, input, name, draw }: { readonly edits: Edits; readonly input: Input; readonly name: string; readonly draw: Draw }) {
+export function ObjectsEditor({
+  edits,
+  input,
+  name,
+  draw,
+}: {
+  readonly edits: Edits;
+  readonly input: Input;
+  readonly name: string;
+  readonly draw: Draw;
+}) {
   const { workflow } = useFrame();
   const value = objectsOf(edits.value);
-  const taken = (item?: JsonObject): ReadonlySet<string> => new Set(value.filter((each) => each !== item).map((each) => stringOf(each['id'])));
+  const taken = (item?: JsonObject): ReadonlySet<string> =>
+    new Set(value.filter((each) => each !== item).map((each) => stringOf(each['id'])));
   const named = (item: Edits<JsonObject>, before: JsonObject): Edits<JsonObject> => {
     const id = stringOf(before['id']);
-    const follows = (/^muc(-\d+)?$/.test(id) || id === free(kebab(stringOf(before['vi'])), taken(before))) && !isSpokenOf(workflow, id);
-    return { ...item, change: (next, burst) => item.change(follows && next !== undefined && next['vi'] !== before['vi'] && kebab(stringOf(next['vi'])) !== '' ? { ...next, id: free(kebab(stringOf(next['vi'])), taken(before)) } : next, burst) };
+    const follows =
+      (/^muc(-\d+)?$/.test(id) || id === free(kebab(stringOf(before['vi'])), taken(before))) &&
+      !isSpokenOf(workflow, id);
+    return {
+      ...item,
+      change: (next, burst) =>
+        item.change(
+          follows && next !== undefined && next['vi'] !== before['vi'] && kebab(stringOf(next['vi'])) !== ''
+            ? { ...next, id: free(kebab(stringOf(next['vi'])), taken(before)) }
+            : next,
+          burst,
+        ),
+    };
   };
   return (
-    <ListEditor value={value} change={(next, burst) => edits.change(next.length === 0 ? undefined : next, burst)} path={edits.path} name={name} summary={(item) => (input.isNamed ? words(textOf(item)) : saidBy(item, input))}
-      fresh={() => (input.isNamed ? { id: free('muc', taken()), vi: '' } : {})} addLabel={t('Thêm dòng', 'Add a row')} empty={helpOf(input) || t('Chưa có dòng nào.', 'No rows yet.')}
+    <ListEditor
+      value={value}
+      change={(next, burst) => edits.change(next.length === 0 ? undefined : next, burst)}
+      path={edits.path}
+      name={name}
+      summary={(item) => (input.isNamed ? words(textOf(item)) : saidBy(item, input))}
+      fresh={() => (input.isNamed ? { id: free('muc', taken()), vi: '' } : {})}
+      addLabel={t('Thêm dòng', 'Add a row')}
+      empty={helpOf(input) || t('Chưa có dòng nào.', 'No rows yet.')}
       body={(item, before) => (
         <>
           {input.isNamed && <TextPair label={t('Tên', 'Label')} edits={named(item, before)} />}
-          {input.fields.map((field) => <Part key={field.property} field={field} edits={at(item, field.property)} draw={draw} />)}
-          {input.isNamed && <TextField label={t('Mã', 'Id')} edits={at(item, 'id')} mono {...(taken(before).has(stringOf(before['id'])) ? { help: t('Mã này đã có ở dòng khác.', 'Another row has this id.') } : {})} />}
+          {input.fields.map((field) => (
+            <Part key={field.property} field={field} edits={at(item, field.property)} draw={draw} />
+          ))}
+          {input.isNamed && (
+            <TextField
+              label={t('Mã', 'Id')}
+              edits={at(item, 'id')}
+              mono
+              {...(taken(before).has(stringOf(before['id']))
+                ? { help: t('Mã này đã có ở dòng khác.', 'Another row has this id.') }
+                : {})}
+            />
+          )}
         </>
-      )} />
+      )}
+    />
   );
 }
 
 /** A row without a name is called by the first words that stand in it. */
-const saidBy = (item: JsonObject, input: Input): string => input.fields.map((field) => plain(item[field.property])).find((said) => said !== '') ?? '';
+const saidBy = (item: JsonObject, input: Input): string =>
+  input.fields.map((field) => plain(item[field.property])).find((said) => said !== '') ?? '';
 
-const plain = (value: Json | undefined): string => (typeof value === 'string' || typeof value === 'number' ? `${value}` : words(textOf(value)));
+const plain = (value: Json | undefined): string =>
+  typeof value === 'string' || typeof value === 'number' ? `${value}` : words(textOf(value));

@@ -11,18 +11,41 @@ export function OpenWays({ id }: { readonly id: string }) {
   const session = useSession();
   const { workflow, kinds, locked } = useFrame();
   const taken = new Set(connectionsOf(workflow).map((line) => `${line.source.activity}:${portOf(line)}`));
-  const ways = activitiesOf(workflow).filter((step) => step.type !== 'Elsa.Start').flatMap((step) => {
-    const kind = kinds.get(step.type);
-    const asks = (port: string): boolean => kind !== undefined && outcomesOf(step, kind).some((outcome) => outcome['id'] === port && outcome['supplement'] === true);
-    return portsOf(step, kind).filter((port) => port.needsLine && !taken.has(`${step.id}:${port.id}`) && !asks(port.id)).map((port) => ({ step: step.id, port: port.id, name: `${words(labelOf(step))}: ${words(port.label) || port.id}` }));
-  });
+  const ways = activitiesOf(workflow)
+    .filter((step) => step.type !== 'Elsa.Start')
+    .flatMap((step) => {
+      const kind = kinds.get(step.type);
+      const asks = (port: string): boolean =>
+        kind !== undefined &&
+        outcomesOf(step, kind).some((outcome) => outcome['id'] === port && outcome['supplement'] === true);
+      return portsOf(step, kind)
+        .filter((port) => port.needsLine && !taken.has(`${step.id}:${port.id}`) && !asks(port.id))
+        .map((port) => ({
+          step: step.id,
+          port: port.id,
+          name: `${words(labelOf(step))}: ${words(port.label) || port.id}`,
+        }));
+    });
   if (locked || ways.length === 0) return null;
-  const lead = () => session.edit((before) => ways.reduce((now, way) => connect(way.step, way.port, id)(now), before), t(`Đã dẫn ${ways.length} lối về đây`, `${ways.length} ways lead here`));
+  const lead = () =>
+    session.edit(
+      (before) => ways.reduce((now, way) => connect(way.step, way.port, id)(now), before),
+      t(`Đã dẫn ${ways.length} lối về đây`, `${ways.length} ways lead here`),
+    );
   return (
     <div className="f open-ways">
       <span className="label">{t('Lối chưa dẫn đến đâu', 'Ways that lead nowhere yet')}</span>
-      <ul>{ways.map((way) => <li key={`${way.step}:${way.port}`}>{way.name}</li>)}</ul>
-      <button type="button" className="button small" onClick={lead}><Icon name="flag" size={16} />{ways.length === 1 ? t('Dẫn về đây', 'Lead it here') : t(`Dẫn cả ${ways.length} lối về đây`, `Lead all ${ways.length} here`)}</button>
+      <ul>
+        {ways.map((way) => (
+          <li key={`${way.step}:${way.port}`}>{way.name}</li>
+        ))}
+      </ul>
+      <button type="button" className="button small" onClick={lead}>
+        <Icon name="flag" size={16} />
+        {ways.length === 1
+          ? t('Dẫn về đây', 'Lead it here')
+          : t(`Dẫn cả ${ways.length} lối về đây`, `Lead all ${ways.length} here`)}
+      </button>
     </div>
   );
 }

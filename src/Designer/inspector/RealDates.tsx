@@ -11,8 +11,12 @@ import { useFrame } from './frame';
 
 /** What decides on which day it falls; where it is counted from one date of the case that date is what is tried. */
 const asked = ({ rule, due, lasts, from, ladder, remind, statutory }: JsonObject): JsonObject => ({
-  ...(stringOf(rule) === '' ? {} : { rule }), ...(due === undefined || due === null ? {} : { due }), ...(lasts === undefined ? {} : { lasts }), ...(isObject(from) ? { from } : {}),
-  ...(remind === undefined ? stringOf(ladder) === '' ? {} : { ladder } : { remind }), statutory: statutory === true,
+  ...(stringOf(rule) === '' ? {} : { rule }),
+  ...(due === undefined || due === null ? {} : { due }),
+  ...(lasts === undefined ? {} : { lasts }),
+  ...(isObject(from) ? { from } : {}),
+  ...(remind === undefined ? (stringOf(ladder) === '' ? {} : { ladder }) : { remind }),
+  statutory: statutory === true,
 });
 
 /** The dates that a deadline would have, counted from days that are tried out: also where a formula finds them. */
@@ -26,33 +30,98 @@ export function RealDates({ deadline }: { readonly deadline: JsonObject }) {
   const asks = typeof reckoned === 'object' ? reckoned.asks : [];
   const isNumber = (path: string): boolean => paths.get(path)?.type === 'number';
   const valueOf = (path: string): Json => given[path] ?? (isNumber(path) ? 1 : start);
-  const request = JSON.stringify({ ...drawn, start, given: Object.fromEntries(asks.map((path) => [path, valueOf(path)])) });
+  const request = JSON.stringify({
+    ...drawn,
+    start,
+    given: Object.fromEntries(asks.map((path) => [path, valueOf(path)])),
+  });
   useEffect(() => {
     if (!hasLength) return;
     let gone = false;
-    const show = (answer: Reckoned | string) => whenStill(() => { if (!gone) setReckoned(answer); });
+    const show = (answer: Reckoned | string) =>
+      whenStill(() => {
+        if (!gone) setReckoned(answer);
+      });
     const timer = setTimeout(() => {
-      reckonDeadline(request).then(show, (fault: unknown) => show(fault instanceof ApiFailure && fault.sentences[0] !== undefined ? fault.sentences[0] : t('Chưa tính được ngày. Sẽ thử lại khi có thay đổi.', 'The dates could not be counted.')));
+      reckonDeadline(request).then(show, (fault: unknown) =>
+        show(
+          fault instanceof ApiFailure && fault.sentences[0] !== undefined
+            ? fault.sentences[0]
+            : t('Chưa tính được ngày. Sẽ thử lại khi có thay đổi.', 'The dates could not be counted.'),
+        ),
+      );
     }, 250);
-    return () => { gone = true; clearTimeout(timer); };
+    return () => {
+      gone = true;
+      clearTimeout(timer);
+    };
   }, [request, hasLength]);
-  if (!hasLength) return <p className="hint">{t('Nhập thời gian hoặc chọn quy định để xem ngày cụ thể.', 'Type a length or choose a rule to see real dates.')}</p>;
+  if (!hasLength)
+    return (
+      <p className="hint">
+        {t(
+          'Nhập thời gian hoặc chọn quy định để xem ngày cụ thể.',
+          'Type a length or choose a rule to see real dates.',
+        )}
+      </p>
+    );
   const put = (path: string, value: Json) => setGiven((before) => ({ ...before, [path]: value }));
   return (
     <div className="real-dates">
-      {asks.length === 0 && <label>{t('Nếu tính từ ngày', 'Counted from')} <input type="date" value={start} onChange={(event) => { if (event.target.value !== '') setStart(event.target.value); }} /></label>}
+      {asks.length === 0 && (
+        <label>
+          {t('Nếu tính từ ngày', 'Counted from')}{' '}
+          <input
+            type="date"
+            value={start}
+            onChange={(event) => {
+              if (event.target.value !== '') setStart(event.target.value);
+            }}
+          />
+        </label>
+      )}
       {asks.map((path) => (
-        <label key={path}>{t(`Nếu “${pathWords(path, paths)}” là`, `If “${pathWords(path, paths)}” is`)}{' '}
-          {isNumber(path)
-            ? <input type="number" value={Number(valueOf(path))} onChange={(event) => { if (!Number.isNaN(event.target.valueAsNumber)) put(path, event.target.valueAsNumber); }} />
-            : <input type="date" value={stringOf(valueOf(path))} onChange={(event) => { if (event.target.value !== '') put(path, event.target.value); }} />}
+        <label key={path}>
+          {t(`Nếu “${pathWords(path, paths)}” là`, `If “${pathWords(path, paths)}” is`)}{' '}
+          {isNumber(path) ? (
+            <input
+              type="number"
+              value={Number(valueOf(path))}
+              onChange={(event) => {
+                if (!Number.isNaN(event.target.valueAsNumber)) put(path, event.target.valueAsNumber);
+              }}
+            />
+          ) : (
+            <input
+              type="date"
+              value={stringOf(valueOf(path))}
+              onChange={(event) => {
+                if (event.target.value !== '') put(path, event.target.value);
+              }}
+            />
+          )}
         </label>
       ))}
       {typeof reckoned === 'string' && <p className="soon">{reckoned}</p>}
       {typeof reckoned === 'object' && (
         <>
-          <p>{reckoned.due !== null && <>{t('Đến hạn', 'Due')} <strong>{day(reckoned.due)}</strong> </>}<small>{words(reckoned.explanation)}</small></p>
-          {reckoned.reminders.length > 0 && <ul>{reckoned.reminders.map((reminder, index) => <li key={index}><time dateTime={reminder.on}>{day(reminder.on)}</time> {t('nhắc', 'reminds')} {words(reminder.to)}</li>)}</ul>}
+          <p>
+            {reckoned.due !== null && (
+              <>
+                {t('Đến hạn', 'Due')} <strong>{day(reckoned.due)}</strong>{' '}
+              </>
+            )}
+            <small>{words(reckoned.explanation)}</small>
+          </p>
+          {reckoned.reminders.length > 0 && (
+            <ul>
+              {reckoned.reminders.map((reminder, index) => (
+                <li key={index}>
+                  <time dateTime={reminder.on}>{day(reminder.on)}</time> {t('nhắc', 'reminds')} {words(reminder.to)}
+                </li>
+              ))}
+            </ul>
+          )}
         </>
       )}
     </div>

@@ -24,8 +24,13 @@ const columns = [
 /** By what points are given, and the fields beside them that follow from it. */
 export function ScoresEditor({ edits }: { readonly edits: Edits<JsonObject> }) {
   const { fields, paths } = useFrame();
-  const beside = (type: string) => fields.filter((field) => field['type'] === type).map((field) => ({ id: stringOf(field['id']), label: textOf(field) }));
-  const earlier = [...paths.values()].filter((path) => path.type === 'scores' && path.path.includes('.')).map((path) => ({ id: path.path, label: `${path.label} (${path.group})` }));
+  const beside = (type: string) =>
+    fields
+      .filter((field) => field['type'] === type)
+      .map((field) => ({ id: stringOf(field['id']), label: textOf(field) }));
+  const earlier = [...paths.values()]
+    .filter((path) => path.type === 'scores' && path.path.includes('.'))
+    .map((path) => ({ id: path.path, label: `${path.label} (${path.group})` }));
   return (
     <>
       <RuleField label={t('Tiêu chí', 'Criteria')} edits={at(edits, 'criteria')} kinds={['criteria']} />
@@ -33,11 +38,26 @@ export function ScoresEditor({ edits }: { readonly edits: Edits<JsonObject> }) {
         <SelectField label={t('Nhập', 'Typed in')} edits={at(edits, 'by')} options={typed} />
         <SelectField label={t('Ai chấm', 'Who gives them')} edits={at(edits, 'column')} options={columns} />
       </div>
-      <ManyField label={t('Hiện bên cạnh điểm đã chấm', 'Earlier points beside them')} edits={at(edits, 'before')} options={earlier} />
+      <ManyField
+        label={t('Hiện bên cạnh điểm đã chấm', 'Earlier points beside them')}
+        edits={at(edits, 'before')}
+        options={earlier}
+      />
       <RuleField label={t('Mức theo điểm', 'Grades by points')} edits={at(edits, 'bands')} kinds={['bands']} />
       <RuleField label={t('Điều kiện chặn', 'Gates')} edits={at(edits, 'gates')} kinds={['gates']} />
-      <SelectField label={t('Mức đề nghị', 'Grade beside them')} help={t('Không vượt mức cao nhất được xếp', 'Not beyond the best one that is open')} edits={at(edits, 'grade')} options={beside('choice')} empty={t('Không', 'None')} />
-      <SelectField label={t('Lý do khi khác mức trước', 'Reason for another grade than before')} edits={at(edits, 'reason')} options={[...beside('longText'), ...beside('text')]} empty={t('Không đòi lý do', 'No reason asked')} />
+      <SelectField
+        label={t('Mức đề nghị', 'Grade beside them')}
+        help={t('Không vượt mức cao nhất được xếp', 'Not beyond the best one that is open')}
+        edits={at(edits, 'grade')}
+        options={beside('choice')}
+        empty={t('Không', 'None')}
+      />
+      <SelectField
+        label={t('Lý do khi khác mức trước', 'Reason for another grade than before')}
+        edits={at(edits, 'reason')}
+        options={[...beside('longText'), ...beside('text')]}
+        empty={t('Không đòi lý do', 'No reason asked')}
+      />
     </>
   );
 }

@@ -14,21 +14,41 @@ export function SequelsEditor({ edits }: { readonly edits: Edits }) {
   const { vocabulary } = useFrame();
   const name = t('Mở thêm hồ sơ', 'Opens other cases');
   const published = vocabulary.published ?? [];
-  const called = (id: string): string => { const procedure = published.find((each) => each.id === id); return procedure === undefined ? id : words(procedure.label); };
+  const called = (id: string): string => {
+    const procedure = published.find((each) => each.id === id);
+    return procedure === undefined ? id : words(procedure.label);
+  };
   return (
     <div className="f" role="group" aria-label={name}>
       <span className="label">{name}</span>
-      <ListEditor value={objectsOf(edits.value)} path={edits.path} name={name} change={(next, burst) => edits.change(next.length === 0 ? undefined : next, burst)} summary={(one) => called(stringOf(one['procedure']))}
-        fresh={() => ({ procedure: '' })} addLabel={t('Thêm quy trình', 'Add a procedure')} empty={t('Không mở hồ sơ nào khác.', 'No other case is opened.')}
+      <ListEditor
+        value={objectsOf(edits.value)}
+        path={edits.path}
+        name={name}
+        change={(next, burst) => edits.change(next.length === 0 ? undefined : next, burst)}
+        summary={(one) => called(stringOf(one['procedure']))}
+        fresh={() => ({ procedure: '' })}
+        addLabel={t('Thêm quy trình', 'Add a procedure')}
+        empty={t('Không mở hồ sơ nào khác.', 'No other case is opened.')}
         body={(item) => (
           <>
             <SelectField label={t('Quy trình', 'Procedure')} edits={at(item, 'procedure')} options={published} />
-            <PathField label={t('Cho từng dòng của', 'For each row of')} help={t('Để trống: một hồ sơ.', 'Empty: one case.')} edits={at(item, 'each')} wants={(type) => type === 'repeat'} />
+            <PathField
+              label={t('Cho từng dòng của', 'For each row of')}
+              help={t('Để trống: một hồ sơ.', 'Empty: one case.')}
+              edits={at(item, 'each')}
+              wants={(type) => type === 'repeat'}
+            />
             <ConditionField label={t('Chỉ khi', 'Only when')} edits={at(item, 'when')} />
-            <TermField label={t('Về đảng viên, tổ chức', 'About the member or organisation')} help={t('Để trống: như hồ sơ này.', 'Empty: as this case.')} edits={at(item, 'of')} />
+            <TermField
+              label={t('Về đảng viên, tổ chức', 'About the member or organisation')}
+              help={t('Để trống: như hồ sơ này.', 'Empty: as this case.')}
+              edits={at(item, 'of')}
+            />
             <GivenEditor label={t('Điền sẵn', 'Filled in')} help={undefined} edits={at(item, 'data')} />
           </>
-        )} />
+        )}
+      />
     </div>
   );
 }

@@ -23,105 +23,280 @@ export function WhoEditor({ edits, name }: { readonly edits: Edits; readonly nam
   const value = objectsOf(edits.value);
   return (
     <>
-      <ListEditor value={value} change={(next, burst) => edits.change(next, burst)} path={edits.path} name={name} summary={(who) => oneWho(who, vocabulary)}
+      <ListEditor
+        value={value}
+        change={(next, burst) => edits.change(next, burst)}
+        path={edits.path}
+        name={name}
+        summary={(who) => oneWho(who, vocabulary)}
         detail={(who) => (who['when'] === undefined ? '' : t('chỉ khi có điều kiện', 'only under a condition'))}
-        fresh={() => ({ role: '', of: vocabulary.places[0]?.id ?? 'cell' })} addLabel={t('Thêm chức danh', 'Add a post')} empty={t('Chưa chọn ai. Thêm chức danh xử lý bước này.', 'Nobody yet. Add the post that handles this step.')}
-        body={(item, who) => <One edits={item} who={who} unit={unit} setUnit={setUnit} />} />
+        fresh={() => ({ role: '', of: vocabulary.places[0]?.id ?? 'cell' })}
+        addLabel={t('Thêm chức danh', 'Add a post')}
+        empty={t('Chưa chọn ai. Thêm chức danh xử lý bước này.', 'Nobody yet. Add the post that handles this step.')}
+        body={(item, who) => <One edits={item} who={who} unit={unit} setUnit={setUnit} />}
+      />
     </>
   );
 }
 
 /** Of a step that may do without anybody: that is chosen, and does not come about by an empty list. */
-export function WhoOrNobody({ edits, name, alone }: { readonly edits: Edits; readonly name: string; readonly alone: string }) {
+export function WhoOrNobody({
+  edits,
+  name,
+  alone,
+}: {
+  readonly edits: Edits;
+  readonly name: string;
+  readonly alone: string;
+}) {
   const isAlone = edits.value === undefined;
   return (
     <>
-      <CheckField label={alone} edits={{ value: isAlone, path: `${edits.path}.none`, change: (next) => edits.change(next === true ? undefined : []) }} />
-      {!isAlone && <WhoEditor edits={{ ...edits, change: (next, burst) => edits.change(next ?? [], burst) }} name={name} />}
+      <CheckField
+        label={alone}
+        edits={{
+          value: isAlone,
+          path: `${edits.path}.none`,
+          change: (next) => edits.change(next === true ? undefined : []),
+        }}
+      />
+      {!isAlone && (
+        <WhoEditor edits={{ ...edits, change: (next, burst) => edits.change(next ?? [], burst) }} name={name} />
+      )}
     </>
   );
 }
 
-function One({ edits, who, unit, setUnit }: { readonly edits: Edits<JsonObject>; readonly who: JsonObject; readonly unit: Unit | undefined; readonly setUnit: (unit: Unit | undefined) => void }) {
+function One({
+  edits,
+  who,
+  unit,
+  setUnit,
+}: {
+  readonly edits: Edits<JsonObject>;
+  readonly who: JsonObject;
+  readonly unit: Unit | undefined;
+  readonly setUnit: (unit: Unit | undefined) => void;
+}) {
   const { vocabulary } = useFrame();
   const person = who['person'] !== undefined;
   const everybody = who['members'] !== undefined;
   const frame = useFrame();
-  const mayTellEverybody = frame.step !== undefined && activityOf(frame.workflow, frame.step)?.type === 'Procedures.Notice';
+  const mayTellEverybody =
+    frame.step !== undefined && activityOf(frame.workflow, frame.step)?.type === 'Procedures.Notice';
   const orElse = objectOf(who['orElse']);
-  const owner: Edits<JsonObject> = { value: orElse, path: `${edits.path}.orElse`, change: (next, burst) => edits.change({ ...who, orElse: next ?? {} }, burst) };
+  const owner: Edits<JsonObject> = {
+    value: orElse,
+    path: `${edits.path}.orElse`,
+    change: (next, burst) => edits.change({ ...who, orElse: next ?? {} }, burst),
+  };
   const members = (mayTellEverybody || everybody) && (
     <div className="f">
-      <label><input type="checkbox" checked={everybody} onChange={(event) => edits.change(event.target.checked ? { members: stringOf(who['of']) || 'cell' } : { role: '', of: stringOf(who['members']) })} />{' '}{t('Mọi đảng viên của một tổ chức', 'Everybody who belongs to an organisation')}</label>
+      <label>
+        <input
+          type="checkbox"
+          checked={everybody}
+          onChange={(event) =>
+            edits.change(
+              event.target.checked
+                ? { members: stringOf(who['of']) || 'cell' }
+                : { role: '', of: stringOf(who['members']) },
+            )
+          }
+        />{' '}
+        {t('Mọi đảng viên của một tổ chức', 'Everybody who belongs to an organisation')}
+      </label>
     </div>
   );
-  if (everybody) return <>{members}<SelectField label={t('Ở', 'At')} edits={at(edits, 'members')} options={vocabulary.places} /><ConditionField label={t('Chỉ khi', 'Only when')} edits={at(edits, 'when')} /></>;
+  if (everybody)
+    return (
+      <>
+        {members}
+        <SelectField label={t('Ở', 'At')} edits={at(edits, 'members')} options={vocabulary.places} />
+        <ConditionField label={t('Chỉ khi', 'Only when')} edits={at(edits, 'when')} />
+      </>
+    );
   return (
     <>
       {members}
       <div className="f">
-        <label><input type="checkbox" checked={person} onChange={(event) => edits.change(event.target.checked ? { person: '', orElse: { role: stringOf(who['role']), of: stringOf(who['of']) } } : { role: stringOf(orElse['role']), of: stringOf(orElse['of']) })} />{' '}{t('Là người được nêu trong hồ sơ', 'A person named in the case')}</label>
+        <label>
+          <input
+            type="checkbox"
+            checked={person}
+            onChange={(event) =>
+              edits.change(
+                event.target.checked
+                  ? { person: '', orElse: { role: stringOf(who['role']), of: stringOf(who['of']) } }
+                  : { role: stringOf(orElse['role']), of: stringOf(orElse['of']) },
+              )
+            }
+          />{' '}
+          {t('Là người được nêu trong hồ sơ', 'A person named in the case')}
+        </label>
       </div>
-      {person
-        ? (
-          <>
-            <PathField label={t('Người ở trường', 'The person in the field')} edits={at(edits, 'person')} wants={(type) => type === 'member'} />
-            <p className="hint">{t('Khi người đó không có tài khoản, việc chuyển cho:', 'When he has no account, it goes to:')}</p>
-            <SelectField label={t('Chức danh', 'Post')} edits={at(owner, 'role')} options={vocabulary.roles} />
-            <SelectField label={t('Ở', 'At')} edits={at(owner, 'of')} options={vocabulary.places} />
-          </>
-        )
-        : (
-          <>
-            <SelectField label={t('Chức danh', 'Post')} edits={at(edits, 'role')} options={vocabulary.roles} />
-            <SelectField label={t('Ở', 'At')} edits={at(edits, 'of')} options={vocabulary.places} />
-            {(mayTellEverybody || who['every'] === true) && <CheckField label={t('Ở mọi nơi như vậy trong tỉnh', 'In every such place of the province')} edits={at(edits, 'every')} />}
-            <Holders role={stringOf(who['role'])} place={stringOf(who['of'])} unit={unit} setUnit={setUnit} />
-          </>
-        )}
+      {person ? (
+        <>
+          <PathField
+            label={t('Người ở trường', 'The person in the field')}
+            edits={at(edits, 'person')}
+            wants={(type) => type === 'member'}
+          />
+          <p className="hint">
+            {t('Khi người đó không có tài khoản, việc chuyển cho:', 'When he has no account, it goes to:')}
+          </p>
+          <SelectField label={t('Chức danh', 'Post')} edits={at(owner, 'role')} options={vocabulary.roles} />
+          <SelectField label={t('Ở', 'At')} edits={at(owner, 'of')} options={vocabulary.places} />
+        </>
+      ) : (
+        <>
+          <SelectField label={t('Chức danh', 'Post')} edits={at(edits, 'role')} options={vocabulary.roles} />
+          <SelectField label={t('Ở', 'At')} edits={at(edits, 'of')} options={vocabulary.places} />
+          {(mayTellEverybody || who['every'] === true) && (
+            <CheckField
+              label={t('Ở mọi nơi như vậy trong tỉnh', 'In every such place of the province')}
+              edits={at(edits, 'every')}
+            />
+          )}
+          <Holders role={stringOf(who['role'])} place={stringOf(who['of'])} unit={unit} setUnit={setUnit} />
+        </>
+      )}
       <ConditionField label={t('Chỉ khi', 'Only when')} edits={at(edits, 'when')} />
     </>
   );
 }
 
 /** Who holds the post today in the chosen unit, and in how many units nobody does. */
-function Holders({ role, place, unit, setUnit }: { readonly role: string; readonly place: string; readonly unit: Unit | undefined; readonly setUnit: (unit: Unit | undefined) => void }) {
+function Holders({
+  role,
+  place,
+  unit,
+  setUnit,
+}: {
+  readonly role: string;
+  readonly place: string;
+  readonly unit: Unit | undefined;
+  readonly setUnit: (unit: Unit | undefined) => void;
+}) {
   const matter = matterOf(useFrame().workflow);
   const [post, setPost] = useState<Post | 'away'>();
   useEffect(() => {
     if (role === '' || place === '') return;
     const asked = new AbortController();
-    const show = (found: Post | 'away') => whenStill(() => { if (!asked.signal.aborted) setPost(found); });
+    const show = (found: Post | 'away') =>
+      whenStill(() => {
+        if (!asked.signal.aborted) setPost(found);
+      });
     postHolders(role, place, matter, unit?.id, asked.signal).then(show, () => show('away'));
     return () => asked.abort();
   }, [role, place, matter, unit]);
   if (role === '' || place === '' || post === undefined) return null;
-  if (post === 'away') return <p className="hint">{t('Chưa xem được ai đang giữ chức danh này.', 'Who holds this post could not be looked up.')}</p>;
-  const names = post.holders.map(({ name, how }) => { const instead = standsIn(how); return instead === undefined ? name : `${name} (${instead})`; });
+  if (post === 'away')
+    return (
+      <p className="hint">
+        {t('Chưa xem được ai đang giữ chức danh này.', 'Who holds this post could not be looked up.')}
+      </p>
+    );
+  const names = post.holders.map(({ name, how }) => {
+    const instead = standsIn(how);
+    return instead === undefined ? name : `${name} (${instead})`;
+  });
   return (
     <div className="holders">
-      <p><Icon name="users" size={15} /> {t('Hôm nay', 'Today')}{post.at === null ? '' : `, ${post.at.name}`}: {names.length > 0 ? <strong>{names.join(', ')}</strong> : <span className="tag late">{post.at === null ? t('không có nơi này', 'there is no such place') : t('chưa có ai', 'nobody')}</span>}</p>
-      {post.units > 0 && <p className={post.without > 0 ? 'soon' : 'soft'}>{post.without === 0 ? t(`Cả ${number(post.units)} đơn vị chạy quy trình này đều có người.`, `All ${number(post.units)} units have somebody.`) : t(`${number(post.without)} trong ${number(post.units)} đơn vị chưa có ai giữ chức danh này.`, `In ${number(post.without)} of ${number(post.units)} units nobody holds this post.`)}</p>}
+      <p>
+        <Icon name="users" size={15} /> {t('Hôm nay', 'Today')}
+        {post.at === null ? '' : `, ${post.at.name}`}:{' '}
+        {names.length > 0 ? (
+          <strong>{names.join(', ')}</strong>
+        ) : (
+          <span className="tag late">
+            {post.at === null ? t('không có nơi này', 'there is no such place') : t('chưa có ai', 'nobody')}
+          </span>
+        )}
+      </p>
+      {post.units > 0 && (
+        <p className={post.without > 0 ? 'soon' : 'soft'}>
+          {post.without === 0
+            ? t(
+                `Cả ${number(post.units)} đơn vị chạy quy trình này đều có người.`,
+                `All ${number(post.units)} units have somebody.`,
+              )
+            : t(
+                `${number(post.without)} trong ${number(post.units)} đơn vị chưa có ai giữ chức danh này.`,
+                `In ${number(post.without)} of ${number(post.units)} units nobody holds this post.`,
+              )}
+        </p>
+      )}
       <UnitFinder unit={unit} shown={post.unit.name} choose={setUnit} />
     </div>
   );
 }
 
-export function UnitFinder({ unit, shown, choose }: { readonly unit: Unit | undefined; readonly shown: string; readonly choose: (unit: Unit | undefined) => void }) {
+export function UnitFinder({
+  unit,
+  shown,
+  choose,
+}: {
+  readonly unit: Unit | undefined;
+  readonly shown: string;
+  readonly choose: (unit: Unit | undefined) => void;
+}) {
   const [finding, setFinding] = useState(false);
   const [q, setQ] = useState('');
   const [units, setUnits] = useState<readonly Unit[]>([]);
   useEffect(() => {
     if (!finding) return;
     const asked = new AbortController();
-    const timer = setTimeout(() => { findUnits(q, asked.signal).then(({ items }) => setUnits(items), () => undefined); }, 200);
-    return () => { clearTimeout(timer); asked.abort(); };
+    const timer = setTimeout(() => {
+      findUnits(q, asked.signal).then(
+        ({ items }) => setUnits(items),
+        () => undefined,
+      );
+    }, 200);
+    return () => {
+      clearTimeout(timer);
+      asked.abort();
+    };
   }, [q, finding]);
-  if (!finding) return <button type="button" className="pick small" onClick={() => setFinding(true)}>{t('Xem ở đơn vị khác', 'Look at another unit')}{unit === undefined ? '' : ` (${shown})`}</button>;
+  if (!finding)
+    return (
+      <button type="button" className="pick small" onClick={() => setFinding(true)}>
+        {t('Xem ở đơn vị khác', 'Look at another unit')}
+        {unit === undefined ? '' : ` (${shown})`}
+      </button>
+    );
   return (
     <div className="unit-finder">
-      <input type="search" value={q} autoFocus aria-label={t('Tên đơn vị', 'Name of a unit')} placeholder={t('Tên đơn vị', 'Name of a unit')} onChange={(event) => setQ(event.target.value)} onKeyDown={(event) => { if (event.key === 'Escape') { event.stopPropagation(); setFinding(false); } }} />
-      <ul>{units.slice(0, 8).map((each) => <li key={each.id}><button type="button" onClick={() => { choose(each); setFinding(false); }}><span>{each.name}</span><small>{each.path}</small></button></li>)}</ul>
+      <input
+        type="search"
+        value={q}
+        autoFocus
+        aria-label={t('Tên đơn vị', 'Name of a unit')}
+        placeholder={t('Tên đơn vị', 'Name of a unit')}
+        onChange={(event) => setQ(event.target.value)}
+        onKeyDown={(event) => {
+          if (event.key === 'Escape') {
+            event.stopPropagation();
+            setFinding(false);
+          }
+        }}
+      />
+      <ul>
+        {units.slice(0, 8).map((each) => (
+          <li key={each.id}>
+            <button
+              type="button"
+              onClick={() => {
+                choose(each);
+                setFinding(false);
+              }}
+            >
+              <span>{each.name}</span>
+              <small>{each.path}</small>
+            </button>
+          </li>
+        ))}
+      </ul>
     </div>
   );
 }

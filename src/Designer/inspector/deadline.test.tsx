@@ -12,23 +12,37 @@ import { activityOf, connectionsOf, lineId } from '../model/workflow';
 import { surroundings } from '../test/surroundings';
 import { Inspector } from './Inspector';
 
-const step = (type: string, id: string, at: Point): Edit => (workflow) => {
-  const kind = surroundings.kinds.get(type);
-  if (kind === undefined) throw new Error(type);
-  return add({ ...stepOf(workflow, kind, at), id })(workflow);
-};
+const step =
+  (type: string, id: string, at: Point): Edit =>
+  (workflow) => {
+    const kind = surroundings.kinds.get(type);
+    if (kind === undefined) throw new Error(type);
+    return add({ ...stepOf(workflow, kind, at), id })(workflow);
+  };
 
 function show(chosen: string): Session {
-  const drawn = [step('Procedures.Approval', 'duyet', { x: 0, y: 168 }), step('Elsa.Finish', 'xong', { x: 0, y: 336 })].reduce((now, edit) => edit(now), emptyWorkflow('thu', 'Thử', 'T'));
+  const drawn = [
+    step('Procedures.Approval', 'duyet', { x: 0, y: 168 }),
+    step('Elsa.Finish', 'xong', { x: 0, y: 336 }),
+  ].reduce((now, edit) => edit(now), emptyWorkflow('thu', 'Thử', 'T'));
   const session = sessionOf(drawn, { kind: 'saved', at: undefined }, () => undefined, { undone: '', redone: '' });
   session.choose([chosen]);
-  render(<SurroundingsContext value={surroundings}><SessionContext value={session}><Inspector found={nothingFound} close={() => undefined} leave={() => undefined} /></SessionContext></SurroundingsContext>);
+  render(
+    <SurroundingsContext value={surroundings}>
+      <SessionContext value={session}>
+        <Inspector found={nothingFound} close={() => undefined} leave={() => undefined} />
+      </SessionContext>
+    </SurroundingsContext>,
+  );
   for (const details of document.querySelectorAll('details')) details.open = true;
   return session;
 }
 const deadline = (session: Session) => valueAt(activityOf(workflowOf(session.state()), 'duyet'), ['deadline']);
 
-beforeEach(() => { localStorage.clear(); vi.stubGlobal('fetch', () => Promise.reject(new TypeError('away'))); });
+beforeEach(() => {
+  localStorage.clear();
+  vi.stubGlobal('fetch', () => Promise.reject(new TypeError('away')));
+});
 
 describe('a deadline', () => {
   it('is set by typing a number, with the usual reminders', () => {
@@ -38,7 +52,11 @@ describe('a deadline', () => {
     fireEvent.change(field, { target: { value: '1' } });
     expect(document.activeElement).toBe(screen.getByLabelText('Phải xong trong'));
     fireEvent.change(field, { target: { value: '15' } });
-    expect(deadline(session)).toEqual({ lasts: { amount: 15, unit: 'working-days' }, statutory: false, ladder: 'ladder.internal' });
+    expect(deadline(session)).toEqual({
+      lasts: { amount: 15, unit: 'working-days' },
+      statutory: false,
+      ladder: 'ladder.internal',
+    });
   });
 
   it('has another length under a condition, which is asked first, and reminds on days of the office’s own', () => {
@@ -50,7 +68,12 @@ describe('a deadline', () => {
     fireEvent.change(before, { target: { value: '5, 1' } });
     fireEvent.blur(before);
     expect(deadline(session)).toEqual({
-      lasts: [{ amount: 5, unit: 'working-days', when: { field: '', op: 'is', value: '' } }, { amount: 15, unit: 'working-days' }], statutory: false, remind: [-5, -1, 0, 2],
+      lasts: [
+        { amount: 5, unit: 'working-days', when: { field: '', op: 'is', value: '' } },
+        { amount: 15, unit: 'working-days' },
+      ],
+      statutory: false,
+      remind: [-5, -1, 0, 2],
     });
   });
 });
@@ -59,6 +82,10 @@ describe('an end', () => {
   it('takes every way that leads nowhere yet at one press', () => {
     const session = show('xong');
     fireEvent.click(screen.getByRole('button', { name: 'Dẫn cả 3 lối về đây' }));
-    expect(connectionsOf(workflowOf(session.state())).map(lineId)).toEqual(['duyet:approve>xong', 'duyet:return>xong', 'duyet:refuse>xong']);
+    expect(connectionsOf(workflowOf(session.state())).map(lineId)).toEqual([
+      'duyet:approve>xong',
+      'duyet:return>xong',
+      'duyet:refuse>xong',
+    ]);
   });
 });

@@ -42,7 +42,11 @@ export interface Edits<T extends Json = Json> {
 export const at = (edits: Edits<JsonObject>, property: string): Edits => ({
   value: edits.value?.[property],
   path: edits.path === '' ? property : `${edits.path}.${property}`,
-  change: (value, burst) => edits.change(withProperty(edits.value ?? {}, property, value), burst === undefined ? undefined : `${property}.${burst}`),
+  change: (value, burst) =>
+    edits.change(
+      withProperty(edits.value ?? {}, property, value),
+      burst === undefined ? undefined : `${property}.${burst}`,
+    ),
 });
 
 /** Properties that say nothing are not kept: an empty text, a "no", an empty list. */

@@ -12,24 +12,68 @@ import { surroundings } from '../test/surroundings';
 import { Inspector } from './Inspector';
 
 /** A kind that the designer has never heard of: its descriptor alone says how its lists and objects are edited. */
-const field = (property: string, editor: string, vi: string): JsonObject => ({ property, editor, label: { vi, en: vi }, help: { vi: '' } });
-const input = (name: string, spec: JsonObject): JsonObject => ({ name, typeName: 'Object', uiSpecifications: { procedures: spec } });
-const kinds = kindsOf([{
-  typeName: 'Procedures.Gathering', displayName: 'Họp', ports: [], customProperties: { procedures: { isHuman: true, icon: 'users', outcomes: [], ports: [], fresh: { body: 'decider' } } },
-  inputs: [
-    input('Motions', { editor: 'list', isNamed: true, label: { vi: 'Nội dung biểu quyết' }, fields: [field('threshold', 'text', 'Tỷ lệ'), field('required', 'yesNo', 'Bắt buộc'), field('told', 'who', 'Báo cho ai')] }),
-    input('Convening', { editor: 'object', label: { vi: 'Triệu tập' }, fields: [field('notice', 'text', 'Báo trước'), field('planned', 'term', 'Ngày dự kiến')] }),
-    input('Body', { editor: 'body', label: { vi: 'Tập thể họp' }, options: [{ id: 'rows', label: { vi: 'Những người đã nêu' } }] }),
-  ],
-}]);
+const field = (property: string, editor: string, vi: string): JsonObject => ({
+  property,
+  editor,
+  label: { vi, en: vi },
+  help: { vi: '' },
+});
+const input = (name: string, spec: JsonObject): JsonObject => ({
+  name,
+  typeName: 'Object',
+  uiSpecifications: { procedures: spec },
+});
+const kinds = kindsOf([
+  {
+    typeName: 'Procedures.Gathering',
+    displayName: 'Họp',
+    ports: [],
+    customProperties: {
+      procedures: { isHuman: true, icon: 'users', outcomes: [], ports: [], fresh: { body: 'decider' } },
+    },
+    inputs: [
+      input('Motions', {
+        editor: 'list',
+        isNamed: true,
+        label: { vi: 'Nội dung biểu quyết' },
+        fields: [
+          field('threshold', 'text', 'Tỷ lệ'),
+          field('required', 'yesNo', 'Bắt buộc'),
+          field('told', 'who', 'Báo cho ai'),
+        ],
+      }),
+      input('Convening', {
+        editor: 'object',
+        label: { vi: 'Triệu tập' },
+        fields: [field('notice', 'text', 'Báo trước'), field('planned', 'term', 'Ngày dự kiến')],
+      }),
+      input('Body', {
+        editor: 'body',
+        label: { vi: 'Tập thể họp' },
+        options: [{ id: 'rows', label: { vi: 'Những người đã nêu' } }],
+      }),
+    ],
+  },
+]);
 
 function shown() {
   const kind = kinds.get('Procedures.Gathering');
   if (kind === undefined) throw new Error('no kind');
   const empty = emptyWorkflow('thu', 'Thử', 'T');
-  const session = sessionOf(add({ ...stepOf(empty, kind, { x: 0, y: 200 }), id: 'hop' })(empty), { kind: 'saved', at: undefined }, () => undefined, { undone: '', redone: '' });
+  const session = sessionOf(
+    add({ ...stepOf(empty, kind, { x: 0, y: 200 }), id: 'hop' })(empty),
+    { kind: 'saved', at: undefined },
+    () => undefined,
+    { undone: '', redone: '' },
+  );
   session.choose(['hop']);
-  render(<SurroundingsContext value={{ ...surroundings, kinds }}><SessionContext value={session}><Inspector found={nothingFound} close={() => undefined} leave={() => undefined} /></SessionContext></SurroundingsContext>);
+  render(
+    <SurroundingsContext value={{ ...surroundings, kinds }}>
+      <SessionContext value={session}>
+        <Inspector found={nothingFound} close={() => undefined} leave={() => undefined} />
+      </SessionContext>
+    </SurroundingsContext>,
+  );
   return () => objectOf(activityOf(workflowOf(session.state()), 'hop'));
 }
 
@@ -40,7 +84,10 @@ const section = (title: string): HTMLElement => {
   return details;
 };
 
-beforeEach(() => { localStorage.clear(); vi.stubGlobal('fetch', () => Promise.reject(new TypeError('away'))); });
+beforeEach(() => {
+  localStorage.clear();
+  vi.stubGlobal('fetch', () => Promise.reject(new TypeError('away')));
+});
 
 it('starts a new step with what its kind needs', () => expect(shown()()['body']).toBe('decider'));
 

@@ -18,21 +18,56 @@ function show(): Session {
   const empty = emptyWorkflow('thu', 'Thử', 'T');
   const kind = surroundings.kinds.get('Procedures.Task');
   if (kind === undefined) throw new Error('no kind');
-  const session = sessionOf(add({ ...stepOf(empty, kind, { x: 0, y: 200 }), id: 'viec', fields: [{ id: 'a', type: 'text', vi: 'Một' }, { id: 'b', type: 'text', vi: 'Hai' }] })(empty), { kind: 'saved', at: undefined }, () => undefined, { undone: '', redone: '' });
+  const session = sessionOf(
+    add({
+      ...stepOf(empty, kind, { x: 0, y: 200 }),
+      id: 'viec',
+      fields: [
+        { id: 'a', type: 'text', vi: 'Một' },
+        { id: 'b', type: 'text', vi: 'Hai' },
+      ],
+    })(empty),
+    { kind: 'saved', at: undefined },
+    () => undefined,
+    { undone: '', redone: '' },
+  );
   session.choose(['viec']);
-  render(<SurroundingsContext value={surroundings}><SessionContext value={session}><Inspector found={nothingFound} close={() => undefined} leave={left} /></SessionContext></SurroundingsContext>);
+  render(
+    <SurroundingsContext value={surroundings}>
+      <SessionContext value={session}>
+        <Inspector found={nothingFound} close={() => undefined} leave={left} />
+      </SessionContext>
+    </SurroundingsContext>,
+  );
   go('Fields');
   return session;
 }
 
 const panel = (): HTMLElement => screen.getByRole('complementary');
-const standing = (): string => { const [first] = placesOf(panel(), null).filter((place) => place.element === document.activeElement); return first?.label ?? ''; };
-const fields = (session: Session) => objectsOf(valueAt(activityOf(workflowOf(session.state()), 'viec'), ['fields'])).map((field) => field['vi']);
-const go = (label: string): void => { const place = placesOf(panel(), document.activeElement).find((each) => each.label === label); if (place === undefined) throw new Error(label); act(() => enter(place.element)); };
-const press = (label: string, key: string, init: object = {}): void => { go(label); fireEvent.keyDown(document.activeElement ?? document.body, { key, ...init }); };
-const key = (name: string, init: object = {}): void => { fireEvent.keyDown(document.activeElement ?? document.body, { key: name, ...init }); };
+const standing = (): string => {
+  const [first] = placesOf(panel(), null).filter((place) => place.element === document.activeElement);
+  return first?.label ?? '';
+};
+const fields = (session: Session) =>
+  objectsOf(valueAt(activityOf(workflowOf(session.state()), 'viec'), ['fields'])).map((field) => field['vi']);
+const go = (label: string): void => {
+  const place = placesOf(panel(), document.activeElement).find((each) => each.label === label);
+  if (place === undefined) throw new Error(label);
+  act(() => enter(place.element));
+};
+const press = (label: string, key: string, init: object = {}): void => {
+  go(label);
+  fireEvent.keyDown(document.activeElement ?? document.body, { key, ...init });
+};
+const key = (name: string, init: object = {}): void => {
+  fireEvent.keyDown(document.activeElement ?? document.body, { key: name, ...init });
+};
 
-beforeEach(() => { localStorage.clear(); left.mockReset(); vi.stubGlobal('fetch', () => Promise.reject(new TypeError('away'))); });
+beforeEach(() => {
+  localStorage.clear();
+  left.mockReset();
+  vi.stubGlobal('fetch', () => Promise.reject(new TypeError('away')));
+});
 
 describe('the properties without a mouse', () => {
   it('are reached by name, each with where it stands', () => {
@@ -92,10 +127,16 @@ describe('the properties without a mouse', () => {
     go('Một');
     act(() => document.querySelector<HTMLElement>('.item-open')?.click());
     go('Bắt buộc khi');
-    await act(async () => { (document.activeElement as HTMLElement).click(); await Promise.resolve(); });
+    await act(async () => {
+      (document.activeElement as HTMLElement).click();
+      await Promise.resolve();
+    });
     expect(standing()).toBe('Dạng điều kiện');
     go('Bỏ điều kiện này');
-    await act(async () => { (document.activeElement as HTMLElement).click(); await Promise.resolve(); });
+    await act(async () => {
+      (document.activeElement as HTMLElement).click();
+      await Promise.resolve();
+    });
     expect(standing()).toBe('Bắt buộc khi');
   });
 
@@ -103,13 +144,21 @@ describe('the properties without a mouse', () => {
     const session = show();
     go('Tên bước');
     // pressed on the drawing: the next step is shown, and Delete means the step
-    await act(async () => { fireEvent.pointerDown(document.body); (document.activeElement as HTMLElement).blur(); session.choose(['start']); await Promise.resolve(); });
+    await act(async () => {
+      fireEvent.pointerDown(document.body);
+      (document.activeElement as HTMLElement).blur();
+      session.choose(['start']);
+      await Promise.resolve();
+    });
     expect(document.activeElement).toBe(document.body);
     expect(left).not.toHaveBeenCalled();
 
     session.choose(['viec']);
     go('Tên bước');
-    await act(async () => { session.edit(remove(new Set(['viec']))); await Promise.resolve(); });
+    await act(async () => {
+      session.edit(remove(new Set(['viec'])));
+      await Promise.resolve();
+    });
     expect(document.activeElement).toBe(document.body);
     expect(left).toHaveBeenCalledOnce();
   });
@@ -118,7 +167,10 @@ describe('the properties without a mouse', () => {
     const session = show();
     go('Mã bước');
     fireEvent.change(document.activeElement as Element, { target: { value: 'viec moi' } });
-    await act(async () => { go('Chung'); await Promise.resolve(); });
+    await act(async () => {
+      go('Chung');
+      await Promise.resolve();
+    });
     expect(session.state().chosen).toEqual(['viec-moi']);
     expect(standing()).toBe('Chung');
   });

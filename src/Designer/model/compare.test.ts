@@ -7,13 +7,21 @@ import { kindsOf } from './kinds';
 import type { Workflow } from './workflow';
 import { activitiesOf } from './workflow';
 
-const admission = JSON.parse(readFileSync(join(import.meta.dirname, '../../../workflows/admission/workflow.json'), 'utf8')) as Workflow;
+const admission = JSON.parse(
+  readFileSync(join(import.meta.dirname, '../../../workflows/admission/workflow.json'), 'utf8'),
+) as Workflow;
 const kinds = kindsOf([{ typeName: 'Procedures.Vote', inputs: [{ name: 'Threshold', displayName: 'Tỷ lệ cần đạt' }] }]);
 const said = (after: Workflow) => differences(admission, after, kinds).map((each) => each.text.vi);
 
 it('names what differs in the words of the steps', () => {
-  expect(said(withProperty('cell-vote', ['threshold'], 'other')(admission))).toEqual(['Bước “Chi bộ xét, biểu quyết từng người một”: đổi tỷ lệ cần đạt']);
-  expect(said(remove(new Set(['record-decision']))(admission))).toEqual(['Bỏ bước “Ghi quyết định kết nạp”', 'Thêm 1 đường nối', 'Bỏ 2 đường nối']);
+  expect(said(withProperty('cell-vote', ['threshold'], 'other')(admission))).toEqual([
+    'Bước “Chi bộ xét, biểu quyết từng người một”: đổi tỷ lệ cần đạt',
+  ]);
+  expect(said(remove(new Set(['record-decision']))(admission))).toEqual([
+    'Bỏ bước “Ghi quyết định kết nạp”',
+    'Thêm 1 đường nối',
+    'Bỏ 2 đường nối',
+  ]);
   expect(said(connect('start', 'Done', 'cv')(admission))).toEqual(['Thêm 1 đường nối', 'Bỏ 1 đường nối']);
 });
 

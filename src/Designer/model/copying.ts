@@ -10,18 +10,46 @@ const stamps = new Set(['id', 'createdAt', 'publishedAt', 'isReadonly', 'isSyste
  * A new procedure that begins as another is drawn. What is pinned to steps for those who drew them stays there.
  * @param matters what the competence table knows: a drawing that names no matter is asked for by its own id, which the copy has no longer
  */
-export function copyOf(from: Workflow, definitionId: string, name: string, prefix: string, matters: ReadonlySet<string>): Workflow {
+export function copyOf(
+  from: Workflow,
+  definitionId: string,
+  name: string,
+  prefix: string,
+  matters: ReadonlySet<string>,
+): Workflow {
   const { en: _, ...procedure } = procedureOf(from);
   const matter = matterOf(from);
-  const asked: JsonObject = procedure['matter'] === undefined && matters.has(matter) ? { ...procedure, prefix, matter } : { ...procedure, prefix };
+  const asked: JsonObject =
+    procedure['matter'] === undefined && matters.has(matter)
+      ? { ...procedure, prefix, matter }
+      : { ...procedure, prefix };
   const kept = Object.fromEntries(Object.entries(from).filter(([property]) => !stamps.has(property)));
   return {
-    ...kept, id: '', definitionId, name, version: 1, isLatest: true, isPublished: false, customProperties: { ...objectOf(from.customProperties), procedure: asked },
-    root: { ...from.root, activities: activitiesOf(from).map((each) => withValueAt(each, ['metadata', 'comments'], undefined)) },
+    ...kept,
+    id: '',
+    definitionId,
+    name,
+    version: 1,
+    isLatest: true,
+    isPublished: false,
+    customProperties: { ...objectOf(from.customProperties), procedure: asked },
+    root: {
+      ...from.root,
+      activities: activitiesOf(from).map((each) => withValueAt(each, ['metadata', 'comments'], undefined)),
+    },
   };
 }
 
 /** The initials of a name: "Kiến nghị lên cấp trên" → "KNLC". */
-export const initialsOf = (id: string): string => id.split('-').filter(Boolean).map((word) => word.charAt(0).toUpperCase()).join('').slice(0, 4);
+export const initialsOf = (id: string): string =>
+  id
+    .split('-')
+    .filter(Boolean)
+    .map((word) => word.charAt(0).toUpperCase())
+    .join('')
+    .slice(0, 4);
 
-export const descriptionOf = (workflow: Workflow): { readonly vi: string; readonly en?: string | undefined } => ({ vi: workflow.description ?? '', en: stringOf(objectOf(procedureOf(workflow)['en'])['description']) || undefined });
+export const descriptionOf = (workflow: Workflow): { readonly vi: string; readonly en?: string | undefined } => ({
+  vi: workflow.description ?? '',
+  en: stringOf(objectOf(procedureOf(workflow)['en'])['description']) || undefined,
+});

@@ -9,12 +9,17 @@ import { procedureOf } from './workflow';
 
 const secretary = [{ role: 'cell-secretary', of: 'cell' }];
 const officer = [{ role: 'organisation-officer', of: 'above' }];
-const after = (workflow: Workflow, ...edits: readonly Edit[]): Workflow => edits.reduce((now, edit) => procedureFollows(edit)(now), workflow);
+const after = (workflow: Workflow, ...edits: readonly Edit[]): Workflow =>
+  edits.reduce((now, edit) => procedureFollows(edit)(now), workflow);
 const of = (subject: string, ...edits: readonly Edit[]): Workflow => {
   const empty = emptyWorkflow('kien-nghi', 'Kiến nghị', 'KN', subject);
   const kind = surroundings.kinds.get('Procedures.Task');
   if (kind === undefined) throw new Error('no kind');
-  return after(empty, addAfter('start', { ...stepOf(empty, kind, { x: 0, y: 0 }), id: 'ghi' }, surroundings.kinds), ...edits);
+  return after(
+    empty,
+    addAfter('start', { ...stepOf(empty, kind, { x: 0, y: 0 }), id: 'ghi' }, surroundings.kinds),
+    ...edits,
+  );
 };
 const said = (workflow: Workflow, ...path: readonly string[]) => valueAt(procedureOf(workflow), path);
 
@@ -35,7 +40,12 @@ describe('a new drawing', () => {
   });
 
   it('calls its cases by the first field with words, whatever that is called later', () => {
-    const form = (...fields: readonly (readonly [string, string])[]): Edit => withProperty('ghi', ['fields'], fields.map(([id, type]) => ({ id, type, vi: id })));
+    const form = (...fields: readonly (readonly [string, string])[]): Edit =>
+      withProperty(
+        'ghi',
+        ['fields'],
+        fields.map(([id, type]) => ({ id, type, vi: id })),
+      );
     const drawn = of('organisation', form(['truong', 'text']));
     expect(said(drawn, 'title')).toBe('ghi.truong');
     expect(said(after(drawn, form(['noiDung', 'longText'])), 'title')).toBe('ghi.noiDung');
@@ -47,6 +57,8 @@ describe('a new drawing', () => {
   it('that was published says for itself who begins and how a case is called', () => {
     const published = { ...of('organisation', withProperty('ghi', ['who'], secretary)), version: 2 };
     expect(said(after(published, withProperty('ghi', ['who'], officer)), 'start', 'who')).toEqual(secretary);
-    expect(said(after(published, withProperty('ghi', ['fields'], [{ id: 'a', type: 'text' }])), 'title')).toBeUndefined();
+    expect(
+      said(after(published, withProperty('ghi', ['fields'], [{ id: 'a', type: 'text' }])), 'title'),
+    ).toBeUndefined();
   });
 });

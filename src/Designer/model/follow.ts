@@ -10,7 +10,11 @@ const isFirstDraft = (workflow: Workflow): boolean => workflow.version === 1 && 
 /** The first step that somebody handles. */
 export function firstStepOf(workflow: Workflow): Activity | undefined {
   const met = new Set<string>();
-  for (let id = activitiesOf(workflow).find((each) => each.type === 'Elsa.Start')?.id; id !== undefined && !met.has(id); id = connectionsOf(workflow).find((line) => line.source.activity === id)?.target.activity) {
+  for (
+    let id = activitiesOf(workflow).find((each) => each.type === 'Elsa.Start')?.id;
+    id !== undefined && !met.has(id);
+    id = connectionsOf(workflow).find((line) => line.source.activity === id)?.target.activity
+  ) {
     met.add(id);
     const step = activityOf(workflow, id);
     if (step?.['who'] !== undefined) return step;
@@ -20,46 +24,72 @@ export function firstStepOf(workflow: Workflow): Activity | undefined {
 
 /** Who opens a case of a new procedure is who handles its first step, until somebody says otherwise. */
 const starterFollows = (before: Workflow, after: Workflow): Workflow => {
-  const posts = (workflow: Workflow) => objectsOf(firstStepOf(workflow)?.['who']).filter((who) => who['role'] !== undefined);
+  const posts = (workflow: Workflow) =>
+    objectsOf(firstStepOf(workflow)?.['who']).filter((who) => who['role'] !== undefined);
   const start = objectOf(procedureOf(after)['start']);
   const [was, now] = [posts(before), posts(after)];
-  return same(was, now) || !same(objectsOf(start['who']), was) ? after : withProcedure(after, { ...procedureOf(after), start: { ...start, who: now } });
+  return same(was, now) || !same(objectsOf(start['who']), was)
+    ? after
+    : withProcedure(after, { ...procedureOf(after), start: { ...start, who: now } });
 };
 
 /** What names a case in a few words. */
 const naming = new Set(['text', 'longText', 'choice']);
-export const mayName = (field: JsonObject): boolean => naming.has(stringOf(field['type'])) && field['private'] !== true && field['identity'] !== true;
+export const mayName = (field: JsonObject): boolean =>
+  naming.has(stringOf(field['type'])) && field['private'] !== true && field['identity'] !== true;
 
 /** Cases about organisations all bear their names: the first field with words names them, until somebody says otherwise. A field that gets another id is still the one. */
 const titleFollows = (before: Workflow, after: Workflow): Workflow => {
   const procedure = procedureOf(after);
-  const name = (step: string, field: JsonObject | undefined): Workflow => withProcedure(after, withValueAt(procedure, ['title'], field === undefined ? undefined : `${step}.${stringOf(field['id'])}`));
+  const name = (step: string, field: JsonObject | undefined): Workflow =>
+    withProcedure(
+      after,
+      withValueAt(procedure, ['title'], field === undefined ? undefined : `${step}.${stringOf(field['id'])}`),
+    );
   const [step = '', field = ''] = stringOf(procedure['title']).split('.');
   if (field !== '') {
-    const [was, now] = [objectsOf(activityOf(before, step)?.['fields']), objectsOf(activityOf(after, step)?.['fields'])];
+    const [was, now] = [
+      objectsOf(activityOf(before, step)?.['fields']),
+      objectsOf(activityOf(after, step)?.['fields']),
+    ];
     const at = was.findIndex((each) => each['id'] === field);
     const known = was[at];
     if (known === undefined || was === now) return after;
     const still = now.find((each) => each['id'] === field) ?? (was.length === now.length ? now[at] : undefined);
-    if (still !== undefined && (mayName(still) || !mayName(known))) return still['id'] === field ? after : name(step, still);
+    if (still !== undefined && (mayName(still) || !mayName(known)))
+      return still['id'] === field ? after : name(step, still);
     return isFirstDraft(after) ? name(step, now.find(mayName)) : after;
   }
-  if (!isFirstDraft(after) || procedure['subject'] !== 'organisation' || objectsOf(firstStepOf(before)?.['fields']).some(mayName)) return after;
+  if (
+    !isFirstDraft(after) ||
+    procedure['subject'] !== 'organisation' ||
+    objectsOf(firstStepOf(before)?.['fields']).some(mayName)
+  )
+    return after;
   const first = firstStepOf(after);
   const words = objectsOf(first?.['fields']).find(mayName);
   return first === undefined || words === undefined ? after : name(first.id, words);
 };
 
 /** What the procedure says of itself goes with what is drawn. */
-export const procedureFollows = (edit: Edit): Edit => (workflow) => {
-  const after = edit(workflow);
-  if (after === workflow) return after;
-  return titleFollows(workflow, isFirstDraft(after) ? starterFollows(workflow, after) : after);
-};
+export const procedureFollows =
+  (edit: Edit): Edit =>
+  (workflow) => {
+    const after = edit(workflow);
+    if (after === workflow) return after;
+    return titleFollows(workflow, isFirstDraft(after) ? starterFollows(workflow, after) : after);
+  };
 
 /** Whom the cases are about. An organisation has several at once, of whatever it asks or reports; a person has one. */
-export const withSubject = (subject: string): Edit => (workflow) => {
-  const procedure = procedureOf(workflow);
-  const next = { ...procedure, subject };
-  return withProcedure(workflow, isFirstDraft(workflow) ? withValueAt(next, ['start', 'single'], subject === 'organisation' ? false : undefined) : next);
-};
+export const withSubject =
+  (subject: string): Edit =>
+  (workflow) => {
+    const procedure = procedureOf(workflow);
+    const next = { ...procedure, subject };
+    return withProcedure(
+      workflow,
+      isFirstDraft(workflow)
+        ? withValueAt(next, ['start', 'single'], subject === 'organisation' ? false : undefined)
+        : next,
+    );
+  };

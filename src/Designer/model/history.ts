@@ -15,22 +15,41 @@ export const begin = <T>(present: T): History<T> => ({ past: [], present, future
 export function edited<T>(history: History<T>, next: T, burst?: string): History<T> {
   if (next === history.present) return history;
   const joins = burst !== undefined && burst === history.burst;
-  return { past: joins ? history.past : [...history.past, history.present].slice(-MostKept), present: next, future: [], burst };
+  return {
+    past: joins ? history.past : [...history.past, history.present].slice(-MostKept),
+    present: next,
+    future: [],
+    burst,
+  };
 }
 
 export function undone<T>(history: History<T>): History<T> {
   const before = history.past.at(-1);
-  return before === undefined ? history : { past: history.past.slice(0, -1), present: before, future: [history.present, ...history.future], burst: undefined };
+  return before === undefined
+    ? history
+    : {
+        past: history.past.slice(0, -1),
+        present: before,
+        future: [history.present, ...history.future],
+        burst: undefined,
+      };
 }
 
 export function redone<T>(history: History<T>): History<T> {
   const [next, ...future] = history.future;
-  return next === undefined ? history : { past: [...history.past, history.present], present: next, future, burst: undefined };
+  return next === undefined
+    ? history
+    : { past: [...history.past, history.present], present: next, future, burst: undefined };
 }
 
 /** The field was left: what is typed next is a step of its own. */
-export const paused = <T>(history: History<T>): History<T> => (history.burst === undefined ? history : { ...history, burst: undefined });
+export const paused = <T>(history: History<T>): History<T> =>
+  history.burst === undefined ? history : { ...history, burst: undefined };
 
 /** The same place in history, with what the server made of it (ids, versions); undo does not see it. */
-export const replaced = <T>(history: History<T>, change: (value: T) => T): History<T> =>
-  ({ ...history, past: history.past.map(change), present: change(history.present), future: history.future.map(change) });
+export const replaced = <T>(history: History<T>, change: (value: T) => T): History<T> => ({
+  ...history,
+  past: history.past.map(change),
+  present: change(history.present),
+  future: history.future.map(change),
+});

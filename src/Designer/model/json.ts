@@ -1,17 +1,21 @@
 /** JSON as it came. Types below name the properties we know; the others stand in the index and survive every edit. */
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
-export interface JsonObject { readonly [property: string]: Json | undefined }
+export interface JsonObject {
+  readonly [property: string]: Json | undefined;
+}
 
 /** Where a value stands inside an object: `['outcomes', 1, 'returnsTo']`. */
 export type Path = readonly (string | number)[];
 
-export const isObject = (value: Json | undefined): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
+export const isObject = (value: Json | undefined): value is JsonObject =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 export const isList = (value: Json | undefined): value is readonly Json[] => Array.isArray(value);
 export const objectOf = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
 export const listOf = (value: Json | undefined): readonly Json[] => (isList(value) ? value : []);
 export const objectsOf = (value: Json | undefined): readonly JsonObject[] => listOf(value).filter(isObject);
 export const stringOf = (value: Json | undefined): string => (typeof value === 'string' ? value : '');
-export const stringsOf = (value: Json | undefined): readonly string[] => listOf(value).filter((each) => typeof each === 'string');
+export const stringsOf = (value: Json | undefined): readonly string[] =>
+  listOf(value).filter((each) => typeof each === 'string');
 
 export function valueAt(value: Json | undefined, path: Path): Json | undefined {
   let at: Json | undefined = value;
@@ -45,9 +49,12 @@ function put(value: Json | undefined, path: Path, to: Json | undefined): Json | 
 
 /** `deadline.rule`, `outcomes[1].returnsTo` and back. */
 export const pathOf = (written: string): Path =>
-  [...written.matchAll(/([^.[\]]+)|\[(\d+)\]/g)].map((match) => (match[2] === undefined ? (match[1] ?? '') : Number(match[2])));
+  [...written.matchAll(/([^.[\]]+)|\[(\d+)\]/g)].map((match) =>
+    match[2] === undefined ? (match[1] ?? '') : Number(match[2]),
+  );
 
-export const written = (path: Path): string => path.map((part, index) => (typeof part === 'number' ? `[${part}]` : index === 0 ? part : `.${part}`)).join('');
+export const written = (path: Path): string =>
+  path.map((part, index) => (typeof part === 'number' ? `[${part}]` : index === 0 ? part : `.${part}`)).join('');
 
 /** Same content; properties in any order. */
 export function same(a: Json | undefined, b: Json | undefined): boolean {
@@ -55,7 +62,10 @@ export function same(a: Json | undefined, b: Json | undefined): boolean {
   if (isList(a) && isList(b)) return a.length === b.length && a.every((item, index) => same(item, b[index]));
   if (isObject(a) && isObject(b)) {
     const names = Object.keys(a).filter((name) => a[name] !== undefined);
-    return names.length === Object.keys(b).filter((name) => b[name] !== undefined).length && names.every((name) => same(a[name], b[name]));
+    return (
+      names.length === Object.keys(b).filter((name) => b[name] !== undefined).length &&
+      names.every((name) => same(a[name], b[name]))
+    );
   }
   return false;
 }
@@ -68,7 +78,9 @@ export function sharing(first: Json | undefined, second: Json | undefined): Json
   }
   if (isObject(first) && isObject(second)) {
     const properties = Object.entries(second).map(([name, value]) => [name, sharing(first[name], value)] as const);
-    return properties.length === Object.keys(first).length && properties.every(([name, value]) => value === first[name]) ? first : Object.fromEntries(properties);
+    return properties.length === Object.keys(first).length && properties.every(([name, value]) => value === first[name])
+      ? first
+      : Object.fromEntries(properties);
   }
   return first === second ? first : second;
 }

@@ -7,12 +7,45 @@ import { unwrapped } from './workflow';
 
 /** How a property is edited. `json` is for what has no editor of its own. */
 export const editors = [
-  'who', 'text', 'longText', 'choice', 'yesNo', 'class', 'form', 'dossier', 'outcomes', 'checks', 'deadline', 'reminders', 'effects', 'body', 'rule', 'step', 'document', 'term',
-  'condition', 'cases', 'branches', 'mail', 'words', 'path', 'place', 'number', 'list', 'object', 'procedure', 'given', 'fields', 'json',
+  'who',
+  'text',
+  'longText',
+  'choice',
+  'yesNo',
+  'class',
+  'form',
+  'dossier',
+  'outcomes',
+  'checks',
+  'deadline',
+  'reminders',
+  'effects',
+  'body',
+  'rule',
+  'step',
+  'document',
+  'term',
+  'condition',
+  'cases',
+  'branches',
+  'mail',
+  'words',
+  'path',
+  'place',
+  'number',
+  'list',
+  'object',
+  'procedure',
+  'given',
+  'fields',
+  'json',
 ] as const;
 export type Editor = (typeof editors)[number];
 
-export interface Option { readonly id: string; readonly label: Text }
+export interface Option {
+  readonly id: string;
+  readonly label: Text;
+}
 
 /** How a step of a kind may end. */
 export interface KindOutcome extends Option {
@@ -89,14 +122,18 @@ export interface StepKind {
 export type Kinds = ReadonlyMap<string, StepKind>;
 
 /** Reads `GET /elsa/api/descriptors/activities`. */
-export const kindsOf = (descriptors: readonly JsonObject[]): Kinds => new Map(descriptors.map(kindOf).map((kind) => [kind.type, kind]));
+export const kindsOf = (descriptors: readonly JsonObject[]): Kinds =>
+  new Map(descriptors.map(kindOf).map((kind) => [kind.type, kind]));
 
 function kindOf(descriptor: JsonObject): StepKind {
   const ours = objectOf(objectOf(descriptor['customProperties'])['procedures']);
   const english = objectOf(ours['en']);
-  const ports = ours['ports'] === undefined
-    ? objectsOf(descriptor['ports']).filter((port) => port['type'] !== 'Embedded').map((port) => ({ id: stringOf(port['name']), label: { vi: stringOf(port['displayName']) } }))
-    : objectsOf(ours['ports']).map(optionOf);
+  const ports =
+    ours['ports'] === undefined
+      ? objectsOf(descriptor['ports'])
+          .filter((port) => port['type'] !== 'Embedded')
+          .map((port) => ({ id: stringOf(port['name']), label: { vi: stringOf(port['displayName']) } }))
+      : objectsOf(ours['ports']).map(optionOf);
   return {
     type: stringOf(descriptor['typeName']),
     name: { vi: stringOf(descriptor['displayName']), en: stringOf(english['displayName']) || undefined },
@@ -110,17 +147,33 @@ function kindOf(descriptor: JsonObject): StepKind {
     isBrowsable: descriptor['isBrowsable'] !== false,
     drawsOutcomes: ours['drawsOutcomes'] === true,
     outcomes: objectsOf(ours['outcomes']).map((each) => ({
-      ...optionOf(each), returnsToItself: each['returnsToItself'] === true, optional: each['optional'] === true, goesBack: each['goesBack'] === true,
-      content: ours['drawsOutcomes'] === true ? Object.fromEntries(['commentRequired', 'supplement'].filter((name) => each[name] === true).map((name) => [name, true])) : {},
+      ...optionOf(each),
+      returnsToItself: each['returnsToItself'] === true,
+      optional: each['optional'] === true,
+      goesBack: each['goesBack'] === true,
+      content:
+        ours['drawsOutcomes'] === true
+          ? Object.fromEntries(
+              ['commentRequired', 'supplement'].filter((name) => each[name] === true).map((name) => [name, true]),
+            )
+          : {},
     })),
     ports,
-    inputs: objectsOf(descriptor['inputs']).filter((input) => input['isBrowsable'] !== false).map(inputOf),
+    inputs: objectsOf(descriptor['inputs'])
+      .filter((input) => input['isBrowsable'] !== false)
+      .map(inputOf),
     paths: objectsOf(ours['paths']).map(foundOf),
     fresh: objectOf(ours['fresh']),
   };
 }
 
-const foundOf = (value: JsonObject): Found => ({ path: stringOf(value['path']), type: stringOf(value['type']), label: textOf(value['label']), eachOf: stringOf(value['eachOf']), columns: objectsOf(value['columns']).map(foundOf) });
+const foundOf = (value: JsonObject): Found => ({
+  path: stringOf(value['path']),
+  type: stringOf(value['type']),
+  label: textOf(value['label']),
+  eachOf: stringOf(value['eachOf']),
+  columns: objectsOf(value['columns']).map(foundOf),
+});
 
 const optionOf = (value: JsonObject): Option => ({ id: stringOf(value['id']), label: textOf(value['label']) });
 
@@ -141,27 +194,56 @@ function inputOf(input: JsonObject): Input {
 
 /** What we say of a property ourselves: that is all there is of one inside a list or an object. */
 const editedOf = (ours: JsonObject, property: string): Input => ({
-  property, typeName: '', editor: editors.find((each) => each === ours['editor']) ?? 'json', label: textOf(ours['label']), help: textOf(ours['help']), options: objectsOf(ours['options']).map(optionOf),
-  isWrapped: false, syntax: 'Literal', defaultValue: undefined, fields: objectsOf(ours['fields']).map((field) => editedOf(field, stringOf(field['property']))), known: (['roles', 'bodies'] as const).find((each) => each === ours['known']), isNamed: ours['isNamed'] === true, asks: asked.find((each) => each === ours['asks']),
+  property,
+  typeName: '',
+  editor: editors.find((each) => each === ours['editor']) ?? 'json',
+  label: textOf(ours['label']),
+  help: textOf(ours['help']),
+  options: objectsOf(ours['options']).map(optionOf),
+  isWrapped: false,
+  syntax: 'Literal',
+  defaultValue: undefined,
+  fields: objectsOf(ours['fields']).map((field) => editedOf(field, stringOf(field['property']))),
+  known: (['roles', 'bodies'] as const).find((each) => each === ours['known']),
+  isNamed: ours['isNamed'] === true,
+  asks: asked.find((each) => each === ours['asks']),
 });
 
 /** What a step finds as it is drawn: also of each of its motions, results … */
-export const foundBy = (activity: Activity, kind: StepKind | undefined): readonly Found[] => (kind?.paths ?? []).flatMap((found) => (found.eachOf === '' ? [found] : objectsOf(unwrapped(activity[found.eachOf])).map((item) => {
-  const [id, name] = [stringOf(item['id']), textOf(item)];
-  const put = (words: string, by: string): string => words.replace('{id}', () => id).replace('{name}', () => by || id);
-  return { ...found, path: put(found.path, ''), label: { vi: put(found.label.vi, name.vi), en: put(found.label.en ?? found.label.vi, name.en ?? name.vi) } };
-})));
+export const foundBy = (activity: Activity, kind: StepKind | undefined): readonly Found[] =>
+  (kind?.paths ?? []).flatMap((found) =>
+    found.eachOf === ''
+      ? [found]
+      : objectsOf(unwrapped(activity[found.eachOf])).map((item) => {
+          const [id, name] = [stringOf(item['id']), textOf(item)];
+          const put = (words: string, by: string): string =>
+            words.replace('{id}', () => id).replace('{name}', () => by || id);
+          return {
+            ...found,
+            path: put(found.path, ''),
+            label: { vi: put(found.label.vi, name.vi), en: put(found.label.en ?? found.label.vi, name.en ?? name.vi) },
+          };
+        }),
+  );
 
 /** The procedures that a step names, wherever among its properties. */
-export const proceduresOf = (owner: JsonObject, inputs: readonly Input[]): readonly string[] => [...new Set(inputs.flatMap((input) => {
-  const value = unwrapped(owner[input.property]);
-  switch (input.editor) {
-    case 'procedure': return stringOf(value) === '' ? [] : [stringOf(value)];
-    case 'list': return objectsOf(value).flatMap((row) => proceduresOf(row, input.fields));
-    case 'object': return proceduresOf(objectOf(value), input.fields);
-    default: return [];
-  }
-}))];
+export const proceduresOf = (owner: JsonObject, inputs: readonly Input[]): readonly string[] => [
+  ...new Set(
+    inputs.flatMap((input) => {
+      const value = unwrapped(owner[input.property]);
+      switch (input.editor) {
+        case 'procedure':
+          return stringOf(value) === '' ? [] : [stringOf(value)];
+        case 'list':
+          return objectsOf(value).flatMap((row) => proceduresOf(row, input.fields));
+        case 'object':
+          return proceduresOf(objectOf(value), input.fields);
+        default:
+          return [];
+      }
+    }),
+  ),
+];
 
 /** A place on a step from which a line may leave. */
 export interface Port extends Option {
@@ -181,17 +263,24 @@ export function portsOf(activity: Activity, kind: StepKind | undefined): readonl
       return [port('yes', 'True', { vi: 'Đúng', en: 'Yes' }), port('no', 'False', { vi: 'Không', en: 'No' })];
     case 'Elsa.FlowSwitch':
       return [
-        ...objectsOf(unwrapped(activity['cases'])).map((each) => port('case', stringOf(each['label']), caseLabelOf(activity, stringOf(each['label'])))),
+        ...objectsOf(unwrapped(activity['cases'])).map((each) =>
+          port('case', stringOf(each['label']), caseLabelOf(activity, stringOf(each['label']))),
+        ),
         port('otherwise', 'Default', { vi: 'Còn lại', en: 'Otherwise' }),
       ];
     case 'Elsa.FlowFork':
-      return stringsOf(unwrapped(activity['branches'])).map((branch) => port('branch', branch, caseLabelOf(activity, branch)));
+      return stringsOf(unwrapped(activity['branches'])).map((branch) =>
+        port('branch', branch, caseLabelOf(activity, branch)),
+      );
     default:
   }
   if (kind === undefined) return [port('on', 'Done', { vi: 'Xong', en: 'Done' })];
   if (kind.isTerminal) return [];
   if (!kind.isHuman) return kind.ports.map((each) => port('on', each.id, each.label));
-  return [...outcomesOf(activity, kind).map((outcome) => outcomePort(outcome, kind)), ...kind.ports.map((each) => port(each.id === Overdue ? 'overdue' : 'on', each.id, each.label, false))];
+  return [
+    ...outcomesOf(activity, kind).map((outcome) => outcomePort(outcome, kind)),
+    ...kind.ports.map((each) => port(each.id === Overdue ? 'overdue' : 'on', each.id, each.label, false)),
+  ];
 }
 
 /** Words for the ports of a switch or a fork: `metadata.ports: { "<label>": {vi, en} }`; else the label itself. */
@@ -204,18 +293,40 @@ function caseLabelOf(activity: Activity, label: string): Text {
 export function outcomesOf(activity: Activity, kind: StepKind): readonly JsonObject[] {
   const drawn = objectsOf(activity['outcomes']);
   if (kind.drawsOutcomes && drawn.length > 0) return drawn;
-  return kind.outcomes.map((each) => ({ id: each.id, vi: each.label.vi, en: each.label.en, ...each.content, ...drawn.find((outcome) => outcome['id'] === each.id) }));
+  return kind.outcomes.map((each) => ({
+    id: each.id,
+    vi: each.label.vi,
+    en: each.label.en,
+    ...each.content,
+    ...drawn.find((outcome) => outcome['id'] === each.id),
+  }));
 }
 
 /** The kind lets the case come back to the step by this outcome. */
-export const returnsToItself = (kind: StepKind | undefined, outcome: string): boolean => kind?.outcomes.some((each) => each.id === outcome && each.returnsToItself) === true;
+export const returnsToItself = (kind: StepKind | undefined, outcome: string): boolean =>
+  kind?.outcomes.some((each) => each.id === outcome && each.returnsToItself) === true;
 
 /** The step may end without a line for it: another outcome stands for it. */
-export const isOptional = (kind: StepKind | undefined, outcome: string): boolean => kind?.outcomes.some((each) => each.id === outcome && each.optional) === true;
+export const isOptional = (kind: StepKind | undefined, outcome: string): boolean =>
+  kind?.outcomes.some((each) => each.id === outcome && each.optional) === true;
 
 /** By this outcome the case is given back to whoever had it before, unless something else is drawn for it. */
 export const goesBack = (kind: StepKind | undefined, outcome: JsonObject): boolean =>
-  stringsOf(outcome['returnsTo']).length === 0 && outcome['suspendsUntil'] === undefined && outcome['extendsHost'] === undefined && kind?.outcomes.some((each) => each.id === outcome['id'] && each.goesBack) === true;
+  stringsOf(outcome['returnsTo']).length === 0 &&
+  outcome['suspendsUntil'] === undefined &&
+  outcome['extendsHost'] === undefined &&
+  kind?.outcomes.some((each) => each.id === outcome['id'] && each.goesBack) === true;
 
 const outcomePort = (outcome: JsonObject, kind: StepKind): Port =>
-  port('outcome', stringOf(outcome['id']), textOf(outcome), !goesBack(kind, outcome) && !returnsToItself(kind, stringOf(outcome['id'])) && !isOptional(kind, stringOf(outcome['id'])) && stringsOf(outcome['returnsTo']).length === 0 && outcome['suspendsUntil'] === undefined && outcome['closesHost'] !== true && outcome['extendsHost'] === undefined);
+  port(
+    'outcome',
+    stringOf(outcome['id']),
+    textOf(outcome),
+    !goesBack(kind, outcome) &&
+      !returnsToItself(kind, stringOf(outcome['id'])) &&
+      !isOptional(kind, stringOf(outcome['id'])) &&
+      stringsOf(outcome['returnsTo']).length === 0 &&
+      outcome['suspendsUntil'] === undefined &&
+      outcome['closesHost'] !== true &&
+      outcome['extendsHost'] === undefined,
+  );

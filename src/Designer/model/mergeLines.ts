@@ -16,22 +16,32 @@ function waysOf(workflow: Workflow | undefined): Ways {
   return ways;
 }
 
-const targets = (lines: readonly Connection[] | undefined): readonly string[] => [...new Set((lines ?? []).map((line) => line.target.activity))].sort();
+const targets = (lines: readonly Connection[] | undefined): readonly string[] =>
+  [...new Set((lines ?? []).map((line) => line.target.activity))].sort();
 
 /**
  * Where each way on leads: as whoever has changed it drew it. Ways at a step that one removed and the other worked on follow the answer about the step.
  * Lines of steps that are gone go with them.
  */
-export function mergedLines(seen: Seen | undefined, mine: Workflow, theirs: Workflow, steps: ReadonlySet<string>, settled: ReadonlyMap<string, Side>, ask: (path: readonly string[], mine: Json, theirs: Json) => Side): readonly Connection[] {
+export function mergedLines(
+  seen: Seen | undefined,
+  mine: Workflow,
+  theirs: Workflow,
+  steps: ReadonlySet<string>,
+  settled: ReadonlyMap<string, Side>,
+  ask: (path: readonly string[], mine: Json, theirs: Json) => Side,
+): readonly Connection[] {
   const [sent, stored, ours, other] = [waysOf(seen?.sent), waysOf(seen?.stored), waysOf(mine), waysOf(theirs)];
   return [...new Set([...ours.keys(), ...other.keys()])].flatMap((way) => {
     const [from = '', port = ''] = way.split('\n');
     const [here, there] = [ours.get(way) ?? [], other.get(way) ?? []];
-    const touched = [from, ...targets(here), ...targets(there)].map((step) => settled.get(step)).find((side) => side !== undefined);
+    const touched = [from, ...targets(here), ...targets(there)]
+      .map((step) => settled.get(step))
+      .find((side) => side !== undefined);
     const chosen = ((): readonly Connection[] => {
       if (touched !== undefined) return touched === 'mine' ? here : there;
       const [a, b] = [targets(here), targets(there)];
-      if (same(a, b)) return same((sent.get(way) ?? []), here) ? there : here;
+      if (same(a, b)) return same(sent.get(way) ?? [], here) ? there : here;
       if (same(targets(stored.get(way)), b)) return here;
       if (same(targets(sent.get(way)), a)) return there;
       // a way to a step that is gone is no opinion

@@ -12,7 +12,14 @@ export function stepsBefore(workflow: Workflow, step: string, kinds: Kinds): rea
     for (const line of connectionsOf(workflow)) {
       const from = line.source.activity;
       const type = activityOf(workflow, from)?.type;
-      if (line.target.activity !== at || portOf(line) === Overdue || type === undefined || seen.has(from) || before.includes(from)) continue;
+      if (
+        line.target.activity !== at ||
+        portOf(line) === Overdue ||
+        type === undefined ||
+        seen.has(from) ||
+        before.includes(from)
+      )
+        continue;
       if (kinds.get(type)?.isHuman === true) before.push(from);
       else if (type !== 'Elsa.FlowJoin') seen.add(from);
     }
@@ -21,12 +28,26 @@ export function stepsBefore(workflow: Workflow, step: string, kinds: Kinds): rea
 }
 
 /** Steps that a step leads to beside its lines: where it may go back to. */
-export function returnsOf(workflow: Workflow, activity: Activity, kinds: Kinds): readonly { readonly port: string; readonly to: string }[] {
+export function returnsOf(
+  workflow: Workflow,
+  activity: Activity,
+  kinds: Kinds,
+): readonly { readonly port: string; readonly to: string }[] {
   const kind = kinds.get(activity.type);
-  const drawn = objectsOf(activity['outcomes']).flatMap((outcome) => stringsOf(outcome['returnsTo']).map((to) => ({ port: stringOf(outcome['id']), to })));
-  const given = kind === undefined || !kind.isHuman ? [] : outcomesOf(activity, kind).map((outcome) => ({ outcome, port: stringOf(outcome['id']) }))
-    .filter(({ outcome, port }) => goesBack(kind, outcome) && !connectionsOf(workflow).some((line) => line.source.activity === activity.id && portOf(line) === port))
-    .flatMap(({ port }) => stepsBefore(workflow, activity.id, kinds).map((to) => ({ port, to })));
+  const drawn = objectsOf(activity['outcomes']).flatMap((outcome) =>
+    stringsOf(outcome['returnsTo']).map((to) => ({ port: stringOf(outcome['id']), to })),
+  );
+  const given =
+    kind === undefined || !kind.isHuman
+      ? []
+      : outcomesOf(activity, kind)
+          .map((outcome) => ({ outcome, port: stringOf(outcome['id']) }))
+          .filter(
+            ({ outcome, port }) =>
+              goesBack(kind, outcome) &&
+              !connectionsOf(workflow).some((line) => line.source.activity === activity.id && portOf(line) === port),
+          )
+          .flatMap(({ port }) => stepsBefore(workflow, activity.id, kinds).map((to) => ({ port, to })));
   const reroute = stringOf(unwrapped(activity['reroute']));
   return [...drawn, ...given, ...(reroute ? [{ port: 'rerouted', to: reroute }] : [])];
 }

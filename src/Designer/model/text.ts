@@ -2,11 +2,15 @@ import type { JsonObject } from './json';
 import { objectOf, stringOf, withValueAt } from './json';
 
 /** Words in both languages. Vietnamese stands first; what is missing in English falls back to it. */
-export interface Text { readonly vi: string; readonly en?: string | undefined }
+export interface Text {
+  readonly vi: string;
+  readonly en?: string | undefined;
+}
 export type Language = 'vi' | 'en';
 
 export const text = (vi: string, en?: string): Text => (en === undefined ? { vi } : { vi, en });
-export const say = (words: Text, language: Language): string => (language === 'en' && words.en ? words.en : words.vi || words.en || '');
+export const say = (words: Text, language: Language): string =>
+  language === 'en' && words.en ? words.en : words.vi || words.en || '';
 
 /** Words that stand as `{vi, en}` or as `vi`, `en` beside other properties. */
 export const textOf = (value: unknown): Text => {
@@ -30,13 +34,22 @@ export function withTextIn<T extends JsonObject>(owner: T, property: string, lan
 }
 
 /** Folds accents and case, as every search of the product does: "Đảng uỷ" → "dang uy". */
-export const folded = (words: string): string => words.normalize('NFD').replace(/\p{M}/gu, '').replace(/đ/g, 'd').replace(/Đ/g, 'd').toLowerCase();
+export const folded = (words: string): string =>
+  words.normalize('NFD').replace(/\p{M}/gu, '').replace(/đ/g, 'd').replace(/Đ/g, 'd').toLowerCase();
 
 /** ASCII kebab-case for ids. */
-export const kebab = (words: string): string => folded(words).replace(/[^a-z0-9]+/g, '-').replace(/^-+|-+$/g, '').slice(0, 40).replace(/-+$/, '');
+export const kebab = (words: string): string =>
+  folded(words)
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/^-+|-+$/g, '')
+    .slice(0, 40)
+    .replace(/-+$/, '');
 
 /** camelCase for ids that are written into paths; what is typed in it already stays. */
-export const camel = (words: string): string => (/^[a-z][A-Za-z0-9]*$/.test(words) ? words : kebab(words).replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase()));
+export const camel = (words: string): string =>
+  /^[a-z][A-Za-z0-9]*$/.test(words)
+    ? words
+    : kebab(words).replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
 
 /** An id that is not taken: `tham-dinh`, `tham-dinh-2`. */
 export function free(wanted: string, taken: ReadonlySet<string>): string {

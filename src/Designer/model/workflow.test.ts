@@ -5,29 +5,72 @@ import type { JsonObject } from './json';
 import { objectsOf, pathOf, same, valueAt, withValueAt, written } from './json';
 import type { Kinds } from './kinds';
 import { kindsOf, portsOf } from './kinds';
-import { add, addAfter, connect, copied, emptyWorkflow, insertOn, paste, portsFollow, readClip, remove, renameStep, resultsFollow, stepOf, withProperty } from './edits';
+import {
+  add,
+  addAfter,
+  connect,
+  copied,
+  emptyWorkflow,
+  insertOn,
+  paste,
+  portsFollow,
+  readClip,
+  remove,
+  renameStep,
+  resultsFollow,
+  stepOf,
+  withProperty,
+} from './edits';
 import { begin, edited, paused, redone, undone } from './history';
 import { folded, kebab, textIn, withTextIn } from './text';
 import type { Activity, Workflow } from './workflow';
 import { activityOf, connectionsOf, labelOf, lineId } from './workflow';
 
-const admission = JSON.parse(readFileSync(join(import.meta.dirname, '../../../workflows/admission/workflow.json'), 'utf8')) as Workflow;
+const admission = JSON.parse(
+  readFileSync(join(import.meta.dirname, '../../../workflows/admission/workflow.json'), 'utf8'),
+) as Workflow;
 const label = (vi: string, en?: string) => ({ vi, ...(en === undefined ? {} : { en }) });
 const human = (typeName: string, displayName: string, outcomes: JsonObject[], drawsOutcomes = true): JsonObject => ({
-  typeName, displayName, inputs: [], ports: [],
-  customProperties: { procedures: { isHuman: true, drawsOutcomes, outcomes, ports: [{ id: 'overdue', label: label('Quá hạn', 'Overdue') }] } },
+  typeName,
+  displayName,
+  inputs: [],
+  ports: [],
+  customProperties: {
+    procedures: {
+      isHuman: true,
+      drawsOutcomes,
+      outcomes,
+      ports: [{ id: 'overdue', label: label('Quá hạn', 'Overdue') }],
+    },
+  },
 });
 const kinds: Kinds = kindsOf([
   human('Procedures.Task', 'Thực hiện', [{ id: 'done', label: label('Xong', 'Done') }]),
   human('Procedures.Intake', 'Tiếp nhận hồ sơ', [{ id: 'accept', label: label('Tiếp nhận') }]),
-  human('Procedures.Vote', 'Biểu quyết', [{ id: 'reached', label: label('Đạt') }, { id: 'not-reached', label: label('Không đạt') }, { id: 'no-meeting', label: label('Không đủ điều kiện họp') }], false),
-  { typeName: 'Elsa.Start', displayName: 'Bắt đầu', isStart: true, inputs: [], ports: [{ name: 'Done', displayName: 'Xong', type: 'Flow' }] },
+  human(
+    'Procedures.Vote',
+    'Biểu quyết',
+    [
+      { id: 'reached', label: label('Đạt') },
+      { id: 'not-reached', label: label('Không đạt') },
+      { id: 'no-meeting', label: label('Không đủ điều kiện họp') },
+    ],
+    false,
+  ),
+  {
+    typeName: 'Elsa.Start',
+    displayName: 'Bắt đầu',
+    isStart: true,
+    inputs: [],
+    ports: [{ name: 'Done', displayName: 'Xong', type: 'Flow' }],
+  },
   { typeName: 'Elsa.Finish', displayName: 'Kết thúc hồ sơ', isTerminal: true, inputs: [], ports: [] },
 ]);
 const kind = (type: string) => kinds.get(type)!;
 const step = (workflow: Workflow, id: string): Activity => activityOf(workflow, id)!;
 const lines = (workflow: Workflow) => connectionsOf(workflow).map(lineId);
-const task = (workflow: Workflow, name: string) => stepOf(workflow, kind('Procedures.Task'), { x: 0, y: 0 }, { vi: name });
+const task = (workflow: Workflow, name: string) =>
+  stepOf(workflow, kind('Procedures.Task'), { x: 0, y: 0 }, { vi: name });
 
 describe('a procedure as drawn', () => {
   it('keeps what nobody edited as it came, and shares it', () => {
@@ -100,15 +143,29 @@ describe('a procedure as drawn', () => {
   });
 
   it('keeps the words of a way whose id changes', () => {
-    const renamed = portsFollow('prepare', kinds, withProperty('prepare', ['branches'], { typeName: null, expression: { type: 'Object', value: '["checks","sponsors","opinions"]' } }))(admission);
-    expect(valueAt(step(renamed, 'prepare'), ['metadata', 'ports', 'checks'])).toEqual(valueAt(step(admission, 'prepare'), ['metadata', 'ports', 'verification']));
+    const renamed = portsFollow(
+      'prepare',
+      kinds,
+      withProperty('prepare', ['branches'], {
+        typeName: null,
+        expression: { type: 'Object', value: '["checks","sponsors","opinions"]' },
+      }),
+    )(admission);
+    expect(valueAt(step(renamed, 'prepare'), ['metadata', 'ports', 'checks'])).toEqual(
+      valueAt(step(admission, 'prepare'), ['metadata', 'ports', 'verification']),
+    );
     expect(lines(renamed)).toContain('prepare:checks>plan-verification');
   });
 
   it('names the results of its ends as the outcomes of the procedure, in the order of the steps', () => {
-    const drawn = resultsFollow(withProperty('refused', ['result'], 'not-admitted'))({ ...admission, outcomes: ['of-another-program', ...(admission['outcomes'] as readonly string[])] });
+    const drawn = resultsFollow(withProperty('refused', ['result'], 'not-admitted'))({
+      ...admission,
+      outcomes: ['of-another-program', ...(admission['outcomes'] as readonly string[])],
+    });
     expect(drawn['outcomes']).toEqual(['of-another-program', 'admitted', 'not-admitted', 'stopped']);
-    expect(resultsFollow(withProperty('cv', ['eventDate'], undefined))(admission)['outcomes']).toBe(admission['outcomes']);
+    expect(resultsFollow(withProperty('cv', ['eventDate'], undefined))(admission)['outcomes']).toBe(
+      admission['outcomes'],
+    );
   });
 });
 
@@ -121,10 +178,15 @@ describe('ports', () => {
     expect(ids('prepare')).toEqual(['verification', 'sponsors', 'opinions']);
     expect(ids('route')).toEqual(['proposer', 'Default']);
     expect(ids('admitted')).toEqual([]);
-    expect(portsOf(task(admission, 'Một'), kind('Procedures.Task')).map((port) => port.id)).toEqual(['done', 'overdue']);
+    expect(portsOf(task(admission, 'Một'), kind('Procedures.Task')).map((port) => port.id)).toEqual([
+      'done',
+      'overdue',
+    ]);
   });
   it('need no line where an outcome goes back', () => {
-    const unclear = portsOf(step(admission, 'verification-results'), kind('Procedures.Task')).find((port) => port.id === 'unclear');
+    const unclear = portsOf(step(admission, 'verification-results'), kind('Procedures.Task')).find(
+      (port) => port.id === 'unclear',
+    );
     expect(unclear?.needsLine).toBe(false);
   });
   it('every line of the drawing leaves a port that is there', () => {
@@ -132,7 +194,8 @@ describe('ports', () => {
     expect(all.size).toBe(kinds.size);
     for (const line of connectionsOf(admission)) {
       const source = step(admission, line.source.activity);
-      if (kinds.has(source.type)) expect(portsOf(source, kinds.get(source.type)).map((port) => port.id)).toContain(line.source.port);
+      if (kinds.has(source.type))
+        expect(portsOf(source, kinds.get(source.type)).map((port) => port.id)).toContain(line.source.port);
     }
   });
 });
@@ -162,7 +225,10 @@ describe('words and paths', () => {
   });
   it('keep Vietnamese in the field and English beside it', () => {
     const vote = step(admission, 'cell-vote');
-    expect(labelOf(vote)).toEqual({ vi: 'Chi bộ xét, biểu quyết từng người một', en: 'The cell considers and votes, one person at a time' });
+    expect(labelOf(vote)).toEqual({
+      vi: 'Chi bộ xét, biểu quyết từng người một',
+      en: 'The cell considers and votes, one person at a time',
+    });
     expect(textIn(withTextIn(vote, 'displayText', 'en', ''), 'displayText').en).toBeUndefined();
     expect(textIn(withTextIn(vote, 'instructions', 'vi', 'Đọc kỹ'), 'instructions').vi).toBe('Đọc kỹ');
   });

@@ -47,7 +47,8 @@ export function Outline({ found, open, connect }: OutlineProps) {
   // when the focused row is removed, the row that takes its place gets the focus
   const hadFocus = useRef(false);
   useEffect(() => {
-    if (hadFocus.current && document.activeElement === document.body) tree.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
+    if (hadFocus.current && document.activeElement === document.body)
+      tree.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
   });
 
   const goTo = (row: Row | undefined): void => {
@@ -77,16 +78,28 @@ export function Outline({ found, open, connect }: OutlineProps) {
     const index = shown.indexOf(row);
     const isClosed = closed.has(row.key);
     switch (key) {
-      case 'ArrowDown': return () => goTo(shown[index + 1]);
-      case 'ArrowUp': return () => goTo(shown[index - 1]);
-      case 'Home': return () => goTo(shown[0]);
-      case 'End': return () => goTo(shown.at(-1));
-      case 'ArrowRight': return row.hasChildren && isClosed ? () => expand(row) : () => goTo(firstChildOf(shown, row));
-      case 'ArrowLeft': return row.hasChildren && !isClosed ? () => collapse(row) : () => goTo(parentOf(shown, row));
-      case 'Enter': case ' ': return () => activate(row);
-      case 'Delete': return row.kind === 'way' && row.to !== undefined ? () => removeLine(row) : undefined;
-      case 'c': case 'C': return row.kind === 'way' ? () => connect(row.from, row.port.id) : undefined;
-      default: return undefined;
+      case 'ArrowDown':
+        return () => goTo(shown[index + 1]);
+      case 'ArrowUp':
+        return () => goTo(shown[index - 1]);
+      case 'Home':
+        return () => goTo(shown[0]);
+      case 'End':
+        return () => goTo(shown.at(-1));
+      case 'ArrowRight':
+        return row.hasChildren && isClosed ? () => expand(row) : () => goTo(firstChildOf(shown, row));
+      case 'ArrowLeft':
+        return row.hasChildren && !isClosed ? () => collapse(row) : () => goTo(parentOf(shown, row));
+      case 'Enter':
+      case ' ':
+        return () => activate(row);
+      case 'Delete':
+        return row.kind === 'way' && row.to !== undefined ? () => removeLine(row) : undefined;
+      case 'c':
+      case 'C':
+        return row.kind === 'way' ? () => connect(row.from, row.port.id) : undefined;
+      default:
+        return undefined;
     }
   };
 
@@ -118,16 +131,43 @@ export function Outline({ found, open, connect }: OutlineProps) {
 
   return (
     <div className="outline">
-      <ul role="tree" aria-label={t('Dàn ý quy trình', 'Outline of the procedure')} ref={tree} onKeyDown={onKeyDown} onFocus={() => { hadFocus.current = true; }} onBlur={(event) => { if (event.relatedTarget !== null) hadFocus.current = false; }}>
-        {shown.map((row) => row.kind === 'way' ? (
-          <li key={row.key} data-row={row.key} {...attributesOf(row)} aria-selected={row === current && focus?.key === row.key} className={`way ${row.to === undefined && row.port.needsLine ? 'open' : ''}`} onClick={() => goTo(row)}>
-            <WayContent row={row} rows={rows} />
-          </li>
-        ) : (
-          <li key={row.key} data-row={row.key} {...attributesOf(row)} aria-selected={chosen.includes(row.id)} className={`step ${chosen.includes(row.id) ? 'chosen' : ''}`} onClick={(event) => onStepClick(event, row)}>
-            <StepContent row={row} found={found} />
-          </li>
-        ))}
+      <ul
+        role="tree"
+        aria-label={t('Dàn ý quy trình', 'Outline of the procedure')}
+        ref={tree}
+        onKeyDown={onKeyDown}
+        onFocus={() => {
+          hadFocus.current = true;
+        }}
+        onBlur={(event) => {
+          if (event.relatedTarget !== null) hadFocus.current = false;
+        }}
+      >
+        {shown.map((row) =>
+          row.kind === 'way' ? (
+            <li
+              key={row.key}
+              data-row={row.key}
+              {...attributesOf(row)}
+              aria-selected={row === current && focus?.key === row.key}
+              className={`way ${row.to === undefined && row.port.needsLine ? 'open' : ''}`}
+              onClick={() => goTo(row)}
+            >
+              <WayContent row={row} rows={rows} />
+            </li>
+          ) : (
+            <li
+              key={row.key}
+              data-row={row.key}
+              {...attributesOf(row)}
+              aria-selected={chosen.includes(row.id)}
+              className={`step ${chosen.includes(row.id) ? 'chosen' : ''}`}
+              onClick={(event) => onStepClick(event, row)}
+            >
+              <StepContent row={row} found={found} />
+            </li>
+          ),
+        )}
       </ul>
     </div>
   );

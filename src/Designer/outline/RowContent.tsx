@@ -26,10 +26,25 @@ export function StepContent({ row, found }: { readonly row: StepRow; readonly fo
   const problems = found.of.get(row.id) ?? [];
   return (
     <>
-      <span className="outline-number">{row.number}</span><Icon name={iconOf(kind)} size={16} />
-      <span className="outline-name">{words(labelOf(activity))}<small>{details}</small></span>
-      {comments > 0 && <span className="card-mark"><Icon name="messageSquare" size={14} /><span className="unseen">{t(`${comments} ghi chú`, `${comments} comments`)}</span></span>}
-      {problems.length > 0 && <span className={`card-mark ${worstOf(problems) === 'error' ? 'late-ink' : 'soon-ink'}`}><Icon name="triangleAlert" size={14} />{problems.length}<span className="unseen"> {t('điểm cần xem', 'to look at')}</span></span>}
+      <span className="outline-number">{row.number}</span>
+      <Icon name={iconOf(kind)} size={16} />
+      <span className="outline-name">
+        {words(labelOf(activity))}
+        <small>{details}</small>
+      </span>
+      {comments > 0 && (
+        <span className="card-mark">
+          <Icon name="messageSquare" size={14} />
+          <span className="unseen">{t(`${comments} ghi chú`, `${comments} comments`)}</span>
+        </span>
+      )}
+      {problems.length > 0 && (
+        <span className={`card-mark ${worstOf(problems) === 'error' ? 'late-ink' : 'soon-ink'}`}>
+          <Icon name="triangleAlert" size={14} />
+          {problems.length}
+          <span className="unseen"> {t('điểm cần xem', 'to look at')}</span>
+        </span>
+      )}
     </>
   );
 }

@@ -5,8 +5,23 @@ import { activitiesOf, activityOf, connectionsOf, portOf } from '../model/workfl
 
 /** A line of the outline: a step under the way that leads to it, or a way that leads to a step that stands elsewhere. */
 export type Row =
-  | { readonly kind: 'step'; readonly key: string; readonly id: string; readonly level: number; readonly number: number; readonly hasChildren: boolean }
-  | { readonly kind: 'way'; readonly key: string; readonly from: string; readonly port: Port; readonly to: string | undefined; readonly level: number; readonly hasChildren: boolean };
+  | {
+      readonly kind: 'step';
+      readonly key: string;
+      readonly id: string;
+      readonly level: number;
+      readonly number: number;
+      readonly hasChildren: boolean;
+    }
+  | {
+      readonly kind: 'way';
+      readonly key: string;
+      readonly from: string;
+      readonly port: Port;
+      readonly to: string | undefined;
+      readonly level: number;
+      readonly hasChildren: boolean;
+    };
 
 export type StepRow = Extract<Row, { kind: 'step' }>;
 export type WayRow = Extract<Row, { kind: 'way' }>;
@@ -55,14 +70,24 @@ export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
     return to !== undefined && activityOf(workflow, to) !== undefined ? to : undefined;
   };
 
-  const waysOf = (activity: Activity): readonly Port[] => portsOf(activity, kinds.get(activity.type)).filter((port) => port.kind !== 'overdue' || target(activity, port) !== undefined);
-  const splits = (activity: Activity): boolean => activity.type === 'Elsa.FlowFork' || activity.type === 'Elsa.FlowSwitch' || activity.type === 'Elsa.FlowDecision';
+  const waysOf = (activity: Activity): readonly Port[] =>
+    portsOf(activity, kinds.get(activity.type)).filter(
+      (port) => port.kind !== 'overdue' || target(activity, port) !== undefined,
+    );
+  const splits = (activity: Activity): boolean =>
+    activity.type === 'Elsa.FlowFork' || activity.type === 'Elsa.FlowSwitch' || activity.type === 'Elsa.FlowDecision';
   // where the straight way goes on: the first port; where the way splits, what every branch comes to
   const onwards = (activity: Activity): string | undefined => {
     const ports = waysOf(activity);
     const first = ports[0] === undefined ? undefined : target(activity, ports[0]);
     if (!splits(activity)) return first;
-    return meeting(workflow, ports.map((port) => target(activity, port)), met) ?? (activity.type === 'Elsa.FlowFork' ? undefined : first);
+    return (
+      meeting(
+        workflow,
+        ports.map((port) => target(activity, port)),
+        met,
+      ) ?? (activity.type === 'Elsa.FlowFork' ? undefined : first)
+    );
   };
 
   const walk = (first: string, level: number): void => {
@@ -79,8 +104,17 @@ export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
       const ports = waysOf(activity);
       const after = trunk[index + 1]?.id;
       const straight = splits(activity) ? undefined : ports[0];
-      const shown = ports.filter((port) => port !== straight || target(activity, port) !== after || (after === undefined && port.needsLine));
-      rows.push({ kind: 'step', key: id, id, level, number: rows.filter((row) => row.kind === 'step').length + 1, hasChildren: shown.length > 0 });
+      const shown = ports.filter(
+        (port) => port !== straight || target(activity, port) !== after || (after === undefined && port.needsLine),
+      );
+      rows.push({
+        kind: 'step',
+        key: id,
+        id,
+        level,
+        number: rows.filter((row) => row.kind === 'step').length + 1,
+        hasChildren: shown.length > 0,
+      });
       for (const port of shown) {
         const to = target(activity, port);
         const opens = to !== undefined && !met.has(to);
@@ -97,7 +131,11 @@ export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
 }
 
 /** The first step that every branch comes to; a branch may lead straight to it. */
-function meeting(workflow: Workflow, starts: readonly (string | undefined)[], met: ReadonlySet<string>): string | undefined {
+function meeting(
+  workflow: Workflow,
+  starts: readonly (string | undefined)[],
+  met: ReadonlySet<string>,
+): string | undefined {
   const known = starts.filter((each) => each !== undefined);
   if (known.length < 2) return undefined;
   const reached = known.map((start) => reach(workflow, start, met));

@@ -11,10 +11,25 @@ function save(content: Blob, name: string): void {
   setTimeout(() => URL.revokeObjectURL(address), 10_000);
 }
 
-const fileName = (workflow: Workflow, ending: string): string => `${workflow.definitionId}-${workflow.version}.${ending}`;
+const fileName = (workflow: Workflow, ending: string): string =>
+  `${workflow.definitionId}-${workflow.version}.${ending}`;
 
-export const exportJson = (workflow: Workflow): void => save(new Blob([JSON.stringify({ $schema: 'https://elsaworkflows.io/schemas/workflow-definition/v3.0.0/schema.json', ...workflow }, null, 2)], { type: 'application/json' }), fileName(workflow, 'json'));
-export const exportSvg = (workflow: Workflow, surroundings: Surroundings): void => save(new Blob([svgOf(workflow, surroundings).svg], { type: 'image/svg+xml' }), fileName(workflow, 'svg'));
+export const exportJson = (workflow: Workflow): void =>
+  save(
+    new Blob(
+      [
+        JSON.stringify(
+          { $schema: 'https://elsaworkflows.io/schemas/workflow-definition/v3.0.0/schema.json', ...workflow },
+          null,
+          2,
+        ),
+      ],
+      { type: 'application/json' },
+    ),
+    fileName(workflow, 'json'),
+  );
+export const exportSvg = (workflow: Workflow, surroundings: Surroundings): void =>
+  save(new Blob([svgOf(workflow, surroundings).svg], { type: 'image/svg+xml' }), fileName(workflow, 'svg'));
 
 /** Twice as many points as on screen, fewer when a browser could not hold so large a picture. */
 export async function exportPng(workflow: Workflow, surroundings: Surroundings): Promise<void> {
@@ -38,6 +53,13 @@ export function printDrawing(workflow: Workflow, surroundings: Surroundings): vo
   sheet.innerHTML = svgOf(workflow, surroundings).svg;
   document.body.append(sheet);
   document.body.classList.add('printing');
-  addEventListener('afterprint', () => { sheet.remove(); document.body.classList.remove('printing'); }, { once: true });
+  addEventListener(
+    'afterprint',
+    () => {
+      sheet.remove();
+      document.body.classList.remove('printing');
+    },
+    { once: true },
+  );
   print();
 }

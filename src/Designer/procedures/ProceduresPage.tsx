@@ -1,6 +1,13 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Summary } from '../api/definitions';
-import { deleteDefinition, exportAddress, listDefinitions, listPublished, openDraft, stepKinds } from '../api/definitions';
+import {
+  deleteDefinition,
+  exportAddress,
+  listDefinitions,
+  listPublished,
+  openDraft,
+  stepKinds,
+} from '../api/definitions';
 import { switches, takeBackIntoUse, versions } from '../api/designer';
 import { ApiFailure } from '../api/http';
 import { Dialog } from '../editor/Dialog';
@@ -15,7 +22,12 @@ import { lookedAt, readImport } from './importing';
 import { NewProcedure } from './NewProcedure';
 import { Retire } from './Retire';
 
-interface Listed extends Summary { readonly published: number | undefined; readonly running: number | undefined; readonly off: boolean; /** It was in use once and is no more. */ readonly retired: boolean }
+interface Listed extends Summary {
+  readonly published: number | undefined;
+  readonly running: number | undefined;
+  readonly off: boolean;
+  /** It was in use once and is no more. */ readonly retired: boolean;
+}
 
 /** Every procedure with its state; from here one is opened, made, taken in or given out. */
 export function ProceduresPage() {
@@ -33,30 +45,66 @@ export function ProceduresPage() {
 
   useEffect(() => {
     let gone = false;
-    Promise.all([listDefinitions(), listPublished(), stepKinds(), switches()]).then(([all, published, known, ordered]) => {
-      if (gone) return;
-      const live = new Map(published.map((each) => [each.definitionId, each.version]));
-      const off = new Set(ordered.filter((each) => each.number === null).map((each) => each.procedure));
-      setKinds(known);
-      setItems(all.map((each) => ({ ...each, published: live.get(each.definitionId), running: undefined, off: off.has(each.definitionId), retired: false })));
-      for (const { definitionId } of all) {
-        versions(definitionId).then((known) => {
-          const running = known.reduce((sum, version) => sum + version.open, 0);
-          const retired = known.some((version) => version.state === 'retired') && known.every((version) => version.state !== 'published');
-          if (!gone) setItems((before) => before?.map((each) => (each.definitionId === definitionId ? { ...each, running, retired } : each)));
-        }, () => undefined);
-      }
-    }, (reason: unknown) => { if (!gone) setFault(reason); });
-    return () => { gone = true; };
+    Promise.all([listDefinitions(), listPublished(), stepKinds(), switches()]).then(
+      ([all, published, known, ordered]) => {
+        if (gone) return;
+        const live = new Map(published.map((each) => [each.definitionId, each.version]));
+        const off = new Set(ordered.filter((each) => each.number === null).map((each) => each.procedure));
+        setKinds(known);
+        setItems(
+          all.map((each) => ({
+            ...each,
+            published: live.get(each.definitionId),
+            running: undefined,
+            off: off.has(each.definitionId),
+            retired: false,
+          })),
+        );
+        for (const { definitionId } of all) {
+          versions(definitionId).then(
+            (known) => {
+              const running = known.reduce((sum, version) => sum + version.open, 0);
+              const retired =
+                known.some((version) => version.state === 'retired') &&
+                known.every((version) => version.state !== 'published');
+              if (!gone)
+                setItems((before) =>
+                  before?.map((each) => (each.definitionId === definitionId ? { ...each, running, retired } : each)),
+                );
+            },
+            () => undefined,
+          );
+        }
+      },
+      (reason: unknown) => {
+        if (!gone) setFault(reason);
+      },
+    );
+    return () => {
+      gone = true;
+    };
   }, [turn]);
-  const again = useCallback(() => { setFault(undefined); setTurn((before) => before + 1); }, []);
+  const again = useCallback(() => {
+    setFault(undefined);
+    setTurn((before) => before + 1);
+  }, []);
 
   const take = async (chosen: File): Promise<void> => {
     setSaid(undefined);
     const read = await readImport(chosen);
-    if (typeof read === 'string') { setSaid({ words: read, bad: true }); return; }
+    if (typeof read === 'string') {
+      setSaid({ words: read, bad: true });
+      return;
+    }
     try {
-      setImporting(await lookedAt(read, chosen.name, { ids: items?.map((each) => each.definitionId) ?? [], kinds, open: async (id) => (await openDraft(id)).workflow, now: new Date().toISOString() }));
+      setImporting(
+        await lookedAt(read, chosen.name, {
+          ids: items?.map((each) => each.definitionId) ?? [],
+          kinds,
+          open: async (id) => (await openDraft(id)).workflow,
+          now: new Date().toISOString(),
+        }),
+      );
     } catch (reason) {
       setSaid({ words: sentence(reason), bad: true });
     }
@@ -68,65 +116,291 @@ export function ProceduresPage() {
   return (
     <>
       <div className="head">
-        <div><h1>{t('Quy trình', 'Procedures')}</h1><p className="soft">{t('Vẽ, kiểm tra, chạy thử và công bố quy trình. Hồ sơ đang chạy giữ phiên bản của mình.', 'Draw, check, try and publish procedures. Running cases keep their version.')}</p></div>
+        <div>
+          <h1>{t('Quy trình', 'Procedures')}</h1>
+          <p className="soft">
+            {t(
+              'Vẽ, kiểm tra, chạy thử và công bố quy trình. Hồ sơ đang chạy giữ phiên bản của mình.',
+              'Draw, check, try and publish procedures. Running cases keep their version.',
+            )}
+          </p>
+        </div>
         <div className="acts-right">
-          <button type="button" className="button" onClick={() => file.current?.click()}><Icon name="upload" />{t('Nhập từ tệp', 'Import a file')}</button>
-          <button type="button" className="button main" onClick={() => setMaking(true)}><Icon name="plus" />{t('Quy trình mới', 'New procedure')}</button>
+          <button type="button" className="button" onClick={() => file.current?.click()}>
+            <Icon name="upload" />
+            {t('Nhập từ tệp', 'Import a file')}
+          </button>
+          <button type="button" className="button main" onClick={() => setMaking(true)}>
+            <Icon name="plus" />
+            {t('Quy trình mới', 'New procedure')}
+          </button>
         </div>
       </div>
-      <input ref={file} type="file" accept=".json,application/json" hidden data-import aria-label={t('Tệp quy trình', 'File of a procedure')} onChange={(event) => { const [chosen] = event.target.files ?? []; if (chosen !== undefined) void take(chosen); event.target.value = ''; }} />
-      {said !== undefined && <div className={`note ${said.bad ? 'late' : 'done'}`} role={said.bad ? 'alert' : 'status'}><p>{said.words}</p></div>}
-      {items.length === 0
-        ? <div className="empty"><p><strong>{t('Chưa có quy trình nào.', 'No procedures yet.')}</strong></p><p>{t('Bấm “Quy trình mới” để vẽ từ trang trắng, hoặc nhập từ tệp.', 'Press “New procedure” to draw one, or import a file.')}</p></div>
-        : (
-          <>
-            {items.length > 5 && <p><input type="search" value={q} onChange={(event) => setQ(event.target.value)} aria-label={t('Tìm quy trình', 'Find a procedure')} placeholder={t('Tìm theo tên', 'Find by name')} /></p>}
-            <table className="procedures">
-              <thead><tr><th scope="col">{t('Tên', 'Name')}</th><th scope="col">{t('Trạng thái', 'State')}</th><th scope="col" className="number">{t('Hồ sơ đang chạy', 'Running cases')}</th><th scope="col">{t('Sửa lần cuối', 'Last edit')}</th><th scope="col"><span className="unseen">{t('Việc khác', 'More')}</span></th></tr></thead>
-              <tbody>
-                {shown.map((each) => (
-                  <tr key={each.definitionId}>
-                    <td data-label={t('Tên', 'Name')}><a className="procedure-name" href={`/designer/${encodeURIComponent(each.definitionId)}`}>{each.name || each.definitionId}</a>{each.description !== undefined && each.description !== '' && <small className="soft">{each.description}</small>}</td>
-                    <td data-label={t('Trạng thái', 'State')}>
-                      {each.published !== undefined && <span className="tag done">{t(`Đã công bố, bản ${each.published}`, `Published, version ${each.published}`)}</span>}{' '}
-                      {each.off && <a className="tag soon" href="/administration/switches">{t('Đang tắt, chờ quyết định', 'Off, waits for an order')}</a>}{' '}
-                      {each.retired && <span className="tag">{t('Thôi dùng', 'Not in use any more')}</span>}{' '}
-                      {!each.isPublished && !(each.retired && each.version === 1) && <span className="tag soon">{t(`Bản nháp ${each.version}`, `Draft ${each.version}`)}</span>}
-                    </td>
-                    <td className="number" data-label={t('Hồ sơ đang chạy', 'Running cases')}>{each.running === undefined ? '–' : number(each.running)}</td>
-                    <td data-label={t('Sửa lần cuối', 'Last edit')}><time dateTime={each.savedAt ?? each.createdAt}>{moment(each.savedAt ?? each.createdAt)}</time>{each.savedBy !== undefined && <small className="soft">{each.savedBy}</small>}</td>
-                    <td className="row-acts">
-                      <a className="quiet" href={exportAddress(each.definitionId, 'Latest')} download={`${each.definitionId}.json`} title={t('Lưu thành tệp', 'Save as a file')} aria-label={t(`Lưu ${each.name} thành tệp`, `Save ${each.name} as a file`)}><Icon name="download" /></a>
-                      <a className="quiet" href={`/designer/${encodeURIComponent(each.definitionId)}/versions`} title={t('Các phiên bản', 'Versions')} aria-label={t(`Các phiên bản của ${each.name}`, `Versions of ${each.name}`)}><Icon name="history" /></a>
-                      {each.published !== undefined && <button type="button" className="quiet" onClick={() => setStopping(each)} title={t('Thôi dùng', 'Stop using it')} aria-label={t(`Thôi dùng ${each.name}`, `Stop using ${each.name}`)}><Icon name="circleStop" /></button>}
-                      {each.retired && <button type="button" className="quiet" onClick={() => { takeBackIntoUse(each.definitionId).then(() => { setSaid({ words: t(`Đã dùng lại “${each.name}”.`, `“${each.name}” is in use again.`), bad: false }); again(); }, (reason: unknown) => setSaid({ words: sentence(reason), bad: true })); }} title={t('Dùng lại', 'Use it again')} aria-label={t(`Dùng lại ${each.name}`, `Use ${each.name} again`)}><Icon name="refresh" /></button>}
-                      <button type="button" className="quiet" onClick={() => setRemoving(each)} title={t('Xóa', 'Remove')} aria-label={t(`Xóa ${each.name}`, `Remove ${each.name}`)}><Icon name="trash" /></button>
-                    </td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
-            {shown.length === 0 && <p className="empty">{t('Không có quy trình nào tên như vậy.', 'No procedure has such a name.')}</p>}
-          </>
-        )}
-      <p className="soft">{t('Dành cho kỹ sư: ', 'For engineers: ')}<a href="/studio">Elsa Studio</a>{t(', trình soạn gốc của định dạng này, giao diện tiếng Anh.', ', the original editor of this format.')}</p>
-      {making && <NewProcedure known={items.map((each) => ({ id: each.definitionId, name: each.name || each.definitionId }))} close={() => setMaking(false)} />}
-      {stopping !== undefined && <Retire id={stopping.definitionId} name={stopping.name} running={stopping.running} close={() => setStopping(undefined)} done={() => { setStopping(undefined); setSaid({ words: t(`Đã thôi dùng “${stopping.name}”. Hồ sơ đang chạy đi tiếp.`, `“${stopping.name}” is not in use any more. Running cases go on.`), bad: false }); again(); }} />}
-      {importing !== undefined && <Import importing={importing} kinds={kinds} close={() => setImporting(undefined)} done={(name) => { setImporting(undefined); setSaid({ words: t(`Đã nhập “${name}” thành bản nháp.`, `“${name}” was taken in as a draft.`), bad: false }); again(); }} />}
-      {removing !== undefined && <Remove removing={removing} close={() => setRemoving(undefined)} done={() => { setRemoving(undefined); setSaid({ words: t(`Đã xóa “${removing.name}”.`, `“${removing.name}” was removed.`), bad: false }); again(); }} />}
+      <input
+        ref={file}
+        type="file"
+        accept=".json,application/json"
+        hidden
+        data-import
+        aria-label={t('Tệp quy trình', 'File of a procedure')}
+        onChange={(event) => {
+          const [chosen] = event.target.files ?? [];
+          if (chosen !== undefined) void take(chosen);
+          event.target.value = '';
+        }}
+      />
+      {said !== undefined && (
+        <div className={`note ${said.bad ? 'late' : 'done'}`} role={said.bad ? 'alert' : 'status'}>
+          <p>{said.words}</p>
+        </div>
+      )}
+      {items.length === 0 ? (
+        <div className="empty">
+          <p>
+            <strong>{t('Chưa có quy trình nào.', 'No procedures yet.')}</strong>
+          </p>
+          <p>
+            {t(
+              'Bấm “Quy trình mới” để vẽ từ trang trắng, hoặc nhập từ tệp.',
+              'Press “New procedure” to draw one, or import a file.',
+            )}
+          </p>
+        </div>
+      ) : (
+        <>
+          {items.length > 5 && (
+            <p>
+              <input
+                type="search"
+                value={q}
+                onChange={(event) => setQ(event.target.value)}
+                aria-label={t('Tìm quy trình', 'Find a procedure')}
+                placeholder={t('Tìm theo tên', 'Find by name')}
+              />
+            </p>
+          )}
+          <table className="procedures">
+            <thead>
+              <tr>
+                <th scope="col">{t('Tên', 'Name')}</th>
+                <th scope="col">{t('Trạng thái', 'State')}</th>
+                <th scope="col" className="number">
+                  {t('Hồ sơ đang chạy', 'Running cases')}
+                </th>
+                <th scope="col">{t('Sửa lần cuối', 'Last edit')}</th>
+                <th scope="col">
+                  <span className="unseen">{t('Việc khác', 'More')}</span>
+                </th>
+              </tr>
+            </thead>
+            <tbody>
+              {shown.map((each) => (
+                <tr key={each.definitionId}>
+                  <td data-label={t('Tên', 'Name')}>
+                    <a className="procedure-name" href={`/designer/${encodeURIComponent(each.definitionId)}`}>
+                      {each.name || each.definitionId}
+                    </a>
+                    {each.description !== undefined && each.description !== '' && (
+                      <small className="soft">{each.description}</small>
+                    )}
+                  </td>
+                  <td data-label={t('Trạng thái', 'State')}>
+                    {each.published !== undefined && (
+                      <span className="tag done">
+                        {t(`Đã công bố, bản ${each.published}`, `Published, version ${each.published}`)}
+                      </span>
+                    )}{' '}
+                    {each.off && (
+                      <a className="tag soon" href="/administration/switches">
+                        {t('Đang tắt, chờ quyết định', 'Off, waits for an order')}
+                      </a>
+                    )}{' '}
+                    {each.retired && <span className="tag">{t('Thôi dùng', 'Not in use any more')}</span>}{' '}
+                    {!each.isPublished && !(each.retired && each.version === 1) && (
+                      <span className="tag soon">{t(`Bản nháp ${each.version}`, `Draft ${each.version}`)}</span>
+                    )}
+                  </td>
+                  <td className="number" data-label={t('Hồ sơ đang chạy', 'Running cases')}>
+                    {each.running === undefined ? '–' : number(each.running)}
+                  </td>
+                  <td data-label={t('Sửa lần cuối', 'Last edit')}>
+                    <time dateTime={each.savedAt ?? each.createdAt}>{moment(each.savedAt ?? each.createdAt)}</time>
+                    {each.savedBy !== undefined && <small className="soft">{each.savedBy}</small>}
+                  </td>
+                  <td className="row-acts">
+                    <a
+                      className="quiet"
+                      href={exportAddress(each.definitionId, 'Latest')}
+                      download={`${each.definitionId}.json`}
+                      title={t('Lưu thành tệp', 'Save as a file')}
+                      aria-label={t(`Lưu ${each.name} thành tệp`, `Save ${each.name} as a file`)}
+                    >
+                      <Icon name="download" />
+                    </a>
+                    <a
+                      className="quiet"
+                      href={`/designer/${encodeURIComponent(each.definitionId)}/versions`}
+                      title={t('Các phiên bản', 'Versions')}
+                      aria-label={t(`Các phiên bản của ${each.name}`, `Versions of ${each.name}`)}
+                    >
+                      <Icon name="history" />
+                    </a>
+                    {each.published !== undefined && (
+                      <button
+                        type="button"
+                        className="quiet"
+                        onClick={() => setStopping(each)}
+                        title={t('Thôi dùng', 'Stop using it')}
+                        aria-label={t(`Thôi dùng ${each.name}`, `Stop using ${each.name}`)}
+                      >
+                        <Icon name="circleStop" />
+                      </button>
+                    )}
+                    {each.retired && (
+                      <button
+                        type="button"
+                        className="quiet"
+                        onClick={() => {
+                          takeBackIntoUse(each.definitionId).then(
+                            () => {
+                              setSaid({
+                                words: t(`Đã dùng lại “${each.name}”.`, `“${each.name}” is in use again.`),
+                                bad: false,
+                              });
+                              again();
+                            },
+                            (reason: unknown) => setSaid({ words: sentence(reason), bad: true }),
+                          );
+                        }}
+                        title={t('Dùng lại', 'Use it again')}
+                        aria-label={t(`Dùng lại ${each.name}`, `Use ${each.name} again`)}
+                      >
+                        <Icon name="refresh" />
+                      </button>
+                    )}
+                    <button
+                      type="button"
+                      className="quiet"
+                      onClick={() => setRemoving(each)}
+                      title={t('Xóa', 'Remove')}
+                      aria-label={t(`Xóa ${each.name}`, `Remove ${each.name}`)}
+                    >
+                      <Icon name="trash" />
+                    </button>
+                  </td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+          {shown.length === 0 && (
+            <p className="empty">{t('Không có quy trình nào tên như vậy.', 'No procedure has such a name.')}</p>
+          )}
+        </>
+      )}
+      <p className="soft">
+        {t('Dành cho kỹ sư: ', 'For engineers: ')}
+        <a href="/studio">Elsa Studio</a>
+        {t(', trình soạn gốc của định dạng này, giao diện tiếng Anh.', ', the original editor of this format.')}
+      </p>
+      {making && (
+        <NewProcedure
+          known={items.map((each) => ({ id: each.definitionId, name: each.name || each.definitionId }))}
+          close={() => setMaking(false)}
+        />
+      )}
+      {stopping !== undefined && (
+        <Retire
+          id={stopping.definitionId}
+          name={stopping.name}
+          running={stopping.running}
+          close={() => setStopping(undefined)}
+          done={() => {
+            setStopping(undefined);
+            setSaid({
+              words: t(
+                `Đã thôi dùng “${stopping.name}”. Hồ sơ đang chạy đi tiếp.`,
+                `“${stopping.name}” is not in use any more. Running cases go on.`,
+              ),
+              bad: false,
+            });
+            again();
+          }}
+        />
+      )}
+      {importing !== undefined && (
+        <Import
+          importing={importing}
+          kinds={kinds}
+          close={() => setImporting(undefined)}
+          done={(name) => {
+            setImporting(undefined);
+            setSaid({
+              words: t(`Đã nhập “${name}” thành bản nháp.`, `“${name}” was taken in as a draft.`),
+              bad: false,
+            });
+            again();
+          }}
+        />
+      )}
+      {removing !== undefined && (
+        <Remove
+          removing={removing}
+          close={() => setRemoving(undefined)}
+          done={() => {
+            setRemoving(undefined);
+            setSaid({ words: t(`Đã xóa “${removing.name}”.`, `“${removing.name}” was removed.`), bad: false });
+            again();
+          }}
+        />
+      )}
     </>
   );
 }
 
-const sentence = (reason: unknown): string => (reason instanceof ApiFailure && reason.sentences.length > 0 ? reason.sentences.join(' ') : reason instanceof ApiFailure && reason.kind === 'offline' ? t('Mất kết nối. Đề nghị thử lại.', 'No connection. Try again.') : t('Chưa làm được. Đề nghị thử lại.', 'It did not work. Try again.'));
+const sentence = (reason: unknown): string =>
+  reason instanceof ApiFailure && reason.sentences.length > 0
+    ? reason.sentences.join(' ')
+    : reason instanceof ApiFailure && reason.kind === 'offline'
+      ? t('Mất kết nối. Đề nghị thử lại.', 'No connection. Try again.')
+      : t('Chưa làm được. Đề nghị thử lại.', 'It did not work. Try again.');
 
-function Remove({ removing, close, done }: { readonly removing: Listed; readonly close: () => void; readonly done: () => void }) {
+function Remove({
+  removing,
+  close,
+  done,
+}: {
+  readonly removing: Listed;
+  readonly close: () => void;
+  readonly done: () => void;
+}) {
   const [wrong, setWrong] = useState('');
   return (
     <Dialog title={t(`Xóa “${removing.name}”?`, `Remove “${removing.name}”?`)} close={close}>
-      {wrong !== '' && <p className="error" role="alert">{wrong}</p>}
-      <p>{t('Mọi phiên bản của quy trình bị xóa và không lấy lại được. Quy trình có hồ sơ thì không xóa được.', 'Every version is removed for good. A procedure that has cases cannot be removed.')}</p>
-      <div className="acts"><button type="button" className="button main" onClick={() => { deleteDefinition(removing.definitionId).then(done, (reason: unknown) => setWrong(sentence(reason))); }}>{t('Xóa quy trình', 'Remove the procedure')}</button><button type="button" className="button" onClick={close}>{t('Thôi', 'Cancel')}</button></div>
+      {wrong !== '' && (
+        <p className="error" role="alert">
+          {wrong}
+        </p>
+      )}
+      <p>
+        {t(
+          'Mọi phiên bản của quy trình bị xóa và không lấy lại được. Quy trình có hồ sơ thì không xóa được.',
+          'Every version is removed for good. A procedure that has cases cannot be removed.',
+        )}
+      </p>
+      <div className="acts">
+        <button
+          type="button"
+          className="button main"
+          onClick={() => {
+            deleteDefinition(removing.definitionId).then(done, (reason: unknown) => setWrong(sentence(reason)));
+          }}
+        >
+          {t('Xóa quy trình', 'Remove the procedure')}
+        </button>
+        <button type="button" className="button" onClick={close}>
+          {t('Thôi', 'Cancel')}
+        </button>
+      </div>
     </Dialog>
   );
 }

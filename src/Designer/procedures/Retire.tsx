@@ -5,20 +5,62 @@ import { sentenceOf } from '../editor/states';
 import { number, t } from '../words/say';
 
 /** Asks once before nobody can begin by a procedure any more, and says what becomes of the cases that run. */
-export function Retire({ id, name, running, close, done }: { readonly id: string; readonly name: string; readonly running: number | undefined; readonly close: () => void; readonly done: () => void }) {
+export function Retire({
+  id,
+  name,
+  running,
+  close,
+  done,
+}: {
+  readonly id: string;
+  readonly name: string;
+  readonly running: number | undefined;
+  readonly close: () => void;
+  readonly done: () => void;
+}) {
   const [wrong, setWrong] = useState('');
   const [busy, setBusy] = useState(false);
   const [why, setWhy] = useState('');
   const field = useId();
-  const stop = () => { setBusy(true); stopUsing(id, why).then(done, (reason: unknown) => { setWrong(sentenceOf(reason)); setBusy(false); }); };
+  const stop = () => {
+    setBusy(true);
+    stopUsing(id, why).then(done, (reason: unknown) => {
+      setWrong(sentenceOf(reason));
+      setBusy(false);
+    });
+  };
   return (
     <Dialog title={t(`Thôi dùng “${name}”?`, `Stop using “${name}”?`)} close={close}>
-      {wrong !== '' && <p className="error" role="alert">{wrong}</p>}
-      <p>{t('Từ bây giờ không mở hồ sơ mới theo quy trình này, kể cả hồ sơ tự mở theo kỳ.', 'No case begins by this procedure any more, nor does one open by itself.')}{' '}
-        {running === undefined || running === 0 ? '' : t(`${number(running)} hồ sơ đang chạy vẫn đi tiếp đến khi xong.`, `${number(running)} running cases go on to their end.`)}</p>
+      {wrong !== '' && (
+        <p className="error" role="alert">
+          {wrong}
+        </p>
+      )}
+      <p>
+        {t(
+          'Từ bây giờ không mở hồ sơ mới theo quy trình này, kể cả hồ sơ tự mở theo kỳ.',
+          'No case begins by this procedure any more, nor does one open by itself.',
+        )}{' '}
+        {running === undefined || running === 0
+          ? ''
+          : t(
+              `${number(running)} hồ sơ đang chạy vẫn đi tiếp đến khi xong.`,
+              `${number(running)} running cases go on to their end.`,
+            )}
+      </p>
       <p>{t('Lúc nào cũng dùng lại được ở trang này.', 'It can be taken back into use on this page.')}</p>
-      <div className="field"><label htmlFor={field}>{t('Lý do', 'Reason')}</label><textarea id={field} rows={2} required value={why} onChange={(event) => setWhy(event.target.value)} /></div>
-      <div className="acts"><button type="button" className="button main" disabled={busy} onClick={stop}>{t('Thôi dùng', 'Stop using it')}</button><button type="button" className="button" onClick={close}>{t('Quay lại', 'Back')}</button></div>
+      <div className="field">
+        <label htmlFor={field}>{t('Lý do', 'Reason')}</label>
+        <textarea id={field} rows={2} required value={why} onChange={(event) => setWhy(event.target.value)} />
+      </div>
+      <div className="acts">
+        <button type="button" className="button main" disabled={busy} onClick={stop}>
+          {t('Thôi dùng', 'Stop using it')}
+        </button>
+        <button type="button" className="button" onClick={close}>
+          {t('Quay lại', 'Back')}
+        </button>
+      </div>
     </Dialog>
   );
 }

@@ -16,7 +16,16 @@ it.each([
   ['[]', 'không phải là một quy trình'],
   ['{"definitionId":"x","root":{"type":"Elsa.Sequence"}}', 'sơ đồ'],
   ['{"definitionId":"x","root":{"type":"Elsa.Flowchart","activities":[{"id":"a"}]}}', 'không đọc được'],
-  [JSON.stringify({ definitionId: 'x', root: { type: 'Elsa.Flowchart', activities: Array.from({ length: 5_000 }, (_, index) => ({ id: `${index}`, type: 'Elsa.End' })) } }), '5000 bước'],
+  [
+    JSON.stringify({
+      definitionId: 'x',
+      root: {
+        type: 'Elsa.Flowchart',
+        activities: Array.from({ length: 5_000 }, (_, index) => ({ id: `${index}`, type: 'Elsa.End' })),
+      },
+    }),
+    '5000 bước',
+  ],
   ['{"definitionId":"x","root":{"type":"Elsa.Flowchart","connections":[{"source":"a"}]}}', 'đường nối'],
 ])('says what is wrong with %.40s', (content, words) => {
   expect(workflowIn(content)).toContain(words);
@@ -27,8 +36,15 @@ it('refuses 20 MB before reading them', async () => {
 });
 
 describe('a file of Elsa', () => {
-  const file = workflowIn('{"definitionId":"Ab3-xYzQ9","name":"Đơn từ Elsa","root":{"type":"Elsa.Flowchart","activities":[{"id":"Zx_9","type":"Elsa.WriteLine"}]}}') as Workflow;
-  const house = (drafts: readonly Workflow[]): House => ({ ids: drafts.map((each) => each.definitionId), kinds: new Map(), now: '2026-01-05T08:00:00Z', open: (id) => Promise.resolve(drafts.find((each) => each.definitionId === id) as Workflow) });
+  const file = workflowIn(
+    '{"definitionId":"Ab3-xYzQ9","name":"Đơn từ Elsa","root":{"type":"Elsa.Flowchart","activities":[{"id":"Zx_9","type":"Elsa.WriteLine"}]}}',
+  ) as Workflow;
+  const house = (drafts: readonly Workflow[]): House => ({
+    ids: drafts.map((each) => each.definitionId),
+    kinds: new Map(),
+    now: '2026-01-05T08:00:00Z',
+    open: (id) => Promise.resolve(drafts.find((each) => each.definitionId === id) as Workflow),
+  });
 
   it('gets an id from its name, and is the same procedure when it comes again', async () => {
     const first = await lookedAt(file, 'a.json', house([]));

@@ -16,7 +16,11 @@ const MostSteps = 1_000;
 
 /** Reads a file that is meant to be a procedure; what is wrong with it as a sentence. The server looks again. */
 export async function readImport(file: File): Promise<Workflow | string> {
-  if (file.size > MostBytes) return t(`Tệp quá lớn (${Math.round(file.size / 1024 / 1024)} MB). Một quy trình không quá 5 MB.`, `The file is too large (${Math.round(file.size / 1024 / 1024)} MB). A procedure has at most 5 MB.`);
+  if (file.size > MostBytes)
+    return t(
+      `Tệp quá lớn (${Math.round(file.size / 1024 / 1024)} MB). Một quy trình không quá 5 MB.`,
+      `The file is too large (${Math.round(file.size / 1024 / 1024)} MB). A procedure has at most 5 MB.`,
+    );
   return workflowIn(await file.text());
 }
 
@@ -25,33 +29,78 @@ export function workflowIn(content: string): Workflow | string {
   try {
     value = JSON.parse(content) as Json;
   } catch {
-    return t('Tệp này không phải là quy trình: không đọc được theo định dạng JSON.', 'This is not a procedure: it cannot be read as JSON.');
+    return t(
+      'Tệp này không phải là quy trình: không đọc được theo định dạng JSON.',
+      'This is not a procedure: it cannot be read as JSON.',
+    );
   }
   const file = isObject(value) ? asToday(value) : {};
   const { root } = file;
-  if (!isObject(root) || typeof file['definitionId'] !== 'string' || file['definitionId'] === '') return t('Tệp này đọc được nhưng không phải là một quy trình (thiếu mã quy trình hoặc sơ đồ).', 'The file can be read but is no procedure (its id or its drawing is missing).');
+  if (!isObject(root) || typeof file['definitionId'] !== 'string' || file['definitionId'] === '')
+    return t(
+      'Tệp này đọc được nhưng không phải là một quy trình (thiếu mã quy trình hoặc sơ đồ).',
+      'The file can be read but is no procedure (its id or its drawing is missing).',
+    );
   const isChain = root['type'] === 'Elsa.Sequence' && isList(root['activities']);
-  if (root['type'] !== 'Elsa.Flowchart' && !isChain) return t('Chỉ nhập được quy trình vẽ dạng sơ đồ hoặc dạng các bước nối tiếp.', 'Only procedures drawn as a flowchart or a sequence can be taken in.');
+  if (root['type'] !== 'Elsa.Flowchart' && !isChain)
+    return t(
+      'Chỉ nhập được quy trình vẽ dạng sơ đồ hoặc dạng các bước nối tiếp.',
+      'Only procedures drawn as a flowchart or a sequence can be taken in.',
+    );
   const activities = root['activities'];
-  if (activities !== undefined && (!isList(activities) || objectsOf(activities).length !== activities.length || objectsOf(activities).some((each) => typeof each['id'] !== 'string' || typeof each['type'] !== 'string'))) return t('Có bước trong tệp không đọc được (thiếu mã hoặc loại).', 'Some step of the file cannot be read (its id or type is missing).');
-  if (isList(activities) && activities.length > MostSteps) return t(`Tệp có ${activities.length} bước; một quy trình không quá ${MostSteps} bước.`, `The file has ${activities.length} steps; a procedure has at most ${MostSteps}.`);
+  if (
+    activities !== undefined &&
+    (!isList(activities) ||
+      objectsOf(activities).length !== activities.length ||
+      objectsOf(activities).some((each) => typeof each['id'] !== 'string' || typeof each['type'] !== 'string'))
+  )
+    return t(
+      'Có bước trong tệp không đọc được (thiếu mã hoặc loại).',
+      'Some step of the file cannot be read (its id or type is missing).',
+    );
+  if (isList(activities) && activities.length > MostSteps)
+    return t(
+      `Tệp có ${activities.length} bước; một quy trình không quá ${MostSteps} bước.`,
+      `The file has ${activities.length} steps; a procedure has at most ${MostSteps}.`,
+    );
   const lines = root['connections'];
-  if (lines !== undefined && (!isList(lines) || waysOf(root).length !== lines.length)) return t('Có đường nối trong tệp không đọc được.', 'Some line of the file cannot be read.');
+  if (lines !== undefined && (!isList(lines) || waysOf(root).length !== lines.length))
+    return t('Có đường nối trong tệp không đọc được.', 'Some line of the file cannot be read.');
   return file as unknown as Workflow;
 }
 
 /** A file on its way in: what it becomes here, and the draft that it would write over. */
-export interface Importing extends FromElsa { readonly file: string; readonly over: Workflow | undefined; readonly changes: readonly Difference[] }
+export interface Importing extends FromElsa {
+  readonly file: string;
+  readonly over: Workflow | undefined;
+  readonly changes: readonly Difference[];
+}
 
-export interface House { readonly ids: readonly string[]; readonly kinds: Kinds; readonly open: (id: string) => Promise<Workflow>; readonly now: string }
+export interface House {
+  readonly ids: readonly string[];
+  readonly kinds: Kinds;
+  readonly open: (id: string) => Promise<Workflow>;
+  readonly now: string;
+}
 
 /** Reads a drawing as one of this house. One that came before, under whatever id Elsa gave it, is the same procedure. */
 export async function lookedAt(file: Workflow, name: string, { ids, kinds, open, now }: House): Promise<Importing> {
   const made = taken(file, kinds, now);
   const over = await found(file, ids, open);
   const { definitionId } = file;
-  const id = over?.definitionId ?? (!isForeign(file) || (isChosen(definitionId) && !ids.includes(definitionId)) ? definitionId : free(kebab(file.name) || 'quy-trinh', new Set(ids)));
-  const workflow = id === definitionId ? made.workflow : { ...made.workflow, definitionId: id, customProperties: { ...objectOf(made.workflow.customProperties), elsaDefinitionId: definitionId } };
+  const id =
+    over?.definitionId ??
+    (!isForeign(file) || (isChosen(definitionId) && !ids.includes(definitionId))
+      ? definitionId
+      : free(kebab(file.name) || 'quy-trinh', new Set(ids)));
+  const workflow =
+    id === definitionId
+      ? made.workflow
+      : {
+          ...made.workflow,
+          definitionId: id,
+          customProperties: { ...objectOf(made.workflow.customProperties), elsaDefinitionId: definitionId },
+        };
   return { ...made, workflow, file: name, over, changes: over === undefined ? [] : differences(over, workflow, kinds) };
 }
 

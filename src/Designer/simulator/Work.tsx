@@ -10,7 +10,17 @@ import { changedIn, filledIn } from './story';
 type Refused = Told['refused'];
 
 /** A step's page as its official will see it; from here one acts as him. */
-export function Work({ item, refused, busy, act }: { readonly item: WorkItem; readonly refused: Refused; readonly busy: boolean; readonly act: (step: StoryStep) => void }) {
+export function Work({
+  item,
+  refused,
+  busy,
+  act,
+}: {
+  readonly item: WorkItem;
+  readonly refused: Refused;
+  readonly busy: boolean;
+  readonly act: (step: StoryStep) => void;
+}) {
   const id = useId();
   const [values, setValues] = useState<Readonly<Record<string, Json | undefined>>>({});
   const [outcome, setOutcome] = useState(item.findsOutcome === true ? '' : (item.outcomes[0]?.id ?? ''));
@@ -29,48 +39,191 @@ export function Work({ item, refused, busy, act }: { readonly item: WorkItem; re
   const send = () => {
     const data = helped ? changedIn(item.form.fields, values) : filledIn(item.form.fields, values);
     act({
-      do: 'complete', step: item.step, ...(outcome === '' ? {} : { outcome }), ...(Object.keys(data).length > 0 ? { data } : {}), ...(helped ? {} : { example: false }),
-      ...(comment === '' ? {} : { comment }), ...(returnTo === '' ? {} : { returnTo }), ...(by === undefined || by === item.assignees[0]?.person ? {} : { by: `@person-${by}` }),
+      do: 'complete',
+      step: item.step,
+      ...(outcome === '' ? {} : { outcome }),
+      ...(Object.keys(data).length > 0 ? { data } : {}),
+      ...(helped ? {} : { example: false }),
+      ...(comment === '' ? {} : { comment }),
+      ...(returnTo === '' ? {} : { returnTo }),
+      ...(by === undefined || by === item.assignees[0]?.person ? {} : { by: `@person-${by}` }),
     });
   };
 
   return (
     <section className="sheet work" aria-labelledby={id}>
-      <h2 id={id}>{item.name}{item.sheet?.part == null ? '' : `: ${item.sheet.part.name}`}</h2>
-      <p className="soft">{item.why}{item.deadline !== null && <> · <strong className={item.deadline.state}>{item.deadline.words}</strong> ({day(item.deadline.due)})</>}</p>
-      {item.returned !== null && <div className="note soon"><p>{t(`Trở lại từ “${item.returned.from}”: ${item.returned.reason}`, `Came back from “${item.returned.from}”: ${item.returned.reason}`)}</p></div>}
+      <h2 id={id}>
+        {item.name}
+        {item.sheet?.part == null ? '' : `: ${item.sheet.part.name}`}
+      </h2>
+      <p className="soft">
+        {item.why}
+        {item.deadline !== null && (
+          <>
+            {' '}
+            · <strong className={item.deadline.state}>{item.deadline.words}</strong> ({day(item.deadline.due)})
+          </>
+        )}
+      </p>
+      {item.returned !== null && (
+        <div className="note soon">
+          <p>
+            {t(
+              `Trở lại từ “${item.returned.from}”: ${item.returned.reason}`,
+              `Came back from “${item.returned.from}”: ${item.returned.reason}`,
+            )}
+          </p>
+        </div>
+      )}
       {refused !== null && (
-        <div className="errors" role="alert"><h3>{refused.sentence}</h3>
-          {Object.keys(errors).length > 0 && <ul>{Object.entries(errors).flatMap(([path, sentences]) => sentences.map((sentence) => <li key={`${path} ${sentence}`}>{sentence}</li>))}</ul>}
+        <div className="errors" role="alert">
+          <h3>{refused.sentence}</h3>
+          {Object.keys(errors).length > 0 && (
+            <ul>
+              {Object.entries(errors).flatMap(([path, sentences]) =>
+                sentences.map((sentence) => <li key={`${path} ${sentence}`}>{sentence}</li>),
+              )}
+            </ul>
+          )}
         </div>
       )}
       <div className="field">
         <label htmlFor={`${id}-by`}>{t('Làm với tư cách', 'Act as')}</label>
-        <select id={`${id}-by`} value={by} onChange={(event) => setBy(Number(event.target.value))}>{item.assignees.map((each) => <option key={each.person} value={each.person}>{`${each.name}, ${each.post}, ${each.organisation}`}</option>)}</select>
+        <select id={`${id}-by`} value={by} onChange={(event) => setBy(Number(event.target.value))}>
+          {item.assignees.map((each) => (
+            <option key={each.person} value={each.person}>{`${each.name}, ${each.post}, ${each.organisation}`}</option>
+          ))}
+        </select>
         {instead !== undefined && <small className="help">{instead}</small>}
       </div>
       {item.instructions !== null && <p className="instructions">{item.instructions}</p>}
-      {item.basis !== null && <p className="soft">{t('Căn cứ', 'Basis')}: {item.basis}</p>}
-      {item.vote !== null && <p><strong>{item.vote.words}</strong><br /><span className="soft">{item.vote.quorumWords}</span></p>}
-      {item.vote === null && item.sheet != null && <ul className="plain">{item.sheet.finished.map((part, index) => <li key={index}>{part.name}, {day(part.on)}{part.words === null ? '' : `: ${part.words}`}</li>)}{item.sheet.numbers.map((number) => <li key={number.id}>{number.label}: <strong>{number.value}</strong></li>)}</ul>}
-      {item.vote === null && item.sheet?.result != null && <p><strong>{item.sheet.result}</strong></p>}
-      {item.endsByItself === true && <p className="soft">{t('Bước này tự kết thúc khi các hồ sơ con đã xong. Khi chạy thử không có hồ sơ con nào được mở.', 'This step ends by itself when its sub-cases are done. None are opened while trying.')}</p>}
-      <Form fields={item.form.fields} values={values} errors={errors} change={(field, value) => setValues((before) => ({ ...before, [field]: value }))} />
-      {item.dossier.length > 0 && <details className="more"><summary><Icon name="chevronRight" size={16} />{t(`Giấy tờ của bước (${item.dossier.length})`, `Papers of this step (${item.dossier.length})`)}</summary><ul>{item.dossier.map((line) => <li key={line.code}>{line.name} ({line.code}): {line.stateWords}</li>)}</ul></details>}
-      {item.findsOutcome === true && item.outcomes.length === 0 && <p className="soft">{t('Kết quả được tính từ nội dung đã nhập.', 'The result is computed from what is entered.')}</p>}
+      {item.basis !== null && (
+        <p className="soft">
+          {t('Căn cứ', 'Basis')}: {item.basis}
+        </p>
+      )}
+      {item.vote !== null && (
+        <p>
+          <strong>{item.vote.words}</strong>
+          <br />
+          <span className="soft">{item.vote.quorumWords}</span>
+        </p>
+      )}
+      {item.vote === null && item.sheet != null && (
+        <ul className="plain">
+          {item.sheet.finished.map((part, index) => (
+            <li key={index}>
+              {part.name}, {day(part.on)}
+              {part.words === null ? '' : `: ${part.words}`}
+            </li>
+          ))}
+          {item.sheet.numbers.map((number) => (
+            <li key={number.id}>
+              {number.label}: <strong>{number.value}</strong>
+            </li>
+          ))}
+        </ul>
+      )}
+      {item.vote === null && item.sheet?.result != null && (
+        <p>
+          <strong>{item.sheet.result}</strong>
+        </p>
+      )}
+      {item.endsByItself === true && (
+        <p className="soft">
+          {t(
+            'Bước này tự kết thúc khi các hồ sơ con đã xong. Khi chạy thử không có hồ sơ con nào được mở.',
+            'This step ends by itself when its sub-cases are done. None are opened while trying.',
+          )}
+        </p>
+      )}
+      <Form
+        fields={item.form.fields}
+        values={values}
+        errors={errors}
+        change={(field, value) => setValues((before) => ({ ...before, [field]: value }))}
+      />
+      {item.dossier.length > 0 && (
+        <details className="more">
+          <summary>
+            <Icon name="chevronRight" size={16} />
+            {t(`Giấy tờ của bước (${item.dossier.length})`, `Papers of this step (${item.dossier.length})`)}
+          </summary>
+          <ul>
+            {item.dossier.map((line) => (
+              <li key={line.code}>
+                {line.name} ({line.code}): {line.stateWords}
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
+      {item.findsOutcome === true && item.outcomes.length === 0 && (
+        <p className="soft">
+          {t('Kết quả được tính từ nội dung đã nhập.', 'The result is computed from what is entered.')}
+        </p>
+      )}
       {item.outcomes.length > 0 && (
-        <fieldset className="field outcomes"><legend>{t('Kết quả', 'Outcome')}</legend>
+        <fieldset className="field outcomes">
+          <legend>{t('Kết quả', 'Outcome')}</legend>
           {item.outcomes.map((each) => (
-            <div className="choice" key={each.id}><input type="radio" id={`${id}-${each.id}`} name={id} checked={outcome === each.id} onChange={() => { setOutcome(each.id); setReturnTo(''); }} /><label htmlFor={`${id}-${each.id}`}><strong>{each.label}</strong> <span className="soft">{each.consequence}</span></label></div>
+            <div className="choice" key={each.id}>
+              <input
+                type="radio"
+                id={`${id}-${each.id}`}
+                name={id}
+                checked={outcome === each.id}
+                onChange={() => {
+                  setOutcome(each.id);
+                  setReturnTo('');
+                }}
+              />
+              <label htmlFor={`${id}-${each.id}`}>
+                <strong>{each.label}</strong> <span className="soft">{each.consequence}</span>
+              </label>
+            </div>
           ))}
         </fieldset>
       )}
       {chosen !== undefined && chosen.returnsTo.length > 1 && (
-        <div className="field"><label htmlFor={`${id}-to`}>{t('Trở lại bước', 'Back to')}</label><select id={`${id}-to`} value={returnTo} onChange={(event) => setReturnTo(event.target.value)}><option value="" />{chosen.returnsTo.map((each) => <option key={each.id} value={each.id}>{each.name}</option>)}</select></div>
+        <div className="field">
+          <label htmlFor={`${id}-to`}>{t('Trở lại bước', 'Back to')}</label>
+          <select id={`${id}-to`} value={returnTo} onChange={(event) => setReturnTo(event.target.value)}>
+            <option value="" />
+            {chosen.returnsTo.map((each) => (
+              <option key={each.id} value={each.id}>
+                {each.name}
+              </option>
+            ))}
+          </select>
+        </div>
       )}
-      {chosen?.commentRequired === true && <div className="field"><label htmlFor={`${id}-why`}>{t('Lý do', 'Reason')}</label><textarea id={`${id}-why`} rows={2} value={comment} onChange={(event) => setComment(event.target.value)} /></div>}
-      <div className="choice"><input type="checkbox" id={`${id}-help`} checked={helped} onChange={(event) => setHelped(event.target.checked)} /><label htmlFor={`${id}-help`}>{t('Điền giúp các ô còn trống theo ví dụ', 'Fill in what is left empty from the examples')}</label></div>
-      <p className="acts"><button type="button" className="button main" disabled={busy} onClick={send}><Icon name="check" size={16} />{(outcome === '' ? undefined : chosen?.label) ?? (ends ? t('Coi như đã xong cả', 'Take them all as done') : undefined) ?? item.act ?? (item.findsOutcome === true ? t('Ghi kết quả', 'Record the result') : t('Hoàn thành', 'Done'))}</button></p>
+      {chosen?.commentRequired === true && (
+        <div className="field">
+          <label htmlFor={`${id}-why`}>{t('Lý do', 'Reason')}</label>
+          <textarea id={`${id}-why`} rows={2} value={comment} onChange={(event) => setComment(event.target.value)} />
+        </div>
+      )}
+      <div className="choice">
+        <input
+          type="checkbox"
+          id={`${id}-help`}
+          checked={helped}
+          onChange={(event) => setHelped(event.target.checked)}
+        />
+        <label htmlFor={`${id}-help`}>
+          {t('Điền giúp các ô còn trống theo ví dụ', 'Fill in what is left empty from the examples')}
+        </label>
+      </div>
+      <p className="acts">
+        <button type="button" className="button main" disabled={busy} onClick={send}>
+          <Icon name="check" size={16} />
+          {(outcome === '' ? undefined : chosen?.label) ??
+            (ends ? t('Coi như đã xong cả', 'Take them all as done') : undefined) ??
+            item.act ??
+            (item.findsOutcome === true ? t('Ghi kết quả', 'Record the result') : t('Hoàn thành', 'Done'))}
+        </button>
+      </p>
     </section>
   );
 }

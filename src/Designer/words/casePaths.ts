@@ -8,17 +8,27 @@ import { t, words } from './say';
 
 /** What comes about in a case beside its forms: its papers and their numbers, its dossier, other cases that it asks about. */
 
-const path = (at: string, label: string, group: string, type: string): KnownPath => ({ path: at, label, group, type, options: [] });
+const path = (at: string, label: string, group: string, type: string): KnownPath => ({
+  path: at,
+  label,
+  group,
+  type,
+  options: [],
+});
 const nameOf = (one: JsonObject): string => words(textOf(one)) || stringOf(one['code']) || stringOf(one['id']);
 
 /** The papers that steps issue: each has its number and day from then on. */
 export const issuedPaths = (workflow: Workflow): readonly KnownPath[] => {
-  const issued = activitiesOf(workflow).map((each) => objectOf(unwrapped(each['document']))).filter((document) => stringOf(document['code']) !== '');
+  const issued = activitiesOf(workflow)
+    .map((each) => objectOf(unwrapped(each['document'])))
+    .filter((document) => stringOf(document['code']) !== '');
   const group = t('Văn bản đã ban hành', 'Papers issued');
-  return [...new Map(issued.map((document) => [stringOf(document['code']), document])).entries()].flatMap(([code, document]) => [
-    path(`document.${code}.number`, t(`Số ${nameOf(document)}`, `Number of ${nameOf(document)}`), group, 'text'),
-    path(`document.${code}.date`, t(`Ngày ${nameOf(document)}`, `Date of ${nameOf(document)}`), group, 'date'),
-  ]);
+  return [...new Map(issued.map((document) => [stringOf(document['code']), document])).entries()].flatMap(
+    ([code, document]) => [
+      path(`document.${code}.number`, t(`Số ${nameOf(document)}`, `Number of ${nameOf(document)}`), group, 'text'),
+      path(`document.${code}.date`, t(`Ngày ${nameOf(document)}`, `Date of ${nameOf(document)}`), group, 'date'),
+    ],
+  );
 };
 
 /** The lines of the dossier. */
@@ -54,10 +64,12 @@ export const besidePaths = (workflow: Workflow): readonly KnownPath[] => {
 export const interruptPaths = (interrupt: JsonObject): readonly KnownPath[] => {
   const [id, group] = [stringOf(interrupt['id']), words(textOf(interrupt))];
   return [
-    path(`${id}.reason`, t('Lý do', 'Reason'), group, 'longText'), path(`${id}.on`, t('Ngày', 'Date'), group, 'date'),
+    path(`${id}.reason`, t('Lý do', 'Reason'), group, 'longText'),
+    path(`${id}.on`, t('Ngày', 'Date'), group, 'date'),
     ...(interrupt['command'] === 'move' ? [path(`${id}.organisation`, t('Nơi đến', 'To'), group, 'organisation')] : []),
   ];
 };
 
 /** Who did a step. */
-export const handlerPath = (step: Activity): KnownPath => path(`${step.id}.handler`, t('Tổ chức xử lý', 'Organisation that handled it'), words(labelOf(step)), 'organisation');
+export const handlerPath = (step: Activity): KnownPath =>
+  path(`${step.id}.handler`, t('Tổ chức xử lý', 'Organisation that handled it'), words(labelOf(step)), 'organisation');

@@ -8,14 +8,18 @@ import { activitiesOf, activityOf } from '../model/workflow';
 import { surroundings } from '../test/surroundings';
 import { helpOf, pathsFor, rowFieldsOf } from './describe';
 
-const read = (...path: readonly string[]): unknown => JSON.parse(readFileSync(join(import.meta.dirname, '../../../tests/Examples', ...path), 'utf8'));
+const read = (...path: readonly string[]): unknown =>
+  JSON.parse(readFileSync(join(import.meta.dirname, '../../../tests/Examples', ...path), 'utf8'));
 const kinds = kindsOf(read('descriptors.json') as readonly JsonObject[]);
 const everyKind = read('drawings', 'every-kind.json') as Workflow;
 const paths = pathsFor(everyKind, surroundings.vocabulary, kinds, 'decide');
 
 describe('what a condition may look at', () => {
   it('is what became of each motion of a meeting, by its name', () => {
-    expect(paths.get('congress.motions.agenda.adopted')).toMatchObject({ label: 'Chương trình đại hội: được thông qua', type: 'yesNo' });
+    expect(paths.get('congress.motions.agenda.adopted')).toMatchObject({
+      label: 'Chương trình đại hội: được thông qua',
+      type: 'yesNo',
+    });
     expect(paths.has('congress.motions.resolution.needed')).toBe(true);
     expect([...paths.keys()].filter((path) => path.includes('{'))).toEqual([]);
   });
@@ -28,7 +32,9 @@ describe('what a condition may look at', () => {
 
 describe('the list of merge fields', () => {
   const shipped = join(import.meta.dirname, '../../../workflows');
-  const drawings = readdirSync(shipped, { withFileTypes: true }).filter((folder) => folder.isDirectory() && readdirSync(join(shipped, folder.name)).includes('workflow.json')).map((folder) => folder.name);
+  const drawings = readdirSync(shipped, { withFileTypes: true })
+    .filter((folder) => folder.isDirectory() && readdirSync(join(shipped, folder.name)).includes('workflow.json'))
+    .map((folder) => folder.name);
   // said by the host for every drawing
   const ofHost = /^(subject|case|organisation|period|place|competence|roll|register|move|records)\.|^today$/;
 
@@ -43,7 +49,9 @@ describe('the list of merge fields', () => {
     const workflow = JSON.parse(readFileSync(join(shipped, procedure, 'workflow.json'), 'utf8')) as Workflow;
     const missing = activitiesOf(workflow).flatMap((each) => {
       const offered = pathsFor(workflow, surroundings.vocabulary, kinds, each.id);
-      return [...JSON.stringify(each['mail'] ?? '').matchAll(/\{([A-Za-z][\w.-]*)\}/g)].map((match) => match[1] ?? '').filter((path) => !path.startsWith('rule.') && !ofHost.test(path) && !offered.has(path));
+      return [...JSON.stringify(each['mail'] ?? '').matchAll(/\{([A-Za-z][\w.-]*)\}/g)]
+        .map((match) => match[1] ?? '')
+        .filter((path) => !path.startsWith('rule.') && !ofHost.test(path) && !offered.has(path));
     });
     expect(missing).toEqual([]);
   });
@@ -51,11 +59,17 @@ describe('the list of merge fields', () => {
 
 it('finds the procedures that a step opens among its rows', () => {
   const others = activityOf(everyKind, 'others');
-  expect(others === undefined ? [] : proceduresOf(others, kinds.get(others.type)?.inputs ?? [])).toEqual(['branch-congress']);
+  expect(others === undefined ? [] : proceduresOf(others, kinds.get(others.type)?.inputs ?? [])).toEqual([
+    'branch-congress',
+  ]);
 });
 
 it('leaves out of the help of a property what is for who types ids', () => {
-  const help = (type: string, property: string): string | undefined => kinds.get(type)?.inputs.filter((input) => input.property === property).map(helpOf)[0];
+  const help = (type: string, property: string): string | undefined =>
+    kinds
+      .get(type)
+      ?.inputs.filter((input) => input.property === property)
+      .map(helpOf)[0];
   expect(help('Procedures.Meeting', 'quorum')).toBe('');
   expect(help('Procedures.Meeting', 'minimum')).toBe('Ít hơn thì không họp được');
   expect(help('Procedures.SubCases', 'waits')).toBe('');

@@ -18,6 +18,8 @@ export const clock = (at: Date): string => `${twoDigits(at.getHours())}:${twoDig
 /** 05/01/2026 14:05, in the browser's zone. */
 export const moment = (iso: string): string => {
   const at = new Date(iso);
-  return Number.isNaN(at.getTime()) ? iso : `${twoDigits(at.getDate())}/${twoDigits(at.getMonth() + 1)}/${at.getFullYear()} ${clock(at)}`;
+  return Number.isNaN(at.getTime())
+    ? iso
+    : `${twoDigits(at.getDate())}/${twoDigits(at.getMonth() + 1)}/${at.getFullYear()} ${clock(at)}`;
 };
 export const number = (value: number): string => value.toLocaleString(language === 'en' ? 'en-GB' : 'vi-VN');

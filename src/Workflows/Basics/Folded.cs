@@ -11,15 +11,20 @@ public static class Folded
 {
     public static string Of(string? text)
     {
-        if (string.IsNullOrWhiteSpace(text)) return "";
+        if (string.IsNullOrWhiteSpace(text))
+            return "";
         var folded = new StringBuilder(text.Length);
         foreach (var letter in text.Normalize(NormalizationForm.FormD))
         {
             if (char.IsWhiteSpace(letter))
             {
-                if (folded.Length > 0 && folded[^1] != ' ') folded.Append(' ');
+                if (folded.Length > 0 && folded[^1] != ' ')
+                    folded.Append(' ');
             }
-            else if (CharUnicodeInfo.GetUnicodeCategory(letter) is not (UnicodeCategory.NonSpacingMark or UnicodeCategory.Control or UnicodeCategory.Format))
+            else if (
+                CharUnicodeInfo.GetUnicodeCategory(letter)
+                is not (UnicodeCategory.NonSpacingMark or UnicodeCategory.Control or UnicodeCategory.Format)
+            )
             {
                 folded.Append(Spelling.Of(letter) is 'đ' or 'Đ' ? 'd' : char.ToLowerInvariant(letter));
             }

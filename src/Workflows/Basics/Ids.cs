@@ -8,12 +8,16 @@ namespace Procedures;
 public readonly record struct CaseId(Guid Value) : IComparable<CaseId>
 {
     public int CompareTo(CaseId other) => Value.CompareTo(other.Value);
+
     public override string ToString() => Value.ToString("N");
 
     private sealed class CaseIdJson : JsonConverter<CaseId>
     {
-        public override CaseId Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => new(Guid.Parse(reader.GetString()!));
-        public override void Write(Utf8JsonWriter writer, CaseId value, JsonSerializerOptions options) => writer.WriteStringValue(value.ToString());
+        public override CaseId Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+            new(Guid.Parse(reader.GetString()!));
+
+        public override void Write(Utf8JsonWriter writer, CaseId value, JsonSerializerOptions options) =>
+            writer.WriteStringValue(value.ToString());
     }
 }
 
@@ -22,12 +26,16 @@ public readonly record struct CaseId(Guid Value) : IComparable<CaseId>
 public readonly record struct PersonId(int Value) : IComparable<PersonId>
 {
     public int CompareTo(PersonId other) => Value.CompareTo(other.Value);
+
     public override string ToString() => Value.ToString(System.Globalization.CultureInfo.InvariantCulture);
 
     private sealed class PersonIdJson : JsonConverter<PersonId>
     {
-        public override PersonId Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => new(reader.GetInt32());
-        public override void Write(Utf8JsonWriter writer, PersonId value, JsonSerializerOptions options) => writer.WriteNumberValue(value.Value);
+        public override PersonId Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+            new(reader.GetInt32());
+
+        public override void Write(Utf8JsonWriter writer, PersonId value, JsonSerializerOptions options) =>
+            writer.WriteNumberValue(value.Value);
     }
 }
 
@@ -36,11 +44,18 @@ public readonly record struct PersonId(int Value) : IComparable<PersonId>
 public readonly record struct OrganisationId(int Value) : IComparable<OrganisationId>
 {
     public int CompareTo(OrganisationId other) => Value.CompareTo(other.Value);
+
     public override string ToString() => Value.ToString(System.Globalization.CultureInfo.InvariantCulture);
 
     private sealed class OrganisationIdJson : JsonConverter<OrganisationId>
     {
-        public override OrganisationId Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => new(reader.GetInt32());
-        public override void Write(Utf8JsonWriter writer, OrganisationId value, JsonSerializerOptions options) => writer.WriteNumberValue(value.Value);
+        public override OrganisationId Read(
+            ref Utf8JsonReader reader,
+            Type typeToConvert,
+            JsonSerializerOptions options
+        ) => new(reader.GetInt32());
+
+        public override void Write(Utf8JsonWriter writer, OrganisationId value, JsonSerializerOptions options) =>
+            writer.WriteNumberValue(value.Value);
     }
 }

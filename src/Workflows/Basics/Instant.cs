@@ -14,7 +14,8 @@ public readonly record struct Instant(long Milliseconds) : IComparable<Instant>
     public static Instant From(DateTimeOffset time) => new(time.ToUnixTimeMilliseconds());
 
     /// <summary>The first millisecond of a day in Vietnam.</summary>
-    public static Instant StartOf(DateOnly day) => From(new DateTimeOffset(day.ToDateTime(TimeOnly.MinValue), VietnamOffset));
+    public static Instant StartOf(DateOnly day) =>
+        From(new DateTimeOffset(day.ToDateTime(TimeOnly.MinValue), VietnamOffset));
 
     /// <summary>The day it is in Vietnam.</summary>
     public DateOnly Day => DateOnly.FromDateTime(InVietnam.DateTime);
@@ -22,17 +23,26 @@ public readonly record struct Instant(long Milliseconds) : IComparable<Instant>
     public DateTimeOffset InVietnam => DateTimeOffset.FromUnixTimeMilliseconds(Milliseconds).ToOffset(VietnamOffset);
 
     public int CompareTo(Instant other) => Milliseconds.CompareTo(other.Milliseconds);
+
     public static bool operator <(Instant a, Instant b) => a.Milliseconds < b.Milliseconds;
+
     public static bool operator >(Instant a, Instant b) => a.Milliseconds > b.Milliseconds;
+
     public static bool operator <=(Instant a, Instant b) => a.Milliseconds <= b.Milliseconds;
+
     public static bool operator >=(Instant a, Instant b) => a.Milliseconds >= b.Milliseconds;
+
     public static Instant operator +(Instant a, TimeSpan span) => new(a.Milliseconds + (long)span.TotalMilliseconds);
 
-    public override string ToString() => InVietnam.ToString("yyyy-MM-dd'T'HH:mm:ss.fffzzz", CultureInfo.InvariantCulture);
+    public override string ToString() =>
+        InVietnam.ToString("yyyy-MM-dd'T'HH:mm:ss.fffzzz", CultureInfo.InvariantCulture);
 
     private sealed class InstantJson : JsonConverter<Instant>
     {
-        public override Instant Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => new(reader.GetInt64());
-        public override void Write(Utf8JsonWriter writer, Instant value, JsonSerializerOptions options) => writer.WriteNumberValue(value.Milliseconds);
+        public override Instant Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+            new(reader.GetInt64());
+
+        public override void Write(Utf8JsonWriter writer, Instant value, JsonSerializerOptions options) =>
+            writer.WriteNumberValue(value.Milliseconds);
     }
 }

@@ -15,7 +15,8 @@ public static class Percent
     }
 
     /// <summary>The same always with its two decimals, for columns: "50,00 %".</summary>
-    public static string InFull(decimal part, decimal whole) => Cut(part, whole).ToString("#,0.00", Vietnamese.Culture) + " %";
+    public static string InFull(decimal part, decimal whole) =>
+        Cut(part, whole).ToString("#,0.00", Vietnamese.Culture) + " %";
 
     /// <summary>The same as a number: 0.57. Refuses a whole of nothing.</summary>
     public static decimal Cut(decimal part, decimal whole) => decimal.Truncate(part * 10_000 / whole) / 100;

@@ -8,8 +8,16 @@ namespace Procedures;
 public static class Spelling
 {
     /// <summary>What makes it worth looking at each letter: control characters, twins of Đ, surrogates.</summary>
-    private static readonly SearchValues<char> Odd = SearchValues.Create(
-        [.. Enumerable.Range(0, 0xE000).Select(code => (char)code).Where(letter => char.IsSurrogate(letter) || char.IsControl(letter) && letter is not ('\n' or '\r' or '\t') || Of(letter) != letter)]);
+    private static readonly SearchValues<char> Odd = SearchValues.Create([
+        .. Enumerable
+            .Range(0, 0xE000)
+            .Select(code => (char)code)
+            .Where(letter =>
+                char.IsSurrogate(letter)
+                || char.IsControl(letter) && letter is not ('\n' or '\r' or '\t')
+                || Of(letter) != letter
+            ),
+    ]);
 
     /// <summary>
     /// Composed letters (NFC), Đ in place of its Icelandic and African twins, which old converters write, and no control characters but line feeds and tabs:
@@ -17,13 +25,17 @@ public static class Spelling
     /// </summary>
     public static string Of(string text)
     {
-        if (!text.AsSpan().ContainsAny(Odd)) return text.Normalize(NormalizationForm.FormC);
+        if (!text.AsSpan().ContainsAny(Odd))
+            return text.Normalize(NormalizationForm.FormC);
         var kept = new StringBuilder(text.Length);
         foreach (var rune in text.EnumerateRunes())
         {
-            if (rune == Rune.ReplacementChar || Rune.IsControl(rune) && rune.Value is not ('\n' or '\r' or '\t')) continue;
-            if (rune.IsBmp) kept.Append(Of((char)rune.Value));
-            else kept.Append(rune);
+            if (rune == Rune.ReplacementChar || Rune.IsControl(rune) && rune.Value is not ('\n' or '\r' or '\t'))
+                continue;
+            if (rune.IsBmp)
+                kept.Append(Of((char)rune.Value));
+            else
+                kept.Append(rune);
         }
         return kept.ToString().Normalize(NormalizationForm.FormC);
     }
@@ -31,35 +43,49 @@ public static class Spelling
     /// <summary>A day or a number as it was typed, in plain figures: phones and some keyboards write "０５/０２/2026".</summary>
     public static string Figures(string? typed)
     {
-        const char First = '\uFF01', Last = '\uFF5E';
+        const char First = '\uFF01',
+            Last = '\uFF5E';
         var text = Of(typed ?? "").Trim();
-        return text.AsSpan().ContainsAnyInRange(First, Last) ? string.Concat(text.Select(letter => letter is >= First and <= Last ? (char)(letter - First + '!') : letter)) : text;
+        return text.AsSpan().ContainsAnyInRange(First, Last)
+            ? string.Concat(
+                text.Select(letter => letter is >= First and <= Last ? (char)(letter - First + '!') : letter)
+            )
+            : text;
     }
 
     /// <summary>Đ (U+0110) for Ð (U+00D0) and Ɖ (U+0189), which look like it; small ones alike.</summary>
-    public static char Of(char letter) => letter switch
-    {
-        '\u00D0' or '\u0189' => 'Đ',
-        '\u00F0' or '\u0256' => 'đ',
-        _ => letter,
-    };
+    public static char Of(char letter) =>
+        letter switch
+        {
+            '\u00D0' or '\u0189' => 'Đ',
+            '\u00F0' or '\u0256' => 'đ',
+            _ => letter,
+        };
 
     /// <summary>The beginning of a text, never ending in the middle of a letter.</summary>
     public static string Cut(string text, int length)
     {
-        if (text.Length <= length) return text;
-        while (length > 0 && IsInside(text[length])) length--;
+        if (text.Length <= length)
+            return text;
+        while (length > 0 && IsInside(text[length]))
+            length--;
         return text[..length];
     }
 
     /// <summary>The beginning and the ending of a text that is longer: what tells files apart stands at either.</summary>
     public static string Shorten(string text, int length)
     {
-        if (text.Length <= length) return text;
+        if (text.Length <= length)
+            return text;
         var ending = text.Length - length / 4;
-        while (ending < text.Length && IsInside(text[ending])) ending++;
+        while (ending < text.Length && IsInside(text[ending]))
+            ending++;
         return $"{Cut(text, length - 1 - (text.Length - ending)).TrimEnd()}…{text[ending..].TrimStart()}";
     }
 
-    private static bool IsInside(char letter) => char.IsLowSurrogate(letter) || CharUnicodeInfo.GetUnicodeCategory(letter) is UnicodeCategory.NonSpacingMark or UnicodeCategory.EnclosingMark;
+    private static bool IsInside(char letter) =>
+        char.IsLowSurrogate(letter)
+        || CharUnicodeInfo.GetUnicodeCategory(letter)
+            is UnicodeCategory.NonSpacingMark
+                or UnicodeCategory.EnclosingMark;
 }

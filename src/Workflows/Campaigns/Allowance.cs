@@ -9,9 +9,17 @@ public static class Allowance
     /// <param name="order">the groups in the order in which small ones are joined; others come after them by name</param>
     public static int Of(CapRule cap, IReadOnlyDictionary<string, int> sizes, IReadOnlyList<string> order)
     {
-        int[] ordered = [.. sizes.Where(group => group.Value > 0).OrderBy(group => Place(group.Key)).ThenBy(group => group.Key, StringComparer.Ordinal).Select(group => group.Value)];
+        int[] ordered =
+        [
+            .. sizes
+                .Where(group => group.Value > 0)
+                .OrderBy(group => Place(group.Key))
+                .ThenBy(group => group.Key, StringComparer.Ordinal)
+                .Select(group => group.Value),
+        ];
         return cap.Together(ordered).Sum(joined => cap.Allowed(joined.Sum(one => ordered[one])));
 
-        int Place(string group) => order.Index().FirstOrDefault(one => one.Item == group, (Index: int.MaxValue, Item: group)).Index;
+        int Place(string group) =>
+            order.Index().FirstOrDefault(one => one.Item == group, (Index: int.MaxValue, Item: group)).Index;
     }
 }

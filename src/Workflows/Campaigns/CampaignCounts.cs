@@ -9,20 +9,39 @@ namespace Procedures.Campaigns;
 /// <summary>What a campaign has come to: the paths of its step, read as "congresses.done".</summary>
 public sealed record CampaignCounts
 {
-    [JsonIgnore(Condition = JsonIgnoreCondition.Never)] public int Scope { get; init; }
-    [JsonIgnore(Condition = JsonIgnoreCondition.Never)] public int ScopeAtLaunch { get; init; }
-    [JsonIgnore(Condition = JsonIgnoreCondition.Never)] public int Added { get; init; }
-    [JsonIgnore(Condition = JsonIgnoreCondition.Never)] public int Removed { get; init; }
-    [JsonIgnore(Condition = JsonIgnoreCondition.Never)] public int Excluded { get; init; }
-    [JsonIgnore(Condition = JsonIgnoreCondition.Never)] public int Done { get; init; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
+    public int Scope { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
+    public int ScopeAtLaunch { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
+    public int Added { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
+    public int Removed { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
+    public int Excluded { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
+    public int Done { get; init; }
+
     /// <summary>Neither done nor ended: what is still waited for.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.Never)] public int Open { get; init; }
-    [JsonIgnore(Condition = JsonIgnoreCondition.Never)] public int Late { get; init; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
+    public int Open { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
+    public int Late { get; init; }
+
     /// <summary>By result.</summary>
     public ImmutableSortedDictionary<string, int> Count { get; init; } = ImmutableSortedDictionary<string, int>.Empty;
     public ImmutableArray<AreaCounts> Areas { get; init; } = [];
+
     /// <summary>Of what was asked for: numbers added up, by field.</summary>
-    public ImmutableSortedDictionary<string, decimal> Sum { get; init; } = ImmutableSortedDictionary<string, decimal>.Empty;
+    public ImmutableSortedDictionary<string, decimal> Sum { get; init; } =
+        ImmutableSortedDictionary<string, decimal>.Empty;
+
     /// <summary>The answers themselves, the first of them where there are thousands.</summary>
     public ImmutableArray<JsonElement> Answers { get; init; } = [];
 
@@ -37,7 +56,10 @@ public sealed record GivenAnswer(string Who, JsonElement Said)
 {
     /// <summary>So many are kept word for word in the case that asked.</summary>
     public const int MostKept = 1_000;
-    public const string Answer = "answer", By = "who", AtOrganisation = "organisation", ByMember = "member";
+    public const string Answer = "answer",
+        By = "who",
+        AtOrganisation = "organisation",
+        ByMember = "member";
 
     /// <summary>The organisation that was asked; null: a member of it was.</summary>
     public OrganisationId? Organisation { get; init; }
@@ -49,8 +71,13 @@ public sealed record GivenAnswer(string Who, JsonElement Said)
         var said = answers.Where(one => Value.TextAt(one.Said, Answer) is not null).ToArray();
         return counts with
         {
-            Count = said.GroupBy(one => Value.TextAt(one.Said, Answer)!).ToImmutableSortedDictionary(same => same.Key, same => same.Count()),
-            Sum = answers.SelectMany(one => one.Said.EnumerateObject()).Where(field => field.Value.ValueKind == JsonValueKind.Number).GroupBy(field => field.Name).ToImmutableSortedDictionary(same => same.Key, same => same.Sum(field => field.Value.GetDecimal())),
+            Count = said.GroupBy(one => Value.TextAt(one.Said, Answer)!)
+                .ToImmutableSortedDictionary(same => same.Key, same => same.Count()),
+            Sum = answers
+                .SelectMany(one => one.Said.EnumerateObject())
+                .Where(field => field.Value.ValueKind == JsonValueKind.Number)
+                .GroupBy(field => field.Name)
+                .ToImmutableSortedDictionary(same => same.Key, same => same.Sum(field => field.Value.GetDecimal())),
             Answers = [.. said.Take(MostKept).Select(one => one.Row)],
         };
     }
@@ -60,9 +87,12 @@ public sealed record GivenAnswer(string Who, JsonElement Said)
         get
         {
             var row = new JsonObject { [By] = Who };
-            if (Organisation is { } organisation) row[AtOrganisation] = organisation.Value;
-            if (Member is { } member) row[ByMember] = member.Value;
-            foreach (var said in Said.EnumerateObject()) row[said.Name] = JsonNode.Parse(said.Value.GetRawText());
+            if (Organisation is { } organisation)
+                row[AtOrganisation] = organisation.Value;
+            if (Member is { } member)
+                row[ByMember] = member.Value;
+            foreach (var said in Said.EnumerateObject())
+                row[said.Name] = JsonNode.Parse(said.Value.GetRawText());
             return JsonSerializer.SerializeToElement(row);
         }
     }

@@ -29,13 +29,25 @@ internal static class CampaignReader
             Table = Table(activity["table"].Input),
             Plan = activity["plan"].Input.Text is { Length: > 0 } plan ? plan : null,
         };
-        if (campaign.Opens.IsEmpty && activity["opens"].Input.IsNothing) activity["opens"].Error("Chưa chọn quy trình để mở cho cấp dưới.", "Nothing is chosen to be opened.");
+        if (campaign.Opens.IsEmpty && activity["opens"].Input.IsNothing)
+            activity["opens"].Error("Chưa chọn quy trình để mở cho cấp dưới.", "Nothing is chosen to be opened.");
         if (campaign.Milestones.Length > Campaign.MostMilestones)
-            milestones.Error($"Nhiều nhất {Campaign.MostMilestones} mốc.", $"There may be {Campaign.MostMilestones} milestones at most.");
+            milestones.Error(
+                $"Nhiều nhất {Campaign.MostMilestones} mốc.",
+                $"There may be {Campaign.MostMilestones} milestones at most."
+            );
         if (campaign.Structure.Length > Campaign.MostOfStructure)
-            activity["structure"].Error($"Nhiều nhất {Campaign.MostOfStructure} mục cơ cấu.", $"There may be {Campaign.MostOfStructure} conditions of the structure at most.");
+            activity["structure"]
+                .Error(
+                    $"Nhiều nhất {Campaign.MostOfStructure} mục cơ cấu.",
+                    $"There may be {Campaign.MostOfStructure} conditions of the structure at most."
+                );
         if (campaign.Structure.Count(one => one.People is not null) > StructureMark.MostOfPeople)
-            activity["structure"].Error($"Nhiều nhất {StructureMark.MostOfPeople} mục cơ cấu đếm số người.", $"At most {StructureMark.MostOfPeople} conditions of the structure may count people.");
+            activity["structure"]
+                .Error(
+                    $"Nhiều nhất {StructureMark.MostOfPeople} mục cơ cấu đếm số người.",
+                    $"At most {StructureMark.MostOfPeople} conditions of the structure may count people."
+                );
         if (campaign.Plan is { } compared && campaign.Milestones.All(milestone => milestone.Id != compared))
             activity["plan"].Error($"Không có mốc “{compared}”.", $"There is no milestone “{compared}”.");
         return campaign;
@@ -44,7 +56,9 @@ internal static class CampaignReader
     private static Opens? Opens(Source source)
     {
         var procedure = source["procedure"].RequiredText("procedure");
-        return Scope(source["for"]) is { } found ? new Opens(procedure, found, source["under"].Text, source["data"].Terms) : null;
+        return Scope(source["for"]) is { } found
+            ? new Opens(procedure, found, source["under"].Text, source["data"].Terms)
+            : null;
     }
 
     /// <summary>For whom: organisations, members, or rows of the case itself.</summary>
@@ -52,32 +66,54 @@ internal static class CampaignReader
     {
         if (scope.IsNothing || !scope.IsObject || Scopes.Count(name => !scope[name].IsNothing) != 1)
         {
-            scope.Error("Cho ai: chọn đúng một cách, là các tổ chức, các đảng viên hoặc danh sách của hồ sơ này.", "For whom: choose exactly one way, organisations, members or rows of this case.");
+            scope.Error(
+                "Cho ai: chọn đúng một cách, là các tổ chức, các đảng viên hoặc danh sách của hồ sơ này.",
+                "For whom: choose exactly one way, organisations, members or rows of this case."
+            );
             return null;
         }
         return scope["rows"] is { IsNothing: false } rows ? new RowsAt(rows.RequiredText("rows"))
-            : scope["members"] is { IsNothing: false } members ? members.Condition is { } who ? new MembersIn(who) : null
-            : scope["organisations"].Condition is { } which ? new OrganisationsIn(which) : null;
+            : scope["members"] is { IsNothing: false } members
+                ? members.Condition is { } who ? new MembersIn(who)
+                    : null
+            : scope["organisations"].Condition is { } which ? new OrganisationsIn(which)
+            : null;
     }
 
     private static Named? Named(Source source)
     {
         var id = source["id"].RequiredText("id");
-        if (source["when"].IsNothing) source["when"].Error("Thiếu điều kiện.", "The condition is missing.");
+        if (source["when"].IsNothing)
+            source["when"].Error("Thiếu điều kiện.", "The condition is missing.");
         var most = source["most"];
-        return source["when"].Condition is not { } when ? null : new Named(id, source.Label(id), when)
-        {
-            Of = source["of"].Text, People = source["people"].Term, Most = most.IsObject ? new Most(most["rule"].RequiredText("rule"), most["among"].Texts is { IsEmpty: false } among ? among : [id]) : null,
-        };
+        return source["when"].Condition is not { } when
+            ? null
+            : new Named(id, source.Label(id), when)
+            {
+                Of = source["of"].Text,
+                People = source["people"].Term,
+                Most = most.IsObject
+                    ? new Most(
+                        most["rule"].RequiredText("rule"),
+                        most["among"].Texts is { IsEmpty: false } among ? among : [id]
+                    )
+                    : null,
+            };
     }
 
     private static NotedExclusion? Noted(Source source)
     {
-        if (!source.IsObject) return null;
-        return new NotedExclusion(source["record"].RequiredText("record"), source["values"].Terms, source["reason"].RequiredText("reason"));
+        if (!source.IsObject)
+            return null;
+        return new NotedExclusion(
+            source["record"].RequiredText("record"),
+            source["values"].Terms,
+            source["reason"].RequiredText("reason")
+        );
     }
 
-    private static UnitTable? Table(Source source) => source.IsObject ? new(source["save"].Words(), [.. source["columns"].Items.Select(Column)]) : null;
+    private static UnitTable? Table(Source source) =>
+        source.IsObject ? new(source["save"].Words(), [.. source["columns"].Items.Select(Column)]) : null;
 
     private static UnitColumn Column(Source source)
     {
@@ -89,7 +125,21 @@ internal static class CampaignReader
     private static Milestone Milestone(Source source)
     {
         var id = source["id"].RequiredText("id");
-        if (source["reached"].IsNothing) source["reached"].Error("Thiếu bước đạt mốc này.", "The step that reaches it is missing.");
-        return new Milestone(id, source.Label(id), source["late"].Words(), source["due"].Term, source["reached"].Texts, StepReader.Who(source["who"]), source["ladder"].Text) { When = source["when"].Condition, Unless = source["unless"].Condition, Of = source["of"].Text };
+        if (source["reached"].IsNothing)
+            source["reached"].Error("Thiếu bước đạt mốc này.", "The step that reaches it is missing.");
+        return new Milestone(
+            id,
+            source.Label(id),
+            source["late"].Words(),
+            source["due"].Term,
+            source["reached"].Texts,
+            StepReader.Who(source["who"]),
+            source["ladder"].Text
+        )
+        {
+            When = source["when"].Condition,
+            Unless = source["unless"].Condition,
+            Of = source["of"].Text,
+        };
     }
 }

@@ -8,35 +8,65 @@ namespace Procedures.Campaigns;
 public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, JsonElement> given) : IValues
 {
     // thousands of cases are given the very same, and each asks a dozen times
-    private static readonly Recent<ImmutableSortedDictionary<string, JsonElement>, Dictionary<string, Value>> Read = new(
-        16, all => all.ToDictionary(pair => pair.Key, pair => Value.From(pair.Value)), ReferenceEqualityComparer.Instance);
+    private static readonly Recent<ImmutableSortedDictionary<string, JsonElement>, Dictionary<string, Value>> Read =
+        new(
+            16,
+            all => all.ToDictionary(pair => pair.Key, pair => Value.From(pair.Value)),
+            ReferenceEqualityComparer.Instance
+        );
 
     /// <returns>null: that was not given</returns>
-    internal static Value? At(ImmutableSortedDictionary<string, JsonElement>? given, string path) => given is null or { IsEmpty: true } ? null : Read.Of(given).GetValueOrDefault(path);
+    internal static Value? At(ImmutableSortedDictionary<string, JsonElement>? given, string path) =>
+        given is null or { IsEmpty: true } ? null : Read.Of(given).GetValueOrDefault(path);
 
     public Value At(string path) => At(given, path) ?? own.At(path);
+
     public Value Rule(string id) => own.Rule(id);
+
     public Text RuleInWords(string id) => own.RuleInWords(id);
+
     public Text? NameOf(string path) => own.NameOf(path);
+
     public DateOnly AddWorkingDays(DateOnly from, int days) => own.AddWorkingDays(from, days);
+
     public DateOnly LastWorkingDayOnOrBefore(DateOnly day) => own.LastWorkingDayOnOrBefore(day);
+
     public IEnumerable<IValues> MembersOf(Value? organisations) => own.MembersOf(organisations);
+
     public Running.CaseTally? Tally(string procedure, DateOnly since) => own.Tally(procedure, since);
+
     public bool IsWithin(int organisation, int other) => own.IsWithin(organisation, other);
-    public Value Latest(ImmutableArray<string> paths) => paths.Any(given.ContainsKey) ? paths.Reverse().Select(At).FirstOrDefault(value => !value.IsEmpty) ?? Value.Empty : own.Latest(paths);
+
+    public Value Latest(ImmutableArray<string> paths) =>
+        paths.Any(given.ContainsKey)
+            ? paths.Reverse().Select(At).FirstOrDefault(value => !value.IsEmpty) ?? Value.Empty
+            : own.Latest(paths);
+
     public IValues InRow(ObjectValue row) => new GivenValues(own.InRow(row), given);
 
-    internal static bool AreSame(ImmutableSortedDictionary<string, JsonElement>? one, ImmutableSortedDictionary<string, JsonElement>? other) =>
-        Written(one).SequenceEqual(Written(other));
+    internal static bool AreSame(
+        ImmutableSortedDictionary<string, JsonElement>? one,
+        ImmutableSortedDictionary<string, JsonElement>? other
+    ) => Written(one).SequenceEqual(Written(other));
 
-    private static IEnumerable<(string, string)> Written(ImmutableSortedDictionary<string, JsonElement>? given) => (given ?? ImmutableSortedDictionary<string, JsonElement>.Empty).Select(pair => (pair.Key, pair.Value.GetRawText()));
+    private static IEnumerable<(string, string)> Written(ImmutableSortedDictionary<string, JsonElement>? given) =>
+        (given ?? ImmutableSortedDictionary<string, JsonElement>.Empty).Select(pair =>
+            (pair.Key, pair.Value.GetRawText())
+        );
 
     /// <summary>What these terms and conditions look at and <paramref name="others"/> does not answer for, with its values now. Empty ones are left out.</summary>
-    internal static ImmutableSortedDictionary<string, JsonElement> Of(IEnumerable<Reference> references, Func<string, bool> others, IValues values)
+    internal static ImmutableSortedDictionary<string, JsonElement> Of(
+        IEnumerable<Reference> references,
+        Func<string, bool> others,
+        IValues values
+    )
     {
         var given = ImmutableSortedDictionary.CreateBuilder<string, JsonElement>(StringComparer.Ordinal);
-        foreach (var path in references.Where(reference => !reference.IsRule).Select(reference => reference.Name).Distinct())
-            if (!others(path) && values.At(path).ToJson() is { } value) given[path] = JsonSerializer.SerializeToElement(value);
+        foreach (
+            var path in references.Where(reference => !reference.IsRule).Select(reference => reference.Name).Distinct()
+        )
+            if (!others(path) && values.At(path).ToJson() is { } value)
+                given[path] = JsonSerializer.SerializeToElement(value);
         return given.ToImmutable();
     }
 }

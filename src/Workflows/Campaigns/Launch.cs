@@ -9,57 +9,127 @@ namespace Procedures.Campaigns;
 internal static class Launch
 {
     /// <summary>What a sub-case answers for itself, beside its own steps.</summary>
-    private static readonly ImmutableHashSet<string> OwnHeads = ["subject", "organisation", "case", "competence", "place", "roll", "dossier", "document", "visits", "opened", "deadline", "related", "campaign", "today"];
+    private static readonly ImmutableHashSet<string> OwnHeads =
+    [
+        "subject",
+        "organisation",
+        "case",
+        "competence",
+        "place",
+        "roll",
+        "dossier",
+        "document",
+        "visits",
+        "opened",
+        "deadline",
+        "related",
+        "campaign",
+        "today",
+    ];
 
     /// <param name="label">of the launching step: what the campaign is called where its case has no name</param>
-    public static CampaignLaunched Of(string step, Text label, Campaign campaign, CaseState @case, Facts facts, IValues values, DateOnly today)
+    public static CampaignLaunched Of(
+        string step,
+        Text label,
+        Campaign campaign,
+        CaseState @case,
+        Facts facts,
+        IValues values,
+        DateOnly today
+    )
     {
-        var references = campaign.Opens.SelectMany(opens => opens.For.References).Concat(campaign.Excluded.SelectMany(one => one.When.References)).Concat(campaign.Looks).Concat(campaign.Until?.References ?? []);
-        return new CampaignLaunched(step, NameOf(@case) ?? $"{label.Vi} {@case.Number}", campaign.On?.Of(values).Day ?? today,
-            GivenValues.Of(references, path => IsOwn(campaign, path, facts), values), [.. campaign.Opens.Select(opens => DataOf(opens, values))], [.. campaign.Opens.SelectMany((opens, index) => RowsOf(opens, index, values, facts, today))])
+        var references = campaign
+            .Opens.SelectMany(opens => opens.For.References)
+            .Concat(campaign.Excluded.SelectMany(one => one.When.References))
+            .Concat(campaign.Looks)
+            .Concat(campaign.Until?.References ?? []);
+        return new CampaignLaunched(
+            step,
+            NameOf(@case) ?? $"{label.Vi} {@case.Number}",
+            campaign.On?.Of(values).Day ?? today,
+            GivenValues.Of(references, path => IsOwn(campaign, path, facts), values),
+            [.. campaign.Opens.Select(opens => DataOf(opens, values))],
+            [.. campaign.Opens.SelectMany((opens, index) => RowsOf(opens, index, values, facts, today))]
+        )
         {
             Period = @case.Occasion?.Period,
-            Noted = campaign.Noted is { } noted ? new ExclusionNote(noted.Record, ValuesOf(noted.Values, values), noted.Reason) : null,
+            Noted = campaign.Noted is { } noted
+                ? new ExclusionNote(noted.Record, ValuesOf(noted.Values, values), noted.Reason)
+                : null,
         };
     }
 
     /// <summary>The milestones' days that the launching case alone gives, in their order.</summary>
-    public static IEnumerable<(Milestone Milestone, DateOnly Due)> Days(Campaign campaign, Facts facts, IValues values) =>
+    public static IEnumerable<(Milestone Milestone, DateOnly Due)> Days(
+        Campaign campaign,
+        Facts facts,
+        IValues values
+    ) =>
         from milestone in campaign.Milestones
-        where milestone.Due is not null && milestone.Due.References.All(reference => reference.IsRule || !IsOwn(campaign, reference.Name, facts))
+        where
+            milestone.Due is not null
+            && milestone.Due.References.All(reference => reference.IsRule || !IsOwn(campaign, reference.Name, facts))
         let due = milestone.Due!.Of(values).Day
         where due is not null
         select (milestone, due.Value);
 
     /// <summary>Why two neighbours cannot stand so; null: all are in their order. Milestones with the same day of the plan are one limit.</summary>
     public static Refusal? Disorder(IReadOnlyList<(Milestone Milestone, DateOnly Due)> days) =>
-        days.Zip(days.Skip(1)).FirstOrDefault(pair => pair.First.Due >= pair.Second.Due && pair.First.Milestone.Due != pair.Second.Milestone.Due) is { First.Milestone: { } lower, Second.Milestone: { } higher } ? CampaignRefusals.Order(lower.Label, higher.Label) : null;
+        days.Zip(days.Skip(1))
+            .FirstOrDefault(pair =>
+                pair.First.Due >= pair.Second.Due && pair.First.Milestone.Due != pair.Second.Milestone.Due
+            )
+            is { First.Milestone: { } lower, Second.Milestone: { } higher }
+            ? CampaignRefusals.Order(lower.Label, higher.Label)
+            : null;
 
     /// <summary>What somebody has called it: the field "name" of its first form.</summary>
-    private static string? NameOf(CaseState @case) => @case.Visits.Values.OrderBy(visit => visit.Number).Select(visit => Value.At(visit.Data, "name").Print()).FirstOrDefault(name => name.Length > 0);
+    private static string? NameOf(CaseState @case) =>
+        @case
+            .Visits.Values.OrderBy(visit => visit.Number)
+            .Select(visit => Value.At(visit.Data, "name").Print())
+            .FirstOrDefault(name => name.Length > 0);
 
     private static bool IsOwn(Campaign campaign, string path, Facts facts)
     {
         var (head, rest) = path.Split('.', 2) is [var first, var second] ? (first, second) : (path, "");
-        return OwnHeads.Contains(head) || campaign.Opens.Any(opens => (opens.Drawn ?? facts.LatestDrawing?.Invoke(opens.Procedure)) is { } drawing && (head == "terms" ? drawing.Terms.ContainsKey(rest) : drawing.Nodes.ContainsKey(head)));
+        return OwnHeads.Contains(head)
+            || campaign.Opens.Any(opens =>
+                (opens.Drawn ?? facts.LatestDrawing?.Invoke(opens.Procedure)) is { } drawing
+                && (head == "terms" ? drawing.Terms.ContainsKey(rest) : drawing.Nodes.ContainsKey(head))
+            );
     }
 
     private static JsonElement DataOf(Opens opens, IValues values) => ValuesOf(opens.Data, values);
 
     /// <summary>What these terms come to now, by name; empty ones are left out.</summary>
     internal static JsonElement ValuesOf(ImmutableSortedDictionary<string, Term> terms, IValues values) =>
-        JsonSerializer.SerializeToElement(terms.Select(field => (field.Key, Value: field.Value.Of(values).ToJson())).Where(field => field.Value is not null).ToDictionary(field => field.Key, field => field.Value));
+        JsonSerializer.SerializeToElement(
+            terms
+                .Select(field => (field.Key, Value: field.Value.Of(values).ToJson()))
+                .Where(field => field.Value is not null)
+                .ToDictionary(field => field.Key, field => field.Value)
+        );
 
     private static IEnumerable<LaunchedRow> RowsOf(Opens opens, int index, IValues values, Facts facts, DateOnly today)
     {
-        if (opens.For is not RowsAt rows) yield break;
+        if (opens.For is not RowsAt rows)
+            yield break;
         foreach (var (number, item) in values.At(rows.Path).Items.Index())
         {
             // a multiple choice gives persons or organisations, a repeat names them in a field
-            var row = item as ObjectValue ?? new ObjectValue(JsonSerializer.SerializeToElement(new { member = item.ToJson() }));
-            var person = (Value.At(row.Json, "member").Number ?? Value.At(row.Json, "person").Number) is { } id ? new PersonId((int)id) : (PersonId?)null;
-            var organisation = Value.At(row.Json, "organisation").Number is { } at ? new OrganisationId((int)at) : person is { } member ? facts.Member(member, today)?.Cell : null;
-            if (organisation is { } place) yield return new LaunchedRow(index, number + 1, place, person, DataOf(opens, values.InRow(row)));
+            var row =
+                item as ObjectValue
+                ?? new ObjectValue(JsonSerializer.SerializeToElement(new { member = item.ToJson() }));
+            var person = (Value.At(row.Json, "member").Number ?? Value.At(row.Json, "person").Number) is { } id
+                ? new PersonId((int)id)
+                : (PersonId?)null;
+            var organisation =
+                Value.At(row.Json, "organisation").Number is { } at ? new OrganisationId((int)at)
+                : person is { } member ? facts.Member(member, today)?.Cell
+                : null;
+            if (organisation is { } place)
+                yield return new LaunchedRow(index, number + 1, place, person, DataOf(opens, values.InRow(row)));
         }
     }
 }

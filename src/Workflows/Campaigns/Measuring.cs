@@ -12,25 +12,66 @@ internal static class Measuring
 {
     /// <param name="secret">steps of the sub-case that are need-to-know</param>
     /// <param name="completed">the step that has just been completed; null: none was</param>
-    public static SubCaseProgress Of(Campaign campaign, CaseState @case, ImmutableHashSet<string> secret, IValues values, string? completed)
+    public static SubCaseProgress Of(
+        Campaign campaign,
+        CaseState @case,
+        ImmutableHashSet<string> secret,
+        IValues values,
+        string? completed
+    )
     {
         var before = @case.Parent?.Progress;
         var done = campaign.Done is { } condition ? Holds(condition) : @case.Status == CaseStatus.Finished;
-        ImmutableArray<MilestoneDay> days = [.. campaign.Milestones.Select(milestone => !Campaign.IsOf(milestone.Of, @case.Procedure) || !secret.IsEmpty && (milestone.Reached.Any(IsSecret) || Tells(milestone.Due?.References ?? [])) || milestone.When is { } when && !Holds(when) || milestone.Unless is { } unless && Holds(unless) ? default : Of(milestone, @case, values))];
+        ImmutableArray<MilestoneDay> days =
+        [
+            .. campaign.Milestones.Select(milestone =>
+                !Campaign.IsOf(milestone.Of, @case.Procedure)
+                || !secret.IsEmpty && (milestone.Reached.Any(IsSecret) || Tells(milestone.Due?.References ?? []))
+                || milestone.When is { } when && !Holds(when)
+                || milestone.Unless is { } unless && Holds(unless)
+                    ? default
+                    : Of(milestone, @case, values)
+            ),
+        ];
         return new SubCaseProgress(
             days.All(day => day == default) ? [] : days,
             done ? before?.Done ?? @case.ClosedAt?.Day ?? @case.EventDate : null,
-            campaign.Results.IsEmpty ? @case.Outcome : campaign.Results.FirstOrDefault(result => Campaign.IsOf(result.Of, @case.Procedure) && Holds(result.When)) is { } result ? ResultKey.Of(result.Id, Group()) : null)
+            campaign.Results.IsEmpty ? @case.Outcome
+                : campaign.Results.FirstOrDefault(result =>
+                    Campaign.IsOf(result.Of, @case.Procedure) && Holds(result.When)
+                )
+                    is { } result
+                    ? ResultKey.Of(result.Id, Group())
+                : null
+        )
         {
-            Structure = done ? StructureMark.Of(campaign.Structure, Holds, people => Tells(people.References) ? 0 : people.Of(values).Whole ?? 0) : 0,
-            UndoneBy = done ? null : before?.Done is null ? before?.UndoneBy : completed is { } step && !IsSecret(step) ? step : null,
-            Shown = campaign is { Table: null, Told.IsEmpty: true } ? null
-                : Shown([.. (campaign.Table?.Columns ?? []).Where(column => !column.IsOfRegister), .. campaign.Told], path => IsSecret(path) ? Value.Empty : values.At(path)),
+            Structure = done
+                ? StructureMark.Of(campaign.Structure, Holds, people =>
+                    Tells(people.References) ? 0 : people.Of(values).Whole ?? 0
+                )
+                : 0,
+            UndoneBy =
+                done ? null
+                : before?.Done is null ? before?.UndoneBy
+                : completed is { } step && !IsSecret(step) ? step
+                : null,
+            Shown = campaign is { Table: null, Told.IsEmpty: true }
+                ? null
+                : Shown(
+                    [.. (campaign.Table?.Columns ?? []).Where(column => !column.IsOfRegister), .. campaign.Told],
+                    path => IsSecret(path) ? Value.Empty : values.At(path)
+                ),
         };
 
         string? Group() => campaign.Group is { } group && !Tells(group.References) ? group.Of(values).Print() : null;
 
-        bool IsSecret(string path) => !secret.IsEmpty && secret.Contains((path.StartsWith(Milestone.Opened, StringComparison.Ordinal) ? path[Milestone.Opened.Length..] : path).Split('.')[0]);
+        bool IsSecret(string path) =>
+            !secret.IsEmpty
+            && secret.Contains(
+                (
+                    path.StartsWith(Milestone.Opened, StringComparison.Ordinal) ? path[Milestone.Opened.Length..] : path
+                ).Split('.')[0]
+            );
         bool Tells(IEnumerable<Reference> references) => references.Any(reference => IsSecret(reference.Name));
         bool Holds(Condition asked) => (secret.IsEmpty || !Tells(asked.References)) && asked.Holds(values);
     }
@@ -39,7 +80,8 @@ internal static class Measuring
     {
         var shown = new JsonObject();
         foreach (var column in columns)
-            if (at(column.Of) is { YesNo: not false } value && value.ToJson() is { } json) shown[column.Id] = json;
+            if (at(column.Of) is { YesNo: not false } value && value.ToJson() is { } json)
+                shown[column.Id] = json;
         return shown.Count == 0 ? null : JsonSerializer.SerializeToElement(shown, CaseJson.Options);
     }
 
@@ -47,7 +89,8 @@ internal static class Measuring
     {
         DateOnly? reached = null;
         foreach (var way in milestone.Reached)
-            if (ReachedOn(way, @case, values) is { } day && !(reached <= day)) reached = day;
+            if (ReachedOn(way, @case, values) is { } day && !(reached <= day))
+                reached = day;
         // what has ended cannot become late any more
         return new(reached is null && @case.IsClosed ? null : DueOf(milestone, values), reached);
     }
@@ -67,9 +110,12 @@ internal static class Measuring
 
     private static DateOnly? ReachedOn(string reached, CaseState @case, IValues values)
     {
-        if (reached.StartsWith(Milestone.Opened, StringComparison.Ordinal)) return values.At(reached).Day;
+        if (reached.StartsWith(Milestone.Opened, StringComparison.Ordinal))
+            return values.At(reached).Day;
         var dot = reached.IndexOf('.', StringComparison.Ordinal);
         var visit = @case.Visits.GetValueOrDefault(dot < 0 ? reached : reached[..dot]);
-        return visit is { Lapsed: false } && (dot < 0 || visit.Outcome == reached[(dot + 1)..]) ? visit.EventDate : null;
+        return visit is { Lapsed: false } && (dot < 0 || visit.Outcome == reached[(dot + 1)..])
+            ? visit.EventDate
+            : null;
     }
 }

@@ -10,10 +10,13 @@ public sealed record ParentCase(CaseId Case, string Version, string Step, long R
 {
     /// <summary>What the campaign is called.</summary>
     public string Name { get; init; } = "";
+
     /// <summary>What the milestones' days are computed from and the launching case alone knows, by path.</summary>
     public ImmutableSortedDictionary<string, JsonElement>? Given { get; init; }
+
     /// <summary>Since when no answer is taken here any more; null: one is, or none was asked for.</summary>
     public DateOnly? AnswersClosed { get; init; }
+
     /// <summary>How far it is; null: nothing is counted of it but whether it is finished.</summary>
     public SubCaseProgress? Progress { get; init; }
 }
@@ -22,20 +25,33 @@ public sealed record ParentCase(CaseId Case, string Version, string Step, long R
 /// <param name="Milestones">in the order of the drawing</param>
 /// <param name="Done">since when it counts as done; null: it does not</param>
 /// <param name="Result">the column of the board in which it stands beside</param>
-public sealed record SubCaseProgress(ImmutableArray<MilestoneDay> Milestones, DateOnly? Done = null, string? Result = null)
+public sealed record SubCaseProgress(
+    ImmutableArray<MilestoneDay> Milestones,
+    DateOnly? Done = null,
+    string? Result = null
+)
 {
     /// <summary>Nothing is counted of it yet.</summary>
     internal static readonly SubCaseProgress Begun = new([]);
 
     /// <summary>What it is like by the campaign's structure, as a <see cref="StructureMark"/>; of what is not done nothing.</summary>
     public int Structure { get; init; }
+
     /// <summary>The step after which it stopped being done; null: it is done, or never was.</summary>
     public string? UndoneBy { get; init; }
+
     /// <summary>What stands beside it in its unit's table, by column.</summary>
     public JsonElement? Shown { get; init; }
 
-    public bool Equals(SubCaseProgress? other) => other is not null && Milestones.SequenceEqual(other.Milestones) && Done == other.Done && Result == other.Result
-        && Structure == other.Structure && UndoneBy == other.UndoneBy && (Shown is { } shown ? other.Shown is { } same && JsonElement.DeepEquals(shown, same) : other.Shown is null);
+    public bool Equals(SubCaseProgress? other) =>
+        other is not null
+        && Milestones.SequenceEqual(other.Milestones)
+        && Done == other.Done
+        && Result == other.Result
+        && Structure == other.Structure
+        && UndoneBy == other.UndoneBy
+        && (Shown is { } shown ? other.Shown is { } same && JsonElement.DeepEquals(shown, same) : other.Shown is null);
+
     public override int GetHashCode() => HashCode.Combine(Milestones.Length, Done, Result, Structure, UndoneBy);
 
     /// <summary>The first day on which something will be late; null: nothing will.</summary>
@@ -53,5 +69,6 @@ public readonly record struct MilestoneDay(DateOnly? Due, DateOnly? Reached);
 public readonly record struct ScopeKey(int Opens, int Id)
 {
     public long Row => ((long)Opens << 32) | (uint)Id;
+
     public static ScopeKey Of(long row) => new((int)(row >> 32), (int)(row & uint.MaxValue));
 }

@@ -10,17 +10,38 @@ namespace Procedures.Campaigns;
 public sealed record Related(string Id, string Procedure, string Of, Condition? When)
 {
     public const string Subject = "subject";
-    public const string Count = "count", Open = "open", Names = "names", Without = "without", Due = "due", On = "on", Said = "said";
+    public const string Count = "count",
+        Open = "open",
+        Names = "names",
+        Without = "without",
+        Due = "due",
+        On = "on",
+        Said = "said";
 
     /// <summary>Whether the rest of a path behind the id is one that is answered.</summary>
-    internal static bool Answers(ReadOnlySpan<string> asked) => asked switch { [Count or Open or Names] => true, [Without or Due or On, { Length: > 0 }] => true, [Said, { Length: > 0 }, { Length: > 0 }, ..] => true, _ => false };
+    internal static bool Answers(ReadOnlySpan<string> asked) =>
+        asked switch
+        {
+            [Count or Open or Names] => true,
+            [Without or Due or On, { Length: > 0 }] => true,
+            [Said, { Length: > 0 }, { Length: > 0 }, ..] => true,
+            _ => false,
+        };
 }
 
 /// <summary>One of them, as far as everybody may know of it.</summary>
 /// <param name="Version">the drawing that launched it; null: nobody has</param>
 /// <param name="State">planned, open, done or ended</param>
 /// <param name="Case">when a condition looks into it</param>
-public sealed record RelatedCase(string Name, string? Version, string? Step, long Row, string State, ImmutableArray<MilestoneDay> Milestones, CaseState? Case)
+public sealed record RelatedCase(
+    string Name,
+    string? Version,
+    string? Step,
+    long Row,
+    string State,
+    ImmutableArray<MilestoneDay> Milestones,
+    CaseState? Case
+)
 {
     public bool IsOpen => State is "planned" or "open";
 }

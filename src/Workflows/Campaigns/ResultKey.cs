@@ -5,7 +5,9 @@ public static class ResultKey
 {
     public const char Separator = '@';
 
-    public static string Of(string result, string? group) => string.IsNullOrEmpty(group) ? result : $"{result}{Separator}{group}";
+    public static string Of(string result, string? group) =>
+        string.IsNullOrEmpty(group) ? result : $"{result}{Separator}{group}";
 
-    public static (string Result, string Group) Read(string key) => key.IndexOf(Separator, StringComparison.Ordinal) is >= 0 and var at ? (key[..at], key[(at + 1)..]) : (key, "");
+    public static (string Result, string Group) Read(string key) =>
+        key.IndexOf(Separator, StringComparison.Ordinal) is >= 0 and var at ? (key[..at], key[(at + 1)..]) : (key, "");
 }

@@ -10,7 +10,8 @@ namespace Procedures.Campaigns;
 public static class StructureMark
 {
     /// <summary>So many conditions may count people, and so many people of one case.</summary>
-    public const int MostOfPeople = 2, MostPeople = (1 << Width) - 1;
+    public const int MostOfPeople = 2,
+        MostPeople = (1 << Width) - 1;
 
     private const int Width = 7;
 
@@ -20,9 +21,12 @@ public static class StructureMark
         foreach (var (at, one) in structure.Index())
         {
             var applies = holds(one.When);
-            if (applies) mark |= 1 << at;
-            if (one.People is not { } people) continue;
-            if (applies) mark |= Math.Clamp(count(people), 0, MostPeople) << place;
+            if (applies)
+                mark |= 1 << at;
+            if (one.People is not { } people)
+                continue;
+            if (applies)
+                mark |= Math.Clamp(count(people), 0, MostPeople) << place;
             place += Width;
         }
         return mark;

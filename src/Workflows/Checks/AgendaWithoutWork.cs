@@ -12,9 +12,18 @@ internal sealed class AgendaWithoutWork : DefinitionCheck
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         // without the published procedures nobody can say what stands on a sheet
-        if (drawing.Facts.Sheets.Count == 0) yield break;
-        var sheets = drawing.Facts.Sheets.Select(one => one.Sheet.Sheet).Concat(drawing.Steps.Select(step => step.Together?.Sheet)).ToHashSet();
+        if (drawing.Facts.Sheets.Count == 0)
+            yield break;
+        var sheets = drawing
+            .Facts.Sheets.Select(one => one.Sheet.Sheet)
+            .Concat(drawing.Steps.Select(step => step.Together?.Sheet))
+            .ToHashSet();
         foreach (var step in drawing.Steps.Where(step => step.Agenda is { } agenda && !sheets.Contains(agenda)))
-            yield return Warning(step.Id, "lines", $"{At(step).Vi}: không bước nào nằm trên phiếu chung “{step.Agenda}”.", $"{At(step).En}: no step stands on the shared sheet “{step.Agenda}”.");
+            yield return Warning(
+                step.Id,
+                "lines",
+                $"{At(step).Vi}: không bước nào nằm trên phiếu chung “{step.Agenda}”.",
+                $"{At(step).En}: no step stands on the shared sheet “{step.Agenda}”."
+            );
     }
 }

@@ -15,24 +15,54 @@ internal sealed class BodyNotCompetent : DefinitionCheck
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var definition = drawing.Definition;
-        if (drawing.Facts.Competence is not { } table) yield break;
+        if (drawing.Facts.Competence is not { } table)
+            yield break;
         var parties = table.Parties(definition.Matter, drawing.Facts.Today);
         if (parties.IsEmpty)
         {
             if (Asks(drawing))
-                yield return Error(null, "matter", "Quy trình có bước theo cấp đề nghị hoặc cấp quyết định. Đề nghị chọn việc mà bảng thẩm quyền hôm nay có nêu.", "Steps of the procedure ask who proposes or decides. Choose a matter that the competence table names today.");
+                yield return Error(
+                    null,
+                    "matter",
+                    "Quy trình có bước theo cấp đề nghị hoặc cấp quyết định. Đề nghị chọn việc mà bảng thẩm quyền hôm nay có nêu.",
+                    "Steps of the procedure ask who proposes or decides. Choose a matter that the competence table names today."
+                );
             yield break;
         }
         foreach (var (node, use) in drawing.Uses)
             if (use is BodyUse { Of: var body } && !HasPart(body))
-                yield return Error(node.Id, use.Path, $"{At(node).Vi}: theo bảng thẩm quyền, {drawing.Facts.Known.Bodies.NameOf(body.Kind).ToLowerInvariant()} ở cấp này không đề nghị và không quyết định trong quy trình này ({parties[0].Basis}).",
-                    $"{At(node).En}: the competence table lets the {drawing.Facts.Known.Bodies.NameOf(body.Kind, true).ToLowerInvariant()} at this level neither propose nor decide in this procedure ({parties[0].Basis}).");
-            else if (use is MatterUse { Of: { CompetentAs: null } own } && HasPart(own) && !parties.Any(row => row.IsByGrade && row.Bodies.Contains((own.Of ?? Places.Cell, own.Kind))))
-                yield return Error(node.Id, use.Path, $"{At(node).Vi} lấy tỷ lệ theo bảng thẩm quyền, nhưng tập thể biểu quyết không lấy theo bảng.", $"{At(node).En} takes its share from the competence table, but not its body.");
+                yield return Error(
+                    node.Id,
+                    use.Path,
+                    $"{At(node).Vi}: theo bảng thẩm quyền, {drawing.Facts.Known.Bodies.NameOf(body.Kind).ToLowerInvariant()} ở cấp này không đề nghị và không quyết định trong quy trình này ({parties[0].Basis}).",
+                    $"{At(node).En}: the competence table lets the {drawing.Facts.Known.Bodies.NameOf(body.Kind, true).ToLowerInvariant()} at this level neither propose nor decide in this procedure ({parties[0].Basis})."
+                );
+            else if (
+                use is MatterUse { Of: { CompetentAs: null } own }
+                && HasPart(own)
+                && !parties.Any(row => row.IsByGrade && row.Bodies.Contains((own.Of ?? Places.Cell, own.Kind)))
+            )
+                yield return Error(
+                    node.Id,
+                    use.Path,
+                    $"{At(node).Vi} lấy tỷ lệ theo bảng thẩm quyền, nhưng tập thể biểu quyết không lấy theo bảng.",
+                    $"{At(node).En} takes its share from the competence table, but not its body."
+                );
             else if (use is DecisionUse && !IsDecided(drawing, node.Id))
-                yield return Error(node.Id, use.Path, $"{At(node).Vi} ban hành quyết định, nhưng có đường tới đây mà tập thể có thẩm quyền chưa biểu quyết đạt.", $"{At(node).En} issues a decision, but a way leads here without a vote of the competent body.");
+                yield return Error(
+                    node.Id,
+                    use.Path,
+                    $"{At(node).Vi} ban hành quyết định, nhưng có đường tới đây mà tập thể có thẩm quyền chưa biểu quyết đạt.",
+                    $"{At(node).En} issues a decision, but a way leads here without a vote of the competent body."
+                );
 
-        bool HasPart(VotingBody body) => body is not { Kind: VotingBody.FullCommittee or VotingBody.StandingCommittee or VotingBody.InspectionCommission, Of: { } of } || parties.Any(row => row.Bodies.Contains((of, body.Kind)));
+        bool HasPart(VotingBody body) =>
+            body
+                is not {
+                    Kind: VotingBody.FullCommittee or VotingBody.StandingCommittee or VotingBody.InspectionCommission,
+                    Of: { } of
+                }
+            || parties.Any(row => row.Bodies.Contains((of, body.Kind)));
     }
 
     /// <summary>Whether a case would ask the table: a post, a body, a place or the issuer of a paper by competence.</summary>
@@ -48,12 +78,15 @@ internal sealed class BodyNotCompetent : DefinitionCheck
         var open = new Stack<string>([drawing.Definition.First]);
         while (open.TryPop(out var node))
         {
-            if (node == paper) return false;
-            if (!seen.Add(node)) continue;
+            if (node == paper)
+                return false;
+            if (!seen.Add(node))
+                continue;
             var onward = drawing.Definition[node] is HumanStep { DecidesWith: { } decided }
                 ? drawing.Next(node).Except(drawing.Definition.Map.From(node, decided).Select(line => line.To))
                 : drawing.Next(node);
-            foreach (var to in onward) open.Push(to);
+            foreach (var to in onward)
+                open.Push(to);
         }
         return true;
     }

@@ -7,7 +7,12 @@ namespace Procedures.Checks;
 
 /// <summary>What the checks may look at beside the drawing. What is missing is not asked about: checks that need it find nothing.</summary>
 /// <param name="Today">the day on which rule values, competence and posts are looked up</param>
-public sealed record CheckFacts(RuleBook? Rules = null, CompetenceTable? Competence = null, OrganisationDirectory? Organisations = null, DateOnly? Today = null)
+public sealed record CheckFacts(
+    RuleBook? Rules = null,
+    CompetenceTable? Competence = null,
+    OrganisationDirectory? Organisations = null,
+    DateOnly? Today = null
+)
 {
     /// <summary>The posts and bodies that there are, also where nobody asks who holds them.</summary>
     public PostBook Known { get; init; } = PostBook.Shipped;

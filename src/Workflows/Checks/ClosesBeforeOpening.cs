@@ -10,14 +10,20 @@ internal sealed class ClosesBeforeOpening : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
-        if (drawing.Facts is not { Rules: not null, Today: { } today }) yield break;
+        if (drawing.Facts is not { Rules: not null, Today: { } today })
+            yield break;
         foreach (var (index, opening) in drawing.Definition.Start.Openings.Index())
         {
             var values = new SampleValues(drawing.Facts, today, null, null);
             values = new(drawing.Facts, today, opening.Every?.On(today, values), null);
             values = new(drawing.Facts, today, values.Period, opening.Planned?.Of(values).Day);
             if (opening.Closes?.Of(values).Day is { } closes && opening.On.Of(values).Day is { } on && closes < on)
-                yield return Error(null, $"start.openings[#{index}].closes", $"Hồ sơ mở ngày {on:dd/MM/yyyy} nhưng chỉ nhập được đến {closes:dd/MM/yyyy}.", $"The case opens on {on:dd/MM/yyyy} and may be entered until {closes:dd/MM/yyyy} only.");
+                yield return Error(
+                    null,
+                    $"start.openings[#{index}].closes",
+                    $"Hồ sơ mở ngày {on:dd/MM/yyyy} nhưng chỉ nhập được đến {closes:dd/MM/yyyy}.",
+                    $"The case opens on {on:dd/MM/yyyy} and may be entered until {closes:dd/MM/yyyy} only."
+                );
         }
     }
 
@@ -26,34 +32,38 @@ internal sealed class ClosesBeforeOpening : DefinitionCheck
     {
         public Period? Period => period;
 
-        public Value At(string path) => path switch
-        {
-            "today" or "case.today" or "case.openedOn" => Value.Of(today),
-            "period.start" => Value.Of(period?.Start),
-            "period.end" => Value.Of(period?.End),
-            "period.planned" => Value.Of(planned),
-            "organisation.meetingDay" => Rule("meeting.day"),
-            _ => Value.Empty,
-        };
+        public Value At(string path) =>
+            path switch
+            {
+                "today" or "case.today" or "case.openedOn" => Value.Of(today),
+                "period.start" => Value.Of(period?.Start),
+                "period.end" => Value.Of(period?.End),
+                "period.planned" => Value.Of(planned),
+                "organisation.meetingDay" => Rule("meeting.day"),
+                _ => Value.Empty,
+            };
 
-        public Value Rule(string id) => facts.Rule(id)?.Content switch
-        {
-            CountRule count => Value.Of(count.Count),
-            DurationRule duration => Value.Of(duration.Duration.Amount),
-            ListRule list => Value.Of([.. list.Items.Select(Value.Of)]),
-            _ => Value.Empty,
-        };
+        public Value Rule(string id) =>
+            facts.Rule(id)?.Content switch
+            {
+                CountRule count => Value.Of(count.Count),
+                DurationRule duration => Value.Of(duration.Duration.Amount),
+                ListRule list => Value.Of([.. list.Items.Select(Value.Of)]),
+                _ => Value.Empty,
+            };
 
         public DateOnly AddWorkingDays(DateOnly from, int days)
         {
-            for (var left = Math.Abs(days); left > 0;)
-                if ((from = from.AddDays(Math.Sign(days))).DayOfWeek is not (DayOfWeek.Saturday or DayOfWeek.Sunday)) left--;
+            for (var left = Math.Abs(days); left > 0; )
+                if ((from = from.AddDays(Math.Sign(days))).DayOfWeek is not (DayOfWeek.Saturday or DayOfWeek.Sunday))
+                    left--;
             return from;
         }
 
         public DateOnly LastWorkingDayOnOrBefore(DateOnly day)
         {
-            while (day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday) day = day.AddDays(-1);
+            while (day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday)
+                day = day.AddDays(-1);
             return day;
         }
 

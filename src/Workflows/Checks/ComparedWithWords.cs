@@ -16,37 +16,66 @@ internal sealed class ComparedWithWords : DefinitionCheck
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var mention in drawing.Mentions.Where(mention => mention.Asks is not null))
-            foreach (var (asked, rows) in mention.Asks!.Comparisons(mention.Rows))
+        foreach (var (asked, rows) in mention.Asks!.Comparisons(mention.Rows))
+        {
+            if (
+                asked
+                    is not {
+                        Field: PathTerm { Path: var path },
+                        Operator: Operator.Is or Operator.IsNot or Operator.In or Operator.NotIn,
+                        Value: LiteralTerm { Json: var fixedWords }
+                    }
+                || WordsIn(fixedWords) is not { IsEmpty: false } words
+            )
+                continue;
+            if (OutcomesOf(drawing.Definition, mention.Node, path) is { } outcomes)
             {
-                if (asked is not { Field: PathTerm { Path: var path }, Operator: Operator.Is or Operator.IsNot or Operator.In or Operator.NotIn, Value: LiteralTerm { Json: var fixedWords } } || WordsIn(fixedWords) is not { IsEmpty: false } words) continue;
-                if (OutcomesOf(drawing.Definition, mention.Node, path) is { } outcomes)
-                {
-                    foreach (var word in words.Where(word => !outcomes.Contains(word)))
-                        yield return Error(mention.Node, mention.Path, $"{At(drawing, mention.Node).Vi}: điều kiện hỏi kết quả “{word}”, nhưng không có kết quả này.", $"{At(drawing, mention.Node).En}: asks for the outcome “{word}”, which there is not.");
-                    continue;
-                }
-                if (NamedField.Find(drawing.Definition, mention, path, rows) is not { OptionsFrom: null } field) continue;
-                if (field is { Type: FieldType.Text or FieldType.LongText, ReadOnly: false })
-                    yield return Warning(mention.Node, mention.Path,
-                        $"{At(drawing, mention.Node).Vi}: “{field.Label.Vi}” là ô gõ chữ tự do, gõ khác “{words[0]}” một chữ là điều kiện không đúng. Đổi thành trường “Chọn một”.",
-                        $"{At(drawing, mention.Node).En}: “{field.Label.En}” is typed freely; one letter other than “{words[0]}” and the condition does not hold. Make it a choice.");
-                else if (field is { Type: FieldType.Choice or FieldType.MultiChoice, Options.IsEmpty: false })
-                    foreach (var word in words.Where(word => field.Options.All(option => option.Id != word)))
-                        yield return Error(mention.Node, mention.Path, $"{At(drawing, mention.Node).Vi}: “{field.Label.Vi}” không có lựa chọn “{word}”.", $"{At(drawing, mention.Node).En}: “{field.Label.En}” has no option “{word}”.");
+                foreach (var word in words.Where(word => !outcomes.Contains(word)))
+                    yield return Error(
+                        mention.Node,
+                        mention.Path,
+                        $"{At(drawing, mention.Node).Vi}: điều kiện hỏi kết quả “{word}”, nhưng không có kết quả này.",
+                        $"{At(drawing, mention.Node).En}: asks for the outcome “{word}”, which there is not."
+                    );
+                continue;
             }
+            if (NamedField.Find(drawing.Definition, mention, path, rows) is not { OptionsFrom: null } field)
+                continue;
+            if (field is { Type: FieldType.Text or FieldType.LongText, ReadOnly: false })
+                yield return Warning(
+                    mention.Node,
+                    mention.Path,
+                    $"{At(drawing, mention.Node).Vi}: “{field.Label.Vi}” là ô gõ chữ tự do, gõ khác “{words[0]}” một chữ là điều kiện không đúng. Đổi thành trường “Chọn một”.",
+                    $"{At(drawing, mention.Node).En}: “{field.Label.En}” is typed freely; one letter other than “{words[0]}” and the condition does not hold. Make it a choice."
+                );
+            else if (field is { Type: FieldType.Choice or FieldType.MultiChoice, Options.IsEmpty: false })
+                foreach (var word in words.Where(word => field.Options.All(option => option.Id != word)))
+                    yield return Error(
+                        mention.Node,
+                        mention.Path,
+                        $"{At(drawing, mention.Node).Vi}: “{field.Label.Vi}” không có lựa chọn “{word}”.",
+                        $"{At(drawing, mention.Node).En}: “{field.Label.En}” has no option “{word}”."
+                    );
+        }
     }
 
-    private static ImmutableArray<string> WordsIn(JsonElement json) => json.ValueKind switch
-    {
-        JsonValueKind.String => json.GetString() is { Length: > 0 } word ? [word] : [],
-        JsonValueKind.Array => [.. json.EnumerateArray().SelectMany(item => WordsIn(item))],
-        _ => [],
-    };
+    private static ImmutableArray<string> WordsIn(JsonElement json) =>
+        json.ValueKind switch
+        {
+            JsonValueKind.String => json.GetString() is { Length: > 0 } word ? [word] : [],
+            JsonValueKind.Array => [.. json.EnumerateArray().SelectMany(item => WordsIn(item))],
+            _ => [],
+        };
 
     /// <summary>With what a step may end, where the path is its outcome; null: it is another value.</summary>
     private static ImmutableArray<string>? OutcomesOf(Definition definition, string? node, string path)
     {
-        var step = path == "outcome" ? node : path.EndsWith(".outcome", StringComparison.Ordinal) ? path[..^".outcome".Length] : null;
-        return step is not null && definition.Nodes.GetValueOrDefault(step) is HumanStep human ? [.. human.Outcomes.Select(outcome => outcome.Id), .. human.Parts.Select(part => part.Id)] : null;
+        var step =
+            path == "outcome" ? node
+            : path.EndsWith(".outcome", StringComparison.Ordinal) ? path[..^".outcome".Length]
+            : null;
+        return step is not null && definition.Nodes.GetValueOrDefault(step) is HumanStep human
+            ? [.. human.Outcomes.Select(outcome => outcome.Id), .. human.Parts.Select(part => part.Id)]
+            : null;
     }
 }

@@ -10,10 +10,23 @@ internal sealed class DeadlineMissing : DefinitionCheck
 
     internal override bool OnlyWarns => true;
 
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) => drawing.Steps
-        .Where(step => step is { Deadline: null, Campaign.Until: null } or { Deadline: null, Campaign: null } && drawing.Reachable.Contains(step.Id) && !drawing.Definition.Spans.Any(span => !span.Watch && Covers(drawing, span, step.Id)))
-        .Select(step => Warning(step.Id, "deadline", $"{At(step).Vi} không có thời hạn nào; không ai được nhắc khi việc để lâu.", $"{At(step).En} has no deadline; nobody is reminded when it waits for long."));
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+        drawing
+            .Steps.Where(step =>
+                step is { Deadline: null, Campaign.Until: null } or { Deadline: null, Campaign: null }
+                && drawing.Reachable.Contains(step.Id)
+                && !drawing.Definition.Spans.Any(span => !span.Watch && Covers(drawing, span, step.Id))
+            )
+            .Select(step =>
+                Warning(
+                    step.Id,
+                    "deadline",
+                    $"{At(step).Vi} không có thời hạn nào; không ai được nhắc khi việc để lâu.",
+                    $"{At(step).En} has no deadline; nobody is reminded when it waits for long."
+                )
+            );
 
     private static bool Covers(Drawing drawing, Span span, string step) =>
-        (span.StartsAt is null || drawing.CanReach(span.StartsAt, step)) && (span.Until.IsEmpty || span.Until.Any(until => until == step || drawing.CanReach(step, until)));
+        (span.StartsAt is null || drawing.CanReach(span.StartsAt, step))
+        && (span.Until.IsEmpty || span.Until.Any(until => until == step || drawing.CanReach(step, until)));
 }

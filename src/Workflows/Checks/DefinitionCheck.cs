@@ -21,10 +21,25 @@ public abstract class DefinitionCheck
     public abstract IEnumerable<DefinitionProblem> Find(Drawing drawing);
 
     // A path names the items of a list by their id, "outcomes[back].returnsTo", or by their number, "who[#0].role"; see JsonPaths.
-    private protected DefinitionProblem Error(string? node, string path, string vi, string en) => DefinitionProblem.Error(path, vi, en) with { Node = node, Check = Id };
-    private protected DefinitionProblem Warning(string? node, string path, string vi, string en) => DefinitionProblem.Warning(path, vi, en) with { Node = node, Check = Id };
+    private protected DefinitionProblem Error(string? node, string path, string vi, string en) =>
+        DefinitionProblem.Error(path, vi, en) with
+        {
+            Node = node,
+            Check = Id,
+        };
+
+    private protected DefinitionProblem Warning(string? node, string path, string vi, string en) =>
+        DefinitionProblem.Warning(path, vi, en) with
+        {
+            Node = node,
+            Check = Id,
+        };
 
     /// <summary>Where a thing stands, to begin a sentence with: "Bước “Thẩm định”".</summary>
-    private protected static Text At(Drawing drawing, string? node) => node is not null && drawing.Definition.Nodes.TryGetValue(node, out var found) ? At(found) : new("Phần chung", "The procedure's own part");
+    private protected static Text At(Drawing drawing, string? node) =>
+        node is not null && drawing.Definition.Nodes.TryGetValue(node, out var found)
+            ? At(found)
+            : new("Phần chung", "The procedure's own part");
+
     private protected static Text At(Node node) => new($"Bước “{node.Label.Vi}”", $"Step “{node.Label.En}”");
 }

@@ -8,27 +8,83 @@ public static class DefinitionChecks
 {
     public static readonly ImmutableArray<DefinitionCheck> All =
     [
-        new Unreadable(), new ScriptExpression(), new UnknownKind(), new DuplicateIds(), new IdsInForm(), new UnknownTarget(), new UnconnectedOutcome(), new UnreachableStep(), new NoWayToAnEnd(),
-        new LoopWithoutPeople(), new LoopWithoutExit(), new JoinOfDyingBranch(), new BranchEndsAndReturns(), new Soundness(), new StepWithoutWho(), new UnknownRoleOrPlace(), new PostNobodyHolds(),
-        new BodyNotCompetent(), new PaperNotAllowed(), new UnknownRule(), new AssumedRule(), new DeadlineMissing(), new DeadlineShorterThanReminder(), new SpanTooShort(), new TypedStatutoryDeadline(), new ClosesBeforeOpening(), new UnknownPath(),
-        new EndlessTerm(), new UnknownFeed(),
-        new UnknownPaper(), new UnknownTemplate(), new UnfitGrades(), new UnknownSheetField(), new OtherSheetHeader(), new AgendaWithoutWork(), new FieldNeverFilled(), new UsedBeforeFilled(), new EmptyOnSomeWay(), new ComparedWithWords(), new EmptyMail(), new SecretInMail(), new SameName(), new WithoutCircle(), new LeavesCircle(), new OpenedProcedure(), new NotAPerson(), new MissingEnglish(),
+        new Unreadable(),
+        new ScriptExpression(),
+        new UnknownKind(),
+        new DuplicateIds(),
+        new IdsInForm(),
+        new UnknownTarget(),
+        new UnconnectedOutcome(),
+        new UnreachableStep(),
+        new NoWayToAnEnd(),
+        new LoopWithoutPeople(),
+        new LoopWithoutExit(),
+        new JoinOfDyingBranch(),
+        new BranchEndsAndReturns(),
+        new Soundness(),
+        new StepWithoutWho(),
+        new UnknownRoleOrPlace(),
+        new PostNobodyHolds(),
+        new BodyNotCompetent(),
+        new PaperNotAllowed(),
+        new UnknownRule(),
+        new AssumedRule(),
+        new DeadlineMissing(),
+        new DeadlineShorterThanReminder(),
+        new SpanTooShort(),
+        new TypedStatutoryDeadline(),
+        new ClosesBeforeOpening(),
+        new UnknownPath(),
+        new EndlessTerm(),
+        new UnknownFeed(),
+        new UnknownPaper(),
+        new UnknownTemplate(),
+        new UnfitGrades(),
+        new UnknownSheetField(),
+        new OtherSheetHeader(),
+        new AgendaWithoutWork(),
+        new FieldNeverFilled(),
+        new UsedBeforeFilled(),
+        new EmptyOnSomeWay(),
+        new ComparedWithWords(),
+        new EmptyMail(),
+        new SecretInMail(),
+        new SameName(),
+        new WithoutCircle(),
+        new LeavesCircle(),
+        new OpenedProcedure(),
+        new NotAPerson(),
+        new MissingEnglish(),
     ];
 
     /// <summary>What is wrong, errors first. Paths lead into the step's JSON, or into the procedure's own properties.</summary>
-    public static ImmutableArray<DefinitionProblem> Run(WorkflowDocument document, CheckFacts facts) => Run(document, facts, All);
+    public static ImmutableArray<DefinitionProblem> Run(WorkflowDocument document, CheckFacts facts) =>
+        Run(document, facts, All);
 
     /// <summary>Only what blocks publishing. Checks that only warn do not run.</summary>
     public static ImmutableArray<DefinitionProblem> Errors(WorkflowDocument document, CheckFacts facts) =>
-        [.. Run(document, facts, All.Where(check => !check.OnlyWarns)).Where(problem => problem.Severity == Severity.Error)];
+        [
+            .. Run(document, facts, All.Where(check => !check.OnlyWarns))
+                .Where(problem => problem.Severity == Severity.Error),
+        ];
 
-    private static ImmutableArray<DefinitionProblem> Run(WorkflowDocument document, CheckFacts facts, IEnumerable<DefinitionCheck> checks)
+    private static ImmutableArray<DefinitionProblem> Run(
+        WorkflowDocument document,
+        CheckFacts facts,
+        IEnumerable<DefinitionCheck> checks
+    )
     {
         var drawing = new Drawing(document, facts);
         var paths = new JsonPaths(document);
         // Other checks follow a term to what it stands on. They wait until every term has an end.
         DefinitionProblem[] endless = [.. new EndlessTerm().Find(drawing)];
         var problems = endless.Length > 0 ? endless : checks.SelectMany(check => check.Find(drawing));
-        return [.. problems.Select(problem => problem with { Path = paths.Find(problem.Node, problem.Path) }).Distinct().OrderBy(problem => problem.Severity)];
+        return
+        [
+            .. problems
+                .Select(problem => problem with { Path = paths.Find(problem.Node, problem.Path) })
+                .Distinct()
+                .OrderBy(problem => problem.Severity),
+        ];
     }
 }

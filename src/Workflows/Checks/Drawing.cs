@@ -14,11 +14,30 @@ public sealed class Drawing
     public Drawing(WorkflowDocument document, CheckFacts facts)
     {
         (Definition, Document, Facts) = (document.ToDefinition(), document, facts);
-        next = Roads().Where(road => Definition.Nodes.ContainsKey(road.To)).ToLookup(road => road.From, road => road.To);
+        next = Roads()
+            .Where(road => Definition.Nodes.ContainsKey(road.To))
+            .ToLookup(road => road.From, road => road.To);
         reach = new Reach([.. Definition.Nodes.Keys], next);
-        Begins = [Definition.First, .. Definition.Interrupts.Select(interrupt => interrupt.GoTo).OfType<string>().Where(Definition.Nodes.ContainsKey).Distinct()];
-        Reachable = [.. Definition.Nodes.Keys.Where(node => Begins.Any(start => start == node || reach.Leads(start, node)))];
-        Uses = [.. Definition.Nodes.Values.SelectMany(node => node.Uses.Concat(node is HumanStep step ? Use.Scores("fields", step.Fields) : []).Select(use => (node, use is EitherUse either ? either.In(Definition) : use)))];
+        Begins =
+        [
+            Definition.First,
+            .. Definition
+                .Interrupts.Select(interrupt => interrupt.GoTo)
+                .OfType<string>()
+                .Where(Definition.Nodes.ContainsKey)
+                .Distinct(),
+        ];
+        Reachable =
+        [
+            .. Definition.Nodes.Keys.Where(node => Begins.Any(start => start == node || reach.Leads(start, node))),
+        ];
+        Uses =
+        [
+            .. Definition.Nodes.Values.SelectMany(node =>
+                node.Uses.Concat(node is HumanStep step ? Use.Scores("fields", step.Fields) : [])
+                    .Select(use => (node, use is EitherUse either ? either.In(Definition) : use))
+            ),
+        ];
         Mentions = [.. Checks.Mentions.All(this)];
     }
 
@@ -28,10 +47,15 @@ public sealed class Drawing
 
     /// <summary>Every printed paper and where it is drawn: at its step, or in the procedure's own list.</summary>
     internal IEnumerable<(string? Node, string Path, PrintedPaper Paper)> Papers =>
-    [
-        .. Steps.Where(step => step.Issues is not null).Select(step => ((string?)step.Id, "document", step.Issues!.PrintedAt(step.Id))),
-        .. Definition.Papers.Skip(Steps.Count(step => step.Issues is not null)).Index().Select(one => ((string?)null, $"papers[#{one.Index}]", one.Item)),
-    ];
+        [
+            .. Steps
+                .Where(step => step.Issues is not null)
+                .Select(step => ((string?)step.Id, "document", step.Issues!.PrintedAt(step.Id))),
+            .. Definition
+                .Papers.Skip(Steps.Count(step => step.Issues is not null))
+                .Index()
+                .Select(one => ((string?)null, $"papers[#{one.Index}]", one.Item)),
+        ];
 
     /// <summary>Nodes to which a token can come: by lines, returns, expiry, votes that are rerouted, and interrupts.</summary>
     public ImmutableHashSet<string> Reachable { get; }
@@ -46,10 +70,23 @@ public sealed class Drawing
 
     /// <summary>Every mail that a step sends.</summary>
     internal IEnumerable<(Node Node, MailUse Mail)> Mails =>
-    [
-        .. Uses.Where(one => one.Use is MailUse).Select(one => (one.Node, (MailUse)one.Use)),
-        .. Steps.SelectMany(step => step.Reminders.Select(reminder => ((Node)step, new MailUse($"reminders[{reminder.Id}].mail", $"reminders[{reminder.Id}].to", reminder.To, reminder.Subject, reminder.Body)))),
-    ];
+        [
+            .. Uses.Where(one => one.Use is MailUse).Select(one => (one.Node, (MailUse)one.Use)),
+            .. Steps.SelectMany(step =>
+                step.Reminders.Select(reminder =>
+                    (
+                        (Node)step,
+                        new MailUse(
+                            $"reminders[{reminder.Id}].mail",
+                            $"reminders[{reminder.Id}].to",
+                            reminder.To,
+                            reminder.Subject,
+                            reminder.Body
+                        )
+                    )
+                )
+            ),
+        ];
 
     internal IEnumerable<HumanStep> Steps => Definition.Nodes.Values.OfType<HumanStep>();
 
@@ -60,9 +97,11 @@ public sealed class Drawing
     internal bool CanReach(string from, string to) => reach.Leads(from, to);
 
     private IEnumerable<(string From, string To)> Roads() =>
-    [
-        .. Definition.Lines.Select(line => (line.From, line.To)),
-        .. Steps.SelectMany(step => step.Outcomes.SelectMany(outcome => outcome.ReturnsTo.Select(to => (step.Id, to)))),
-        .. Steps.Where(step => step.Reroute is not null).Select(step => (step.Id, step.Reroute!)),
-    ];
+        [
+            .. Definition.Lines.Select(line => (line.From, line.To)),
+            .. Steps.SelectMany(step =>
+                step.Outcomes.SelectMany(outcome => outcome.ReturnsTo.Select(to => (step.Id, to)))
+            ),
+            .. Steps.Where(step => step.Reroute is not null).Select(step => (step.Id, step.Reroute!)),
+        ];
 }

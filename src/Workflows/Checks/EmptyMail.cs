@@ -12,14 +12,44 @@ internal sealed class EmptyMail : DefinitionCheck
     {
         foreach (var (node, mail) in drawing.Mails)
         {
-            if (mail.To.IsEmpty) yield return Error(node.Id, mail.ToPath, $"{At(node).Vi}: thư chưa có người nhận.", $"{At(node).En}: nobody gets the mail.");
-            if (MailUse.IsBlank(mail.Subject)) yield return Error(node.Id, $"{mail.Path}.subject", $"{At(node).Vi}: thư chưa có tiêu đề.", $"{At(node).En}: the mail has no subject.");
-            if (MailUse.IsBlank(mail.Words)) yield return Error(node.Id, $"{mail.Path}.text", $"{At(node).Vi}: thư chưa có nội dung.", $"{At(node).En}: the mail has no text.");
+            if (mail.To.IsEmpty)
+                yield return Error(
+                    node.Id,
+                    mail.ToPath,
+                    $"{At(node).Vi}: thư chưa có người nhận.",
+                    $"{At(node).En}: nobody gets the mail."
+                );
+            if (MailUse.IsBlank(mail.Subject))
+                yield return Error(
+                    node.Id,
+                    $"{mail.Path}.subject",
+                    $"{At(node).Vi}: thư chưa có tiêu đề.",
+                    $"{At(node).En}: the mail has no subject."
+                );
+            if (MailUse.IsBlank(mail.Words))
+                yield return Error(
+                    node.Id,
+                    $"{mail.Path}.text",
+                    $"{At(node).Vi}: thư chưa có nội dung.",
+                    $"{At(node).En}: the mail has no text."
+                );
         }
         foreach (var (index, opening) in drawing.Definition.Start.Openings.Index())
         {
-            if (opening.Suggest is { To.IsEmpty: true }) yield return Error(null, $"start.openings[#{index}].suggest.to", "Chưa chọn ai nhận gợi ý mở hồ sơ.", "Nobody gets the suggestion to open a case.");
-            if (opening is { AlertAfter: not null, AlertTo.IsEmpty: true }) yield return Error(null, $"start.openings[#{index}].alert.to", "Chưa chọn ai được báo khi nhiều kỳ liền không nhập.", "Nobody is told when several periods have no entry.");
+            if (opening.Suggest is { To.IsEmpty: true })
+                yield return Error(
+                    null,
+                    $"start.openings[#{index}].suggest.to",
+                    "Chưa chọn ai nhận gợi ý mở hồ sơ.",
+                    "Nobody gets the suggestion to open a case."
+                );
+            if (opening is { AlertAfter: not null, AlertTo.IsEmpty: true })
+                yield return Error(
+                    null,
+                    $"start.openings[#{index}].alert.to",
+                    "Chưa chọn ai được báo khi nhiều kỳ liền không nhập.",
+                    "Nobody is told when several periods have no entry."
+                );
         }
     }
 }

@@ -18,68 +18,137 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
     {
         var ways = new Dictionary<string, IReadOnlySet<string>>();
         foreach (var (node, mail) in drawing.Mails)
-            foreach (var (path, words) in new[] { ($"{mail.Path}.subject", mail.Subject), ($"{mail.Path}.text", mail.Words) })
-                foreach (var name in words is null ? [] : Merge.References(words).Where(reference => !reference.IsRule).Select(reference => reference.Name))
-                    if (Missed(drawing, node.Id, name, ways) is { } step)
-                        yield return Warning(node.Id, path, $"{At(node).Vi}: “{Label(drawing.Definition, name).Vi}” để trống trong thư khi hồ sơ không qua bước “{step.Vi}” hoặc bước này không ghi.",
-                            $"{At(node).En}: “{Label(drawing.Definition, name).En}” is empty in the mail when the case has not gone through “{step.En}”, or nothing was given there.");
+        foreach (
+            var (path, words) in new[] { ($"{mail.Path}.subject", mail.Subject), ($"{mail.Path}.text", mail.Words) }
+        )
+        foreach (
+            var name in words is null
+                ? []
+                : Merge.References(words).Where(reference => !reference.IsRule).Select(reference => reference.Name)
+        )
+            if (Missed(drawing, node.Id, name, ways) is { } step)
+                yield return Warning(
+                    node.Id,
+                    path,
+                    $"{At(node).Vi}: “{Label(drawing.Definition, name).Vi}” để trống trong thư khi hồ sơ không qua bước “{step.Vi}” hoặc bước này không ghi.",
+                    $"{At(node).En}: “{Label(drawing.Definition, name).En}” is empty in the mail when the case has not gone through “{step.En}”, or nothing was given there."
+                );
     }
 
     /// <summary>The step without which a value is empty somewhere; null: it is always there, or no step fills it.</summary>
-    private static Text? Missed(Drawing drawing, string node, string path, Dictionary<string, IReadOnlySet<string>> ways) =>
-        Sources(drawing.Definition, Terms(drawing.Definition, path, [])).FirstOrDefault(sources => IsMissed(drawing, node, sources, ways)) is { IsDefaultOrEmpty: false } missed ? drawing.Definition[missed[0].Step].Label : null;
+    private static Text? Missed(
+        Drawing drawing,
+        string node,
+        string path,
+        Dictionary<string, IReadOnlySet<string>> ways
+    ) =>
+        Sources(drawing.Definition, Terms(drawing.Definition, path, []))
+            .FirstOrDefault(sources => IsMissed(drawing, node, sources, ways))
+            is { IsDefaultOrEmpty: false } missed
+            ? drawing.Definition[missed[0].Step].Label
+            : null;
 
     /// <summary>A field, or what a step finds. <c>Field</c> null: it is there whenever the step is done.</summary>
     private readonly record struct Filled(string Step, Field? Field);
 
     /// <summary>Paths of which one at least must be there: a term stands on all that it is computed from, but for the latest of several one is enough.</summary>
-    private static IEnumerable<ImmutableArray<string>> Terms(Definition definition, string path, ImmutableHashSet<string> asked)
+    private static IEnumerable<ImmutableArray<string>> Terms(
+        Definition definition,
+        string path,
+        ImmutableHashSet<string> asked
+    )
     {
-        if (!path.StartsWith("terms.", StringComparison.Ordinal)) return [[path]];
+        if (!path.StartsWith("terms.", StringComparison.Ordinal))
+            return
+            [
+                [path],
+            ];
         return asked.Contains(path) || !definition.Terms.TryGetValue(path[6..], out var term) ? [] : Of(term);
 
-        IEnumerable<ImmutableArray<string>> Of(Term term) => term switch
-        {
-            PathTerm one => Terms(definition, one.Path, asked.Add(path)),
-            LatestTerm several => [several.Paths],
-            Least or Greatest => [],
-            ComputedTerm computed => computed.Parts.SelectMany(Of),
-            _ => [],
-        };
+        IEnumerable<ImmutableArray<string>> Of(Term term) =>
+            term switch
+            {
+                PathTerm one => Terms(definition, one.Path, asked.Add(path)),
+                LatestTerm several => [several.Paths],
+                Least or Greatest => [],
+                ComputedTerm computed => computed.Parts.SelectMany(Of),
+                _ => [],
+            };
     }
 
     /// <summary>The steps that fill them. What nobody types (the register, the case) is left out: it says nothing about a way.</summary>
-    private static IEnumerable<ImmutableArray<Filled>> Sources(Definition definition, IEnumerable<ImmutableArray<string>> terms) =>
-        terms.Select(paths => paths.Select(path => Source(definition, path)).ToArray()).Where(found => found.All(one => one is not null)).Select(found => found.Select(one => one!.Value).ToImmutableArray());
+    private static IEnumerable<ImmutableArray<Filled>> Sources(
+        Definition definition,
+        IEnumerable<ImmutableArray<string>> terms
+    ) =>
+        terms
+            .Select(paths => paths.Select(path => Source(definition, path)).ToArray())
+            .Where(found => found.All(one => one is not null))
+            .Select(found => found.Select(one => one!.Value).ToImmutableArray());
 
     private static Filled? Source(Definition definition, string path)
     {
-        if (path.Split('.') is not [var head, var rest, ..]) return null;
+        if (path.Split('.') is not [var head, var rest, ..])
+            return null;
         if (head == "document")
-            return definition.Nodes.Values.OfType<HumanStep>().Where(step => step.Issues is { } paper && path.StartsWith($"document.{paper.Code}.", StringComparison.Ordinal)).ToArray() is [var issues] ? new(issues.Id, null) : null;
+            return
+                definition
+                    .Nodes.Values.OfType<HumanStep>()
+                    .Where(step =>
+                        step.Issues is { } paper && path.StartsWith($"document.{paper.Code}.", StringComparison.Ordinal)
+                    )
+                    .ToArray()
+                    is [var issues]
+                ? new(issues.Id, null)
+                : null;
         return definition.Nodes.GetValueOrDefault(head) is HumanStep filled ? new(filled.Id, filled.Field(rest)) : null;
     }
 
-    private static bool IsMissed(Drawing drawing, string node, ImmutableArray<Filled> sources, Dictionary<string, IReadOnlySet<string>> ways)
+    private static bool IsMissed(
+        Drawing drawing,
+        string node,
+        ImmutableArray<Filled> sources,
+        Dictionary<string, IReadOnlySet<string>> ways
+    )
     {
-        if (sources.Any(source => source.Step == node)) return false;
-        var key = string.Join(' ', sources.Select(source => $"{source.Step}.{source.Field?.Id}").Order(StringComparer.Ordinal));
+        if (sources.Any(source => source.Step == node))
+            return false;
+        var key = string.Join(
+            ' ',
+            sources.Select(source => $"{source.Step}.{source.Field?.Id}").Order(StringComparer.Ordinal)
+        );
         if (!ways.TryGetValue(key, out var without))
-            ways[key] = without = WaysWithout.Of(drawing, (step, outcome) => sources.Any(source => source.Step == step && Fills(drawing.Definition.Step(step), source.Field, outcome)));
+            ways[key] = without = WaysWithout.Of(drawing, (step, outcome) =>
+                sources.Any(source =>
+                    source.Step == step && Fills(drawing.Definition.Step(step), source.Field, outcome)
+                )
+            );
         return without.Contains(node);
     }
 
     /// <summary>Whether who ends the step with this outcome has to give the field.</summary>
     private static bool Fills(HumanStep step, Field? field, string outcome)
     {
-        if (field is null or { Prefill: not null } || step.Parts.Any(part => part.Id != step.Parts[^1].Id && part.Fields.Contains(field))) return true;
+        if (
+            field is null or { Prefill: not null }
+            || step.Parts.Any(part => part.Id != step.Parts[^1].Id && part.Fields.Contains(field))
+        )
+            return true;
         var ends = step.Outcomes.First(one => one.Id == outcome);
-        return Holds(field.ShownWhen, otherwise: true) && (field.Required && !ends.Unfinished || Holds(field.RequiredWhen, otherwise: false));
+        return Holds(field.ShownWhen, otherwise: true)
+            && (field.Required && !ends.Unfinished || Holds(field.RequiredWhen, otherwise: false));
 
         // a question about the form says nothing for sure
-        bool Holds(Condition? asked, bool otherwise) => asked is null ? otherwise : HumanStep.IsOfOutcome(asked) && asked.Holds(new FormValues(step, outcome, null!));
+        bool Holds(Condition? asked, bool otherwise) =>
+            asked is null
+                ? otherwise
+                : HumanStep.IsOfOutcome(asked) && asked.Holds(new FormValues(step, outcome, null!));
     }
 
     private static Text Label(Definition definition, string path) =>
-        path.Split('.') is [var head, var rest, ..] && definition.Nodes.GetValueOrDefault(head) is HumanStep step && step.Field(rest) is { } field ? field.Label : new(path);
+        path.Split('.') is [var head, var rest, ..]
+        && definition.Nodes.GetValueOrDefault(head) is HumanStep step
+        && step.Field(rest) is { } field
+            ? field.Label
+            : new(path);
 }

@@ -16,21 +16,32 @@ internal sealed class EndlessTerm : DefinitionCheck
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var definition = drawing.Definition;
-        var named = definition.Terms.ToDictionary(pair => pair.Key, pair => definition.TermsNamedBy(pair.Value).ToArray());
+        var named = definition.Terms.ToDictionary(
+            pair => pair.Key,
+            pair => definition.TermsNamedBy(pair.Value).ToArray()
+        );
         var costs = Costs(named);
         foreach (var cycle in Cycles(named, costs))
         {
             var chain = string.Join(" → ", cycle.Append(cycle[0]).Select(name => $"“{name}”"));
-            yield return Error(null, $"terms.{cycle[0]}",
+            yield return Error(
+                null,
+                $"terms.{cycle[0]}",
                 $"Cách tính “{cycle[0]}” dựa vào chính nó: {chain}. Đề nghị bỏ một chỗ dẫn chiếu.",
-                $"The term “{cycle[0]}” is computed from itself: {chain}. Remove one of these references.");
+                $"The term “{cycle[0]}” is computed from itself: {chain}. Remove one of these references."
+            );
         }
-        var tooLarge = costs.Keys.Where(name => costs[name].IsTooHigh && !named[name].Any(part => costs[part].IsTooHigh));
+        var tooLarge = costs.Keys.Where(name =>
+            costs[name].IsTooHigh && !named[name].Any(part => costs[part].IsTooHigh)
+        );
         foreach (var name in tooLarge.Order(StringComparer.Ordinal))
         {
-            yield return Error(null, $"terms.{name}",
+            yield return Error(
+                null,
+                $"terms.{name}",
                 $"Cách tính “{name}” dựa vào quá nhiều cách tính khác (tối đa {MostDepth} tầng, {MostTerms} lượt).",
-                $"The term “{name}” stands on too many others ({MostDepth} levels and {MostTerms} uses at most).");
+                $"The term “{name}” stands on too many others ({MostDepth} levels and {MostTerms} uses at most)."
+            );
         }
     }
 
@@ -42,7 +53,9 @@ internal sealed class EndlessTerm : DefinitionCheck
     /// <summary>The cost of every term that does not lead into a cycle. A chain may be thousands long, so nothing here recurses.</summary>
     private static Dictionary<string, Cost> Costs(Dictionary<string, string[]> named)
     {
-        var users = named.SelectMany(pair => pair.Value.Select(part => (Part: part, User: pair.Key))).ToLookup(use => use.Part, use => use.User);
+        var users = named
+            .SelectMany(pair => pair.Value.Select(part => (Part: part, User: pair.Key)))
+            .ToLookup(use => use.Part, use => use.User);
         var unknownParts = named.ToDictionary(pair => pair.Key, pair => pair.Value.Length);
         var ready = new Queue<string>(named.Keys.Where(name => unknownParts[name] == 0));
         var costs = new Dictionary<string, Cost>();
@@ -52,7 +65,8 @@ internal sealed class EndlessTerm : DefinitionCheck
             var terms = named[name].Sum(part => costs[part].Terms);
             costs[name] = new Cost(depth + 1, Math.Min(terms, MostTerms) + 1);
             foreach (var user in users[name])
-                if (--unknownParts[user] == 0) ready.Enqueue(user);
+                if (--unknownParts[user] == 0)
+                    ready.Enqueue(user);
         }
         return costs;
     }
@@ -71,7 +85,8 @@ internal sealed class EndlessTerm : DefinitionCheck
                 name = named[name].First(part => !costs.ContainsKey(part));
             }
             var start = walk.IndexOf(name);
-            if (start >= 0) yield return walk[start..];
+            if (start >= 0)
+                yield return walk[start..];
         }
     }
 }

@@ -11,31 +11,66 @@ internal sealed class LeavesCircle : DefinitionCheck
 
     internal override bool OnlyWarns => true;
 
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) => [.. drawing.Definition.HasCircle ? Mails(drawing) : [], .. Cases(drawing)];
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+        [.. drawing.Definition.HasCircle ? Mails(drawing) : [], .. Cases(drawing)];
 
     private IEnumerable<DefinitionProblem> Mails(Drawing drawing)
     {
         IEnumerable<(string? Node, string Path, string? Ladder)> ladders =
         [
-            .. drawing.Steps.Select(step => ((string?)step.Id, "deadline.ladder", step.Deadline?.Ladder)), .. drawing.Definition.Spans.Index().Select(span => ((string?)null, $"spans[#{span.Index}].ladder", span.Item.Ladder)),
+            .. drawing.Steps.Select(step => ((string?)step.Id, "deadline.ladder", step.Deadline?.Ladder)),
+            .. drawing
+                .Definition.Spans.Index()
+                .Select(span => ((string?)null, $"spans[#{span.Index}].ladder", span.Item.Ladder)),
         ];
         foreach (var (node, path, id) in ladders)
-            if (drawing.Facts.Rule(id)?.Content is LadderRule { Ladder: var ladder } && ladder.Rungs.SelectMany(rung => rung.To).Any(to => to != "handler"))
-                yield return Warning(node, path, $"{At(drawing, node).Vi}: mốc nhắc “{id}” báo cả người không xử lý; hồ sơ này chỉ nhắc người xử lý.", $"{At(drawing, node).En}: the ladder “{id}” also tells others than who handles it; in this case only he is reminded.");
+            if (
+                drawing.Facts.Rule(id)?.Content is LadderRule { Ladder: var ladder }
+                && ladder.Rungs.SelectMany(rung => rung.To).Any(to => to != "handler")
+            )
+                yield return Warning(
+                    node,
+                    path,
+                    $"{At(drawing, node).Vi}: mốc nhắc “{id}” báo cả người không xử lý; hồ sơ này chỉ nhắc người xử lý.",
+                    $"{At(drawing, node).En}: the ladder “{id}” also tells others than who handles it; in this case only he is reminded."
+                );
 
         var handles = drawing.Steps.SelectMany(step => step.Who).SelectMany(WithOther).ToArray();
         foreach (var notice in drawing.Definition.Nodes.Values.OfType<NoticeStep>())
-            foreach (var (index, to) in notice.To.Index())
-                if (WithOther(to).Any(who => who.Members is not null || who.Every || !handles.Any(handler => (handler.Role, handler.Of, handler.Person) == (who.Role, who.Of, who.Person))))
-                    yield return Warning(notice.Id, $"to[#{index}]", $"{At(notice).Vi}: thư gửi cho người không có việc trong hồ sơ, nên sẽ không được gửi.", $"{At(notice).En}: the mail is to somebody without work in the case, so it will not be sent.");
+        foreach (var (index, to) in notice.To.Index())
+            if (
+                WithOther(to)
+                    .Any(who =>
+                        who.Members is not null
+                        || who.Every
+                        || !handles.Any(handler =>
+                            (handler.Role, handler.Of, handler.Person) == (who.Role, who.Of, who.Person)
+                        )
+                    )
+            )
+                yield return Warning(
+                    notice.Id,
+                    $"to[#{index}]",
+                    $"{At(notice).Vi}: thư gửi cho người không có việc trong hồ sơ, nên sẽ không được gửi.",
+                    $"{At(notice).En}: the mail is to somebody without work in the case, so it will not be sent."
+                );
     }
 
     private IEnumerable<DefinitionProblem> Cases(Drawing drawing)
     {
         foreach (var (index, related) in drawing.Definition.Related.Index())
-            if (drawing.Facts.Procedures?.Invoke(related.Procedure) is { } other && (other.Class.IsNeedToKnow() || drawing.Definition.HasCircle))
-                yield return Warning(null, $"related[#{index}].procedure", $"“{other.Name.Vi}”: hồ sơ chỉ người cần biết mới được xem và hồ sơ khác không hỏi nhau.", $"“{other.Name.En}”: need-to-know cases and others do not ask about each other.");
+            if (
+                drawing.Facts.Procedures?.Invoke(related.Procedure) is { } other
+                && (other.Class.IsNeedToKnow() || drawing.Definition.HasCircle)
+            )
+                yield return Warning(
+                    null,
+                    $"related[#{index}].procedure",
+                    $"“{other.Name.Vi}”: hồ sơ chỉ người cần biết mới được xem và hồ sơ khác không hỏi nhau.",
+                    $"“{other.Name.En}”: need-to-know cases and others do not ask about each other."
+                );
     }
 
-    private static IEnumerable<Who> WithOther(Who who) => who.OrElse is { } other ? WithOther(other).Prepend(who) : [who];
+    private static IEnumerable<Who> WithOther(Who who) =>
+        who.OrElse is { } other ? WithOther(other).Prepend(who) : [who];
 }

@@ -11,9 +11,19 @@ internal sealed class LoopWithoutPeople : DefinitionCheck
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var idle = drawing.Definition.Nodes.Values.Where(node => node is not HumanStep).ToDictionary(node => node.Id);
-        var next = drawing.Definition.Lines.Where(line => idle.ContainsKey(line.From) && idle.ContainsKey(line.To)).ToLookup(line => line.From, line => line.To);
-        return idle.Values.Where(node => Returns(node.Id, next)).Select(node =>
-            Error(node.Id, "", $"“{node.Label}” nằm trong một vòng lặp không có bước nào do người làm.", $"“{node.Label.En}” lies on a loop in which nobody does anything."));
+        var next = drawing
+            .Definition.Lines.Where(line => idle.ContainsKey(line.From) && idle.ContainsKey(line.To))
+            .ToLookup(line => line.From, line => line.To);
+        return idle
+            .Values.Where(node => Returns(node.Id, next))
+            .Select(node =>
+                Error(
+                    node.Id,
+                    "",
+                    $"“{node.Label}” nằm trong một vòng lặp không có bước nào do người làm.",
+                    $"“{node.Label.En}” lies on a loop in which nobody does anything."
+                )
+            );
     }
 
     private static bool Returns(string start, ILookup<string, string> next)
@@ -22,9 +32,11 @@ internal sealed class LoopWithoutPeople : DefinitionCheck
         var open = new Stack<string>(next[start]);
         while (open.TryPop(out var node))
         {
-            if (node == start) return true;
+            if (node == start)
+                return true;
             if (seen.Add(node))
-                foreach (var to in next[node]) open.Push(to);
+                foreach (var to in next[node])
+                    open.Push(to);
         }
         return false;
     }

@@ -6,10 +6,16 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>A place of a definition where something of the case is looked at. <c>Fields</c>: those of the form being completed there, which may be named without their step.</summary>
-internal sealed record Mention(string? Node, string Path, ImmutableArray<Reference> References, ImmutableArray<Field> Fields)
+internal sealed record Mention(
+    string? Node,
+    string Path,
+    ImmutableArray<Reference> References,
+    ImmutableArray<Field> Fields
+)
 {
     /// <summary>The question that looks at it; null: a value or a sentence does.</summary>
     public Condition? Asks { get; init; }
+
     /// <summary>The repeats whose rows it looks at first, outermost first.</summary>
     public ImmutableArray<string> Rows { get; init; } = [];
 }
@@ -24,119 +30,305 @@ internal static class Mentions
         ImmutableArray<Field> every = [.. drawing.Steps.SelectMany(step => step.Fields)];
         return
         [
-            .. definition.Terms.Select(pair => new Mention(null, $"terms.{pair.Key}", [.. pair.Value.References], every)),
-            .. definition.RulesOn.Index().SelectMany(bound => Of(null, $"rulesOn[#{bound.Index}].on", bound.Item.On, every)),
-            .. definition.Dossier.Index().SelectMany(line => Of(null, $"dossier[#{line.Index}].when", line.Item.When, [])),
-            .. definition.Title is { } title ? [new Mention(null, "title", [Reference.Path(title)], [])] : Array.Empty<Mention>(),
+            .. definition.Terms.Select(pair => new Mention(
+                null,
+                $"terms.{pair.Key}",
+                [.. pair.Value.References],
+                every
+            )),
+            .. definition
+                .RulesOn.Index()
+                .SelectMany(bound => Of(null, $"rulesOn[#{bound.Index}].on", bound.Item.On, every)),
+            .. definition
+                .Dossier.Index()
+                .SelectMany(line => Of(null, $"dossier[#{line.Index}].when", line.Item.When, [])),
+            .. definition.Title is { } title
+                ? [new Mention(null, "title", [Reference.Path(title)], [])]
+                : Array.Empty<Mention>(),
             .. definition.Circle is { } circle ? OfCircle(circle) : [],
             .. Posts(null, "start.who", definition.Start.Who),
-            .. definition.Start.Daily is { } daily ? Of(null, "start.daily.members", daily.Members, []).Concat(Of(null, "start.daily.on", daily.On, [])) : [],
-            .. definition.Start.Openings.Index().SelectMany(opening => OfOpening(opening.Item, $"start.openings[#{opening.Index}]")),
-            .. definition.Spans.Index().SelectMany(span => Of(null, $"spans[#{span.Index}].from", span.Item.From, StepFields(definition, span.Item.StartsAt))
-                .Concat(Of(null, $"spans[#{span.Index}].due", span.Item.Due, StepFields(definition, span.Item.StartsAt)))),
-            .. definition.Interrupts.Index().SelectMany(interrupt => OfInterrupt(interrupt.Item, $"interrupts[#{interrupt.Index}]")),
-            .. drawing.Uses.Where(one => one.Use is RuleUse).Select(one => new Mention(one.Node.Id, one.Use.Path, [.. drawing.Facts.Rule(((RuleUse)one.Use).Id)?.Content.Looks ?? []], one.Node is HumanStep step ? step.Fields : [])).Where(mention => !mention.References.IsEmpty),
-            .. definition.Nodes.Values.SelectMany(OfNode), .. drawing.Uses.SelectMany(one => OfUse(one.Node.Id, one.Use)),
+            .. definition.Start.Daily is { } daily
+                ? Of(null, "start.daily.members", daily.Members, []).Concat(Of(null, "start.daily.on", daily.On, []))
+                : [],
+            .. definition
+                .Start.Openings.Index()
+                .SelectMany(opening => OfOpening(opening.Item, $"start.openings[#{opening.Index}]")),
+            .. definition
+                .Spans.Index()
+                .SelectMany(span =>
+                    Of(null, $"spans[#{span.Index}].from", span.Item.From, StepFields(definition, span.Item.StartsAt))
+                        .Concat(
+                            Of(
+                                null,
+                                $"spans[#{span.Index}].due",
+                                span.Item.Due,
+                                StepFields(definition, span.Item.StartsAt)
+                            )
+                        )
+                ),
+            .. definition
+                .Interrupts.Index()
+                .SelectMany(interrupt => OfInterrupt(interrupt.Item, $"interrupts[#{interrupt.Index}]")),
+            .. drawing
+                .Uses.Where(one => one.Use is RuleUse)
+                .Select(one => new Mention(
+                    one.Node.Id,
+                    one.Use.Path,
+                    [.. drawing.Facts.Rule(((RuleUse)one.Use).Id)?.Content.Looks ?? []],
+                    one.Node is HumanStep step ? step.Fields : []
+                ))
+                .Where(mention => !mention.References.IsEmpty),
+            .. definition.Nodes.Values.SelectMany(OfNode),
+            .. drawing.Uses.SelectMany(one => OfUse(one.Node.Id, one.Use)),
         ];
     }
 
     private static IEnumerable<Mention> OfCircle(Circle circle) =>
-        circle.Never.Select(person => ("circle.never", person)).Concat(circle.Knows.SelectMany(known => known.Value).Select(person => ("circle.knows", person))).Select(named => new Mention(null, named.Item1, [Reference.Path(named.person)], []));
+        circle
+            .Never.Select(person => ("circle.never", person))
+            .Concat(circle.Knows.SelectMany(known => known.Value).Select(person => ("circle.knows", person)))
+            .Select(named => new Mention(null, named.Item1, [Reference.Path(named.person)], []));
 
     private static ImmutableArray<Field> StepFields(Definition definition, string? step) =>
-        step is not null && definition.Nodes.TryGetValue(step, out var node) && node is HumanStep human ? human.Fields : [];
+        step is not null && definition.Nodes.TryGetValue(step, out var node) && node is HumanStep human
+            ? human.Fields
+            : [];
 
     private static IEnumerable<Mention> OfOpening(Opening opening, string path) =>
-    [
-        .. Of(null, $"{path}.{(opening.OfOrganisations ? "organisations" : "members")}", opening.Scope, []), .. Of(null, $"{path}.planned", opening.Planned, []), .. Of(null, $"{path}.on", opening.On, []),
-        .. Of(null, $"{path}.closes", opening.Closes, []), .. opening.Once.Index().SelectMany(once => Of(null, $"{path}.once[#{once.Index}]", once.Item, [])), .. Posts(null, $"{path}.alert.to", opening.AlertTo),
-        .. opening.Suggest is { } suggest ? [new Mention(null, $"{path}.suggest", [.. Merge.References(suggest.Words)], []), .. Posts(null, $"{path}.suggest.to", suggest.To), .. suggest.Data.SelectMany(given => Of(null, $"{path}.suggest.data.{given.Key}", given.Value, []))] : Array.Empty<Mention>(),
-    ];
+        [
+            .. Of(null, $"{path}.{(opening.OfOrganisations ? "organisations" : "members")}", opening.Scope, []),
+            .. Of(null, $"{path}.planned", opening.Planned, []),
+            .. Of(null, $"{path}.on", opening.On, []),
+            .. Of(null, $"{path}.closes", opening.Closes, []),
+            .. opening.Once.Index().SelectMany(once => Of(null, $"{path}.once[#{once.Index}]", once.Item, [])),
+            .. Posts(null, $"{path}.alert.to", opening.AlertTo),
+            .. opening.Suggest is { } suggest
+                ?
+                [
+                    new Mention(null, $"{path}.suggest", [.. Merge.References(suggest.Words)], []),
+                    .. Posts(null, $"{path}.suggest.to", suggest.To),
+                    .. suggest.Data.SelectMany(given => Of(null, $"{path}.suggest.data.{given.Key}", given.Value, [])),
+                ]
+                : Array.Empty<Mention>(),
+        ];
 
     /// <summary>Fields that every interrupt has, and those drawn for it.</summary>
     public static ImmutableArray<Field> FieldsOf(Interrupt interrupt) =>
-    [
-        new("reason", FieldType.LongText, new("Lý do")), new("on", FieldType.Date, new("Ngày")), new("organisation", FieldType.Organisation, new("Nơi đến")), .. interrupt.Fields,
-    ];
+        [
+            new("reason", FieldType.LongText, new("Lý do")),
+            new("on", FieldType.Date, new("Ngày")),
+            new("organisation", FieldType.Organisation, new("Nơi đến")),
+            .. interrupt.Fields,
+        ];
 
     private static IEnumerable<Mention> OfInterrupt(Interrupt interrupt, string path)
     {
         var fields = FieldsOf(interrupt);
         return
         [
-            .. Of(null, $"{path}.when", interrupt.When, fields), .. Of(null, $"{path}.suspendsUntil", interrupt.SuspendsUntil, fields), .. Sequels(null, $"{path}.opens", interrupt.Opens, fields), .. Posts(null, $"{path}.who", interrupt.Who),
-            .. Effects(null, $"{path}.effects", interrupt.Effects, fields), .. Form(null, $"{path}.fields", interrupt.Fields, fields),
+            .. Of(null, $"{path}.when", interrupt.When, fields),
+            .. Of(null, $"{path}.suspendsUntil", interrupt.SuspendsUntil, fields),
+            .. Sequels(null, $"{path}.opens", interrupt.Opens, fields),
+            .. Posts(null, $"{path}.who", interrupt.Who),
+            .. Effects(null, $"{path}.effects", interrupt.Effects, fields),
+            .. Form(null, $"{path}.fields", interrupt.Fields, fields),
         ];
     }
 
-    private static IEnumerable<Mention> OfNode(Node node) => node switch
-    {
-        HumanStep step =>
-        [
-            .. Form(step.Id, "fields", step.Fields, step.Fields),
-            .. Posts(step.Id, "who", step.Who),
-            .. step.Outcomes.SelectMany(outcome => Of(step.Id, $"outcomes[{outcome.Id}].when", outcome.When, step.Fields)
-                .Concat(Of(step.Id, $"outcomes[{outcome.Id}].extendsHost", outcome.ExtendsHost, step.Fields)).Concat(Of(step.Id, $"outcomes[{outcome.Id}].suspendsUntil", outcome.SuspendsUntil, step.Fields))
-                .Concat(Of(step.Id, $"outcomes[{outcome.Id}].byItself", outcome.ByItself, step.Fields)).Concat(Sequels(step.Id, $"outcomes[{outcome.Id}].opens", outcome.Opens, step.Fields))),
-            .. step.Checks.SelectMany(check => Of(step.Id, $"checks[{check.Id}].that", check.That, step.Fields).Append(Merged(step.Id, $"checks[{check.Id}].vi", check.Sentence, RowsToo(step.Fields)))),
-            .. step.Deadline is { } deadline
-                ? Of(step.Id, "deadline.from", deadline.From, step.Fields).Concat(Of(step.Id, "deadline.due", deadline.Due, step.Fields))
-                    .Concat(deadline.When.Index().SelectMany(chosen => Of(step.Id, $"deadline.when[#{chosen.Index}].when", chosen.Item.When, step.Fields).Concat(Of(step.Id, $"deadline.when[#{chosen.Index}].from", chosen.Item.From, step.Fields))))
-                    .Concat(deadline.Lasts.Index().SelectMany(chosen => Of(step.Id, $"deadline.lasts[#{chosen.Index}].when", chosen.Item.When, step.Fields)))
-                : [],
-            .. Of(step.Id, "together.when", step.Together?.When, []), .. Of(step.Id, "together.group", step.Together?.Group, []), .. Of(step.Id, "together.order", step.Together?.Order, []),
-            .. (step.Together?.Same ?? []).Index().SelectMany(same => same.Item.Set.SelectMany(one => Of(step.Id, $"together.same[#{same.Index}].set.{one.Key}", one.Value, step.Fields))),
-            .. (step.Together?.Marks ?? []).SelectMany(mark => Of(step.Id, $"together.marks[{mark.Id}].when", mark.When, step.Fields)),
-            .. Effects(step.Id, "effects", step.Effects, step.Fields),
-            .. step.Reminders.Select(reminder => new Mention(step.Id, $"reminders[{reminder.Id}].rows", [Reference.Path(reminder.Rows)], step.Fields)),
-            .. step.Reminders.SelectMany(reminder => new[] { InRow(Merged(step.Id, $"reminders[{reminder.Id}].mail.subject", reminder.Subject, step.Fields), reminder.Rows), InRow(Merged(step.Id, $"reminders[{reminder.Id}].mail.text", reminder.Body, step.Fields), reminder.Rows) }),
-        ],
-        _ => [],
-    };
+    private static IEnumerable<Mention> OfNode(Node node) =>
+        node switch
+        {
+            HumanStep step =>
+            [
+                .. Form(step.Id, "fields", step.Fields, step.Fields),
+                .. Posts(step.Id, "who", step.Who),
+                .. step.Outcomes.SelectMany(outcome =>
+                    Of(step.Id, $"outcomes[{outcome.Id}].when", outcome.When, step.Fields)
+                        .Concat(Of(step.Id, $"outcomes[{outcome.Id}].extendsHost", outcome.ExtendsHost, step.Fields))
+                        .Concat(
+                            Of(step.Id, $"outcomes[{outcome.Id}].suspendsUntil", outcome.SuspendsUntil, step.Fields)
+                        )
+                        .Concat(Of(step.Id, $"outcomes[{outcome.Id}].byItself", outcome.ByItself, step.Fields))
+                        .Concat(Sequels(step.Id, $"outcomes[{outcome.Id}].opens", outcome.Opens, step.Fields))
+                ),
+                .. step.Checks.SelectMany(check =>
+                    Of(step.Id, $"checks[{check.Id}].that", check.That, step.Fields)
+                        .Append(Merged(step.Id, $"checks[{check.Id}].vi", check.Sentence, RowsToo(step.Fields)))
+                ),
+                .. step.Deadline is { } deadline
+                    ? Of(step.Id, "deadline.from", deadline.From, step.Fields)
+                        .Concat(Of(step.Id, "deadline.due", deadline.Due, step.Fields))
+                        .Concat(
+                            deadline
+                                .When.Index()
+                                .SelectMany(chosen =>
+                                    Of(step.Id, $"deadline.when[#{chosen.Index}].when", chosen.Item.When, step.Fields)
+                                        .Concat(
+                                            Of(
+                                                step.Id,
+                                                $"deadline.when[#{chosen.Index}].from",
+                                                chosen.Item.From,
+                                                step.Fields
+                                            )
+                                        )
+                                )
+                        )
+                        .Concat(
+                            deadline
+                                .Lasts.Index()
+                                .SelectMany(chosen =>
+                                    Of(step.Id, $"deadline.lasts[#{chosen.Index}].when", chosen.Item.When, step.Fields)
+                                )
+                        )
+                    : [],
+                .. Of(step.Id, "together.when", step.Together?.When, []),
+                .. Of(step.Id, "together.group", step.Together?.Group, []),
+                .. Of(step.Id, "together.order", step.Together?.Order, []),
+                .. (step.Together?.Same ?? [])
+                    .Index()
+                    .SelectMany(same =>
+                        same.Item.Set.SelectMany(one =>
+                            Of(step.Id, $"together.same[#{same.Index}].set.{one.Key}", one.Value, step.Fields)
+                        )
+                    ),
+                .. (step.Together?.Marks ?? []).SelectMany(mark =>
+                    Of(step.Id, $"together.marks[{mark.Id}].when", mark.When, step.Fields)
+                ),
+                .. Effects(step.Id, "effects", step.Effects, step.Fields),
+                .. step.Reminders.Select(reminder => new Mention(
+                    step.Id,
+                    $"reminders[{reminder.Id}].rows",
+                    [Reference.Path(reminder.Rows)],
+                    step.Fields
+                )),
+                .. step.Reminders.SelectMany(reminder =>
+                    new[]
+                    {
+                        InRow(
+                            Merged(step.Id, $"reminders[{reminder.Id}].mail.subject", reminder.Subject, step.Fields),
+                            reminder.Rows
+                        ),
+                        InRow(
+                            Merged(step.Id, $"reminders[{reminder.Id}].mail.text", reminder.Body, step.Fields),
+                            reminder.Rows
+                        ),
+                    }
+                ),
+            ],
+            _ => [],
+        };
 
     /// <summary>What the kind's own properties look at.</summary>
-    private static IEnumerable<Mention> OfUse(string node, Use use) => use switch
-    {
-        LookUse seen => [new Mention(node, seen.Path, seen.References, seen.Beside) { Asks = seen.Asks }],
-        PostsUse posts => Posts(node, posts.Path, posts.Who).Select(mention => posts.Each is { } rows ? InRow(mention, rows) : mention),
-        _ => [],
-    };
+    private static IEnumerable<Mention> OfUse(string node, Use use) =>
+        use switch
+        {
+            LookUse seen => [new Mention(node, seen.Path, seen.References, seen.Beside) { Asks = seen.Asks }],
+            PostsUse posts => Posts(node, posts.Path, posts.Who)
+                .Select(mention => posts.Each is { } rows ? InRow(mention, rows) : mention),
+            _ => [],
+        };
 
     /// <summary>A sentence about a row names the fields of the row alone.</summary>
-    private static ImmutableArray<Field> RowsToo(ImmutableArray<Field> fields) => [.. fields, .. fields.SelectMany(field => field.Fields)];
+    private static ImmutableArray<Field> RowsToo(ImmutableArray<Field> fields) =>
+        [.. fields, .. fields.SelectMany(field => field.Fields)];
 
-    private static Mention InRow(Mention mention, string repeat) => mention with { References = [.. mention.References.Select(reference => reference.Inside(repeat))], Rows = mention.Rows.Insert(0, repeat) };
+    private static Mention InRow(Mention mention, string repeat) =>
+        mention with
+        {
+            References = [.. mention.References.Select(reference => reference.Inside(repeat))],
+            Rows = mention.Rows.Insert(0, repeat),
+        };
 
-    private static Mention Merged(string node, string path, Text? text, ImmutableArray<Field> fields) => new(node, path, [.. text is null ? [] : Merge.References(text)], fields);
+    private static Mention Merged(string node, string path, Text? text, ImmutableArray<Field> fields) =>
+        new(node, path, [.. text is null ? [] : Merge.References(text)], fields);
 
-    private static IEnumerable<Mention> Form(string? node, string path, IEnumerable<Field> fields, ImmutableArray<Field> form) =>
-        fields.SelectMany(field => (IEnumerable<Mention>)
-        [
-            .. Of(node, $"{path}[{field.Id}].requiredWhen", field.RequiredWhen, form), .. Of(node, $"{path}[{field.Id}].shownWhen", field.ShownWhen, form),
-            .. Of(node, $"{path}[{field.Id}].prefill", field.Prefill, form), .. Of(node, $"{path}[{field.Id}].example", field.Example, form),
-            .. field.NotBefore.SelectMany(term => Of(node, $"{path}[{field.Id}].notBefore", term, form)), .. field.NotAfter.SelectMany(term => Of(node, $"{path}[{field.Id}].notAfter", term, form)),
-            .. field.OptionsFrom is { } from && from.Contains('.', StringComparison.Ordinal) ? [new Mention(node, $"{path}[{field.Id}].optionsFrom", [RuleChoices.RuleOf(from) is { } rule ? Reference.Rule(rule) : Reference.Path(from)], form)] : Array.Empty<Mention>(),
-            .. Form(node, $"{path}[{field.Id}].fields", field.Fields, [.. field.Fields, .. form]),
-        ]);
+    private static IEnumerable<Mention> Form(
+        string? node,
+        string path,
+        IEnumerable<Field> fields,
+        ImmutableArray<Field> form
+    ) =>
+        fields.SelectMany(field =>
+            (IEnumerable<Mention>)
+                [
+                    .. Of(node, $"{path}[{field.Id}].requiredWhen", field.RequiredWhen, form),
+                    .. Of(node, $"{path}[{field.Id}].shownWhen", field.ShownWhen, form),
+                    .. Of(node, $"{path}[{field.Id}].prefill", field.Prefill, form),
+                    .. Of(node, $"{path}[{field.Id}].example", field.Example, form),
+                    .. field.NotBefore.SelectMany(term => Of(node, $"{path}[{field.Id}].notBefore", term, form)),
+                    .. field.NotAfter.SelectMany(term => Of(node, $"{path}[{field.Id}].notAfter", term, form)),
+                    .. field.OptionsFrom is { } from && from.Contains('.', StringComparison.Ordinal)
+                        ?
+                        [
+                            new Mention(
+                                node,
+                                $"{path}[{field.Id}].optionsFrom",
+                                [RuleChoices.RuleOf(from) is { } rule ? Reference.Rule(rule) : Reference.Path(from)],
+                                form
+                            ),
+                        ]
+                        : Array.Empty<Mention>(),
+                    .. Form(node, $"{path}[{field.Id}].fields", field.Fields, [.. field.Fields, .. form]),
+                ]
+        );
 
-    private static IEnumerable<Mention> Effects(string? node, string path, ImmutableArray<Effect> effects, ImmutableArray<Field> fields) => effects.Index().SelectMany(effect =>
-        effect.Item.Values.SelectMany(value => Of(node, $"{path}[#{effect.Index}].{value.Key}", value.Value, fields)).Concat(Of(node, $"{path}[#{effect.Index}].when", effect.Item.When, fields))
-            .Select(mention => effect.Item.Each is { } rows ? InRow(mention, rows) : mention));
+    private static IEnumerable<Mention> Effects(
+        string? node,
+        string path,
+        ImmutableArray<Effect> effects,
+        ImmutableArray<Field> fields
+    ) =>
+        effects
+            .Index()
+            .SelectMany(effect =>
+                effect
+                    .Item.Values.SelectMany(value =>
+                        Of(node, $"{path}[#{effect.Index}].{value.Key}", value.Value, fields)
+                    )
+                    .Concat(Of(node, $"{path}[#{effect.Index}].when", effect.Item.When, fields))
+                    .Select(mention => effect.Item.Each is { } rows ? InRow(mention, rows) : mention)
+            );
 
-    private static IEnumerable<Mention> Sequels(string? node, string path, ImmutableArray<Sequel> all, ImmutableArray<Field> fields) => all.Index().SelectMany(one =>
-        Of(node, $"{path}[#{one.Index}].when", one.Item.When, fields).Concat(Of(node, $"{path}[#{one.Index}].of", one.Item.Of, fields))
-            .Concat(one.Item.Data.SelectMany(given => Of(node, $"{path}[#{one.Index}].data.{given.Key}", given.Value, fields)))
-            .Select(mention => one.Item.Each is { } rows ? InRow(mention, rows) : mention));
+    private static IEnumerable<Mention> Sequels(
+        string? node,
+        string path,
+        ImmutableArray<Sequel> all,
+        ImmutableArray<Field> fields
+    ) =>
+        all.Index()
+            .SelectMany(one =>
+                Of(node, $"{path}[#{one.Index}].when", one.Item.When, fields)
+                    .Concat(Of(node, $"{path}[#{one.Index}].of", one.Item.Of, fields))
+                    .Concat(
+                        one.Item.Data.SelectMany(given =>
+                            Of(node, $"{path}[#{one.Index}].data.{given.Key}", given.Value, fields)
+                        )
+                    )
+                    .Select(mention => one.Item.Each is { } rows ? InRow(mention, rows) : mention)
+            );
 
-    private static IEnumerable<Mention> Posts(string? node, string path, ImmutableArray<Who> all) => all.Index().SelectMany(who => Posts(node, $"{path}[#{who.Index}]", who.Item));
+    private static IEnumerable<Mention> Posts(string? node, string path, ImmutableArray<Who> all) =>
+        all.Index().SelectMany(who => Posts(node, $"{path}[#{who.Index}]", who.Item));
 
     private static IEnumerable<Mention> Posts(string? node, string path, Who who) =>
-    [
-        .. who.Person is { } person ? [new Mention(node, $"{path}.person", [Reference.Path(person)], [])] : Array.Empty<Mention>(),
-        .. who.Of is { } of && Places.IsPath(of) ? [new Mention(node, $"{path}.of", [Reference.Path(of)], [])] : Array.Empty<Mention>(),
-        .. Of(node, $"{path}.when", who.When, []), .. who.OrElse is { } other ? Posts(node, $"{path}.orElse", other) : [],
-    ];
+        [
+            .. who.Person is { } person
+                ? [new Mention(node, $"{path}.person", [Reference.Path(person)], [])]
+                : Array.Empty<Mention>(),
+            .. who.Of is { } of && Places.IsPath(of)
+                ? [new Mention(node, $"{path}.of", [Reference.Path(of)], [])]
+                : Array.Empty<Mention>(),
+            .. Of(node, $"{path}.when", who.When, []),
+            .. who.OrElse is { } other ? Posts(node, $"{path}.orElse", other) : [],
+        ];
 
-    private static IEnumerable<Mention> Of(string? node, string path, Term? term, ImmutableArray<Field> fields) => term is null ? [] : [new Mention(node, path, [.. term.References], fields)];
-    private static IEnumerable<Mention> Of(string? node, string path, Condition? condition, ImmutableArray<Field> fields) => condition is null ? [] : [new Mention(node, path, [.. condition.References], fields) { Asks = condition }];
+    private static IEnumerable<Mention> Of(string? node, string path, Term? term, ImmutableArray<Field> fields) =>
+        term is null ? [] : [new Mention(node, path, [.. term.References], fields)];
+
+    private static IEnumerable<Mention> Of(
+        string? node,
+        string path,
+        Condition? condition,
+        ImmutableArray<Field> fields
+    ) => condition is null ? [] : [new Mention(node, path, [.. condition.References], fields) { Asks = condition }];
 }

@@ -9,16 +9,31 @@ internal static class NamedField
 {
     /// <param name="rows">the repeats whose rows are looked at there, outermost first</param>
     /// <returns>null: it names something else, or a field that several forms have</returns>
-    public static Field? Find(Definition definition, Mention mention, string path, ImmutableArray<string> rows) => Find(definition, mention, path, rows, []);
+    public static Field? Find(Definition definition, Mention mention, string path, ImmutableArray<string> rows) =>
+        Find(definition, mention, path, rows, []);
 
-    private static Field? Find(Definition definition, Mention mention, string path, ImmutableArray<string> rows, ImmutableHashSet<string> terms)
+    private static Field? Find(
+        Definition definition,
+        Mention mention,
+        string path,
+        ImmutableArray<string> rows,
+        ImmutableHashSet<string> terms
+    )
     {
         if (path.StartsWith("terms.", StringComparison.Ordinal))
-            return !terms.Contains(path) && definition.Terms.TryGetValue(path[6..], out var term) && term is PathTerm same ? Find(definition, mention, same.Path, rows, terms.Add(path)) : null;
+            return
+                !terms.Contains(path) && definition.Terms.TryGetValue(path[6..], out var term) && term is PathTerm same
+                ? Find(definition, mention, same.Path, rows, terms.Add(path))
+                : null;
         var names = path.StartsWith("row.", StringComparison.Ordinal) ? path[4..].Split('.') : path.Split('.');
         foreach (var repeat in rows.Reverse())
-            if (Find(definition, mention, repeat, [], terms) is { Type: FieldType.Repeat } around && Inside(around.Fields, names) is { } column) return column;
-        return Inside(mention.Fields, names) ?? (names.Length > 1 ? Inside(FormOf(definition, names[0]), names.AsSpan(1)) : null);
+            if (
+                Find(definition, mention, repeat, [], terms) is { Type: FieldType.Repeat } around
+                && Inside(around.Fields, names) is { } column
+            )
+                return column;
+        return Inside(mention.Fields, names)
+            ?? (names.Length > 1 ? Inside(FormOf(definition, names[0]), names.AsSpan(1)) : null);
     }
 
     private static Field? Inside(ImmutableArray<Field> fields, ReadOnlySpan<string> names)
@@ -26,12 +41,16 @@ internal static class NamedField
         Field? found = null;
         foreach (var name in names)
         {
-            if ((found = fields.FirstOrDefault(field => field.Id == name)) is null) return null;
+            if ((found = fields.FirstOrDefault(field => field.Id == name)) is null)
+                return null;
             fields = found.Fields;
         }
         return found;
     }
 
     private static ImmutableArray<Field> FormOf(Definition definition, string step) =>
-        definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields : definition.Interrupts.FirstOrDefault(interrupt => interrupt.Id == step) is { } interrupt ? Mentions.FieldsOf(interrupt) : [];
+        definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields
+        : definition.Interrupts.FirstOrDefault(interrupt => interrupt.Id == step) is { } interrupt
+            ? Mentions.FieldsOf(interrupt)
+        : [];
 }

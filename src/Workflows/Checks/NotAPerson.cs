@@ -9,17 +9,33 @@ internal sealed class NotAPerson : DefinitionCheck
     public override string Id => "not-a-person";
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        drawing.Uses.Where(one => one.Use is MemberUse { Of: var path } && TypeOf(drawing, path) is not (null or RecordPath.Member)).Select(one => (one.Node, Use: (MemberUse)one.Use))
-            .Select(one => Error(one.Node.Id, one.Use.Path, $"{At(one.Node).Vi}: “{one.Use.Of}” không phải là một đảng viên.", $"{At(one.Node).En}: “{one.Use.Of}” is no member."));
+        drawing
+            .Uses.Where(one =>
+                one.Use is MemberUse { Of: var path } && TypeOf(drawing, path) is not (null or RecordPath.Member)
+            )
+            .Select(one => (one.Node, Use: (MemberUse)one.Use))
+            .Select(one =>
+                Error(
+                    one.Node.Id,
+                    one.Use.Path,
+                    $"{At(one.Node).Vi}: “{one.Use.Of}” không phải là một đảng viên.",
+                    $"{At(one.Node).En}: “{one.Use.Of}” is no member."
+                )
+            );
 
     /// <summary>What a path holds; null: nobody knows such a path, which is said elsewhere.</summary>
     private static string? TypeOf(Drawing drawing, string path)
     {
-        if (SystemPaths.Find(path, drawing.Facts.Known.Roles) is { } system) return system.Type;
+        if (SystemPaths.Find(path, drawing.Facts.Known.Roles) is { } system)
+            return system.Type;
         var names = path.Split('.');
         var fields = drawing.Definition.Nodes.GetValueOrDefault(names[0]) is HumanStep step ? step.Fields : [];
         Field? found = null;
-        foreach (var name in names.Skip(1)) (found, fields) = (fields.FirstOrDefault(field => field.Id == name), fields.FirstOrDefault(field => field.Id == name)?.Fields ?? []);
+        foreach (var name in names.Skip(1))
+            (found, fields) = (
+                fields.FirstOrDefault(field => field.Id == name),
+                fields.FirstOrDefault(field => field.Id == name)?.Fields ?? []
+            );
         return found is null ? null : FormReading.NameOf(found.Type);
     }
 }

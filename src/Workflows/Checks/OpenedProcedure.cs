@@ -12,37 +12,110 @@ internal sealed class OpenedProcedure : DefinitionCheck
     public override string Id => "opened-procedure";
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-    [
-        .. drawing.Definition.Nodes.Values.Where(node => node.Campaign is not null).SelectMany(node => Find(drawing, node, node.Campaign!)),
-        .. drawing.Steps.SelectMany(step => step.Outcomes.SelectMany(outcome => Sequels(drawing, step.Id, $"outcomes[{outcome.Id}].opens", outcome.Opens))),
-        .. drawing.Definition.Interrupts.Index().SelectMany(one => Sequels(drawing, null, $"interrupts[#{one.Index}].opens", one.Item.Opens)),
-    ];
+        [
+            .. drawing
+                .Definition.Nodes.Values.Where(node => node.Campaign is not null)
+                .SelectMany(node => Find(drawing, node, node.Campaign!)),
+            .. drawing.Steps.SelectMany(step =>
+                step.Outcomes.SelectMany(outcome =>
+                    Sequels(drawing, step.Id, $"outcomes[{outcome.Id}].opens", outcome.Opens)
+                )
+            ),
+            .. drawing
+                .Definition.Interrupts.Index()
+                .SelectMany(one => Sequels(drawing, null, $"interrupts[#{one.Index}].opens", one.Item.Opens)),
+        ];
 
-    private IEnumerable<DefinitionProblem> Sequels(Drawing drawing, string? node, string path, ImmutableArray<Sequel> opens) => drawing.Facts.Procedures is not { } latest ? [] : opens.Index().SelectMany(one =>
-        // a case may call for the next one of its own procedure
-        (one.Item.Procedure == drawing.Definition.Id ? drawing.Definition : latest(one.Item.Procedure)) is not { } opened ? [NotPublished(drawing, node, $"{path}[#{one.Index}].procedure", one.Item.Procedure)] : Unasked(drawing, node, $"{path}[#{one.Index}]", opened, one.Item.Data.Keys));
+    private IEnumerable<DefinitionProblem> Sequels(
+        Drawing drawing,
+        string? node,
+        string path,
+        ImmutableArray<Sequel> opens
+    ) =>
+        drawing.Facts.Procedures is not { } latest
+            ? []
+            : opens
+                .Index()
+                .SelectMany(one =>
+                    // a case may call for the next one of its own procedure
+                    (one.Item.Procedure == drawing.Definition.Id ? drawing.Definition : latest(one.Item.Procedure))
+                        is not { } opened
+                        ? [NotPublished(drawing, node, $"{path}[#{one.Index}].procedure", one.Item.Procedure)]
+                        : Unasked(drawing, node, $"{path}[#{one.Index}]", opened, one.Item.Data.Keys)
+                );
 
     private DefinitionProblem NotPublished(Drawing drawing, string? node, string path, string procedure) =>
-        Error(node, path, $"{At(drawing, node).Vi}: quy trình “{procedure}” chưa được công bố.", $"{At(drawing, node).En}: the procedure “{procedure}” is not published.");
+        Error(
+            node,
+            path,
+            $"{At(drawing, node).Vi}: quy trình “{procedure}” chưa được công bố.",
+            $"{At(drawing, node).En}: the procedure “{procedure}” is not published."
+        );
 
     /// <summary>What is given to fields that the first form does not have.</summary>
-    private IEnumerable<DefinitionProblem> Unasked(Drawing drawing, string? node, string path, Definition opened, IEnumerable<string> given) => FirstForm(opened) is not { } form ? [] : given.Where(field => form.Field(field) is null)
-        .Select(field => Error(node, $"{path}.data.{field}", $"{At(drawing, node).Vi}: biểu mẫu đầu của “{opened.Name.Vi}” không có mục “{field}”.", $"{At(drawing, node).En}: the first form of “{opened.Name.En}” has no field “{field}”."));
+    private IEnumerable<DefinitionProblem> Unasked(
+        Drawing drawing,
+        string? node,
+        string path,
+        Definition opened,
+        IEnumerable<string> given
+    ) =>
+        FirstForm(opened) is not { } form
+            ? []
+            : given
+                .Where(field => form.Field(field) is null)
+                .Select(field =>
+                    Error(
+                        node,
+                        $"{path}.data.{field}",
+                        $"{At(drawing, node).Vi}: biểu mẫu đầu của “{opened.Name.Vi}” không có mục “{field}”.",
+                        $"{At(drawing, node).En}: the first form of “{opened.Name.En}” has no field “{field}”."
+                    )
+                );
 
     private IEnumerable<DefinitionProblem> Find(Drawing drawing, Node node, Campaign campaign)
     {
         if (campaign is { Waits: Campaign.All, Until: null })
-            yield return Warning(node.Id, "until", $"{At(node).Vi} chờ tất cả mà không có ngày kết thúc; một hồ sơ bỏ quên sẽ giữ lại cả đợt.", $"{At(node).En} waits for all and has no last day: one forgotten case holds up the whole.");
-        foreach (var (path, of) in campaign.Milestones.Select(one => ($"milestones[{one.Id}].of", one.Of)).Concat(campaign.Results.Select(one => ($"results[{one.Id}].of", one.Of))))
-            if (of is not null && campaign.Opens.All(opens => opens.Procedure != of)) yield return Error(node.Id, path, $"{At(node).Vi} không mở quy trình “{of}”.", $"{At(node).En} does not open “{of}”.");
-        if (campaign.Noted is { } noted && (RecordKinds.Find(noted.Record) is not { } kind || kind.Values.All(value => value.Id != noted.Reason)))
-            yield return Error(node.Id, "noted", $"{At(node).Vi}: loại ghi nhận “{noted.Record}” không có giá trị “{noted.Reason}”.", $"{At(node).En}: no kind of record “{noted.Record}” has a value “{noted.Reason}”.");
-        if (drawing.Facts.Procedures is not { } latest) yield break;
+            yield return Warning(
+                node.Id,
+                "until",
+                $"{At(node).Vi} chờ tất cả mà không có ngày kết thúc; một hồ sơ bỏ quên sẽ giữ lại cả đợt.",
+                $"{At(node).En} waits for all and has no last day: one forgotten case holds up the whole."
+            );
+        foreach (
+            var (path, of) in campaign
+                .Milestones.Select(one => ($"milestones[{one.Id}].of", one.Of))
+                .Concat(campaign.Results.Select(one => ($"results[{one.Id}].of", one.Of)))
+        )
+            if (of is not null && campaign.Opens.All(opens => opens.Procedure != of))
+                yield return Error(
+                    node.Id,
+                    path,
+                    $"{At(node).Vi} không mở quy trình “{of}”.",
+                    $"{At(node).En} does not open “{of}”."
+                );
+        if (
+            campaign.Noted is { } noted
+            && (RecordKinds.Find(noted.Record) is not { } kind || kind.Values.All(value => value.Id != noted.Reason))
+        )
+            yield return Error(
+                node.Id,
+                "noted",
+                $"{At(node).Vi}: loại ghi nhận “{noted.Record}” không có giá trị “{noted.Reason}”.",
+                $"{At(node).En}: no kind of record “{noted.Record}” has a value “{noted.Reason}”."
+            );
+        if (drawing.Facts.Procedures is not { } latest)
+            yield break;
         foreach (var (index, opens) in campaign.Opens.Index())
         {
             if (opens.Procedure == drawing.Definition.Id)
             {
-                yield return Error(node.Id, $"opens[#{index}].procedure", $"{At(node).Vi} mở chính quy trình này.", $"{At(node).En} opens this very procedure.");
+                yield return Error(
+                    node.Id,
+                    $"opens[#{index}].procedure",
+                    $"{At(node).Vi} mở chính quy trình này.",
+                    $"{At(node).En} opens this very procedure."
+                );
                 continue;
             }
             if ((opens.Drawn ?? latest(opens.Procedure)) is not { } opened)
@@ -50,10 +123,24 @@ internal sealed class OpenedProcedure : DefinitionCheck
                 yield return NotPublished(drawing, node.Id, $"opens[#{index}].procedure", opens.Procedure);
                 continue;
             }
-            foreach (var problem in Unasked(drawing, node.Id, $"opens[#{index}]", opened, opens.Data.Keys)) yield return problem;
-            foreach (var problem in Milestones(node, campaign, opened)) yield return problem;
-            foreach (var (column, path) in campaign.Table?.Columns.SelectMany(column => new[] { column.Of, column.Typed }.Distinct().Select(path => (column, path))).Where(one => !IsFilled(one.path, opened, drawing.Facts.Known.Roles)) ?? [])
-                yield return Error(node.Id, $"table.columns[{column.Id}].{(path == column.Of ? "of" : "typed")}", $"{At(node).Vi}: “{opened.Name.Vi}” không có “{path}”.", $"{At(node).En}: “{opened.Name.En}” has no “{path}”.");
+            foreach (var problem in Unasked(drawing, node.Id, $"opens[#{index}]", opened, opens.Data.Keys))
+                yield return problem;
+            foreach (var problem in Milestones(node, campaign, opened))
+                yield return problem;
+            foreach (
+                var (column, path) in campaign
+                    .Table?.Columns.SelectMany(column =>
+                        new[] { column.Of, column.Typed }.Distinct().Select(path => (column, path))
+                    )
+                    .Where(one => !IsFilled(one.path, opened, drawing.Facts.Known.Roles))
+                    ?? []
+            )
+                yield return Error(
+                    node.Id,
+                    $"table.columns[{column.Id}].{(path == column.Of ? "of" : "typed")}",
+                    $"{At(node).Vi}: “{opened.Name.Vi}” không có “{path}”.",
+                    $"{At(node).En}: “{opened.Name.En}” has no “{path}”."
+                );
         }
     }
 
@@ -63,23 +150,63 @@ internal sealed class OpenedProcedure : DefinitionCheck
         foreach (var milestone in campaign.Milestones.Where(milestone => Campaign.IsOf(milestone.Of, opened.Id)))
         {
             foreach (var reached in milestone.Reached.Where(reached => !Exists(opened, reached)))
-                yield return Error(node.Id, $"milestones[{milestone.Id}].reached", $"{At(node).Vi}: “{opened.Name.Vi}” không có bước “{reached}”.", $"{At(node).En}: “{opened.Name.En}” has no step “{reached}”.");
-            if (milestone.Reached.Select(reached => reached.Split('.')[0]).FirstOrDefault(opened.Nodes.ContainsKey) is not { } step) continue;
-            if (before is not null && before != step && opened.Map.Leads(step, before) && !opened.Map.Leads(before, step))
-                yield return Warning(node.Id, $"milestones[{milestone.Id}]", $"{At(node).Vi}: mốc “{milestone.Label.Vi}” đạt trước mốc đứng trên nó.", $"{At(node).En}: “{milestone.Label.En}” is reached before the milestone above it.");
+                yield return Error(
+                    node.Id,
+                    $"milestones[{milestone.Id}].reached",
+                    $"{At(node).Vi}: “{opened.Name.Vi}” không có bước “{reached}”.",
+                    $"{At(node).En}: “{opened.Name.En}” has no step “{reached}”."
+                );
+            if (
+                milestone.Reached.Select(reached => reached.Split('.')[0]).FirstOrDefault(opened.Nodes.ContainsKey)
+                is not { } step
+            )
+                continue;
+            if (
+                before is not null
+                && before != step
+                && opened.Map.Leads(step, before)
+                && !opened.Map.Leads(before, step)
+            )
+                yield return Warning(
+                    node.Id,
+                    $"milestones[{milestone.Id}]",
+                    $"{At(node).Vi}: mốc “{milestone.Label.Vi}” đạt trước mốc đứng trên nó.",
+                    $"{At(node).En}: “{milestone.Label.En}” is reached before the milestone above it."
+                );
             before = step;
         }
     }
 
-    private static bool IsFilled(string path, Definition opened, Organisations.Roles roles) => SystemPaths.Find(path, roles) is not null
-        || path.Split('.', 2) is [var step, var field] && (step == "terms" ? opened.Terms.ContainsKey(field) : opened.Nodes.GetValueOrDefault(step) is HumanStep human && human.Field(field) is not null);
+    private static bool IsFilled(string path, Definition opened, Organisations.Roles roles) =>
+        SystemPaths.Find(path, roles) is not null
+        || path.Split('.', 2) is [var step, var field]
+            && (
+                step == "terms"
+                    ? opened.Terms.ContainsKey(field)
+                    : opened.Nodes.GetValueOrDefault(step) is HumanStep human && human.Field(field) is not null
+            );
 
-    private static bool Exists(Definition opened, string reached) => (reached.StartsWith(Milestone.Opened, StringComparison.Ordinal) ? [reached[Milestone.Opened.Length..]] : reached.Split('.')) is [var step, .. var rest] && opened.Nodes.GetValueOrDefault(step) is HumanStep human && (rest is not [var outcome] || human.Outcome(outcome) is not null);
+    private static bool Exists(Definition opened, string reached) =>
+        (
+            reached.StartsWith(Milestone.Opened, StringComparison.Ordinal)
+                ? [reached[Milestone.Opened.Length..]]
+                : reached.Split('.')
+        )
+            is [var step, .. var rest]
+        && opened.Nodes.GetValueOrDefault(step) is HumanStep human
+        && (rest is not [var outcome] || human.Outcome(outcome) is not null);
 
     private static HumanStep? FirstForm(Definition opened)
     {
         var node = opened[opened.First];
-        for (var steps = 0; node is not HumanStep && opened.Map.Onward(node.Id).FirstOrDefault() is { } next && steps < opened.Nodes.Count; steps++) node = opened[next];
+        for (
+            var steps = 0;
+            node is not HumanStep
+                && opened.Map.Onward(node.Id).FirstOrDefault() is { } next
+                && steps < opened.Nodes.Count;
+            steps++
+        )
+            node = opened[next];
         return node as HumanStep;
     }
 }

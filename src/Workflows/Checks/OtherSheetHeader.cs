@@ -10,12 +10,25 @@ internal sealed class OtherSheetHeader : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
-        var header = drawing.Facts.Sheets.Where(one => one.Procedure != drawing.Definition.Id).Select(one => one.Sheet).GroupBy(sheet => sheet.Sheet).ToDictionary(same => same.Key, same => same.First().Header);
+        var header = drawing
+            .Facts.Sheets.Where(one => one.Procedure != drawing.Definition.Id)
+            .Select(one => one.Sheet)
+            .GroupBy(sheet => sheet.Sheet)
+            .ToDictionary(same => same.Key, same => same.First().Header);
         foreach (var step in drawing.Steps)
         {
-            if (step.Together is not { } together || header.TryAdd(together.Sheet, together.Header) || header[together.Sheet].ToImmutableHashSet().SetEquals(together.Header)) continue;
-            yield return Error(step.Id, "together.header", $"{At(step).Vi}: phần ghi một lần của phiếu chung “{together.Sheet}” phải giống các bước khác ({string.Join(", ", header[together.Sheet])}).",
-                $"{At(step).En}: what is typed once on the shared sheet “{together.Sheet}” must be the same as at its other steps ({string.Join(", ", header[together.Sheet])}).");
+            if (
+                step.Together is not { } together
+                || header.TryAdd(together.Sheet, together.Header)
+                || header[together.Sheet].ToImmutableHashSet().SetEquals(together.Header)
+            )
+                continue;
+            yield return Error(
+                step.Id,
+                "together.header",
+                $"{At(step).Vi}: phần ghi một lần của phiếu chung “{together.Sheet}” phải giống các bước khác ({string.Join(", ", header[together.Sheet])}).",
+                $"{At(step).En}: what is typed once on the shared sheet “{together.Sheet}” must be the same as at its other steps ({string.Join(", ", header[together.Sheet])})."
+            );
         }
     }
 }

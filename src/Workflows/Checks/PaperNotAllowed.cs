@@ -13,21 +13,33 @@ internal sealed class PaperNotAllowed : DefinitionCheck
     {
         foreach (var step in drawing.Steps)
         {
-            if (step.Issues is not { Series.Length: > 0 } paper || PlaceOf(step, paper) is not { } place || drawing.Facts.Rule(place is "cell" or "sectional" ? "papers.cell" : "papers.committee") is not { Content: ListRule { Items: var allowed } } rule) continue;
+            if (
+                step.Issues is not { Series.Length: > 0 } paper
+                || PlaceOf(step, paper) is not { } place
+                || drawing.Facts.Rule(place is "cell" or "sectional" ? "papers.cell" : "papers.committee")
+                    is not { Content: ListRule { Items: var allowed } } rule
+            )
+                continue;
             var type = paper.Series.Split('/')[0];
-            if (allowed.Contains(type)) continue;
-            var vi = $"{At(step).Vi}: loại văn bản “{type}” không thuộc các loại mà nơi này được ban hành ({string.Join(", ", allowed)}) – {(rule.Basis is null ? "giả định, chờ xác nhận" : rule.Basis.ToString())}.";
-            var en = $"{At(step).En}: this body does not issue documents of the type “{type}” ({string.Join(", ", allowed)}) – {(rule.Basis is null ? "assumed, to be confirmed" : rule.Basis.ToString())}.";
+            if (allowed.Contains(type))
+                continue;
+            var vi =
+                $"{At(step).Vi}: loại văn bản “{type}” không thuộc các loại mà nơi này được ban hành ({string.Join(", ", allowed)}) – {(rule.Basis is null ? "giả định, chờ xác nhận" : rule.Basis.ToString())}.";
+            var en =
+                $"{At(step).En}: this body does not issue documents of the type “{type}” ({string.Join(", ", allowed)}) – {(rule.Basis is null ? "assumed, to be confirmed" : rule.Basis.ToString())}.";
             // Nothing is blocked by a rule that nobody has confirmed.
-            yield return rule.State == Confidence.Confirmed ? Error(step.Id, "document.series", vi, en) : Warning(step.Id, "document.series", vi, en);
+            yield return rule.State == Confidence.Confirmed
+                ? Error(step.Id, "document.series", vi, en)
+                : Warning(step.Id, "document.series", vi, en);
         }
     }
 
     /// <summary>Of "handler" the first post that names a place decides.</summary>
-    private static string? PlaceOf(HumanStep step, IssuedDocument paper) => paper.Issuer switch
-    {
-        "" => null,
-        IssuedDocument.Handler => step.Who.Select(who => who.Of).FirstOrDefault(of => of is not null),
-        var place => place,
-    };
+    private static string? PlaceOf(HumanStep step, IssuedDocument paper) =>
+        paper.Issuer switch
+        {
+            "" => null,
+            IssuedDocument.Handler => step.Who.Select(who => who.Of).FirstOrDefault(of => of is not null),
+            var place => place,
+        };
 }

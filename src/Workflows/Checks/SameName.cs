@@ -13,7 +13,21 @@ internal sealed class SameName : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
-        if (drawing.Definition is { SubjectKind: Subject.OrganisationKind, Title: null, Start: { Single: false, Every: null, Openings.IsEmpty: true } } definition && !definition.Class.IsNeedToKnow() && drawing.Steps.Any(step => !step.Fields.IsEmpty))
-            yield return Warning(null, "title", "Một tổ chức có thể có nhiều hồ sơ cùng lúc nhưng hồ sơ nào cũng mang tên tổ chức; nên gọi hồ sơ theo một trường.", "An organisation may have several cases at once, and all bear its name; let a field name them.");
+        if (
+            drawing.Definition
+                is {
+                    SubjectKind: Subject.OrganisationKind,
+                    Title: null,
+                    Start: { Single: false, Every: null, Openings.IsEmpty: true }
+                } definition
+            && !definition.Class.IsNeedToKnow()
+            && drawing.Steps.Any(step => !step.Fields.IsEmpty)
+        )
+            yield return Warning(
+                null,
+                "title",
+                "Một tổ chức có thể có nhiều hồ sơ cùng lúc nhưng hồ sơ nào cũng mang tên tổ chức; nên gọi hồ sơ theo một trường.",
+                "An organisation may have several cases at once, and all bear its name; let a field name them."
+            );
     }
 }

@@ -12,20 +12,42 @@ internal sealed class SecretInMail : DefinitionCheck
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         // The mails of a case that is itself need-to-know name its number and nothing else.
-        if (drawing.Definition.Class.IsNeedToKnow()) yield break;
+        if (drawing.Definition.Class.IsNeedToKnow())
+            yield break;
         if (drawing.Definition.Title is { } title && Secret(drawing.Definition, null, title, []) is { } hidden)
-            yield return Error(null, "title", $"Tên gọi của hồ sơ nêu “{title}”, {hidden.Vi}.", $"The title of a case tells “{title}”, {hidden.En}.");
+            yield return Error(
+                null,
+                "title",
+                $"Tên gọi của hồ sơ nêu “{title}”, {hidden.Vi}.",
+                $"The title of a case tells “{title}”, {hidden.En}."
+            );
         foreach (var (node, path, text) in Mails(drawing))
-            foreach (var told in Merge.References(text).Where(reference => !reference.IsRule))
-                if (Secret(drawing.Definition, node, told.Name, []) is { } why)
-                    yield return Error(node.Id, path, $"{At(node).Vi}: thư nêu “{told.Name}”, {why.Vi}.", $"{At(node).En}: the mail tells “{told.Name}”, {why.En}.");
+        foreach (var told in Merge.References(text).Where(reference => !reference.IsRule))
+            if (Secret(drawing.Definition, node, told.Name, []) is { } why)
+                yield return Error(
+                    node.Id,
+                    path,
+                    $"{At(node).Vi}: thư nêu “{told.Name}”, {why.Vi}.",
+                    $"{At(node).En}: the mail tells “{told.Name}”, {why.En}."
+                );
     }
 
     private static IEnumerable<(Node Node, string Path, Text Text)> Mails(Drawing drawing) =>
-    [
-        .. drawing.Definition.Nodes.Values.SelectMany(node => node.Texts.Where(text => text.Words is not null).Select(text => (node, text.Path, text.Words!))),
-        .. drawing.Mails.Where(one => one.Node is HumanStep).SelectMany(one => new[] { (one.Node, $"{one.Mail.Path}.subject", one.Mail.Subject!), (one.Node, $"{one.Mail.Path}.text", one.Mail.Words!) }).Where(text => text.Item3 is not null),
-    ];
+        [
+            .. drawing.Definition.Nodes.Values.SelectMany(node =>
+                node.Texts.Where(text => text.Words is not null).Select(text => (node, text.Path, text.Words!))
+            ),
+            .. drawing
+                .Mails.Where(one => one.Node is HumanStep)
+                .SelectMany(one =>
+                    new[]
+                    {
+                        (one.Node, $"{one.Mail.Path}.subject", one.Mail.Subject!),
+                        (one.Node, $"{one.Mail.Path}.text", one.Mail.Words!),
+                    }
+                )
+                .Where(text => text.Item3 is not null),
+        ];
 
     /// <summary>Why a value is not for a mail; null when it may be told. A term is as secret as what it is made of.</summary>
     private static Text? Secret(Definition definition, Node? at, string path, ImmutableHashSet<string> asked)
@@ -33,17 +55,33 @@ internal sealed class SecretInMail : DefinitionCheck
         var names = path.Split('.');
         if (names[0] == "terms" && names.Length > 1)
             return !asked.Contains(path) && definition.Terms.TryGetValue(path[6..], out var term)
-                ? term.References.Where(reference => !reference.IsRule).Select(reference => Secret(definition, at, reference.Name, asked.Add(path))).FirstOrDefault(why => why is not null) : null;
-        if (names[0] == "dossier" && definition.Dossier.FirstOrDefault(line => path.StartsWith($"dossier.{line.Code}.", StringComparison.Ordinal))?.Class.IsNeedToKnow() == true)
+                ? term
+                    .References.Where(reference => !reference.IsRule)
+                    .Select(reference => Secret(definition, at, reference.Name, asked.Add(path)))
+                    .FirstOrDefault(why => why is not null)
+                : null;
+        if (
+            names[0] == "dossier"
+            && definition
+                .Dossier.FirstOrDefault(line => path.StartsWith($"dossier.{line.Code}.", StringComparison.Ordinal))
+                ?.Class.IsNeedToKnow() == true
+        )
             return new("là giấy tờ chỉ người có trách nhiệm được biết", "a paper that is need-to-know");
         var step = definition.Nodes.GetValueOrDefault(names[0]) as HumanStep ?? at as HumanStep;
-        if (step is null) return null;
-        if (step.Id == names[0] && step.Class.IsNeedToKnow()) return new($"thuộc bước “{step.Label.Vi}” chỉ người có trách nhiệm được biết", $"of the need-to-know step “{step.Label.En}”");
+        if (step is null)
+            return null;
+        if (step.Id == names[0] && step.Class.IsNeedToKnow())
+            return new(
+                $"thuộc bước “{step.Label.Vi}” chỉ người có trách nhiệm được biết",
+                $"of the need-to-know step “{step.Label.En}”"
+            );
         IEnumerable<Field> fields = step.Fields;
         foreach (var name in step.Id == names[0] ? names.Skip(1) : names)
         {
-            if (fields.FirstOrDefault(field => field.Id == name) is not { } field) return null;
-            if (field.Private || field.Identity) return new("là thông tin riêng của cá nhân", "which is private to a person");
+            if (fields.FirstOrDefault(field => field.Id == name) is not { } field)
+                return null;
+            if (field.Private || field.Identity)
+                return new("là thông tin riêng của cá nhân", "which is private to a person");
             fields = field.Fields;
         }
         return null;

@@ -16,35 +16,76 @@ internal sealed class Soundness : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
-        if (!drawing.Definition.Nodes.ContainsKey(drawing.Definition.First)) yield break;
+        if (!drawing.Definition.Nodes.ContainsKey(drawing.Definition.First))
+            yield break;
         var walk = Walk(drawing);
         var dying = new JoinOfDyingBranch().Find(drawing).Select(problem => problem.Node).ToHashSet();
         foreach (var join in walk.Starved.Where(join => !dying.Contains(join)))
-            yield return Error(join, "mode", $"Chỗ gộp “{Label(join).Vi}” có thể chờ mãi một nhánh không còn tới được.", $"The join “{Label(join).En}” can wait for ever for a branch that no longer comes.");
+            yield return Error(
+                join,
+                "mode",
+                $"Chỗ gộp “{Label(join).Vi}” có thể chờ mãi một nhánh không còn tới được.",
+                $"The join “{Label(join).En}” can wait for ever for a branch that no longer comes."
+            );
         foreach (var join in walk.Stuck)
-            yield return Error(join, "", $"Chỗ gộp “{Label(join).Vi}” có thể chờ mãi, vì các chỗ gộp chờ lẫn nhau.", $"The join “{Label(join).En}” can wait for ever: joins wait for each other.");
+            yield return Error(
+                join,
+                "",
+                $"Chỗ gộp “{Label(join).Vi}” có thể chờ mãi, vì các chỗ gộp chờ lẫn nhau.",
+                $"The join “{Label(join).En}” can wait for ever: joins wait for each other."
+            );
         foreach (var step in walk.Twice)
-            yield return Warning(step, "", $"Bước “{Label(step).Vi}” có thể mở hai lần cùng một lúc. Đề nghị gộp các nhánh trước bước này.", $"The step “{Label(step).En}” can be open twice at once. Join the branches before it.");
+            yield return Warning(
+                step,
+                "",
+                $"Bước “{Label(step).Vi}” có thể mở hai lần cùng một lúc. Đề nghị gộp các nhánh trước bước này.",
+                $"The step “{Label(step).En}” can be open twice at once. Join the branches before it."
+            );
         if (!walk.IsWhole)
         {
-            yield return Warning(null, "", $"Quy trình có quá nhiều cách đi: đã thử {MostStates:#,0} trạng thái đầu, phần còn lại chưa thử.", $"There are too many ways to go: the first {MostStates:#,0} states were tried, the others were not.");
+            yield return Warning(
+                null,
+                "",
+                $"Quy trình có quá nhiều cách đi: đã thử {MostStates:#,0} trạng thái đầu, phần còn lại chưa thử.",
+                $"There are too many ways to go: the first {MostStates:#,0} states were tried, the others were not."
+            );
             yield break;
         }
         // Behind a step that opens twice nothing was tried.
-        if (walk.Twice.Count > 0) yield break;
-        foreach (var node in drawing.Definition.Nodes.Keys.Where(node => drawing.Reachable.Contains(node) && !walk.Visited.Contains(node)))
-            yield return Error(node, "", $"Có đường vẽ tới bước “{Label(node).Vi}”, nhưng không hồ sơ nào đi tới được.", $"Lines lead to “{Label(node).En}”, but no case ever comes there.");
+        if (walk.Twice.Count > 0)
+            yield break;
+        foreach (
+            var node in drawing.Definition.Nodes.Keys.Where(node =>
+                drawing.Reachable.Contains(node) && !walk.Visited.Contains(node)
+            )
+        )
+            yield return Error(
+                node,
+                "",
+                $"Có đường vẽ tới bước “{Label(node).Vi}”, nhưng không hồ sơ nào đi tới được.",
+                $"Lines lead to “{Label(node).En}”, but no case ever comes there."
+            );
 
         Text Label(string node) => drawing.Definition[node].Label;
     }
 
-    internal sealed record Walked(IReadOnlySet<string> Visited, SortedSet<string> Starved, SortedSet<string> Stuck, SortedSet<string> Twice, bool IsWhole);
+    internal sealed record Walked(
+        IReadOnlySet<string> Visited,
+        SortedSet<string> Starved,
+        SortedSet<string> Stuck,
+        SortedSet<string> Twice,
+        bool IsWhole
+    );
 
     internal static Walked Walk(Drawing drawing)
     {
         var definition = drawing.Definition;
         var space = new TokenSpace(definition);
-        var (starved, stuck, twice) = (new SortedSet<string>(StringComparer.Ordinal), new SortedSet<string>(StringComparer.Ordinal), new SortedSet<string>(StringComparer.Ordinal));
+        var (starved, stuck, twice) = (
+            new SortedSet<string>(StringComparer.Ordinal),
+            new SortedSet<string>(StringComparer.Ordinal),
+            new SortedSet<string>(StringComparer.Ordinal)
+        );
         var left = MostStates;
         foreach (var (node, host) in drawing.Begins.Select(node => (node, (string?)null)).Concat(SideRoads(definition)))
         {
@@ -52,16 +93,27 @@ internal sealed class Soundness : DefinitionCheck
             var open = new Queue<TokenSpace.State>(space.Begin(node, host));
             while (open.TryDequeue(out var state))
             {
-                if (state.Starved is { } join) starved.Add(join);
-                if (!seen.Add(state.Key)) continue;
-                if (--left < 0) return new(space.Visited, starved, stuck, twice, false);
+                if (state.Starved is { } join)
+                    starved.Add(join);
+                if (!seen.Add(state.Key))
+                    continue;
+                if (--left < 0)
+                    return new(space.Visited, starved, stuck, twice, false);
                 var acting = space.Acting(state);
-                if (acting.Length == 0 && state is { Starved: null, IsParked: false }) stuck.UnionWith(state.Tokens.Select(token => token.Node));
-                var doubled = state.Tokens.Where(token => definition[token.Node] is { Holds: true }).GroupBy(token => token.Node).Where(group => group.Count() > 1).Select(group => group.Key).ToArray();
+                if (acting.Length == 0 && state is { Starved: null, IsParked: false })
+                    stuck.UnionWith(state.Tokens.Select(token => token.Node));
+                var doubled = state
+                    .Tokens.Where(token => definition[token.Node] is { Holds: true })
+                    .GroupBy(token => token.Node)
+                    .Where(group => group.Count() > 1)
+                    .Select(group => group.Key)
+                    .ToArray();
                 twice.UnionWith(doubled);
                 // From here on everything would come twice, and more of it with every round.
-                if (doubled.Length > 0) continue;
-                foreach (var next in space.Next(state, acting, host)) open.Enqueue(next);
+                if (doubled.Length > 0)
+                    continue;
+                foreach (var next in space.Next(state, acting, host))
+                    open.Enqueue(next);
             }
         }
         return new(space.Visited, starved, stuck, twice, !space.IsExhausted);

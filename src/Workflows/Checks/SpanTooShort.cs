@@ -20,13 +20,20 @@ internal sealed class SpanTooShort : DefinitionCheck
     {
         foreach (var (index, span) in drawing.Definition.Spans.Index())
         {
-            if (span.StartsAt is not { } start || !drawing.Definition.Nodes.ContainsKey(start) || span.Until.IsEmpty) continue;
+            if (span.StartsAt is not { } start || !drawing.Definition.Nodes.ContainsKey(start) || span.Until.IsEmpty)
+                continue;
             var allowed = WorkingDaysOf(drawing, span.Rule) ?? 0;
-            if (allowed <= 0) continue;
+            if (allowed <= 0)
+                continue;
             var left = MostSteps;
             var sum = Longest(drawing, span, start, new Passed([start], []), ref left) ?? 0;
             if (sum > allowed)
-                yield return Warning(null, $"spans[#{index}].rule", $"Thời hạn “{span.Name}” là {Print(allowed)} ngày làm việc, nhưng các bước trong đó cộng lại {Print(sum)}.", $"The deadline “{span.Name.En}” is {Print(allowed)} working days, but its steps come to {Print(sum)}.");
+                yield return Warning(
+                    null,
+                    $"spans[#{index}].rule",
+                    $"Thời hạn “{span.Name}” là {Print(allowed)} ngày làm việc, nhưng các bước trong đó cộng lại {Print(sum)}.",
+                    $"The deadline “{span.Name.En}” is {Print(allowed)} working days, but its steps come to {Print(sum)}."
+                );
         }
     }
 
@@ -36,16 +43,21 @@ internal sealed class SpanTooShort : DefinitionCheck
     /// <summary>The longest sum over the straight way (first outcomes, every answer of a control node) to one of the last steps; null when none is reached.</summary>
     private static decimal? Longest(Drawing drawing, Span span, string node, Passed passed, ref int left)
     {
-        if (--left < 0) return null;
+        if (--left < 0)
+            return null;
         decimal? longest = null;
         var ahead = NextOnStraightWay(drawing.Definition, node).Where(next => !passed.Steps.Contains(next));
         foreach (var next in ahead)
         {
             var deadline = InternalDeadline(drawing.Definition, span, next);
             var newRule = deadline?.Rule is { } id && !passed.Rules.Contains(id) ? id : null;
-            var passedNext = new Passed(passed.Steps.Add(next), newRule is null ? passed.Rules : passed.Rules.Add(newRule));
+            var passedNext = new Passed(
+                passed.Steps.Add(next),
+                newRule is null ? passed.Rules : passed.Rules.Add(newRule)
+            );
             var daysAfter = span.Until.Contains(next) ? 0 : Longest(drawing, span, next, passedNext, ref left);
-            if (daysAfter is null) continue;
+            if (daysAfter is null)
+                continue;
 
             var daysOfStep = WorkingDaysOf(drawing, newRule) ?? LongestTypedLength(deadline);
             var sum = daysOfStep + daysAfter.Value;
@@ -62,11 +74,15 @@ internal sealed class SpanTooShort : DefinitionCheck
 
     /// <summary>Only internal deadlines divide a span. A statutory deadline inside it stands by itself.</summary>
     private static StepDeadline? InternalDeadline(Definition definition, Span span, string node) =>
-        definition[node] is HumanStep { Deadline: { Statutory: false } deadline } && !span.Without.Contains(node) ? deadline : null;
+        definition[node] is HumanStep { Deadline: { Statutory: false } deadline } && !span.Without.Contains(node)
+            ? deadline
+            : null;
 
-    private static decimal LongestTypedLength(StepDeadline? deadline) => deadline?.Lasts.Select(typed => WorkingDays.Of(typed.Length)).DefaultIfEmpty().Max() ?? 0;
+    private static decimal LongestTypedLength(StepDeadline? deadline) =>
+        deadline?.Lasts.Select(typed => WorkingDays.Of(typed.Length)).DefaultIfEmpty().Max() ?? 0;
 
-    private static decimal? WorkingDaysOf(Drawing drawing, string? rule) => drawing.Facts.Rule(rule)?.Content is DurationRule { Duration: var duration } ? WorkingDays.Of(duration) : null;
+    private static decimal? WorkingDaysOf(Drawing drawing, string? rule) =>
+        drawing.Facts.Rule(rule)?.Content is DurationRule { Duration: var duration } ? WorkingDays.Of(duration) : null;
 
     private static string Print(decimal days) => Value.Of(days).Print();
 }

@@ -10,7 +10,13 @@ internal sealed class StepWithoutWho : DefinitionCheck
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var step in drawing.Steps.Where(step => step.Who.IsEmpty && !step.IsUnattended))
-            yield return Error(step.Id, "who", $"Bước “{step.Label}” chưa có người xử lý.", $"Nobody handles the step “{step.Label.En}”.");
-        if (drawing.Definition.Start is { Who.IsEmpty: true, OpensByItself: false }) yield return Error(null, "start.who", "Chưa chọn ai được mở hồ sơ.", "Nobody may open a case.");
+            yield return Error(
+                step.Id,
+                "who",
+                $"Bước “{step.Label}” chưa có người xử lý.",
+                $"Nobody handles the step “{step.Label.En}”."
+            );
+        if (drawing.Definition.Start is { Who.IsEmpty: true, OpensByItself: false })
+            yield return Error(null, "start.who", "Chưa chọn ai được mở hồ sơ.", "Nobody may open a case.");
     }
 }

@@ -22,9 +22,11 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
 
         public bool IsWithin(Scope? outer)
         {
-            if (outer is null) return true;
+            if (outer is null)
+                return true;
             for (var at = this; at is not null; at = at.Around)
-                if (ReferenceEquals(at, outer)) return true;
+                if (ReferenceEquals(at, outer))
+                    return true;
             return false;
         }
     }
@@ -42,7 +44,8 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         private static string Name(Token token)
         {
             var name = token.Via is null ? token.Node : $"{token.Node}<{token.Via}";
-            for (var scope = token.Scope; scope is not null; scope = scope.Around) name += $"/{scope.Fork}";
+            for (var scope = token.Scope; scope is not null; scope = scope.Around)
+                name += $"/{scope.Fork}";
             return name;
         }
     }
@@ -58,16 +61,22 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     public IEnumerable<State> Begin(string node, string? host = null) => Settle([], [new(node, null, null)], host);
 
     /// <summary>The tokens at which somebody acts, or a day comes.</summary>
-    public int[] Acting(State state) => [.. Enumerable.Range(0, state.Tokens.Length).Where(at => definition[state.Tokens[at].Node] is { Holds: true })];
+    public int[] Acting(State state) =>
+        [.. Enumerable.Range(0, state.Tokens.Length).Where(at => definition[state.Tokens[at].Node] is { Holds: true })];
 
     /// <summary>Everything that may come next. Where a token moves alone the others wait for it: what can happen later is the same.</summary>
     public IEnumerable<State> Next(State state, int[] acting, string? host = null)
     {
         var alone = Array.FindIndex(acting, at => IsQuiet(state.Tokens[at]) && !IsStopped(state.Tokens[at].Node));
-        return (alone < 0 ? acting : [acting[alone]]).SelectMany(at => After(state, at, host)).Select(next => next.State);
+        return (alone < 0 ? acting : [acting[alone]])
+            .SelectMany(at => After(state, at, host))
+            .Select(next => next.State);
     }
 
-    private bool IsStopped(string node) => stops is not null && definition[node] is HumanStep step && step.Outcomes.Any(outcome => stops(node, outcome.Id));
+    private bool IsStopped(string node) =>
+        stops is not null
+        && definition[node] is HumanStep step
+        && step.Outcomes.Any(outcome => stops(node, outcome.Id));
 
     /// <summary>Everything that may come of completing what waits at a token: by outcome, "back" for returns.</summary>
     public IEnumerable<(string Port, string? Target, State State)> After(State state, int at, string? host = null)
@@ -77,24 +86,33 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         if (definition[token.Node] is not HumanStep step)
         {
             foreach (var port in definition[token.Node].Ports)
-                foreach (var next in Leave(token, port, others, host)) yield return (port, null, next);
+            foreach (var next in Leave(token, port, others, host))
+                yield return (port, null, next);
             yield break;
         }
         foreach (var outcome in step.Outcomes.Where(outcome => stops?.Invoke(step.Id, outcome.Id) != true))
         {
             foreach (var target in outcome.ReturnsTo.Where(definition.Nodes.ContainsKey))
-                foreach (var next in GoBack(token, target, others, host)) yield return (outcome.Id, target, next);
-            if (outcome.SuspendsUntil is not null) yield return (outcome.Id, null, state);
-            else if (definition.Map.From(token.Node, outcome.Id).IsEmpty && (!outcome.ReturnsTo.IsEmpty || outcome.ExtendsHost is not null))
+            foreach (var next in GoBack(token, target, others, host))
+                yield return (outcome.Id, target, next);
+            if (outcome.SuspendsUntil is not null)
+                yield return (outcome.Id, null, state);
+            else if (
+                definition.Map.From(token.Node, outcome.Id).IsEmpty
+                && (!outcome.ReturnsTo.IsEmpty || outcome.ExtendsHost is not null)
+            )
             {
                 if (outcome.ExtendsHost is not null)
-                    foreach (var next in Settle(others, [], host)) yield return (outcome.Id, null, next);
+                    foreach (var next in Settle(others, [], host))
+                        yield return (outcome.Id, null, next);
             }
             else
-                foreach (var next in Leave(token, outcome.Id, others, host)) yield return (outcome.Id, null, next);
+                foreach (var next in Leave(token, outcome.Id, others, host))
+                    yield return (outcome.Id, null, next);
         }
         if (step.Reroute is { } reroute && definition.Nodes.ContainsKey(reroute))
-            foreach (var next in GoBack(token, reroute, others, host)) yield return ("rerouted", reroute, next);
+            foreach (var next in GoBack(token, reroute, others, host))
+                yield return ("rerouted", reroute, next);
     }
 
     /// <summary>Whether completing it moves this token alone, inside its branch: then the others may as well wait, and what can happen later is the same.</summary>
@@ -102,26 +120,40 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
 
     private readonly Memo<(string Fork, string Node), bool> quiet = [];
 
-    private bool IsQuiet((string Fork, string Node) at) => definition[at.Node] switch
-    {
-        HumanStep step => step.Reroute is null && step.Outcomes.All(outcome =>
-            outcome.ReturnsTo.All(to => definition.Forks.IsInside(at.Fork, to) && (to == at.Node || definition.Map.Leads(to, at.Node)))
-            && definition.Map.From(at.Node, outcome.Id) is var lines && lines.Length <= 1 && lines.All(line => StaysQuiet(at.Fork, line.To, []))),
-        { Holds: true } node => node.Ports.All(port => definition.Map.From(at.Node, port) is [var line] && StaysQuiet(at.Fork, line.To, [])),
-        _ => false,
-    };
+    private bool IsQuiet((string Fork, string Node) at) =>
+        definition[at.Node] switch
+        {
+            HumanStep step => step.Reroute is null
+                && step.Outcomes.All(outcome =>
+                    outcome.ReturnsTo.All(to =>
+                        definition.Forks.IsInside(at.Fork, to) && (to == at.Node || definition.Map.Leads(to, at.Node))
+                    )
+                    && definition.Map.From(at.Node, outcome.Id) is var lines
+                    && lines.Length <= 1
+                    && lines.All(line => StaysQuiet(at.Fork, line.To, []))
+                ),
+            { Holds: true } node => node.Ports.All(port =>
+                definition.Map.From(at.Node, port) is [var line] && StaysQuiet(at.Fork, line.To, [])
+            ),
+            _ => false,
+        };
 
-    private bool StaysQuiet(string fork, string node, ImmutableHashSet<string> seen) => definition[node] switch
-    {
-        { Holds: true } => true,
-        _ when seen.Contains(node) => true,
-        // one token goes on by one line
-        { Ports.IsEmpty: false } and not (FlowJoin or FlowFork) when definition[node].Ways.All(way => way.Length == 1) =>
-            definition[node].Ports.All(port => definition.Map.From(node, port) is [var line] && StaysQuiet(fork, line.To, seen.Add(node))),
-        _ => false,
-    };
+    private bool StaysQuiet(string fork, string node, ImmutableHashSet<string> seen) =>
+        definition[node] switch
+        {
+            { Holds: true } => true,
+            _ when seen.Contains(node) => true,
+            // one token goes on by one line
+            { Ports.IsEmpty: false }
+            and not (FlowJoin or FlowFork) when definition[node].Ways.All(way => way.Length == 1) => definition[node]
+                .Ports.All(port =>
+                    definition.Map.From(node, port) is [var line] && StaysQuiet(fork, line.To, seen.Add(node))
+                ),
+            _ => false,
+        };
 
-    private List<State> Leave(Token token, string port, ImmutableArray<Token> others, string? host) => Onward(token, [port]) is { } arriving ? Settle(others, arriving, host) : [Parked(others)];
+    private List<State> Leave(Token token, string port, ImmutableArray<Token> others, string? host) =>
+        Onward(token, [port]) is { } arriving ? Settle(others, arriving, host) : [Parked(others)];
 
     private static State Parked(ImmutableArray<Token> others) => new(others) { IsParked = true };
 
@@ -129,8 +161,10 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     private ImmutableArray<Token>? Onward(Token token, IReadOnlyCollection<string> ports)
     {
         var lines = ports.Select(port => definition.Map.From(token.Node, port)).ToArray();
-        if (lines.Length == 0 || lines.Any(each => each.IsEmpty)) return null;
-        if (lines is [[var only]] && definition[token.Node] is not FlowFork) return [new(only.To, token.Scope, Via(only))];
+        if (lines.Length == 0 || lines.Any(each => each.IsEmpty))
+            return null;
+        if (lines is [[var only]] && definition[token.Node] is not FlowFork)
+            return [new(only.To, token.Scope, Via(only))];
         var scope = new Scope(token.Node, token.Scope);
         return [.. lines.SelectMany(each => each).Select(line => new Token(line.To, scope, Via(line)))];
     }
@@ -147,8 +181,17 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
             scope = scope.Around;
         }
         var around = scope;
-        var open = others.SelectMany(other => Around(other.Scope)).Where(one => !ReferenceEquals(one, around) && one.IsWithin(around) && token.Scope?.IsWithin(one) != true && forks.IsBefore(target, one.Fork, around?.Fork)).ToArray();
-        foreach (var one in open) others = others.RemoveAll(other => IsIn(other, one));
+        var open = others
+            .SelectMany(other => Around(other.Scope))
+            .Where(one =>
+                !ReferenceEquals(one, around)
+                && one.IsWithin(around)
+                && token.Scope?.IsWithin(one) != true
+                && forks.IsBefore(target, one.Fork, around?.Fork)
+            )
+            .ToArray();
+        foreach (var one in open)
+            others = others.RemoveAll(other => IsIn(other, one));
         return Settle(others, [new(target, around, null)], host);
     }
 
@@ -156,7 +199,8 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
 
     private static IEnumerable<Scope> Around(Scope? scope)
     {
-        for (; scope is not null; scope = scope.Around) yield return scope;
+        for (; scope is not null; scope = scope.Around)
+            yield return scope;
     }
 
     /// <summary>Runs what arrives until all wait, taking every way that a question may answer; then lets joins go on.</summary>
@@ -172,12 +216,15 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
                 IsExhausted = true;
                 continue;
             }
-            if (!seen.Add(new State(at.Waiting).Key + "!" + new State(at.Arriving).Key)) continue;
+            if (!seen.Add(new State(at.Waiting).Key + "!" + new State(at.Arriving).Key))
+                continue;
             if (at.Arriving.IsEmpty)
             {
                 var settled = Join(at.Waiting);
-                if (settled.Onward is { } onward) open.Push(onward);
-                else found.TryAdd(settled.State!.Key + settled.State.Starved, settled.State);
+                if (settled.Onward is { } onward)
+                    open.Push(onward);
+                else
+                    found.TryAdd(settled.State!.Key + settled.State.Starved, settled.State);
                 continue;
             }
             var (token, rest) = (at.Arriving[0], at.Arriving.RemoveAt(0));
@@ -189,14 +236,24 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
             }
             switch (definition[token.Node])
             {
-                case { Holds: true } or FlowJoin: open.Push((at.Waiting.Add(token), rest)); break;
-                case EndNode: open.Push((at.Waiting, rest)); break;
-                case FinishNode: found.TryAdd("", State.Over); break;
-                case UnknownNode: found.TryAdd("parked", Parked(at.Waiting)); break;
+                case { Holds: true } or FlowJoin:
+                    open.Push((at.Waiting.Add(token), rest));
+                    break;
+                case EndNode:
+                    open.Push((at.Waiting, rest));
+                    break;
+                case FinishNode:
+                    found.TryAdd("", State.Over);
+                    break;
+                case UnknownNode:
+                    found.TryAdd("parked", Parked(at.Waiting));
+                    break;
                 case var node:
                     foreach (var ports in node.Ways)
-                        if (Onward(token, ports) is { } next) open.Push((at.Waiting, rest.AddRange(next)));
-                        else found.TryAdd("parked", Parked(at.Waiting));
+                        if (Onward(token, ports) is { } next)
+                            open.Push((at.Waiting, rest.AddRange(next)));
+                        else
+                            found.TryAdd("parked", Parked(at.Waiting));
                     break;
             }
         }
@@ -212,27 +269,49 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     private (State? State, (ImmutableArray<Token>, ImmutableArray<Token>)? Onward) Join(ImmutableArray<Token> tokens)
     {
         var forks = definition.Forks;
-        foreach (var gathered in tokens.Where(token => definition[token.Node] is FlowJoin).GroupBy(token => (token.Node, Scope: GatheringScope(token))))
+        foreach (
+            var gathered in tokens
+                .Where(token => definition[token.Node] is FlowJoin)
+                .GroupBy(token => (token.Node, Scope: GatheringScope(token)))
+        )
         {
             var (node, scope) = gathered.Key;
             var mode = ((FlowJoin)definition[node]).Mode;
             var here = gathered.ToArray();
             var left = tokens;
-            foreach (var token in here) left = left.Remove(token);
+            foreach (var token in here)
+                left = left.Remove(token);
             var others = left.Where(token => IsIn(token, scope)).ToArray();
-            var coming = others.Where(token => token.Node == node || (scope is null ? definition.Map.CanReach(token.Node, node) : forks.CanComeTo(scope.Fork, token.Node, node))).ToArray();
+            var coming = others
+                .Where(token =>
+                    token.Node == node
+                    || (
+                        scope is null
+                            ? definition.Map.CanReach(token.Node, node)
+                            : forks.CanComeTo(scope.Fork, token.Node, node)
+                    )
+                )
+                .ToArray();
             var gathers = scope is not null && forks.Gathers(scope.Fork, node);
             var ends = scope is not null && forks.Ends(scope.Fork, node);
             var full = mode switch
             {
                 JoinMode.WaitAllActive => coming.Length == 0,
-                JoinMode.WaitAll => here.Select(token => token.Via).Distinct().Count() >= definition.Map.Incoming(node) || (!gathers && coming.Length == 0),
+                JoinMode.WaitAll => here.Select(token => token.Via).Distinct().Count() >= definition.Map.Incoming(node)
+                    || (!gathers && coming.Length == 0),
                 JoinMode.WaitAny => true,
             };
-            if (!full && coming.Length > 0) continue;
-            if (!full) return (new State(left, node), null);
+            if (!full && coming.Length > 0)
+                continue;
+            if (!full)
+                return (new State(left, node), null);
             if (mode == JoinMode.WaitAny)
-                foreach (var other in ends ? others : gathers ? coming : []) left = left.Remove(other);
+                foreach (
+                    var other in ends ? others
+                    : gathers ? coming
+                    : []
+                )
+                    left = left.Remove(other);
             var onward = here[0] with { Scope = ends ? scope!.Around : scope };
             return Onward(onward, ["Done"]) is { } next ? (null, (left, next)) : (Parked(left), null);
         }
@@ -243,12 +322,15 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     {
         var gathering = token.Scope;
         for (var scope = token.Scope; scope is not null; scope = scope.Around)
-            if (definition.Forks.Gathers(scope.Fork, token.Node)) gathering = scope;
+            if (definition.Forks.Gathers(scope.Fork, token.Node))
+                gathering = scope;
         return gathering;
     }
 
-    private sealed class Memo<TKey, TValue> : Dictionary<TKey, TValue> where TKey : notnull
+    private sealed class Memo<TKey, TValue> : Dictionary<TKey, TValue>
+        where TKey : notnull
     {
-        public TValue GetOrAdd(TKey key, Func<TKey, TValue> work) => TryGetValue(key, out var known) ? known : this[key] = work(key);
+        public TValue GetOrAdd(TKey key, Func<TKey, TValue> work) =>
+            TryGetValue(key, out var known) ? known : this[key] = work(key);
     }
 }

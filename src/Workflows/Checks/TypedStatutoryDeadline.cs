@@ -9,6 +9,15 @@ internal sealed class TypedStatutoryDeadline : DefinitionCheck
 
     internal override bool OnlyWarns => true;
 
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) => drawing.Steps.Where(step => step.Deadline is { Statutory: true, Lasts.IsEmpty: false }).Select(step => Warning(step.Id, "deadline.lasts",
-        $"{At(step).Vi}: thời hạn pháp định được nhập bằng số; nên lấy từ quy định để khi văn bản thay đổi thì hạn đổi theo.", $"{At(step).En}: a statutory deadline is typed as a number; take it from a rule, so that it follows when the text changes."));
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+        drawing
+            .Steps.Where(step => step.Deadline is { Statutory: true, Lasts.IsEmpty: false })
+            .Select(step =>
+                Warning(
+                    step.Id,
+                    "deadline.lasts",
+                    $"{At(step).Vi}: thời hạn pháp định được nhập bằng số; nên lấy từ quy định để khi văn bản thay đổi thì hạn đổi theo.",
+                    $"{At(step).En}: a statutory deadline is typed as a number; take it from a rule, so that it follows when the text changes."
+                )
+            );
 }

@@ -12,20 +12,66 @@ internal sealed class UnfitGrades : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
-        foreach (var (node, ballot) in drawing.Uses.Where(one => one.Use is BallotUse).Select(one => (one.Node, (BallotUse)one.Use)))
+        foreach (
+            var (node, ballot) in drawing
+                .Uses.Where(one => one.Use is BallotUse)
+                .Select(one => (one.Node, (BallotUse)one.Use))
+        )
         {
-            if (drawing.Facts.Rule(ballot.Grades)?.Content is not GradesRule grades) continue;
+            if (drawing.Facts.Rule(ballot.Grades)?.Content is not GradesRule grades)
+                continue;
             if (drawing.Facts.Rule(ballot.Threshold)?.Content is ThresholdRule { Threshold: var decides })
                 foreach (var grade in grades.Grades)
-                    if (drawing.Facts.Rule(grade.ToPropose)?.Content is ThresholdRule { Threshold: var proposes } && IsLower(proposes, decides))
-                        yield return Error(node.Id, ballot.Path, $"{At(node).Vi}: đề nghị “{grade.Vi}” cần ít phiếu hơn là quyết định mức đó.", $"{At(node).En}: “{grade.En}” needs fewer votes to be proposed than to be decided.");
-            if (drawing.Facts.Competence?.Parties(drawing.Definition.Matter, drawing.Facts.Today) is { IsEmpty: false } rows && rows.All(row => row.Grades is not null))
-                foreach (var grade in grades.Grades.Where(grade => grade.Id != Grade.None && !rows.Any(row => row.Grades!.Value.Contains(grade.Id))))
-                    yield return Error(node.Id, ballot.Path, $"{At(node).Vi}: theo bảng thẩm quyền, không tập thể nào được quyết định “{grade.Vi}”.", $"{At(node).En}: by the competence table nobody may decide “{grade.En}”.");
-            if (!ballot.AsksFirst && grades.Find(Grade.None) is null && !drawing.Definition.Map.From(node.Id, Grade.None).IsEmpty)
-                yield return Error(node.Id, $"outcomes[{Grade.None}]", $"{At(node).Vi}: không có mức “không áp dụng” và không có câu hỏi trước, nên kết quả này không bao giờ đến.", $"{At(node).En}: without a grade “none” or a question put first this outcome never comes.");
-            if (!ballot.AsksFirst && grades.Find(Grade.None) is { } none && drawing.Definition.Map.From(node.Id, Grade.None).IsEmpty && node is HumanStep step && step.Outcome(Grade.None) is not { ReturnsTo.IsEmpty: false })
-                yield return Error(node.Id, $"outcomes[{Grade.None}]", $"{At(node).Vi}: kết quả “{none.Vi}” chưa nối tới bước nào.", $"{At(node).En}: the outcome “{none.En}” leads nowhere.");
+                    if (
+                        drawing.Facts.Rule(grade.ToPropose)?.Content is ThresholdRule { Threshold: var proposes }
+                        && IsLower(proposes, decides)
+                    )
+                        yield return Error(
+                            node.Id,
+                            ballot.Path,
+                            $"{At(node).Vi}: đề nghị “{grade.Vi}” cần ít phiếu hơn là quyết định mức đó.",
+                            $"{At(node).En}: “{grade.En}” needs fewer votes to be proposed than to be decided."
+                        );
+            if (
+                drawing.Facts.Competence?.Parties(drawing.Definition.Matter, drawing.Facts.Today)
+                    is { IsEmpty: false } rows
+                && rows.All(row => row.Grades is not null)
+            )
+                foreach (
+                    var grade in grades.Grades.Where(grade =>
+                        grade.Id != Grade.None && !rows.Any(row => row.Grades!.Value.Contains(grade.Id))
+                    )
+                )
+                    yield return Error(
+                        node.Id,
+                        ballot.Path,
+                        $"{At(node).Vi}: theo bảng thẩm quyền, không tập thể nào được quyết định “{grade.Vi}”.",
+                        $"{At(node).En}: by the competence table nobody may decide “{grade.En}”."
+                    );
+            if (
+                !ballot.AsksFirst
+                && grades.Find(Grade.None) is null
+                && !drawing.Definition.Map.From(node.Id, Grade.None).IsEmpty
+            )
+                yield return Error(
+                    node.Id,
+                    $"outcomes[{Grade.None}]",
+                    $"{At(node).Vi}: không có mức “không áp dụng” và không có câu hỏi trước, nên kết quả này không bao giờ đến.",
+                    $"{At(node).En}: without a grade “none” or a question put first this outcome never comes."
+                );
+            if (
+                !ballot.AsksFirst
+                && grades.Find(Grade.None) is { } none
+                && drawing.Definition.Map.From(node.Id, Grade.None).IsEmpty
+                && node is HumanStep step
+                && step.Outcome(Grade.None) is not { ReturnsTo.IsEmpty: false }
+            )
+                yield return Error(
+                    node.Id,
+                    $"outcomes[{Grade.None}]",
+                    $"{At(node).Vi}: kết quả “{none.Vi}” chưa nối tới bước nào.",
+                    $"{At(node).En}: the outcome “{none.En}” leads nowhere."
+                );
         }
     }
 

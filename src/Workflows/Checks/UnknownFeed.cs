@@ -11,9 +11,15 @@ internal sealed class UnknownFeed : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
-        if (drawing.Definition.Feeds is not { } feed) yield break;
+        if (drawing.Definition.Feeds is not { } feed)
+            yield break;
         if (FigureFeed.All.All(figure => figure.Id != feed.Figure))
-            yield return Error(null, "feeds.figure", $"Không có số liệu “{feed.Figure}”.", $"There is no figure “{feed.Figure}”.");
+            yield return Error(
+                null,
+                "feeds.figure",
+                $"Không có số liệu “{feed.Figure}”.",
+                $"There is no figure “{feed.Figure}”."
+            );
 
         var nodes = drawing.Definition.Nodes.Values;
         var outcomes = drawing.Steps.SelectMany(step => step.Outcomes).Select(outcome => outcome.Id);
@@ -24,9 +30,11 @@ internal sealed class UnknownFeed : DefinitionCheck
             yield return NoSuchOutcome("feeds.leavesOut", leftOut);
     }
 
-    private DefinitionProblem NoSuchOutcome(string path, string outcome) => Error(
-        null,
-        path,
-        $"Số liệu tính theo kết quả “{outcome}”, nhưng quy trình không có kết quả này.",
-        $"The figure counts by the outcome “{outcome}”, which the procedure does not have.");
+    private DefinitionProblem NoSuchOutcome(string path, string outcome) =>
+        Error(
+            null,
+            path,
+            $"Số liệu tính theo kết quả “{outcome}”, nhưng quy trình không có kết quả này.",
+            $"The figure counts by the outcome “{outcome}”, which the procedure does not have."
+        );
 }

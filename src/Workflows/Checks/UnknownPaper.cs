@@ -12,23 +12,60 @@ internal sealed class UnknownPaper : DefinitionCheck
     {
         var definition = drawing.Definition;
         var lines = definition.Dossier.Select(line => line.Code).ToHashSet();
-        var issued = drawing.Steps.Select(step => step.Issues?.Code).OfType<string>()
-            .Concat(drawing.Steps.SelectMany(step => step.Outcomes.Select(outcome => outcome.Document)).OfType<string>()).Concat(definition.Interrupts.Select(interrupt => interrupt.Document).OfType<string>()).ToHashSet();
+        var issued = drawing
+            .Steps.Select(step => step.Issues?.Code)
+            .OfType<string>()
+            .Concat(
+                drawing.Steps.SelectMany(step => step.Outcomes.Select(outcome => outcome.Document)).OfType<string>()
+            )
+            .Concat(definition.Interrupts.Select(interrupt => interrupt.Document).OfType<string>())
+            .ToHashSet();
         var either = lines.Union(issued).ToHashSet();
 
         IEnumerable<(string? Node, string Path, string Code, HashSet<string> Known)> named =
         [
-            .. drawing.Steps.SelectMany(step => step.Dossier.Select(line => ((string?)step.Id, $"dossier[{line.Code}]", line.Code, lines))),
-            .. drawing.Steps.SelectMany(step => step.Outcomes.SelectMany(outcome => outcome.Lapse.Select(code => ((string?)step.Id, $"outcomes[{outcome.Id}].lapse", code, either)))),
-            .. definition.Interrupts.Index().SelectMany(one => one.Item.Lapse.Select(code => ((string?)null, $"interrupts[#{one.Index}].lapse", code, either))),
-            .. drawing.Uses.Where(one => one.Use is PaperUse).Select(one => ((string?)one.Node.Id, one.Use.Path, ((PaperUse)one.Use).Code, either)),
-            .. drawing.Mentions.SelectMany(mention => mention.References.Select(reference => (mention.Node, mention.Path, Code(reference, "dossier."), lines))),
-            .. drawing.Mentions.SelectMany(mention => mention.References.Select(reference => (mention.Node, mention.Path, Code(reference, "document."), issued))),
+            .. drawing.Steps.SelectMany(step =>
+                step.Dossier.Select(line => ((string?)step.Id, $"dossier[{line.Code}]", line.Code, lines))
+            ),
+            .. drawing.Steps.SelectMany(step =>
+                step.Outcomes.SelectMany(outcome =>
+                    outcome.Lapse.Select(code => ((string?)step.Id, $"outcomes[{outcome.Id}].lapse", code, either))
+                )
+            ),
+            .. definition
+                .Interrupts.Index()
+                .SelectMany(one =>
+                    one.Item.Lapse.Select(code => ((string?)null, $"interrupts[#{one.Index}].lapse", code, either))
+                ),
+            .. drawing
+                .Uses.Where(one => one.Use is PaperUse)
+                .Select(one => ((string?)one.Node.Id, one.Use.Path, ((PaperUse)one.Use).Code, either)),
+            .. drawing.Mentions.SelectMany(mention =>
+                mention.References.Select(reference => (mention.Node, mention.Path, Code(reference, "dossier."), lines))
+            ),
+            .. drawing.Mentions.SelectMany(mention =>
+                mention.References.Select(reference =>
+                    (mention.Node, mention.Path, Code(reference, "document."), issued)
+                )
+            ),
         ];
-        return named.Where(each => each.Code.Length > 0 && !each.Known.Contains(each.Code))
-            .Select(each => Error(each.Node, each.Path, $"{At(drawing, each.Node).Vi}: không có giấy tờ, văn bản mã “{each.Code}”.", $"{At(drawing, each.Node).En}: there is no paper with the code “{each.Code}”."));
+        return named
+            .Where(each => each.Code.Length > 0 && !each.Known.Contains(each.Code))
+            .Select(each =>
+                Error(
+                    each.Node,
+                    each.Path,
+                    $"{At(drawing, each.Node).Vi}: không có giấy tờ, văn bản mã “{each.Code}”.",
+                    $"{At(drawing, each.Node).En}: there is no paper with the code “{each.Code}”."
+                )
+            );
     }
 
     private static string Code(Reference reference, string prefix) =>
-        !reference.IsRule && reference.Name.StartsWith(prefix, StringComparison.Ordinal) && reference.Name.LastIndexOf('.') is var dot && dot > prefix.Length ? reference.Name[prefix.Length..dot] : "";
+        !reference.IsRule
+        && reference.Name.StartsWith(prefix, StringComparison.Ordinal)
+        && reference.Name.LastIndexOf('.') is var dot
+        && dot > prefix.Length
+            ? reference.Name[prefix.Length..dot]
+            : "";
 }

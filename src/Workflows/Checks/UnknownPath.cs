@@ -11,87 +11,199 @@ internal sealed class UnknownPath : DefinitionCheck
 {
     private static readonly Dictionary<string, HashSet<string>> Words = new()
     {
-        ["subject"] = ["name", "state", "birthDate", "joinDate", "probationEnd", "officialDate", "decisionDate", "person", "cell", "formerCell", "helper", "inCommittee", "committees", "posts", "marks", "target"],
+        ["subject"] =
+        [
+            "name",
+            "state",
+            "birthDate",
+            "joinDate",
+            "probationEnd",
+            "officialDate",
+            "decisionDate",
+            "person",
+            "cell",
+            "formerCell",
+            "helper",
+            "inCommittee",
+            "committees",
+            "posts",
+            "marks",
+            "target",
+        ],
         ["competence"] = ["case", "proposer", "decider", "deciderBody", "proposerBody"],
-        ["case"] = ["organisation", "organisationName", "today", "openedOn", "number", "daysSuspended", "others", "alike"],
+        ["case"] =
+        [
+            "organisation",
+            "organisationName",
+            "today",
+            "openedOn",
+            "number",
+            "daysSuspended",
+            "others",
+            "alike",
+        ],
         ["place"] = ["cell", "sectional", "grassroots", "above", "decider", "proposer", "province"],
         ["roll"] = ["official"],
         ["register"] = ["nextNumber", "founded"],
         ["move"] = ["sameCommune"],
         ["period"] = ["id", "name", "year", "start", "end", "planned", "closes"],
-        ["organisation"] = [.. SystemPaths.All.Where(known => known.Path.StartsWith("organisation.", StringComparison.Ordinal)).Select(known => known.Path["organisation.".Length..])],
+        ["organisation"] =
+        [
+            .. SystemPaths
+                .All.Where(known => known.Path.StartsWith("organisation.", StringComparison.Ordinal))
+                .Select(known => known.Path["organisation.".Length..]),
+        ],
     };
 
     public override string Id => "unknown-path";
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        drawing.Mentions.SelectMany(mention => mention.References.Where(reference => !reference.IsRule && !IsKnown(drawing.Definition, mention, reference) && SystemPaths.Find(reference.Name, drawing.Facts.Known.Roles) is null).Select(reference =>
-            Error(mention.Node, mention.Path, $"{At(drawing, mention.Node).Vi}: “{reference.Name}” không chỉ tới trường nào.", $"{At(drawing, mention.Node).En}: “{reference.Name}” names nothing that is ever filled.")));
+        drawing.Mentions.SelectMany(mention =>
+            mention
+                .References.Where(reference =>
+                    !reference.IsRule
+                    && !IsKnown(drawing.Definition, mention, reference)
+                    && SystemPaths.Find(reference.Name, drawing.Facts.Known.Roles) is null
+                )
+                .Select(reference =>
+                    Error(
+                        mention.Node,
+                        mention.Path,
+                        $"{At(drawing, mention.Node).Vi}: “{reference.Name}” không chỉ tới trường nào.",
+                        $"{At(drawing, mention.Node).En}: “{reference.Name}” names nothing that is ever filled."
+                    )
+                )
+        );
 
     private static bool IsKnown(Definition definition, Mention mention, Reference reference)
     {
         var path = reference.Name;
-        if (path is "today" or "outcome" || path == "row" && !reference.Rows.IsEmpty) return true;
+        if (path is "today" or "outcome" || path == "row" && !reference.Rows.IsEmpty)
+            return true;
         var ofRow = path.StartsWith("row.", StringComparison.Ordinal) ? path[4..] : path;
         // of a record's row
-        if (reference.Rows.Any(row => row.StartsWith("records.", StringComparison.Ordinal) && IsRecord($"{row[8..]}.{ofRow}"))) return true;
-        if (reference.Rows.Any(row => FieldsAt(definition, mention, row).Any(field => Has([field], ofRow)))) return true;
+        if (
+            reference.Rows.Any(row =>
+                row.StartsWith("records.", StringComparison.Ordinal) && IsRecord($"{row[8..]}.{ofRow}")
+            )
+        )
+            return true;
+        if (reference.Rows.Any(row => FieldsAt(definition, mention, row).Any(field => Has([field], ofRow))))
+            return true;
         // of a member of the register
-        if (reference.Rows.Any(row => MembersAt(definition, row)?.Has(ofRow) == true)) return true;
+        if (reference.Rows.Any(row => MembersAt(definition, row)?.Has(ofRow) == true))
+            return true;
         // of a row that the step's kind finds
-        if (reference.Rows.Any(row => row.Split('.', 2) is [var step, var found] && IsFound(definition, step, $"{found}.{ofRow}"))) return true;
-        if (Has(mention.Fields, path)) return true;
+        if (
+            reference.Rows.Any(row =>
+                row.Split('.', 2) is [var step, var found] && IsFound(definition, step, $"{found}.{ofRow}")
+            )
+        )
+            return true;
+        if (Has(mention.Fields, path))
+            return true;
 
         var dot = path.IndexOf('.', StringComparison.Ordinal);
-        if (dot < 0) return false;
+        if (dot < 0)
+            return false;
         var (head, rest) = (path[..dot], path[(dot + 1)..]);
         return head switch
         {
             "terms" => definition.Terms.ContainsKey(rest),
             "records" => IsRecord(rest),
-            "previous" => rest.Split('.', 2) is [var before, var value] && (definition.Nodes.GetValueOrDefault(before) is SubCases && value.Split('.')[0] == SubCases.Left || value is "outcome" or "eventDate" ? Steps(definition, before) : Has(FieldsOf(definition, before), value)),
+            "previous" => rest.Split('.', 2) is [var before, var value]
+                && (
+                    definition.Nodes.GetValueOrDefault(before) is SubCases && value.Split('.')[0] == SubCases.Left
+                    || value is "outcome" or "eventDate"
+                        ? Steps(definition, before)
+                        : Has(FieldsOf(definition, before), value)
+                ),
             "visits" => Steps(definition, rest.Split('.')[0]),
             "opened" => definition.Nodes.ContainsKey(rest),
             "from" => definition.Nodes.ContainsKey(rest) || AnyStepHas(definition, rest),
-            "deadline" => rest.EndsWith(".due", StringComparison.Ordinal) && rest[..^4] is var named && (definition.Nodes.ContainsKey(named) || definition.Spans.Any(span => span.Id == named)),
-            "dossier" => rest.LastIndexOf('.') is > 0 and var last && rest[(last + 1)..] is "state" or "paperDate" or "validUntil",
+            "deadline" => rest.EndsWith(".due", StringComparison.Ordinal)
+                && rest[..^4] is var named
+                && (definition.Nodes.ContainsKey(named) || definition.Spans.Any(span => span.Id == named)),
+            "dossier" => rest.LastIndexOf('.') is > 0 and var last
+                && rest[(last + 1)..] is "state" or "paperDate" or "validUntil",
             "document" => rest.LastIndexOf('.') is > 0 and var end && rest[(end + 1)..] is "number" or "date",
             // the milestones are those of whoever launches it
             "campaign" => !rest.Contains('.', StringComparison.Ordinal),
-            "related" => rest.Split('.') is [var id, .. var asked] && definition.Related.Any(one => one.Id == id) && Campaigns.Related.Answers(asked),
-            "place" when rest.EndsWith(CaseValues.NameOfPlace, StringComparison.Ordinal) => Words[head].Contains(rest[..^CaseValues.NameOfPlace.Length]),
+            "related" => rest.Split('.') is [var id, .. var asked]
+                && definition.Related.Any(one => one.Id == id)
+                && Campaigns.Related.Answers(asked),
+            "place" when rest.EndsWith(CaseValues.NameOfPlace, StringComparison.Ordinal) => Words[head]
+                .Contains(rest[..^CaseValues.NameOfPlace.Length]),
             _ when Words.TryGetValue(head, out var words) => words.Contains(rest),
-            _ => rest is "outcome" or "eventDate" or "handler" ? Steps(definition, head) : rest.StartsWith("outcomes.", StringComparison.Ordinal) ? Steps(definition, head) : Has(FieldsOf(definition, head), rest) || IsFound(definition, head, rest),
+            _ => rest is "outcome" or "eventDate" or "handler" ? Steps(definition, head)
+            : rest.StartsWith("outcomes.", StringComparison.Ordinal) ? Steps(definition, head)
+            : Has(FieldsOf(definition, head), rest) || IsFound(definition, head, rest),
         };
     }
 
     /// <summary>The members that a term lists, or some of them.</summary>
-    private static MembersTerm? MembersAt(Definition definition, string row, int deep = 0) => deep > 5 || !row.StartsWith("terms.", StringComparison.Ordinal) ? null
-        : definition.Terms.GetValueOrDefault(row[6..]) switch { MembersTerm members => members, ValuesTerm { Column: null, Path: var path } => MembersAt(definition, path, deep + 1), _ => null };
+    private static MembersTerm? MembersAt(Definition definition, string row, int deep = 0) =>
+        deep > 5 || !row.StartsWith("terms.", StringComparison.Ordinal)
+            ? null
+            : definition.Terms.GetValueOrDefault(row[6..]) switch
+            {
+                MembersTerm members => members,
+                ValuesTerm { Column: null, Path: var path } => MembersAt(definition, path, deep + 1),
+                _ => null,
+            };
 
     /// <summary>What the step's kind finds, and the columns of its rows.</summary>
     private static bool IsFound(Definition definition, string step, string path) =>
-        definition.Nodes.GetValueOrDefault(step) is HumanStep human && human.Paths.Any(found => path == found.Path || found.Path.EndsWith(".*", StringComparison.Ordinal) && path.StartsWith(found.Path[..^1], StringComparison.Ordinal) || found.Columns.Any(column => path == $"{found.Path}.{column.Path}"));
+        definition.Nodes.GetValueOrDefault(step) is HumanStep human
+        && human.Paths.Any(found =>
+            path == found.Path
+            || found.Path.EndsWith(".*", StringComparison.Ordinal)
+                && path.StartsWith(found.Path[..^1], StringComparison.Ordinal)
+            || found.Columns.Any(column => path == $"{found.Path}.{column.Path}")
+        );
 
-    private static bool IsRecord(string path) => path.Split('.', 2) is var parts && RecordKinds.Find(parts[0]) is { } kind && (parts.Length == 1 || parts[1] is "id" or "from" or "to" or "state" || kind.Values.Any(value => value.Id == parts[1]));
+    private static bool IsRecord(string path) =>
+        path.Split('.', 2) is var parts
+        && RecordKinds.Find(parts[0]) is { } kind
+        && (
+            parts.Length == 1
+            || parts[1] is "id" or "from" or "to" or "state"
+            || kind.Values.Any(value => value.Id == parts[1])
+        );
 
-    private static bool Steps(Definition definition, string id) => definition.Nodes.ContainsKey(id) || definition.Interrupts.Any(interrupt => interrupt.Id == id);
+    private static bool Steps(Definition definition, string id) =>
+        definition.Nodes.ContainsKey(id) || definition.Interrupts.Any(interrupt => interrupt.Id == id);
 
-    private static bool AnyStepHas(Definition definition, string path) => definition.Nodes.Values.OfType<HumanStep>().Any(step => Has(step.Fields, path));
+    private static bool AnyStepHas(Definition definition, string path) =>
+        definition.Nodes.Values.OfType<HumanStep>().Any(step => Has(step.Fields, path));
 
     private static ImmutableArray<Field> FieldsOf(Definition definition, string step) =>
-        definition.Nodes.TryGetValue(step, out var node) && node is HumanStep human ? human.Fields
-        : [.. definition.Interrupts.Where(interrupt => interrupt.Id == step).SelectMany(interrupt => Mentions.FieldsOf(interrupt))];
+        definition.Nodes.TryGetValue(step, out var node) && node is HumanStep human
+            ? human.Fields
+            :
+            [
+                .. definition
+                    .Interrupts.Where(interrupt => interrupt.Id == step)
+                    .SelectMany(interrupt => Mentions.FieldsOf(interrupt)),
+            ];
 
     /// <summary>The fields of the rows of a repeat, wherever it stands.</summary>
     private static ImmutableArray<Field> FieldsAt(Definition definition, Mention mention, string repeat)
     {
         var names = repeat.Split('.');
-        if (names[0] == "previous") names = names[1..];
+        if (names[0] == "previous")
+            names = names[1..];
         var own = mention.Fields.FirstOrDefault(field => field.Id == names[0]);
-        var found = own ?? (names.Length < 2 ? null
-            : names[0] == "from" ? definition.Nodes.Values.OfType<HumanStep>().Select(step => step.Field(names[1])).FirstOrDefault(field => field is not null)
-            : FieldsOf(definition, names[0]).FirstOrDefault(field => field.Id == names[1]));
+        var found = own
+            ?? (
+                names.Length < 2 ? null
+                : names[0] == "from"
+                    ? definition
+                        .Nodes.Values.OfType<HumanStep>()
+                        .Select(step => step.Field(names[1]))
+                        .FirstOrDefault(field => field is not null)
+                : FieldsOf(definition, names[0]).FirstOrDefault(field => field.Id == names[1])
+            );
         return found?.Fields ?? [];
     }
 
@@ -99,6 +211,13 @@ internal sealed class UnknownPath : DefinitionCheck
     {
         var dot = path.IndexOf('.', StringComparison.Ordinal);
         var name = dot < 0 ? path : path[..dot];
-        return fields.Any(field => field.Id == name && (dot < 0 || Has(field.Fields, path[(dot + 1)..]) || field.Scores is not null && Scores.Holds(path[(dot + 1)..])));
+        return fields.Any(field =>
+            field.Id == name
+            && (
+                dot < 0
+                || Has(field.Fields, path[(dot + 1)..])
+                || field.Scores is not null && Scores.Holds(path[(dot + 1)..])
+            )
+        );
     }
 }

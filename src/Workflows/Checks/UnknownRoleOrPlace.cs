@@ -16,27 +16,78 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
         var known = drawing.Facts.Known;
         foreach (var (node, path, who) in Named(drawing))
         {
-            if (who.Role is { } role && !known.Roles.IsKnown(role)) yield return Error(node, $"{path}.role", $"{At(drawing, node).Vi}: không có chức danh “{role}”.", $"{At(drawing, node).En}: there is no post “{role}”.");
+            if (who.Role is { } role && !known.Roles.IsKnown(role))
+                yield return Error(
+                    node,
+                    $"{path}.role",
+                    $"{At(drawing, node).Vi}: không có chức danh “{role}”.",
+                    $"{At(drawing, node).En}: there is no post “{role}”."
+                );
             if (who.Members is { } members)
             {
-                if (!Places.IsKnown(members)) yield return NoPlace(drawing, node, $"{path}.members", members);
+                if (!Places.IsKnown(members))
+                    yield return NoPlace(drawing, node, $"{path}.members", members);
                 else if (node is null || drawing.Definition[node] is not NoticeStep)
-                    yield return Error(node, $"{path}.members", $"{At(drawing, node).Vi}: chỉ thư thông báo gửi được cho mọi đảng viên của một tổ chức.", $"{At(drawing, node).En}: only a notice goes to everybody who belongs to an organisation.");
+                    yield return Error(
+                        node,
+                        $"{path}.members",
+                        $"{At(drawing, node).Vi}: chỉ thư thông báo gửi được cho mọi đảng viên của một tổ chức.",
+                        $"{At(drawing, node).En}: only a notice goes to everybody who belongs to an organisation."
+                    );
             }
-            if (who.Every && (who.Of is not (Places.Cell or Places.Grassroots) || node is null || drawing.Definition[node] is not NoticeStep))
-                yield return Error(node, $"{path}.every", $"{At(drawing, node).Vi}: chỉ thư thông báo gửi được cho mọi chi bộ hoặc mọi đảng ủy cơ sở.", $"{At(drawing, node).En}: only a notice goes to every cell or every grassroots committee.");
-            if (who.Under is { } under && !Places.IsKnown(under)) yield return NoPlace(drawing, node, $"{path}.under", under);
-            if (who.Of is { } of && !Places.IsKnown(of) && !Places.IsPath(of)) yield return NoPlace(drawing, node, $"{path}.of", of);
+            if (
+                who.Every
+                && (
+                    who.Of is not (Places.Cell or Places.Grassroots)
+                    || node is null
+                    || drawing.Definition[node] is not NoticeStep
+                )
+            )
+                yield return Error(
+                    node,
+                    $"{path}.every",
+                    $"{At(drawing, node).Vi}: chỉ thư thông báo gửi được cho mọi chi bộ hoặc mọi đảng ủy cơ sở.",
+                    $"{At(drawing, node).En}: only a notice goes to every cell or every grassroots committee."
+                );
+            if (who.Under is { } under && !Places.IsKnown(under))
+                yield return NoPlace(drawing, node, $"{path}.under", under);
+            if (who.Of is { } of && !Places.IsKnown(of) && !Places.IsPath(of))
+                yield return NoPlace(drawing, node, $"{path}.of", of);
         }
         foreach (var (node, use) in drawing.Uses)
-            if (use is PlaceUse { Word: var place } && !Places.IsKnown(place)) yield return NoPlace(drawing, node.Id, use.Path, place);
-            else if (use is KindUse { OfBody: { } body, Votes: var votes } && !(votes ? known.Bodies.Drawn.Contains(body) : known.Bodies.IsKnown(body)))
-                yield return Error(node.Id, use.Path, $"{At(node).Vi}: không có tập thể {(votes ? "biểu quyết " : "")}“{body}”.", $"{At(node).En}: there is no {(votes ? "voting " : "")}body “{body}”.");
-            else if (use is KindUse { OfPost: { } post } && !known.Roles.IsKnown(post)) yield return Error(node.Id, use.Path, $"{At(node).Vi}: không có chức danh “{post}”.", $"{At(node).En}: there is no post “{post}”.");
+            if (use is PlaceUse { Word: var place } && !Places.IsKnown(place))
+                yield return NoPlace(drawing, node.Id, use.Path, place);
+            else if (
+                use is KindUse { OfBody: { } body, Votes: var votes }
+                && !(votes ? known.Bodies.Drawn.Contains(body) : known.Bodies.IsKnown(body))
+            )
+                yield return Error(
+                    node.Id,
+                    use.Path,
+                    $"{At(node).Vi}: không có tập thể {(votes ? "biểu quyết " : "")}“{body}”.",
+                    $"{At(node).En}: there is no {(votes ? "voting " : "")}body “{body}”."
+                );
+            else if (use is KindUse { OfPost: { } post } && !known.Roles.IsKnown(post))
+                yield return Error(
+                    node.Id,
+                    use.Path,
+                    $"{At(node).Vi}: không có chức danh “{post}”.",
+                    $"{At(node).En}: there is no post “{post}”."
+                );
         foreach (var (node, path, paper) in drawing.Papers)
         {
-            if (paper.Issuer is not (IssuedDocument.Handler or PrintedPaper.Body or "") && !Places.IsKnown(paper.Issuer)) yield return NoPlace(drawing, node, $"{path}.issuer", paper.Issuer);
-            if (paper.Signs is { } signs && !known.Roles.IsKnown(signs)) yield return Error(node, $"{path}.signs", $"{At(drawing, node).Vi}: không có chức danh “{signs}”.", $"{At(drawing, node).En}: there is no post “{signs}”.");
+            if (
+                paper.Issuer is not (IssuedDocument.Handler or PrintedPaper.Body or "")
+                && !Places.IsKnown(paper.Issuer)
+            )
+                yield return NoPlace(drawing, node, $"{path}.issuer", paper.Issuer);
+            if (paper.Signs is { } signs && !known.Roles.IsKnown(signs))
+                yield return Error(
+                    node,
+                    $"{path}.signs",
+                    $"{At(drawing, node).Vi}: không có chức danh “{signs}”.",
+                    $"{At(drawing, node).En}: there is no post “{signs}”."
+                );
         }
     }
 
@@ -47,21 +98,46 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
         IEnumerable<(string? Node, string Path, ImmutableArray<Who> Who)> lists =
         [
             (null, "start.who", definition.Start.Who),
-            .. definition.Start.Openings.Index().Select(one => ((string?)null, $"start.openings[#{one.Index}].alert.to", one.Item.AlertTo)),
-            .. definition.Start.Openings.Index().Select(one => ((string?)null, $"start.openings[#{one.Index}].suggest.to", one.Item.Suggest?.To ?? [])),
-            .. definition.Spans.Index().SelectMany(span => new[] { ((string?)null, $"spans[#{span.Index}].who", span.Item.Who), (null, $"spans[#{span.Index}].extendedBy", span.Item.ExtendedBy) }),
-            .. definition.Interrupts.Index().Select(one => ((string?)null, $"interrupts[#{one.Index}].who", one.Item.Who)),
+            .. definition
+                .Start.Openings.Index()
+                .Select(one => ((string?)null, $"start.openings[#{one.Index}].alert.to", one.Item.AlertTo)),
+            .. definition
+                .Start.Openings.Index()
+                .Select(one => ((string?)null, $"start.openings[#{one.Index}].suggest.to", one.Item.Suggest?.To ?? [])),
+            .. definition
+                .Spans.Index()
+                .SelectMany(span =>
+                    new[]
+                    {
+                        ((string?)null, $"spans[#{span.Index}].who", span.Item.Who),
+                        (null, $"spans[#{span.Index}].extendedBy", span.Item.ExtendedBy),
+                    }
+                ),
+            .. definition
+                .Interrupts.Index()
+                .Select(one => ((string?)null, $"interrupts[#{one.Index}].who", one.Item.Who)),
             .. drawing.Steps.Select(step => ((string?)step.Id, "who", step.Who)),
-            .. drawing.Steps.SelectMany(step => step.Reminders.Select(reminder => ((string?)step.Id, $"reminders[{reminder.Id}].to", reminder.To))),
-            .. drawing.Uses.Where(one => one.Use is PostsUse).Select(one => ((string?)one.Node.Id, one.Use.Path, ((PostsUse)one.Use).Who)),
+            .. drawing.Steps.SelectMany(step =>
+                step.Reminders.Select(reminder => ((string?)step.Id, $"reminders[{reminder.Id}].to", reminder.To))
+            ),
+            .. drawing
+                .Uses.Where(one => one.Use is PostsUse)
+                .Select(one => ((string?)one.Node.Id, one.Use.Path, ((PostsUse)one.Use).Who)),
         ];
         foreach (var (node, path, all) in lists)
-            foreach (var (index, first) in all.Index())
-            {
-                var at = $"{path}[#{index}]";
-                for (var who = first; who is not null; (who, at) = (who.OrElse, $"{at}.orElse")) yield return (node, at, who);
-            }
+        foreach (var (index, first) in all.Index())
+        {
+            var at = $"{path}[#{index}]";
+            for (var who = first; who is not null; (who, at) = (who.OrElse, $"{at}.orElse"))
+                yield return (node, at, who);
+        }
     }
 
-    private DefinitionProblem NoPlace(Drawing drawing, string? node, string path, string place) => Error(node, path, $"{At(drawing, node).Vi}: không có nơi “{place}”.", $"{At(drawing, node).En}: there is no place “{place}”.");
+    private DefinitionProblem NoPlace(Drawing drawing, string? node, string path, string place) =>
+        Error(
+            node,
+            path,
+            $"{At(drawing, node).Vi}: không có nơi “{place}”.",
+            $"{At(drawing, node).En}: there is no place “{place}”."
+        );
 }

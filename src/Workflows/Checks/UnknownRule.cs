@@ -9,12 +9,36 @@ internal sealed class UnknownRule : DefinitionCheck
 {
     public override string Id => "unknown-rule";
 
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) => drawing.Facts.Rules is not { } rules ? [] :
-    [
-        .. Named(drawing).Where(each => !rules.Knows(each.Rule)).Select(each => Error(each.Node, each.Path, $"{At(drawing, each.Node).Vi}: không có quy định “{each.Rule}”.", $"{At(drawing, each.Node).En}: there is no rule “{each.Rule}”.")),
-        .. drawing.Uses.Where(one => one.Use is RuleUse needed && drawing.Facts.Rule(needed.Id) is { } value && !needed.Content.IsInstanceOfType(value.Content))
-            .Select(one => Error(one.Node.Id, one.Use.Path, $"{At(one.Node).Vi}: quy định “{((RuleUse)one.Use).Id}” có nội dung khác loại, không dùng được ở đây.", $"{At(one.Node).En}: the rule “{((RuleUse)one.Use).Id}” holds something else than is needed here.")),
-    ];
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+        drawing.Facts.Rules is not { } rules
+            ? []
+            :
+            [
+                .. Named(drawing)
+                    .Where(each => !rules.Knows(each.Rule))
+                    .Select(each =>
+                        Error(
+                            each.Node,
+                            each.Path,
+                            $"{At(drawing, each.Node).Vi}: không có quy định “{each.Rule}”.",
+                            $"{At(drawing, each.Node).En}: there is no rule “{each.Rule}”."
+                        )
+                    ),
+                .. drawing
+                    .Uses.Where(one =>
+                        one.Use is RuleUse needed
+                        && drawing.Facts.Rule(needed.Id) is { } value
+                        && !needed.Content.IsInstanceOfType(value.Content)
+                    )
+                    .Select(one =>
+                        Error(
+                            one.Node.Id,
+                            one.Use.Path,
+                            $"{At(one.Node).Vi}: quy định “{((RuleUse)one.Use).Id}” có nội dung khác loại, không dùng được ở đây.",
+                            $"{At(one.Node).En}: the rule “{((RuleUse)one.Use).Id}” holds something else than is needed here."
+                        )
+                    ),
+            ];
 
     /// <summary>Every rule that a definition names.</summary>
     internal static IEnumerable<(string? Node, string Path, string Rule)> Named(Drawing drawing)
@@ -22,13 +46,50 @@ internal sealed class UnknownRule : DefinitionCheck
         IEnumerable<(string? Node, string Path, string? Rule)> named =
         [
             (null, "circle.afterClose", drawing.Definition.Circle?.AfterClose),
-            .. drawing.Definition.Spans.Index().SelectMany(span => new[] { ((string?)null, $"spans[#{span.Index}].rule", span.Item.Rule), (null, $"spans[#{span.Index}].ladder", span.Item.Ladder), (null, $"spans[#{span.Index}].extension", span.Item.Extension) }),
-            .. drawing.Definition.Start.Openings.Index().SelectMany(one => new[] { ((string?)null, $"start.openings[#{one.Index}].minDays", one.Item.MinDays), (null, $"start.openings[#{one.Index}].alert.after", one.Item.AlertAfter), (null, $"start.openings[#{one.Index}].every.rule", one.Item.Every?.Rounds) }),
-            .. drawing.Steps.SelectMany(step => new[] { ((string?)step.Id, "deadline.rule", step.Deadline?.Rule), (step.Id, "deadline.ladder", step.Deadline?.Ladder) }),
-            .. drawing.Steps.SelectMany(step => step.Reminders.Select(reminder => ((string?)step.Id, $"reminders[{reminder.Id}].rule", (string?)reminder.Rule))),
-            .. drawing.Uses.Where(one => one.Use is RuleUse).Select(one => ((string?)one.Node.Id, one.Use.Path, (string?)((RuleUse)one.Use).Id)),
-            .. drawing.Papers.SelectMany(one => one.Paper.Grounds.Where(id => id != PrintedPaper.ByCompetence).Select(id => (one.Node, $"{one.Path}.grounds", (string?)id))),
-            .. drawing.Mentions.SelectMany(mention => mention.References.Where(reference => reference.IsRule).Select(reference => (mention.Node, mention.Path, (string?)reference.Name))),
+            .. drawing
+                .Definition.Spans.Index()
+                .SelectMany(span =>
+                    new[]
+                    {
+                        ((string?)null, $"spans[#{span.Index}].rule", span.Item.Rule),
+                        (null, $"spans[#{span.Index}].ladder", span.Item.Ladder),
+                        (null, $"spans[#{span.Index}].extension", span.Item.Extension),
+                    }
+                ),
+            .. drawing
+                .Definition.Start.Openings.Index()
+                .SelectMany(one =>
+                    new[]
+                    {
+                        ((string?)null, $"start.openings[#{one.Index}].minDays", one.Item.MinDays),
+                        (null, $"start.openings[#{one.Index}].alert.after", one.Item.AlertAfter),
+                        (null, $"start.openings[#{one.Index}].every.rule", one.Item.Every?.Rounds),
+                    }
+                ),
+            .. drawing.Steps.SelectMany(step =>
+                new[]
+                {
+                    ((string?)step.Id, "deadline.rule", step.Deadline?.Rule),
+                    (step.Id, "deadline.ladder", step.Deadline?.Ladder),
+                }
+            ),
+            .. drawing.Steps.SelectMany(step =>
+                step.Reminders.Select(reminder =>
+                    ((string?)step.Id, $"reminders[{reminder.Id}].rule", (string?)reminder.Rule)
+                )
+            ),
+            .. drawing
+                .Uses.Where(one => one.Use is RuleUse)
+                .Select(one => ((string?)one.Node.Id, one.Use.Path, (string?)((RuleUse)one.Use).Id)),
+            .. drawing.Papers.SelectMany(one =>
+                one.Paper.Grounds.Where(id => id != PrintedPaper.ByCompetence)
+                    .Select(id => (one.Node, $"{one.Path}.grounds", (string?)id))
+            ),
+            .. drawing.Mentions.SelectMany(mention =>
+                mention
+                    .References.Where(reference => reference.IsRule)
+                    .Select(reference => (mention.Node, mention.Path, (string?)reference.Name))
+            ),
         ];
         return named.Where(each => !string.IsNullOrEmpty(each.Rule)).Select(each => (each.Node, each.Path, each.Rule!));
     }

@@ -11,11 +11,27 @@ internal sealed class UnknownSheetField : DefinitionCheck
     {
         foreach (var step in drawing.Steps)
         {
-            if (step.Together is not { } sheet) continue;
-            foreach (var (path, field) in sheet.Header.Select(id => ("together.header", id)).Concat(sheet.Columns.Select(id => ("together.columns", id)))
-                .Concat(sheet.Same.Index().SelectMany(same => same.Item.Set.Keys.Select(id => ($"together.same[#{same.Index}].set", id)))))
+            if (step.Together is not { } sheet)
+                continue;
+            foreach (
+                var (path, field) in sheet
+                    .Header.Select(id => ("together.header", id))
+                    .Concat(sheet.Columns.Select(id => ("together.columns", id)))
+                    .Concat(
+                        sheet
+                            .Same.Index()
+                            .SelectMany(same =>
+                                same.Item.Set.Keys.Select(id => ($"together.same[#{same.Index}].set", id))
+                            )
+                    )
+            )
                 if (step.Field(field) is null)
-                    yield return Error(step.Id, path, $"{At(step).Vi}: phiếu chung “{sheet.Sheet}” cần trường “{field}”, biểu mẫu không có.", $"{At(step).En}: the shared sheet “{sheet.Sheet}” needs the field “{field}”, which the form does not have.");
+                    yield return Error(
+                        step.Id,
+                        path,
+                        $"{At(step).Vi}: phiếu chung “{sheet.Sheet}” cần trường “{field}”, biểu mẫu không có.",
+                        $"{At(step).En}: the shared sheet “{sheet.Sheet}” needs the field “{field}”, which the form does not have."
+                    );
         }
     }
 }

@@ -17,46 +17,126 @@ internal sealed class UnknownTarget : DefinitionCheck
 
         IEnumerable<(string? Node, string Path, string? Target, HashSet<string> Known)> named =
         [
-            .. drawing.Steps.SelectMany(step => step.Outcomes.SelectMany(outcome => outcome.ReturnsTo.Select(to => ((string?)step.Id, $"outcomes[{outcome.Id}].returnsTo", (string?)to, steps)))),
-            .. drawing.Uses.Where(one => one.Use is StepUse).Select(one => ((string?)one.Node.Id, one.Use.Path, (string?)((StepUse)one.Use).Id, steps)),
-            .. definition.Spans.Index().SelectMany(span => (IEnumerable<(string?, string, string?, HashSet<string>)>)
-            [
-                (null, $"spans[#{span.Index}].startsAt", span.Item.StartsAt, done), .. span.Item.Until.Select(step => ((string?)null, $"spans[#{span.Index}].until", (string?)step.Split('.')[0], done)),
-                .. span.Item.Without.Select(step => ((string?)null, $"spans[#{span.Index}].without", (string?)step, done)),
-            ]),
-            .. definition.Interrupts.Index().SelectMany(one => (IEnumerable<(string?, string, string?, HashSet<string>)>)
-            [
-                .. one.Item.At.Select(step => ((string?)null, $"interrupts[#{one.Index}].at", (string?)step, steps)), (null, $"interrupts[#{one.Index}].goTo", one.Item.GoTo, steps),
-                (null, $"interrupts[#{one.Index}].after", one.Item.After, done), (null, $"interrupts[#{one.Index}].before", one.Item.Before, done),
-            ]),
-            .. drawing.Steps.Select(step => ((string?)step.Id, "class.until", step.SecretUntil?.Split('.')[0], steps)), (null, "class.until", definition.Passing?.Until.Split('.')[0], steps),
-            .. definition.Circle?.Knows.Select(known => ((string?)null, "circle.knows", (string?)known.Key, steps)) ?? [],
-            .. definition.Circle?.Sees.SelectMany(seen => seen.Value.Append(seen.Key)).Select(step => ((string?)null, "circle.sees", (string?)step, steps)) ?? [],
+            .. drawing.Steps.SelectMany(step =>
+                step.Outcomes.SelectMany(outcome =>
+                    outcome.ReturnsTo.Select(to =>
+                        ((string?)step.Id, $"outcomes[{outcome.Id}].returnsTo", (string?)to, steps)
+                    )
+                )
+            ),
+            .. drawing
+                .Uses.Where(one => one.Use is StepUse)
+                .Select(one => ((string?)one.Node.Id, one.Use.Path, (string?)((StepUse)one.Use).Id, steps)),
+            .. definition
+                .Spans.Index()
+                .SelectMany(span =>
+                    (IEnumerable<(string?, string, string?, HashSet<string>)>)
+                        [
+                            (null, $"spans[#{span.Index}].startsAt", span.Item.StartsAt, done),
+                            .. span.Item.Until.Select(step =>
+                                ((string?)null, $"spans[#{span.Index}].until", (string?)step.Split('.')[0], done)
+                            ),
+                            .. span.Item.Without.Select(step =>
+                                ((string?)null, $"spans[#{span.Index}].without", (string?)step, done)
+                            ),
+                        ]
+                ),
+            .. definition
+                .Interrupts.Index()
+                .SelectMany(one =>
+                    (IEnumerable<(string?, string, string?, HashSet<string>)>)
+                        [
+                            .. one.Item.At.Select(step =>
+                                ((string?)null, $"interrupts[#{one.Index}].at", (string?)step, steps)
+                            ),
+                            (null, $"interrupts[#{one.Index}].goTo", one.Item.GoTo, steps),
+                            (null, $"interrupts[#{one.Index}].after", one.Item.After, done),
+                            (null, $"interrupts[#{one.Index}].before", one.Item.Before, done),
+                        ]
+                ),
+            .. drawing.Steps.Select(step => ((string?)step.Id, "class.until", step.SecretUntil?.Split('.')[0], steps)),
+            (null, "class.until", definition.Passing?.Until.Split('.')[0], steps),
+            .. definition.Circle?.Knows.Select(known => ((string?)null, "circle.knows", (string?)known.Key, steps))
+                ?? [],
+            .. definition
+                .Circle?.Sees.SelectMany(seen => seen.Value.Append(seen.Key))
+                .Select(step => ((string?)null, "circle.sees", (string?)step, steps))
+                ?? [],
         ];
         foreach (var (node, path, target, known) in named)
-            if (target is not null && !known.Contains(target)) yield return Error(node, path, $"{At(drawing, node).Vi}: không có bước “{target}”.", $"{At(drawing, node).En}: there is no step “{target}”.");
+            if (target is not null && !known.Contains(target))
+                yield return Error(
+                    node,
+                    path,
+                    $"{At(drawing, node).Vi}: không có bước “{target}”.",
+                    $"{At(drawing, node).En}: there is no step “{target}”."
+                );
 
         foreach (var (node, use) in drawing.Uses.Select(one => (one.Node, Use: one.Use as StepUse)))
-            if (use is { Kinds.IsEmpty: false } && definition.Nodes.TryGetValue(use.Id, out var other) && !use.Kinds.Contains(other.Kind) && NameOf(use.Kinds[0]) is { } kind)
-                yield return Error(node.Id, use.Path, $"{At(drawing, node.Id).Vi}: bước “{other.Label.Vi}” không phải là “{kind.Vi}”.", $"{At(drawing, node.Id).En}: the step “{other.Label.En}” is no “{kind.En}”.");
+            if (
+                use is { Kinds.IsEmpty: false }
+                && definition.Nodes.TryGetValue(use.Id, out var other)
+                && !use.Kinds.Contains(other.Kind)
+                && NameOf(use.Kinds[0]) is { } kind
+            )
+                yield return Error(
+                    node.Id,
+                    use.Path,
+                    $"{At(drawing, node.Id).Vi}: bước “{other.Label.Vi}” không phải là “{kind.Vi}”.",
+                    $"{At(drawing, node.Id).En}: the step “{other.Label.En}” is no “{kind.En}”."
+                );
 
         foreach (var step in drawing.Steps)
         {
             if (step.Foresees is { } later && definition.Nodes.GetValueOrDefault(later) is not HumanStep)
-                yield return Error(step.Id, "foresees", $"{At(step).Vi}: không có bước “{later}”.", $"{At(step).En}: there is no step “{later}”.");
+                yield return Error(
+                    step.Id,
+                    "foresees",
+                    $"{At(step).Vi}: không có bước “{later}”.",
+                    $"{At(step).En}: there is no step “{later}”."
+                );
             IEnumerable<(string Path, string Outcome)> outcomes =
             [
-                .. step.Checks.SelectMany(check => check.Outcomes.Select(outcome => ($"checks[{check.Id}].outcomes", outcome))),
-                .. step.Dossier.SelectMany(line => line.Outcomes.Select(outcome => ($"dossier[{line.Code}].outcomes", outcome))),
-                .. step.Effects.Index().Where(effect => effect.Item.On is not null).Select(effect => ($"effects[#{effect.Index}].on", effect.Item.On!)),
+                .. step.Checks.SelectMany(check =>
+                    check.Outcomes.Select(outcome => ($"checks[{check.Id}].outcomes", outcome))
+                ),
+                .. step.Dossier.SelectMany(line =>
+                    line.Outcomes.Select(outcome => ($"dossier[{line.Code}].outcomes", outcome))
+                ),
+                .. step
+                    .Effects.Index()
+                    .Where(effect => effect.Item.On is not null)
+                    .Select(effect => ($"effects[#{effect.Index}].on", effect.Item.On!)),
             ];
             foreach (var (path, outcome) in outcomes)
-                if (step.Outcome(outcome) is null) yield return Error(step.Id, path, $"{At(step).Vi} không có kết quả “{outcome}”.", $"{At(step).En} has no outcome “{outcome}”.");
-            foreach (var (path, field) in step.Outcomes.Select(outcome => ($"outcomes[{outcome.Id}].joins", outcome.Joins)).Prepend(("deadline.breachReason", step.Deadline?.BreachReason)).Prepend(("eventDate", step.EventDate)))
-                if (field is not null && step.Field(field) is null) yield return Error(step.Id, path, $"{At(step).Vi} không có trường “{field}”.", $"{At(step).En} has no field “{field}”.");
+                if (step.Outcome(outcome) is null)
+                    yield return Error(
+                        step.Id,
+                        path,
+                        $"{At(step).Vi} không có kết quả “{outcome}”.",
+                        $"{At(step).En} has no outcome “{outcome}”."
+                    );
+            foreach (
+                var (path, field) in step
+                    .Outcomes.Select(outcome => ($"outcomes[{outcome.Id}].joins", outcome.Joins))
+                    .Prepend(("deadline.breachReason", step.Deadline?.BreachReason))
+                    .Prepend(("eventDate", step.EventDate))
+            )
+                if (field is not null && step.Field(field) is null)
+                    yield return Error(
+                        step.Id,
+                        path,
+                        $"{At(step).Vi} không có trường “{field}”.",
+                        $"{At(step).En} has no field “{field}”."
+                    );
         }
     }
 
     /// <summary>What the designer calls a kind: "sub-cases" is Procedures.SubCases.</summary>
-    private static Text? NameOf(string kind) => StepKinds.All.FirstOrDefault(one => JsonNamingPolicy.KebabCaseLower.ConvertName(one.TypeName[(one.TypeName.LastIndexOf('.') + 1)..]) == kind)?.Name;
+    private static Text? NameOf(string kind) =>
+        StepKinds
+            .All.FirstOrDefault(one =>
+                JsonNamingPolicy.KebabCaseLower.ConvertName(one.TypeName[(one.TypeName.LastIndexOf('.') + 1)..]) == kind
+            )
+            ?.Name;
 }

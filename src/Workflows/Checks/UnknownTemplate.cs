@@ -14,38 +14,117 @@ internal sealed class UnknownTemplate : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
-        if (drawing.Facts.Templates is not { } templates) return [];
+        if (drawing.Facts.Templates is not { } templates)
+            return [];
         var definition = drawing.Definition;
         return
         [
-            .. drawing.Papers.SelectMany(one => one.Paper.Of.Where(of => !definition.Nodes.ContainsKey(of) && definition.Interrupts.All(interrupt => interrupt.Id != of)).Select(of =>
-                Error(one.Node, $"{one.Path}.of", $"Văn bản “{one.Paper.Code}” in từ bước không có: “{of}”.", $"The paper “{one.Paper.Code}” is printed from a step that does not exist: “{of}”."))),
-            .. drawing.Papers.Where(one => one.Paper.Template is not null).SelectMany(one => InTemplate(drawing, (one.Node, $"{one.Path}.template", one.Paper), one.Paper.Template!, templates, [])),
-            .. Sent(definition).Where(sent => !definition.Papers.Any(paper => paper.Code == sent.Code && paper.IsOf(sent.Of, sent.Outcome))).Select(sent =>
-                Error(sent.Node, sent.Path, $"Chưa vẽ văn bản “{sent.Code}” gửi đi ở “{sent.Of}”.", $"The letter “{sent.Code}” that “{sent.Of}” sends is not drawn.")),
+            .. drawing.Papers.SelectMany(one =>
+                one.Paper.Of.Where(of =>
+                        !definition.Nodes.ContainsKey(of) && definition.Interrupts.All(interrupt => interrupt.Id != of)
+                    )
+                    .Select(of =>
+                        Error(
+                            one.Node,
+                            $"{one.Path}.of",
+                            $"Văn bản “{one.Paper.Code}” in từ bước không có: “{of}”.",
+                            $"The paper “{one.Paper.Code}” is printed from a step that does not exist: “{of}”."
+                        )
+                    )
+            ),
+            .. drawing
+                .Papers.Where(one => one.Paper.Template is not null)
+                .SelectMany(one =>
+                    InTemplate(
+                        drawing,
+                        (one.Node, $"{one.Path}.template", one.Paper),
+                        one.Paper.Template!,
+                        templates,
+                        []
+                    )
+                ),
+            .. Sent(definition)
+                .Where(sent =>
+                    !definition.Papers.Any(paper => paper.Code == sent.Code && paper.IsOf(sent.Of, sent.Outcome))
+                )
+                .Select(sent =>
+                    Error(
+                        sent.Node,
+                        sent.Path,
+                        $"Chưa vẽ văn bản “{sent.Code}” gửi đi ở “{sent.Of}”.",
+                        $"The letter “{sent.Code}” that “{sent.Of}” sends is not drawn."
+                    )
+                ),
         ];
     }
 
-    private static IEnumerable<(string? Node, string Path, string Of, string Outcome, string Code)> Sent(Definition definition) =>
-    [
-        .. definition.Nodes.Values.OfType<HumanStep>().SelectMany(step => step.Outcomes.Where(outcome => outcome.Document is not null).Select(outcome => ((string?)step.Id, $"outcomes[{outcome.Id}].document", step.Id, outcome.Id, outcome.Document!))),
-        .. definition.Interrupts.Index().Where(one => one.Item.Document is not null).Select(one => ((string?)null, $"interrupts[#{one.Index}].document", one.Item.Id, one.Item.Id, one.Item.Document!)),
-    ];
+    private static IEnumerable<(string? Node, string Path, string Of, string Outcome, string Code)> Sent(
+        Definition definition
+    ) =>
+        [
+            .. definition
+                .Nodes.Values.OfType<HumanStep>()
+                .SelectMany(step =>
+                    step.Outcomes.Where(outcome => outcome.Document is not null)
+                        .Select(outcome =>
+                            (
+                                (string?)step.Id,
+                                $"outcomes[{outcome.Id}].document",
+                                step.Id,
+                                outcome.Id,
+                                outcome.Document!
+                            )
+                        )
+                ),
+            .. definition
+                .Interrupts.Index()
+                .Where(one => one.Item.Document is not null)
+                .Select(one =>
+                    ((string?)null, $"interrupts[#{one.Index}].document", one.Item.Id, one.Item.Id, one.Item.Document!)
+                ),
+        ];
 
-    private IEnumerable<DefinitionProblem> InTemplate(Drawing drawing, (string? Node, string Path, PrintedPaper Paper) of, string name, IReadOnlyDictionary<string, PaperTemplate> templates, HashSet<string> seen)
+    private IEnumerable<DefinitionProblem> InTemplate(
+        Drawing drawing,
+        (string? Node, string Path, PrintedPaper Paper) of,
+        string name,
+        IReadOnlyDictionary<string, PaperTemplate> templates,
+        HashSet<string> seen
+    )
     {
         var (node, path, paper) = of;
         if (!templates.TryGetValue(name, out var template))
         {
-            yield return Error(node, path, $"Mẫu của văn bản “{paper.Name.Vi}” không có. Chọn mẫu khác trong danh sách.", $"The template of the paper “{paper.Name.En}” does not exist. Choose another from the list.");
+            yield return Error(
+                node,
+                path,
+                $"Mẫu của văn bản “{paper.Name.Vi}” không có. Chọn mẫu khác trong danh sách.",
+                $"The template of the paper “{paper.Name.En}” does not exist. Choose another from the list."
+            );
             yield break;
         }
-        if (!seen.Add(name)) yield break;
+        if (!seen.Add(name))
+            yield break;
         var called = drawing.Facts.TemplateName(name) ?? new(name);
         foreach (var fault in template.Faults)
-            yield return Error(node, path, $"Mẫu “{called.Vi}”, dòng {fault.Line}: {fault.Vi}", $"Template “{called.En}”, line {fault.Line}: {fault.En}");
-        foreach (var place in template.Places.Where(place => !PaperWords.Knows(drawing.Definition, paper, place)).DistinctBy(place => place.Path))
-            yield return Error(node, path, $"Mẫu “{called.Vi}” của văn bản “{paper.Name.Vi}”, dòng {place.Line}: không có trường {{{{{place.Path}}}}}.", $"Template “{called.En}” of the paper “{paper.Name.En}”, line {place.Line}: there is no field {{{{{place.Path}}}}}.");
-        foreach (var problem in template.Parts.SelectMany(part => InTemplate(drawing, of, part.Name, templates, seen))) yield return problem;
+            yield return Error(
+                node,
+                path,
+                $"Mẫu “{called.Vi}”, dòng {fault.Line}: {fault.Vi}",
+                $"Template “{called.En}”, line {fault.Line}: {fault.En}"
+            );
+        foreach (
+            var place in template
+                .Places.Where(place => !PaperWords.Knows(drawing.Definition, paper, place))
+                .DistinctBy(place => place.Path)
+        )
+            yield return Error(
+                node,
+                path,
+                $"Mẫu “{called.Vi}” của văn bản “{paper.Name.Vi}”, dòng {place.Line}: không có trường {{{{{place.Path}}}}}.",
+                $"Template “{called.En}” of the paper “{paper.Name.En}”, line {place.Line}: there is no field {{{{{place.Path}}}}}."
+            );
+        foreach (var problem in template.Parts.SelectMany(part => InTemplate(drawing, of, part.Name, templates, seen)))
+            yield return problem;
     }
 }

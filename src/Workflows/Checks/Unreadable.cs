@@ -8,18 +8,25 @@ internal sealed partial class Unreadable : DefinitionCheck
 {
     public override string Id => "unreadable";
 
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) => drawing.Document.Problems
-        // An unknown kind and a script have their own checks.
-        .Where(problem => problem.Check is null && !(problem.Path.EndsWith("].type", StringComparison.Ordinal) && problem.Node is not null))
-        .Select(problem => Inside(problem) with { Check = Id });
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+        drawing
+            .Document.Problems
+            // An unknown kind and a script have their own checks.
+            .Where(problem =>
+                problem.Check is null
+                && !(problem.Path.EndsWith("].type", StringComparison.Ordinal) && problem.Node is not null)
+            )
+            .Select(problem => Inside(problem) with { Check = Id });
 
     /// <summary>The place inside its step, or inside the procedure's own part.</summary>
     internal static DefinitionProblem Inside(DefinitionProblem problem)
     {
         var path = Numbered().Replace(problem.Path, "[#$1]");
-        if (Step().Match(path) is { Success: true } step) return problem with { Path = path[step.Length..] };
+        if (Step().Match(path) is { Success: true } step)
+            return problem with { Path = path[step.Length..] };
         const string own = "$.customProperties.procedure.";
-        if (path.StartsWith(own, StringComparison.Ordinal)) return problem with { Path = path[own.Length..], Node = null };
+        if (path.StartsWith(own, StringComparison.Ordinal))
+            return problem with { Path = path[own.Length..], Node = null };
         // A line has no place inside the step that it leaves.
         return problem with { Path = "" };
     }

@@ -13,15 +13,28 @@ internal sealed class UsedBeforeFilled : DefinitionCheck
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var mention in drawing.Mentions.Where(mention => mention.Node is not null))
-            foreach (var reference in mention.References.Where(reference => !reference.IsRule))
-            {
-                var from = reference.Name.Split('.')[0];
-                if (from == mention.Node || mention.Fields.Any(field => field.Id == from) || !drawing.Definition.Nodes.TryGetValue(from, out var node) || node is not HumanStep) continue;
-                // A parallel branch may have been quicker, and an interrupt may have brought the case here.
-                if (drawing.CanReach(from, mention.Node!) || Interrupted(drawing, mention.Node!)) continue;
-                yield return Warning(mention.Node, mention.Path, $"“{drawing.Definition[mention.Node!].Label}” dùng “{reference.Name}” trước khi bước “{node.Label}” có thể xong.", $"“{drawing.Definition[mention.Node!].Label.En}” uses “{reference.Name}” before the step “{node.Label.En}” can have been completed.");
-            }
+        foreach (var reference in mention.References.Where(reference => !reference.IsRule))
+        {
+            var from = reference.Name.Split('.')[0];
+            if (
+                from == mention.Node
+                || mention.Fields.Any(field => field.Id == from)
+                || !drawing.Definition.Nodes.TryGetValue(from, out var node)
+                || node is not HumanStep
+            )
+                continue;
+            // A parallel branch may have been quicker, and an interrupt may have brought the case here.
+            if (drawing.CanReach(from, mention.Node!) || Interrupted(drawing, mention.Node!))
+                continue;
+            yield return Warning(
+                mention.Node,
+                mention.Path,
+                $"“{drawing.Definition[mention.Node!].Label}” dùng “{reference.Name}” trước khi bước “{node.Label}” có thể xong.",
+                $"“{drawing.Definition[mention.Node!].Label.En}” uses “{reference.Name}” before the step “{node.Label.En}” can have been completed."
+            );
+        }
     }
 
-    private static bool Interrupted(Drawing drawing, string node) => drawing.Begins.Skip(1).Any(target => target == node || drawing.CanReach(target, node));
+    private static bool Interrupted(Drawing drawing, string node) =>
+        drawing.Begins.Skip(1).Any(target => target == node || drawing.CanReach(target, node));
 }

@@ -13,13 +13,25 @@ internal static class WaysWithout
     public static IReadOnlySet<string> Of(Drawing drawing, Func<string, string, bool> done)
     {
         var definition = drawing.Definition;
-        if (!definition.Nodes.ContainsKey(definition.First)) return new HashSet<string>();
+        if (!definition.Nodes.ContainsKey(definition.First))
+            return new HashSet<string>();
         var space = new TokenSpace(definition, done);
         var left = MostStates;
         Follow(definition.First, null);
         // what begins beside a step, or in place of all of them, begins where the case has come without it
-        var later = definition.Lines.Where(line => line.Port == HumanStep.Overdue).Select(line => (line.To, Host: (string?)line.From, From: (Func<bool>)(() => space.Visited.Contains(line.From))))
-            .Concat(definition.Interrupts.Where(interrupt => interrupt.GoTo is { } to && definition.Nodes.ContainsKey(to)).Select(interrupt => (To: interrupt.GoTo!, Host: (string?)null, From: (Func<bool>)(() => MayCome(interrupt))))).ToList();
+        var later = definition
+            .Lines.Where(line => line.Port == HumanStep.Overdue)
+            .Select(line =>
+                (line.To, Host: (string?)line.From, From: (Func<bool>)(() => space.Visited.Contains(line.From)))
+            )
+            .Concat(
+                definition
+                    .Interrupts.Where(interrupt => interrupt.GoTo is { } to && definition.Nodes.ContainsKey(to))
+                    .Select(interrupt =>
+                        (To: interrupt.GoTo!, Host: (string?)null, From: (Func<bool>)(() => MayCome(interrupt)))
+                    )
+            )
+            .ToList();
         while (later.FirstOrDefault(road => road.From()) is { To: not null } next)
         {
             later.Remove(next);
@@ -27,8 +39,11 @@ internal static class WaysWithout
         }
         return space.Visited;
 
-        bool MayCome(Interrupt interrupt) => (interrupt.At.IsEmpty || interrupt.At.Any(space.Visited.Contains)) && (interrupt.After is not { } after || space.Visited.Contains(after) && CanEnd(after));
-        bool CanEnd(string step) => definition[step] is not HumanStep human || human.Outcomes.Any(outcome => !done(step, outcome.Id));
+        bool MayCome(Interrupt interrupt) =>
+            (interrupt.At.IsEmpty || interrupt.At.Any(space.Visited.Contains))
+            && (interrupt.After is not { } after || space.Visited.Contains(after) && CanEnd(after));
+        bool CanEnd(string step) =>
+            definition[step] is not HumanStep human || human.Outcomes.Any(outcome => !done(step, outcome.Id));
 
         void Follow(string node, string? host)
         {
@@ -36,9 +51,11 @@ internal static class WaysWithout
             var open = new Queue<TokenSpace.State>(space.Begin(node, host));
             while (open.TryDequeue(out var state) && left > 0)
             {
-                if (!seen.Add(state.Key) || state.Tokens.GroupBy(token => token.Node).Any(same => same.Count() > 1)) continue;
+                if (!seen.Add(state.Key) || state.Tokens.GroupBy(token => token.Node).Any(same => same.Count() > 1))
+                    continue;
                 left--;
-                foreach (var next in space.Next(state, space.Acting(state), host)) open.Enqueue(next);
+                foreach (var next in space.Next(state, space.Acting(state), host))
+                    open.Enqueue(next);
             }
         }
     }

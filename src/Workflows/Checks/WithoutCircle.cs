@@ -12,6 +12,11 @@ internal sealed class WithoutCircle : DefinitionCheck
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         if (drawing.Definition is { Class: var @class, Circle: null } && @class.IsNeedToKnow())
-            yield return Warning(null, "class", "Hồ sơ chỉ người cần biết mới được xem, nhưng quy trình chưa nêu ai được biết và ai không bao giờ được biết.", "Its cases are need-to-know, and it does not say who may know them and who never may.");
+            yield return Warning(
+                null,
+                "class",
+                "Hồ sơ chỉ người cần biết mới được xem, nhưng quy trình chưa nêu ai được biết và ai không bao giờ được biết.",
+                "Its cases are need-to-know, and it does not say who may know them and who never may."
+            );
     }
 }

@@ -11,15 +11,21 @@ internal static class CalendarFiles
     {
         var years = jsonTexts.Select(Year).ToList();
         if (years.GroupBy(year => year.Year).FirstOrDefault(same => same.Count() > 1) is { } twice)
-            throw new FormatException(string.Create(CultureInfo.InvariantCulture, $"two calendar files for the year {twice.Key}"));
-        return WorkingCalendar.Of(years.SelectMany(RowsOf), years.Where(year => !year.Provisional).Select(year => year.Year));
+            throw new FormatException(
+                string.Create(CultureInfo.InvariantCulture, $"two calendar files for the year {twice.Key}")
+            );
+        return WorkingCalendar.Of(
+            years.SelectMany(RowsOf),
+            years.Where(year => !year.Provisional).Select(year => year.Year)
+        );
     }
 
     private static YearFile Year(string json)
     {
         try
         {
-            return JsonSerializer.Deserialize<YearFile>(json, RuleJson.Strict) ?? throw new FormatException("a calendar file is empty");
+            return JsonSerializer.Deserialize<YearFile>(json, RuleJson.Strict)
+                ?? throw new FormatException("a calendar file is empty");
         }
         catch (JsonException wrong)
         {
@@ -32,12 +38,33 @@ internal static class CalendarFiles
         foreach (var row in file.Rows)
         {
             if (row.Day.Year != file.Year)
-                throw new FormatException(string.Create(CultureInfo.InvariantCulture, $"the calendar of {file.Year} has a row for {row.Day:yyyy-MM-dd}"));
-            yield return new(row.Day, row.Kind, row.Vi, row.En, row.Source, row.State, row.Provisional ?? file.Provisional);
+                throw new FormatException(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"the calendar of {file.Year} has a row for {row.Day:yyyy-MM-dd}"
+                    )
+                );
+            yield return new(
+                row.Day,
+                row.Kind,
+                row.Vi,
+                row.En,
+                row.Source,
+                row.State,
+                row.Provisional ?? file.Provisional
+            );
         }
     }
 
     private sealed record YearFile(int Year, bool Provisional, IReadOnlyList<Row> Rows);
 
-    private sealed record Row(DateOnly Day, DayKind Kind, string Vi, string En, string Source, Confidence State, bool? Provisional = null);
+    private sealed record Row(
+        DateOnly Day,
+        DayKind Kind,
+        string Vi,
+        string En,
+        string Source,
+        Confidence State,
+        bool? Provisional = null
+    );
 }

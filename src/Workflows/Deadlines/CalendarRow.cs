@@ -7,11 +7,22 @@ namespace Procedures.Deadlines;
 [JsonConverter(typeof(NamesOnly<DayKind>))]
 public enum DayKind
 {
-    [JsonStringEnumMemberName("off")] Off,
-    [JsonStringEnumMemberName("working")] Working,
+    [JsonStringEnumMemberName("off")]
+    Off,
+
+    [JsonStringEnumMemberName("working")]
+    Working,
 }
 
 /// <summary>One day that differs from the plain Monday-to-Friday week, with the paper that says so. Tết is never computed: it is a row.</summary>
 /// <param name="Source">the document, or where it was read about</param>
 /// <param name="Provisional">true until the yearly notice is out; what leans on it says "lịch tạm tính"</param>
-public sealed record CalendarRow(DateOnly Day, DayKind Kind, string Vi, string En, string Source, Confidence State, bool Provisional);
+public sealed record CalendarRow(
+    DateOnly Day,
+    DayKind Kind,
+    string Vi,
+    string En,
+    string Source,
+    Confidence State,
+    bool Provisional
+);

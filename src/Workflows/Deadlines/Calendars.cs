@@ -24,9 +24,13 @@ public sealed class Calendars
     {
         Files = files;
         Edits = [.. edits.OrderBy(edit => edit.Day).ThenBy(edit => edit.Organisation?.Value ?? 0)];
-        if (Edits.DistinctBy(edit => (edit.Organisation, edit.Day)).Count() != Edits.Length) throw new ArgumentException("A day is entered once for an organisation.", nameof(edits));
+        if (Edits.DistinctBy(edit => (edit.Organisation, edit.Day)).Count() != Edits.Length)
+            throw new ArgumentException("A day is entered once for an organisation.", nameof(edits));
         Province = Over(files, Edits.Where(edit => edit.Organisation is null));
-        own = Edits.Where(edit => edit.Organisation is not null).GroupBy(edit => edit.Organisation!.Value).ToFrozenDictionary(group => group.Key, group => group.ToImmutableArray());
+        own = Edits
+            .Where(edit => edit.Organisation is not null)
+            .GroupBy(edit => edit.Organisation!.Value)
+            .ToFrozenDictionary(group => group.Key, group => group.ToImmutableArray());
     }
 
     /// <summary>One calendar for everybody.</summary>
@@ -44,25 +48,34 @@ public sealed class Calendars
     /// <summary>The calendar of an organisation as it hangs in the tree on a day; an unknown organisation has the province's.</summary>
     public WorkingCalendar Of(OrganisationId organisation, OrganisationDirectory tree, DateOnly on)
     {
-        if (own.Count == 0 || tree.Find(organisation) is null) return Province;
+        if (own.Count == 0 || tree.Find(organisation) is null)
+            return Province;
         var layers = tree.AncestorsAt(organisation, on).Reverse().Append(organisation).Where(own.ContainsKey).ToArray();
-        return layers.Length == 0 ? Province
-            : merged.GetOrAdd(string.Join('/', layers), _ => layers.Aggregate(Province, (calendar, layer) => Over(calendar, own[layer])));
+        return layers.Length == 0
+            ? Province
+            : merged.GetOrAdd(string.Join('/', layers), _ =>
+                layers.Aggregate(Province, (calendar, layer) => Over(calendar, own[layer]))
+            );
     }
 
     /// <summary>Whether it may be a working day anywhere: false on a weekend or holiday for which nobody has entered a day of his own.</summary>
-    public bool IsWorkedAnywhere(DateOnly day) => Province.IsWorkingDay(day) || own.Values.Any(edits => edits.Any(edit => edit.Day == day));
+    public bool IsWorkedAnywhere(DateOnly day) =>
+        Province.IsWorkingDay(day) || own.Values.Any(edits => edits.Any(edit => edit.Day == day));
 
     /// <summary>What if this day were entered, in place of what was entered for it?</summary>
-    public Calendars With(CalendarEdit edit) => new(Files, [.. Edits.Where(other => !IsOf(other, edit.Organisation, edit.Day)), edit]);
+    public Calendars With(CalendarEdit edit) =>
+        new(Files, [.. Edits.Where(other => !IsOf(other, edit.Organisation, edit.Day)), edit]);
 
     /// <summary>What if nothing had been entered for this day?</summary>
-    public Calendars Without(OrganisationId? organisation, DateOnly day) => new(Files, Edits.Where(other => !IsOf(other, organisation, day)));
+    public Calendars Without(OrganisationId? organisation, DateOnly day) =>
+        new(Files, Edits.Where(other => !IsOf(other, organisation, day)));
 
     /// <summary>What was entered for the day, exactly there.</summary>
-    public CalendarEdit? EditOf(OrganisationId? organisation, DateOnly day) => Edits.FirstOrDefault(edit => IsOf(edit, organisation, day));
+    public CalendarEdit? EditOf(OrganisationId? organisation, DateOnly day) =>
+        Edits.FirstOrDefault(edit => IsOf(edit, organisation, day));
 
-    private static bool IsOf(CalendarEdit edit, OrganisationId? organisation, DateOnly day) => edit.Organisation == organisation && edit.Day == day;
+    private static bool IsOf(CalendarEdit edit, OrganisationId? organisation, DateOnly day) =>
+        edit.Organisation == organisation && edit.Day == day;
 
     private static WorkingCalendar Over(WorkingCalendar calendar, IEnumerable<CalendarEdit> edits) =>
         edits.Aggregate(calendar, (over, edit) => edit.Row is { } row ? over.With(row) : over.Without(edit.Day));

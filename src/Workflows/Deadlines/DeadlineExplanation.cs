@@ -8,20 +8,38 @@ namespace Procedures.Deadlines;
 /// <param name="MakeUpDays">weekend days that were counted because a calendar row makes them working, in order of date</param>
 /// <param name="Provisional">the count leans on a calendar that is not official yet</param>
 public sealed record DeadlineExplanation(
-    DateOnly Due, string Vi, string En, ImmutableArray<DateOnly> DaysOff, ImmutableArray<DateOnly> MakeUpDays, bool Provisional)
+    DateOnly Due,
+    string Vi,
+    string En,
+    ImmutableArray<DateOnly> DaysOff,
+    ImmutableArray<DateOnly> MakeUpDays,
+    bool Provisional
+)
 {
     internal static DeadlineExplanation Of(DateOnly start, Duration duration, WorkingCalendar calendar)
     {
         var due = DeadlineArithmetic.Due(start, duration, calendar);
         var back = duration.Amount < 0;
-        var vi = string.Create(CultureInfo.InvariantCulture, $"{duration.Vi} {(back ? "trước" : "kể từ")} {start:dd/MM/yyyy}");
-        var en = string.Create(CultureInfo.InvariantCulture, $"{duration.En} {(back ? "before" : "from")} {start:d MMMM yyyy}");
+        var vi = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{duration.Vi} {(back ? "trước" : "kể từ")} {start:dd/MM/yyyy}"
+        );
+        var en = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{duration.En} {(back ? "before" : "from")} {start:d MMMM yyyy}"
+        );
         if (duration.Unit != DeadlineUnit.WorkingDays)
         {
             if (duration.Unit is DeadlineUnit.Months or DeadlineUnit.Years && due.Day != start.Day)
             {
-                vi += string.Create(CultureInfo.InvariantCulture, $" (tháng {due:M/yyyy} không có ngày {start.Day}, lấy ngày cuối tháng)");
-                en += string.Create(CultureInfo.InvariantCulture, $" ({due:MMMM yyyy} has no day {start.Day}: its last day is taken)");
+                vi += string.Create(
+                    CultureInfo.InvariantCulture,
+                    $" (tháng {due:M/yyyy} không có ngày {start.Day}, lấy ngày cuối tháng)"
+                );
+                en += string.Create(
+                    CultureInfo.InvariantCulture,
+                    $" ({due:MMMM yyyy} has no day {start.Day}: its last day is taken)"
+                );
             }
             return new(due, vi, en, [], [], false);
         }
@@ -29,8 +47,14 @@ public sealed record DeadlineExplanation(
         // Forwards the start is left out and the due day counted; backwards as well, so the span reaches from next to the start to the due day.
         var (first, last) = back ? (due, start.AddDays(-1)) : (start.AddDays(1), due);
         var rows = calendar.Rows.Where(row => row.Day >= first && row.Day <= last).ToList();
-        ImmutableArray<DateOnly> off = [.. rows.Where(row => row.Kind == DayKind.Off && !IsWeekend(row.Day)).Select(row => row.Day)];
-        ImmutableArray<DateOnly> makeUp = [.. rows.Where(row => row.Kind == DayKind.Working && IsWeekend(row.Day)).Select(row => row.Day)];
+        ImmutableArray<DateOnly> off =
+        [
+            .. rows.Where(row => row.Kind == DayKind.Off && !IsWeekend(row.Day)).Select(row => row.Day),
+        ];
+        ImmutableArray<DateOnly> makeUp =
+        [
+            .. rows.Where(row => row.Kind == DayKind.Working && IsWeekend(row.Day)).Select(row => row.Day),
+        ];
         var provisional = calendar.IsProvisional(start, due);
 
         if (off.Length > 0)
@@ -57,10 +81,11 @@ public sealed record DeadlineExplanation(
     private static string Days(ImmutableArray<DateOnly> days, int startYear, bool english)
     {
         var parts = new List<string>();
-        for (var i = 0; i < days.Length;)
+        for (var i = 0; i < days.Length; )
         {
             var end = i;
-            while (end + 1 < days.Length && days[end + 1] == days[end].AddDays(1)) end++;
+            while (end + 1 < days.Length && days[end + 1] == days[end].AddDays(1))
+                end++;
             if (end - i >= 2)
             {
                 parts.Add(Day(days[i]) + "–" + Day(days[end]));
@@ -74,12 +99,16 @@ public sealed record DeadlineExplanation(
         }
         return string.Join(", ", parts);
 
-        string Day(DateOnly day) => day.ToString((english, day.Year == startYear) switch
-        {
-            (false, true) => "d/M",
-            (false, false) => "d/M/yyyy",
-            (true, true) => "d MMMM",
-            (true, false) => "d MMMM yyyy",
-        }, CultureInfo.InvariantCulture);
+        string Day(DateOnly day) =>
+            day.ToString(
+                (english, day.Year == startYear) switch
+                {
+                    (false, true) => "d/M",
+                    (false, false) => "d/M/yyyy",
+                    (true, true) => "d MMMM",
+                    (true, false) => "d MMMM yyyy",
+                },
+                CultureInfo.InvariantCulture
+            );
     }
 }

@@ -27,8 +27,13 @@ public sealed record LadderRepeat(Duration Every, string Channel)
     internal static LadderRepeat Parse(string text)
     {
         var words = text.Split(' ');
-        if (words.Length == 3 && int.TryParse(words[0], NumberStyles.None, CultureInfo.InvariantCulture, out var amount) && amount > 0
-            && words[1] is "working-days" or "days" && words[2] is "digest" or "mail")
+        if (
+            words.Length == 3
+            && int.TryParse(words[0], NumberStyles.None, CultureInfo.InvariantCulture, out var amount)
+            && amount > 0
+            && words[1] is "working-days" or "days"
+            && words[2] is "digest" or "mail"
+        )
             return new(new(amount, words[1] == "days" ? DeadlineUnit.Days : DeadlineUnit.WorkingDays), words[2]);
         throw new FormatException($"a ladder repeats as \"5 working-days digest\", not \"{text}\"");
     }
@@ -38,7 +43,8 @@ public sealed record LadderRepeat(Duration Every, string Channel)
 public sealed record Ladder(string Id, ImmutableArray<LadderRung> Rungs)
 {
     /// <summary>Reminds who handles the work, so many working days before (below zero) and after the due day.</summary>
-    public static Ladder Of(ImmutableArray<int> workingDays) => new("", [.. workingDays.Select(day => new LadderRung(day, DeadlineUnit.WorkingDays, ["handler"]))]);
+    public static Ladder Of(ImmutableArray<int> workingDays) =>
+        new("", [.. workingDays.Select(day => new LadderRung(day, DeadlineUnit.WorkingDays, ["handler"]))]);
 
     /// <summary>
     /// When each rung goes out, in the ladder's order. Nobody is written to on a day off: a rung that falls on one goes out on the last working
@@ -48,8 +54,13 @@ public sealed record Ladder(string Id, ImmutableArray<LadderRung> Rungs)
     {
         foreach (var rung in Rungs)
         {
-            var day = rung.OnDay is { } ofMonth ? FirstAfter(due, ofMonth) : DeadlineArithmetic.Due(due, new(rung.Offset, rung.Unit), calendar);
-            yield return (rung.Offset > 0 ? calendar.FirstWorkingDayOnOrAfter(day) : calendar.LastWorkingDayOnOrBefore(day), rung);
+            var day = rung.OnDay is { } ofMonth
+                ? FirstAfter(due, ofMonth)
+                : DeadlineArithmetic.Due(due, new(rung.Offset, rung.Unit), calendar);
+            yield return (
+                rung.Offset > 0 ? calendar.FirstWorkingDayOnOrAfter(day) : calendar.LastWorkingDayOnOrBefore(day),
+                rung
+            );
         }
     }
 
@@ -59,7 +70,8 @@ public sealed record Ladder(string Id, ImmutableArray<LadderRung> Rungs)
         var day = In(due);
         return day > due ? day : In(due.AddMonths(1));
 
-        DateOnly In(DateOnly month) => new(month.Year, month.Month, Math.Min(ofMonth, DateTime.DaysInMonth(month.Year, month.Month)));
+        DateOnly In(DateOnly month) =>
+            new(month.Year, month.Month, Math.Min(ofMonth, DateTime.DaysInMonth(month.Year, month.Month)));
     }
 
     /// <summary>The days up to <paramref name="until"/> on which repeated rungs come again, each after its first going out.</summary>
@@ -67,10 +79,13 @@ public sealed record Ladder(string Id, ImmutableArray<LadderRung> Rungs)
     {
         foreach (var (first, rung) in Reminders(due, calendar))
         {
-            if (rung.Again is not { } again) continue;
-            for (var day = Next(first); day <= until; day = Next(day)) yield return (day, rung);
+            if (rung.Again is not { } again)
+                continue;
+            for (var day = Next(first); day <= until; day = Next(day))
+                yield return (day, rung);
 
-            DateOnly Next(DateOnly after) => calendar.FirstWorkingDayOnOrAfter(DeadlineArithmetic.Due(after, again.Every, calendar));
+            DateOnly Next(DateOnly after) =>
+                calendar.FirstWorkingDayOnOrAfter(DeadlineArithmetic.Due(after, again.Every, calendar));
         }
     }
 }

@@ -10,55 +10,117 @@ namespace Procedures.Deadlines;
 /// <summary>When a deadline would fall, tried out while somebody draws it.</summary>
 /// <param name="Due">null: a value is missing without which it has no day</param>
 /// <param name="Asks">paths of the case on which its day rests: who tries it may give them</param>
-public sealed record TriedDeadline(DateOnly? Due, Text Explanation, ImmutableArray<(DateOnly On, LadderRung Rung)> Reminders, ImmutableArray<string> Asks)
+public sealed record TriedDeadline(
+    DateOnly? Due,
+    Text Explanation,
+    ImmutableArray<(DateOnly On, LadderRung Rung)> Reminders,
+    ImmutableArray<string> Asks
+)
 {
     /// <param name="deadline">as it is drawn, finished or not</param>
     /// <param name="start">the day that is tried: for the opening of the step, and for every date that is not given</param>
     /// <param name="given">values by their paths</param>
-    public static (TriedDeadline? Tried, Refusal? Refusal) Of(JsonElement deadline, DateOnly start, ImmutableSortedDictionary<string, JsonElement> given, RuleBook rules, WorkingCalendar calendar, string? province)
+    public static (TriedDeadline? Tried, Refusal? Refusal) Of(
+        JsonElement deadline,
+        DateOnly start,
+        ImmutableSortedDictionary<string, JsonElement> given,
+        RuleBook rules,
+        WorkingCalendar calendar,
+        string? province
+    )
     {
         var problems = new List<DefinitionProblem>();
         var drawn = DeadlineReading.Read(new Source(deadline, "deadline", problems));
         if (drawn is null || drawn is { Rule: null, Due: null, Lasts.IsEmpty: true })
             return (null, problems is [var first, ..] ? Refusal.At("lasts", "invalid", first.Sentence) : Unknown);
         var values = new TriedValues(start, given, rules, calendar, province);
-        var asks = (drawn.Due ?? drawn.From)?.References.Where(reference => !reference.IsRule && !TriedValues.IsKnown(reference.Name)).Select(reference => reference.Name).Distinct().ToImmutableArray() ?? [];
+        var asks = (drawn.Due ?? drawn.From)
+            ?.References.Where(reference => !reference.IsRule && !TriedValues.IsKnown(reference.Name))
+            .Select(reference => reference.Name)
+            .Distinct()
+            .ToImmutableArray()
+            ?? [];
         DateOnly? due = null;
         var explanation = Missing;
         if (drawn.Due is { } term)
         {
-            if (term.Of(values).Day is { } day) (due, explanation) = (day, new Text($"Hạn cố định {day:dd/MM/yyyy}", $"Fixed day {day:dd/MM/yyyy}"));
+            if (term.Of(values).Day is { } day)
+                (due, explanation) = (day, new Text($"Hạn cố định {day:dd/MM/yyyy}", $"Fixed day {day:dd/MM/yyyy}"));
         }
         else if ((drawn.From is null ? start : drawn.From.Of(values).Day) is { } from)
         {
-            if (LengthOf(drawn, from, values, rules, province) is not { } length) return (null, Unknown);
+            if (LengthOf(drawn, from, values, rules, province) is not { } length)
+                return (null, Unknown);
             var counted = DeadlineArithmetic.Explain(from, length, calendar);
             (due, explanation) = (counted.Due, new Text(counted.Vi, counted.En));
         }
-        if (drawn.Ladder is { } id && !(rules.TryAt(id, start, out var named, province) && named.Content is LadderRule)) return (null, Refusal.At("ladder", "unknown-rule", new("Không có mốc nhắc này.", "There is no such ladder.")));
-        var ladder = drawn.Remind is { } days ? Ladder.Of(days) : drawn.Ladder is { } rule ? rules.At(rule, start, province).Ladder : null;
-        return (new TriedDeadline(due, explanation, due is { } end && ladder is not null ? [.. ladder.Reminders(end, calendar)] : [], asks), null);
+        if (drawn.Ladder is { } id && !(rules.TryAt(id, start, out var named, province) && named.Content is LadderRule))
+            return (
+                null,
+                Refusal.At("ladder", "unknown-rule", new("Không có mốc nhắc này.", "There is no such ladder."))
+            );
+        var ladder =
+            drawn.Remind is { } days ? Ladder.Of(days)
+            : drawn.Ladder is { } rule ? rules.At(rule, start, province).Ladder
+            : null;
+        return (
+            new TriedDeadline(
+                due,
+                explanation,
+                due is { } end && ladder is not null ? [.. ladder.Reminders(end, calendar)] : [],
+                asks
+            ),
+            null
+        );
     }
 
-    private static readonly Text Missing = new("Nhập các giá trị còn thiếu để xem ngày đến hạn.", "Fill in what is missing to see the due day.");
+    private static readonly Text Missing = new(
+        "Nhập các giá trị còn thiếu để xem ngày đến hạn.",
+        "Fill in what is missing to see the due day."
+    );
 
-    private static readonly Refusal Unknown = Refusal.At("rule", "unknown-rule", new("Không có quy định về thời hạn này vào ngày đó.", "There is no such time limit on that day."));
+    private static readonly Refusal Unknown = Refusal.At(
+        "rule",
+        "unknown-rule",
+        new("Không có quy định về thời hạn này vào ngày đó.", "There is no such time limit on that day.")
+    );
 
     /// <summary>Where no length holds for what was tried, the usual one.</summary>
-    private static Duration? LengthOf(StepDeadline drawn, DateOnly from, IValues values, RuleBook rules, string? province) =>
-        drawn.Rule is { } rule ? rules.TryAt(rule, from, out var value, province) && value.Content is DurationRule limit ? limit.Duration : null
-        : drawn.LengthFor(values) ?? drawn.Lasts[^1].Length;
+    private static Duration? LengthOf(
+        StepDeadline drawn,
+        DateOnly from,
+        IValues values,
+        RuleBook rules,
+        string? province
+    ) =>
+        drawn.Rule is { } rule
+            ? rules.TryAt(rule, from, out var value, province) && value.Content is DurationRule limit
+                ? limit.Duration
+                : null
+            : drawn.LengthFor(values) ?? drawn.Lasts[^1].Length;
 
     /// <summary>What is given, and the day that is tried for every other date.</summary>
-    private sealed record TriedValues(DateOnly Start, ImmutableSortedDictionary<string, JsonElement> Given, RuleBook Rules, WorkingCalendar Calendar, string? Province) : IValues
+    private sealed record TriedValues(
+        DateOnly Start,
+        ImmutableSortedDictionary<string, JsonElement> Given,
+        RuleBook Rules,
+        WorkingCalendar Calendar,
+        string? Province
+    ) : IValues
     {
         /// <summary>A day that is written out, and today, need nobody who gives them.</summary>
         public static bool IsKnown(string path) => path == "today" || Value.Of(path).Day is not null;
 
-        public Value At(string path) => Given.TryGetValue(path, out var value) ? Value.From(value) : Value.Of(Value.Of(path).Day ?? Start);
-        public Value Rule(string id) => Rules.TryAt(id, Start, out var rule, Province) ? CaseValues.Of(rule) : Value.Empty;
+        public Value At(string path) =>
+            Given.TryGetValue(path, out var value) ? Value.From(value) : Value.Of(Value.Of(path).Day ?? Start);
+
+        public Value Rule(string id) =>
+            Rules.TryAt(id, Start, out var rule, Province) ? CaseValues.Of(rule) : Value.Empty;
+
         public DateOnly AddWorkingDays(DateOnly from, int days) => Calendar.AddWorkingDays(from, days);
+
         public DateOnly LastWorkingDayOnOrBefore(DateOnly day) => Calendar.LastWorkingDayOnOrBefore(day);
+
         public IValues InRow(ObjectValue row) => this;
     }
 }

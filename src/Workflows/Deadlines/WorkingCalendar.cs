@@ -14,8 +14,10 @@ public sealed class WorkingCalendar
 {
     private readonly FrozenDictionary<DateOnly, CalendarRow> byDay;
     private readonly FrozenSet<int> settledYears;
+
     // the days that are not what the plain week makes of them, and by how much all of them up to each change the count
-    private readonly int[] otherDays, changeUntil;
+    private readonly int[] otherDays,
+        changeUntil;
 
     private WorkingCalendar(IEnumerable<CalendarRow> rows, IEnumerable<int> settledYears)
     {
@@ -24,7 +26,8 @@ public sealed class WorkingCalendar
         var others = Rows.Where(row => row.Kind == DayKind.Working != IsWeekday(row.Day)).ToArray();
         otherDays = [.. others.Select(row => row.Day.DayNumber)];
         changeUntil = new int[others.Length];
-        for (var (i, change) = (0, 0); i < others.Length; i++) changeUntil[i] = change += others[i].Kind == DayKind.Working ? 1 : -1;
+        for (var (i, change) = (0, 0); i < others.Length; i++)
+            changeUntil[i] = change += others[i].Kind == DayKind.Working ? 1 : -1;
         this.settledYears = settledYears.ToFrozenSet();
         Version = Fingerprint();
     }
@@ -46,14 +49,14 @@ public sealed class WorkingCalendar
     {
         var list = rows.ToList();
         if (list.GroupBy(row => row.Day).FirstOrDefault(day => day.Count() > 1) is { } twice)
-            throw new FormatException(string.Create(CultureInfo.InvariantCulture, $"the calendar has two rows for {twice.Key:yyyy-MM-dd}"));
+            throw new FormatException(
+                string.Create(CultureInfo.InvariantCulture, $"the calendar has two rows for {twice.Key:yyyy-MM-dd}")
+            );
         return new(list, settledYears);
     }
 
     public bool IsWorkingDay(DateOnly day) =>
-        byDay.TryGetValue(day, out var row)
-            ? row.Kind == DayKind.Working
-            : IsWeekday(day);
+        byDay.TryGetValue(day, out var row) ? row.Kind == DayKind.Working : IsWeekday(day);
 
     private static bool IsWeekday(DateOnly day) => day.DayOfWeek is not (DayOfWeek.Saturday or DayOfWeek.Sunday);
 
@@ -65,10 +68,11 @@ public sealed class WorkingCalendar
     {
         var step = Math.Sign(n);
         var day = from;
-        for (var left = Math.Abs(n); left > 0;)
+        for (var left = Math.Abs(n); left > 0; )
         {
             day = day.AddDays(step);
-            if (IsWorkingDay(day)) left--;
+            if (IsWorkingDay(day))
+                left--;
         }
         return day;
     }
@@ -86,29 +90,35 @@ public sealed class WorkingCalendar
 
     public DateOnly LastWorkingDayOnOrBefore(DateOnly day)
     {
-        while (!IsWorkingDay(day)) day = day.AddDays(-1);
+        while (!IsWorkingDay(day))
+            day = day.AddDays(-1);
         return day;
     }
 
     public DateOnly FirstWorkingDayOnOrAfter(DateOnly day)
     {
-        while (!IsWorkingDay(day)) day = day.AddDays(1);
+        while (!IsWorkingDay(day))
+            day = day.AddDays(1);
         return day;
     }
 
     /// <summary>Whether a count between the two days leans on a year without official notice, or on a row marked provisional. Order does not matter.</summary>
     public bool IsProvisional(DateOnly from, DateOnly to)
     {
-        if (to < from) (from, to) = (to, from);
+        if (to < from)
+            (from, to) = (to, from);
         for (var year = from.Year; year <= to.Year; year++)
-            if (!settledYears.Contains(year)) return true;
+            if (!settledYears.Contains(year))
+                return true;
         foreach (var row in Rows)
-            if (row.Provisional && row.Day >= from && row.Day <= to) return true;
+            if (row.Provisional && row.Day >= from && row.Day <= to)
+                return true;
         return false;
     }
 
     /// <summary>What if this row were added, or took the place of the row of its day?</summary>
-    public WorkingCalendar With(CalendarRow row) => new([.. Rows.Where(other => other.Day != row.Day), row], settledYears);
+    public WorkingCalendar With(CalendarRow row) =>
+        new([.. Rows.Where(other => other.Day != row.Day), row], settledYears);
 
     /// <summary>What if the row of this day were deleted? A day without a row stays as it is.</summary>
     public WorkingCalendar Without(DateOnly day) => new(Rows.Where(row => row.Day != day), settledYears);
@@ -116,8 +126,13 @@ public sealed class WorkingCalendar
     private string Fingerprint()
     {
         var text = new StringBuilder();
-        foreach (var year in settledYears.Order()) text.Append(CultureInfo.InvariantCulture, $"{year};");
-        foreach (var row in Rows) text.Append(CultureInfo.InvariantCulture, $"{row.Day:yyyyMMdd}{(row.Kind == DayKind.Off ? '-' : '+')}{(row.Provisional ? "?" : "")};");
+        foreach (var year in settledYears.Order())
+            text.Append(CultureInfo.InvariantCulture, $"{year};");
+        foreach (var row in Rows)
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $"{row.Day:yyyyMMdd}{(row.Kind == DayKind.Off ? '-' : '+')}{(row.Provisional ? "?" : "")};"
+            );
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text.ToString())))[..12];
     }
 }

@@ -9,7 +9,9 @@ namespace Procedures.Definitions;
 public sealed record HoldsTerm(Condition Condition) : Term
 {
     public override Value Of(IValues values) => Value.Of(Condition.Holds(values));
+
     public override IEnumerable<Reference> References => Condition.References;
+
     public override JsonNode ToJson() => new JsonObject { ["holds"] = Condition.ToJson() };
 }
 
@@ -17,9 +19,12 @@ public sealed record HoldsTerm(Condition Condition) : Term
 public sealed record CapTerm(string Rule, Term Number) : Term
 {
     public override Value Of(IValues values) =>
-        values.Rule(Rule) is ObjectValue cap && Number.Of(values).Number is { } number ? Value.Of(cap.Json.Deserialize<CapRule>(JsonSerializerOptions.Web)!.Allowed((int)number)) : Value.Empty;
+        values.Rule(Rule) is ObjectValue cap && Number.Of(values).Number is { } number
+            ? Value.Of(cap.Json.Deserialize<CapRule>(JsonSerializerOptions.Web)!.Allowed((int)number))
+            : Value.Empty;
 
     public override IEnumerable<Reference> References => [Reference.Rule(Rule), .. Number.References];
+
     public override JsonNode ToJson() => new JsonObject { ["cap"] = Rule, ["of"] = Number.ToJson() };
 }
 
@@ -27,20 +32,36 @@ public sealed record CapTerm(string Rule, Term Number) : Term
 public sealed record NeededTerm(string Rule, Term Number) : Term
 {
     public override Value Of(IValues values) =>
-        values.Rule(Rule) is ObjectValue share && Number.Of(values).Number is { } number and > 0 ? Value.Of(share.Json.Deserialize<ThresholdRule>(JsonSerializerOptions.Web)!.Threshold.VotesNeeded((int)number)) : Value.Empty;
+        values.Rule(Rule) is ObjectValue share && Number.Of(values).Number is { } number and > 0
+            ? Value.Of(
+                share.Json.Deserialize<ThresholdRule>(JsonSerializerOptions.Web)!.Threshold.VotesNeeded((int)number)
+            )
+            : Value.Empty;
 
     public override IEnumerable<Reference> References => [Reference.Rule(Rule), .. Number.References];
+
     public override JsonNode ToJson() => new JsonObject { ["needed"] = Rule, ["of"] = Number.ToJson() };
 }
 
 /// <summary>The first value whose condition holds; one without a condition always does: <c>{"first": [{"when": condition, "is": term}, {"is": term}]}</c>.</summary>
 public sealed record FirstTerm(ImmutableArray<(Condition? When, Term Is)> Cases) : Term
 {
-    public override Value Of(IValues values) => Cases.Where(one => one.When?.Holds(values) != false).Select(one => one.Is.Of(values)).FirstOrDefault() ?? Value.Empty;
-    public override IEnumerable<Reference> References => Cases.SelectMany(one => one.Is.References.Concat(one.When?.References ?? []));
+    public override Value Of(IValues values) =>
+        Cases.Where(one => one.When?.Holds(values) != false).Select(one => one.Is.Of(values)).FirstOrDefault()
+        ?? Value.Empty;
 
-    public override JsonNode ToJson() => new JsonObject
-    {
-        ["first"] = new JsonArray([.. Cases.Select(one => one.When is { } when ? new JsonObject { ["when"] = when.ToJson(), ["is"] = one.Is.ToJson() } : new JsonObject { ["is"] = one.Is.ToJson() })]),
-    };
+    public override IEnumerable<Reference> References =>
+        Cases.SelectMany(one => one.Is.References.Concat(one.When?.References ?? []));
+
+    public override JsonNode ToJson() =>
+        new JsonObject
+        {
+            ["first"] = new JsonArray([
+                .. Cases.Select(one =>
+                    one.When is { } when
+                        ? new JsonObject { ["when"] = when.ToJson(), ["is"] = one.Is.ToJson() }
+                        : new JsonObject { ["is"] = one.Is.ToJson() }
+                ),
+            ]),
+        };
 }

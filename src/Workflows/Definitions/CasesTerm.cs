@@ -11,22 +11,28 @@ namespace Procedures.Definitions;
 /// <param name="Give">null: how many</param>
 public sealed record CasesTerm(string Procedure, Term Since, ImmutableArray<string> Ended, string? Give) : Term
 {
-    public const string Attendance = "attendance", Score = "score";
+    public const string Attendance = "attendance",
+        Score = "score";
 
-    public override Value Of(IValues values) => Since.Of(values).Day is not { } day || values.Tally(Procedure, day) is not { } tally ? Value.Empty : Give switch
-    {
-        Attendance => tally.Expected == 0 ? Value.Empty : Value.Of(Percent.Of(tally.Attended, tally.Expected)),
-        Score => tally.Score is { } score ? Value.Of(score) : Value.Empty,
-        _ => Value.Of(Ended.IsEmpty ? tally.Count : Ended.Sum(result => tally.Ended.GetValueOrDefault(result))),
-    };
+    public override Value Of(IValues values) =>
+        Since.Of(values).Day is not { } day || values.Tally(Procedure, day) is not { } tally
+            ? Value.Empty
+            : Give switch
+            {
+                Attendance => tally.Expected == 0 ? Value.Empty : Value.Of(Percent.Of(tally.Attended, tally.Expected)),
+                Score => tally.Score is { } score ? Value.Of(score) : Value.Empty,
+                _ => Value.Of(Ended.IsEmpty ? tally.Count : Ended.Sum(result => tally.Ended.GetValueOrDefault(result))),
+            };
 
     public override IEnumerable<Reference> References => Since.References;
 
     public override JsonNode ToJson()
     {
         var json = new JsonObject { ["cases"] = Procedure, ["since"] = Since.ToJson() };
-        if (!Ended.IsEmpty) json["ended"] = new JsonArray([.. Ended.Select(result => JsonValue.Create(result))]);
-        if (Give is not null) json["give"] = Give;
+        if (!Ended.IsEmpty)
+            json["ended"] = new JsonArray([.. Ended.Select(result => JsonValue.Create(result))]);
+        if (Give is not null)
+            json["give"] = Give;
         return json;
     }
 }

@@ -9,16 +9,28 @@ namespace Procedures.Definitions;
 public sealed record Circle(ImmutableArray<string> Never, string? AfterClose)
 {
     /// <summary>By step: paths to persons who know the case while that step waits, though others handle it: a team, the chair of a meeting.</summary>
-    public FrozenDictionary<string, ImmutableArray<string>> Knows { get; init; } = FrozenDictionary<string, ImmutableArray<string>>.Empty;
-    /// <summary>By step: all that who handles it reads beside his own step. Who keeps the register needs the decision alone.</summary>
-    public FrozenDictionary<string, ImmutableArray<string>> Sees { get; init; } = FrozenDictionary<string, ImmutableArray<string>>.Empty;
+    public FrozenDictionary<string, ImmutableArray<string>> Knows { get; init; } =
+        FrozenDictionary<string, ImmutableArray<string>>.Empty;
 
-    internal static Circle? Read(Source source) => source.IsObject
-        ? new(source["never"].Texts, source["afterClose"].Text is { Length: > 0 } rule ? rule : null) { Knows = BySteps(source["knows"]), Sees = BySteps(source["sees"]) }
-        : null;
+    /// <summary>By step: all that who handles it reads beside his own step. Who keeps the register needs the decision alone.</summary>
+    public FrozenDictionary<string, ImmutableArray<string>> Sees { get; init; } =
+        FrozenDictionary<string, ImmutableArray<string>>.Empty;
+
+    internal static Circle? Read(Source source) =>
+        source.IsObject
+            ? new(source["never"].Texts, source["afterClose"].Text is { Length: > 0 } rule ? rule : null)
+            {
+                Knows = BySteps(source["knows"]),
+                Sees = BySteps(source["sees"]),
+            }
+            : null;
 
     private static FrozenDictionary<string, ImmutableArray<string>> BySteps(Source source) =>
-        source.IsObject ? source.Json.EnumerateObject().ToFrozenDictionary(property => property.Name, property => source[property.Name].Texts) : FrozenDictionary<string, ImmutableArray<string>>.Empty;
+        source.IsObject
+            ? source
+                .Json.EnumerateObject()
+                .ToFrozenDictionary(property => property.Name, property => source[property.Name].Texts)
+            : FrozenDictionary<string, ImmutableArray<string>>.Empty;
 }
 
 /// <summary>A class that holds until a step is done.</summary>
@@ -31,9 +43,12 @@ public sealed record PassingClass(string Until, Confidentiality Then)
 
     internal static PassingClass? Read(Source source)
     {
-        if (!source.IsObject || source["until"].Text is not { Length: > 0 } until) return null;
+        if (!source.IsObject || source["until"].Text is not { Length: > 0 } until)
+            return null;
         var then = DefinitionReader.Confidential(source["then"]) ?? Confidentiality.B;
-        if (then.IsNeedToKnow()) source["then"].Error("Mức bảo mật về sau phải thấp hơn mức ban đầu.", "A class may only become less strict.");
+        if (then.IsNeedToKnow())
+            source["then"]
+                .Error("Mức bảo mật về sau phải thấp hơn mức ban đầu.", "A class may only become less strict.");
         return new(until, then);
     }
 }

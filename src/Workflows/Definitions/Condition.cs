@@ -31,7 +31,8 @@ public abstract record Condition
     public static Condition Parse(JsonElement json, string path = "$") => ConditionJson.Parse(json, path);
 
     internal static ObjectValue Row(Value item) =>
-        item as ObjectValue ?? new ObjectValue(JsonSerializer.SerializeToElement(new JsonObject { ["row"] = item.ToJson() }));
+        item as ObjectValue
+        ?? new ObjectValue(JsonSerializer.SerializeToElement(new JsonObject { ["row"] = item.ToJson() }));
 }
 
 /// <summary>A row of a condition, and the repeats whose rows it is asked of.</summary>
@@ -41,28 +42,49 @@ internal readonly record struct Comparison(Compare Of, ImmutableArray<string> Ro
 public sealed record All(ImmutableArray<Condition> Conditions) : Condition
 {
     public override bool Holds(IValues values) => Conditions.All(condition => condition.Holds(values));
-    public override int? FailingRow(IValues values) => Conditions.FirstOrDefault(condition => !condition.Holds(values))?.FailingRow(values);
-    public override IValues WhereItFails(IValues values) => Conditions.FirstOrDefault(condition => !condition.Holds(values))?.WhereItFails(values) ?? values;
+
+    public override int? FailingRow(IValues values) =>
+        Conditions.FirstOrDefault(condition => !condition.Holds(values))?.FailingRow(values);
+
+    public override IValues WhereItFails(IValues values) =>
+        Conditions.FirstOrDefault(condition => !condition.Holds(values))?.WhereItFails(values) ?? values;
+
     public override IEnumerable<Reference> References => Conditions.SelectMany(condition => condition.References);
-    internal override IEnumerable<Comparison> Comparisons(ImmutableArray<string> rows) => Conditions.SelectMany(condition => condition.Comparisons(rows));
-    public override JsonNode ToJson() => new JsonObject { ["all"] = new JsonArray([.. Conditions.Select(condition => condition.ToJson())]) };
+
+    internal override IEnumerable<Comparison> Comparisons(ImmutableArray<string> rows) =>
+        Conditions.SelectMany(condition => condition.Comparisons(rows));
+
+    public override JsonNode ToJson() =>
+        new JsonObject { ["all"] = new JsonArray([.. Conditions.Select(condition => condition.ToJson())]) };
 }
 
 /// <summary>One holds at least; none given does not hold.</summary>
 public sealed record Any(ImmutableArray<Condition> Conditions) : Condition
 {
     public override bool Holds(IValues values) => Conditions.Any(condition => condition.Holds(values));
-    public override int? FailingRow(IValues values) => Holds(values) ? null : Conditions.Select(condition => condition.FailingRow(values)).FirstOrDefault(row => row is not null);
+
+    public override int? FailingRow(IValues values) =>
+        Holds(values)
+            ? null
+            : Conditions.Select(condition => condition.FailingRow(values)).FirstOrDefault(row => row is not null);
+
     public override IEnumerable<Reference> References => Conditions.SelectMany(condition => condition.References);
-    internal override IEnumerable<Comparison> Comparisons(ImmutableArray<string> rows) => Conditions.SelectMany(condition => condition.Comparisons(rows));
-    public override JsonNode ToJson() => new JsonObject { ["any"] = new JsonArray([.. Conditions.Select(condition => condition.ToJson())]) };
+
+    internal override IEnumerable<Comparison> Comparisons(ImmutableArray<string> rows) =>
+        Conditions.SelectMany(condition => condition.Comparisons(rows));
+
+    public override JsonNode ToJson() =>
+        new JsonObject { ["any"] = new JsonArray([.. Conditions.Select(condition => condition.ToJson())]) };
 }
 
 public sealed record Not(Condition Condition) : Condition
 {
     public override bool Holds(IValues values) => !Condition.Holds(values);
+
     public override IEnumerable<Reference> References => Condition.References;
+
     internal override IEnumerable<Comparison> Comparisons(ImmutableArray<string> rows) => Condition.Comparisons(rows);
+
     public override JsonNode ToJson() => new JsonObject { ["not"] = Condition.ToJson() };
 }
 
@@ -75,27 +97,52 @@ public sealed record Each(string Path, Condition That) : Condition
     {
         var items = values.At(Path).Items;
         for (var i = 0; i < items.Length; i++)
-            if (!That.Holds(values.InRow(Row(items[i])))) return i;
+            if (!That.Holds(values.InRow(Row(items[i]))))
+                return i;
         return null;
     }
 
-    public override IValues WhereItFails(IValues values) => FailingRow(values) is { } row ? values.InRow(Row(values.At(Path).Items[row])) : values;
-    public override IEnumerable<Reference> References => [Reference.Path(Path), .. That.References.Select(reference => reference.Inside(Path))];
-    internal override IEnumerable<Comparison> Comparisons(ImmutableArray<string> rows) => That.Comparisons(rows.Add(Path));
+    public override IValues WhereItFails(IValues values) =>
+        FailingRow(values) is { } row ? values.InRow(Row(values.At(Path).Items[row])) : values;
+
+    public override IEnumerable<Reference> References =>
+        [Reference.Path(Path), .. That.References.Select(reference => reference.Inside(Path))];
+
+    internal override IEnumerable<Comparison> Comparisons(ImmutableArray<string> rows) =>
+        That.Comparisons(rows.Add(Path));
+
     public override JsonNode ToJson() => new JsonObject { ["each"] = Path, ["that"] = That.ToJson() };
 }
 
 /// <summary>Holds for one row or item at the path at least; false for none.</summary>
 public sealed record Some(string Path, Condition That) : Condition
 {
-    public override bool Holds(IValues values) => values.At(Path).Items.Any(item => That.Holds(values.InRow(Row(item))));
-    public override IEnumerable<Reference> References => [Reference.Path(Path), .. That.References.Select(reference => reference.Inside(Path))];
-    internal override IEnumerable<Comparison> Comparisons(ImmutableArray<string> rows) => That.Comparisons(rows.Add(Path));
+    public override bool Holds(IValues values) =>
+        values.At(Path).Items.Any(item => That.Holds(values.InRow(Row(item))));
+
+    public override IEnumerable<Reference> References =>
+        [Reference.Path(Path), .. That.References.Select(reference => reference.Inside(Path))];
+
+    internal override IEnumerable<Comparison> Comparisons(ImmutableArray<string> rows) =>
+        That.Comparisons(rows.Add(Path));
+
     public override JsonNode ToJson() => new JsonObject { ["some"] = Path, ["that"] = That.ToJson() };
 }
 
 /// <summary>How a row compares.</summary>
-public enum Operator { Is, IsNot, AtLeast, AtMost, MoreThan, LessThan, In, NotIn, IsEmpty, IsNotEmpty }
+public enum Operator
+{
+    Is,
+    IsNot,
+    AtLeast,
+    AtMost,
+    MoreThan,
+    LessThan,
+    In,
+    NotIn,
+    IsEmpty,
+    IsNotEmpty,
+}
 
 /// <summary>
 /// A row "field operator value". Dates and numbers compare by value. Over something empty it is false, except is-empty, is-not and not-in.
@@ -106,8 +153,10 @@ public sealed record Compare(Term Field, Operator Operator, Term? Value) : Condi
     public override bool Holds(IValues values)
     {
         var left = Field.Of(values);
-        if (Operator == Operator.IsEmpty) return left.IsEmpty;
-        if (Operator == Operator.IsNotEmpty) return !left.IsEmpty;
+        if (Operator == Operator.IsEmpty)
+            return left.IsEmpty;
+        if (Operator == Operator.IsNotEmpty)
+            return !left.IsEmpty;
         var right = Value?.Of(values) ?? Definitions.Value.Empty;
         return Operator switch
         {
@@ -124,13 +173,22 @@ public sealed record Compare(Term Field, Operator Operator, Term? Value) : Condi
     }
 
     private static bool Same(Value left, Value right) =>
-        !left.IsList && !right.IsList ? left.IsSameAs(right)
-        : !left.IsEmpty && !right.IsEmpty && (left.Items.Length == right.Items.Length && left.Items.Zip(right.Items).All(pair => pair.First.IsSameAs(pair.Second))
-            || right.Items is [var one] && left.Items.Any(item => item.IsSameAs(one)));
+        !left.IsList && !right.IsList
+            ? left.IsSameAs(right)
+            : !left.IsEmpty
+                && !right.IsEmpty
+                && (
+                    left.Items.Length == right.Items.Length
+                        && left.Items.Zip(right.Items).All(pair => pair.First.IsSameAs(pair.Second))
+                    || right.Items is [var one] && left.Items.Any(item => item.IsSameAs(one))
+                );
 
-    private static bool Within(Value left, Value right) => left.IsList ? left.Items.Any(item => right.Items.Any(item.IsSameAs)) : right.Items.Any(left.IsSameAs);
+    private static bool Within(Value left, Value right) =>
+        left.IsList ? left.Items.Any(item => right.Items.Any(item.IsSameAs)) : right.Items.Any(left.IsSameAs);
 
-    public override IEnumerable<Reference> References => Value is null ? Field.References : Field.References.Concat(Value.References);
+    public override IEnumerable<Reference> References =>
+        Value is null ? Field.References : Field.References.Concat(Value.References);
+
     internal override IEnumerable<Comparison> Comparisons(ImmutableArray<string> rows) => [new(this, rows)];
 
     public override JsonNode ToJson()

@@ -10,68 +10,91 @@ public sealed record Definition
 {
     /// <summary>Stable identity of the procedure, e.g. "admission".</summary>
     public required string Id { get; init; }
+
     /// <summary>Identity of this version.</summary>
     public required string VersionId { get; init; }
     public required int Version { get; init; }
     public required Text Name { get; init; }
+
     /// <summary>What it is for, in a sentence or two; null: nobody has written it.</summary>
     public Text? About { get; init; }
+
     /// <summary>Letters of the case number: KN, CT.</summary>
     public required string Prefix { get; init; }
+
     /// <summary>applicant, member or organisation.</summary>
     public required string SubjectKind { get; init; }
     public required Confidentiality Class { get; init; }
+
     /// <summary>Until when its cases are of <see cref="Class"/>; null: for good.</summary>
     public PassingClass? Passing { get; init; }
+
     /// <summary>Of need-to-know cases: who may know them. Null: those who have or had work there.</summary>
     public Circle? Circle { get; init; }
     public bool HasCircle => Circle is not null && Class.IsNeedToKnow();
+
     /// <summary>What the competence table is asked for: the <see cref="Organisations.Matter"/> that this procedure settles. A drawing that names none is asked by its own id.</summary>
     public required string Matter { get; init; }
+
     /// <summary>The figure that its cases feed; null: it names none.</summary>
     public Figures.FigureFeed? Feeds { get; init; }
     public required StartRule Start { get; init; }
+
     /// <summary>Path to the field whose words name a case in lists, mails and papers; null: the subject's name does.</summary>
     public string? Title { get; init; }
     public required FrozenDictionary<string, Term> Terms { get; init; }
 
     /// <summary>The keys of <see cref="Terms"/> that a term names itself, as often as it names them.</summary>
-    internal IEnumerable<string> TermsNamedBy(Term term) => term.References
-        .Where(reference => !reference.IsRule && reference.Name.StartsWith("terms.", StringComparison.Ordinal))
-        .Select(reference => reference.Name["terms.".Length..])
-        .Where(Terms.ContainsKey);
+    internal IEnumerable<string> TermsNamedBy(Term term) =>
+        term
+            .References.Where(reference =>
+                !reference.IsRule && reference.Name.StartsWith("terms.", StringComparison.Ordinal)
+            )
+            .Select(reference => reference.Name["terms.".Length..])
+            .Where(Terms.ContainsKey);
 
     /// <summary>Rule values that are those of a day of the case, whatever day something happens.</summary>
     public ImmutableArray<RulesOn> RulesOn { get; init; } = [];
     public required ImmutableArray<DossierLine> Dossier { get; init; }
     public required ImmutableArray<Span> Spans { get; init; }
     public required ImmutableArray<Interrupt> Interrupts { get; init; }
+
     /// <summary>Other cases that this one asks about.</summary>
     public ImmutableArray<Campaigns.Related> Related { get; init; } = [];
+
     /// <summary>What is printed: the papers that steps issue, and those printed from what was recorded.</summary>
     public required ImmutableArray<PrintedPaper> Papers { get; init; }
+
     /// <summary>The nodes by id.</summary>
     public required FrozenDictionary<string, Node> Nodes { get; init; }
+
     /// <summary>The lines in the order of the file.</summary>
     public required ImmutableArray<Line> Lines { get; init; }
+
     /// <summary>Where a case begins: the Elsa.Start node, or the one node that no line leads to.</summary>
     public required string First { get; init; }
     public required LineMap Map { get; init; }
+
     /// <summary>What belongs together between a fork and its joins.</summary>
     public required Forks Forks { get; init; }
     public required Layout Layout { get; init; }
 
     public Node this[string id] => Nodes[id];
+
     public HumanStep Step(string id) => (HumanStep)Nodes[id];
 
     /// <summary>Whether only posts of this place do a step or raise an interrupt: then whoever has handled it is that place.</summary>
     public bool IsHandledAt(string id, string place) =>
-        ((Nodes.GetValueOrDefault(id) as HumanStep)?.Who ?? Interrupts.FirstOrDefault(one => one.Id == id)?.Who) is { IsEmpty: false } who && who.All(one => one.Of == place);
+        ((Nodes.GetValueOrDefault(id) as HumanStep)?.Who ?? Interrupts.FirstOrDefault(one => one.Id == id)?.Who)
+            is { IsEmpty: false } who
+        && who.All(one => one.Of == place);
+
     public DossierLine? DossierLine(string code) => Dossier.FirstOrDefault(line => line.Code == code);
 
     /// <summary>Whether the paper of a dossier line comes about by this outcome of the step: it is issued there, or printed with the decision. Nobody can have checked it before.</summary>
     public bool Makes(HumanStep step, string outcome, string code) =>
-        step.Issues?.Code == code || step.Decides && Papers.Any(paper => paper.Code == code && paper.IsOf(step.Id, outcome));
+        step.Issues?.Code == code
+        || step.Decides && Papers.Any(paper => paper.Code == code && paper.IsOf(step.Id, outcome));
 }
 
 /// <summary>Who may open a case, and whether a daily job opens it.</summary>
@@ -79,14 +102,19 @@ public sealed record StartRule(ImmutableArray<Who> Who, DailyStart? Daily)
 {
     /// <summary>What the register and the calendar call for, period by period.</summary>
     public ImmutableArray<Opening> Openings { get; init; } = [];
+
     /// <summary>Without openings: of which period a case is that somebody opens by hand. A subject has one case in each.</summary>
     public Recurrence? Every { get; init; }
+
     /// <summary>Whether a job opens cases: nobody has to be allowed to.</summary>
     public bool OpensByItself => Daily is not null || Openings.Any(opening => opening.Suggest is null);
+
     /// <summary>False: several cases about one subject may be open at once.</summary>
     public bool Single { get; init; } = true;
+
     /// <summary>Delivered switched off: nobody opens a case, or is told of the procedure, before an administrator has entered the order that switches it on.</summary>
     public bool ByOrder { get; init; }
+
     /// <summary>How the page asks for the name of somebody who is not in the register yet; null: of an applicant.</summary>
     public Text? Asks { get; init; }
 }
@@ -98,7 +126,8 @@ public sealed record DailyStart(Condition Members, Term On, ImmutableArray<strin
 /// <param name="Rules">ids, or the beginnings of ids with a star: "rating.*"</param>
 public sealed record RulesOn(ImmutableArray<string> Rules, Term On)
 {
-    public bool Names(string rule) => Rules.Any(one => one.EndsWith('*') ? rule.StartsWith(one[..^1], StringComparison.Ordinal) : rule == one);
+    public bool Names(string rule) =>
+        Rules.Any(one => one.EndsWith('*') ? rule.StartsWith(one[..^1], StringComparison.Ordinal) : rule == one);
 }
 
 /// <summary>A connection: from a port of a node to another node.</summary>
@@ -107,41 +136,80 @@ public sealed record Line(string From, string Port, string To);
 /// <summary>A line of the dossier checklist.</summary>
 /// <param name="When">Asked for only while it holds.</param>
 /// <param name="Class">C: seen only by the circle of the steps of that class.</param>
-public sealed record DossierLine(string Code, Text Name, bool Required, string? Basis, Condition? When = null, Confidentiality? Class = null);
+public sealed record DossierLine(
+    string Code,
+    Text Name,
+    bool Required,
+    string? Basis,
+    Condition? When = null,
+    Confidentiality? Class = null
+);
 
 /// <summary>A deadline over several steps: a rule counted from a date, or a fixed day.</summary>
 /// <param name="StartsAt">Starts when this step is completed, anew each time; null: with the case.</param>
 /// <param name="Until">The first of these steps to be completed, or "step.outcome" with that outcome, ends it; none: it ends on its due day.</param>
-public sealed record Span(string Id, Text Name, string? Rule, bool Statutory, Term? From, string? StartsAt, ImmutableArray<string> Until, ImmutableArray<Who> Who, string? Ladder, string? Extension, ImmutableArray<Who> ExtendedBy)
+public sealed record Span(
+    string Id,
+    Text Name,
+    string? Rule,
+    bool Statutory,
+    Term? From,
+    string? StartsAt,
+    ImmutableArray<string> Until,
+    ImmutableArray<Who> Who,
+    string? Ladder,
+    string? Extension,
+    ImmutableArray<Who> ExtendedBy
+)
 {
     public Term? Due { get; init; }
+
     /// <summary>Steps off the usual way, whose time is not among what the span is divided into.</summary>
     public ImmutableArray<string> Without { get; init; } = [];
+
     /// <summary>A day to be reminded of, never late.</summary>
     public bool Watch { get; init; }
+
     /// <summary>A day that comes by itself, as the end of a probation does: nobody is late with it.</summary>
     public bool ComesByItself => Watch || Until.IsEmpty;
+
     /// <summary>Field of the step that ends it, demanded when that comes late.</summary>
     public string? BreachReason { get; init; }
 }
 
 /// <summary>A move that may come at any time between two steps. Its fields reason and on are given with the command.</summary>
-public sealed record Interrupt(string Id, string Command, Text Name, string? After, string? Before, Condition? When, string? GoTo, ImmutableArray<string> Lapse, string? Document)
+public sealed record Interrupt(
+    string Id,
+    string Command,
+    Text Name,
+    string? After,
+    string? Before,
+    Condition? When,
+    string? GoTo,
+    ImmutableArray<string> Lapse,
+    string? Document
+)
 {
     public Text? Consequence { get; init; }
     public ImmutableArray<Who> Who { get; init; } = [];
+
     /// <summary>A token waits at one of these steps.</summary>
     public ImmutableArray<string> At { get; init; } = [];
     public ImmutableArray<Field> Fields { get; init; } = [];
+
     /// <summary>While the fork around the target is open, only the tokens of that branch are closed.</summary>
     public bool BranchOnly { get; init; }
+
     /// <summary>Raised by itself when the register says that the member is excused, suspended or gone; its field "ground" takes which.</summary>
     public bool ByRegister { get; init; }
+
     /// <summary>Who raises it decides the matter from then on: his organisation, or the one above that may decide it.</summary>
     public bool TakesOver { get; init; }
     public ImmutableArray<Effect> Effects { get; init; } = [];
+
     /// <summary>The case rests from then on where it is; its handlers are reminded on that day. Null: it goes on.</summary>
     public Term? SuspendsUntil { get; init; }
+
     /// <summary>Cases of other procedures that open with it.</summary>
     public ImmutableArray<Sequel> Opens { get; init; } = [];
 }
@@ -151,16 +219,24 @@ public sealed record Who(string? Role, string? Of, string? Person, Who? OrElse, 
 {
     /// <summary>Of a notice: everybody who belongs to the organisation at this place.</summary>
     public string? Members { get; init; }
+
     /// <summary>Of a notice: the post in every such organisation, not in the case's alone.</summary>
     public bool Every { get; init; }
+
     /// <summary>With <see cref="Every"/>: at this place and below; null: in the whole province.</summary>
     public string? Under { get; init; }
+
     /// <summary>Also in his own case: else the person concerned is left out.</summary>
     public bool Own { get; init; }
 }
 
 /// <summary>Class of a case, a step or an event: A public, B internal, C need-to-know. (D and E are not used by these procedures.)</summary>
-public enum Confidentiality { A, B, C }
+public enum Confidentiality
+{
+    A,
+    B,
+    C,
+}
 
 /// <summary>The lines by source and which node can still reach which.</summary>
 public sealed class LineMap
@@ -184,7 +260,8 @@ public sealed class LineMap
         forward = new Reach(ids, onward);
     }
 
-    public ImmutableArray<Line> From(string node, string port) => from.TryGetValue((node, port), out var lines) ? lines : [];
+    public ImmutableArray<Line> From(string node, string port) =>
+        from.TryGetValue((node, port), out var lines) ? lines : [];
 
     public int Incoming(string node) => incoming.GetValueOrDefault(node);
 

@@ -1,7 +1,11 @@
 namespace Procedures.Definitions;
 
 /// <summary>An error blocks publishing; a warning does not.</summary>
-public enum Severity { Error, Warning }
+public enum Severity
+{
+    Error,
+    Warning,
+}
 
 /// <summary>
 /// Something wrong in a definition: where, what (a sentence), and how bad. While a file is read the path is that of the file; the checks give it inside the
@@ -11,6 +15,7 @@ public sealed record DefinitionProblem(string Path, Text Sentence, Severity Seve
 {
     /// <summary>Id of the step it is about, for the designer to mark.</summary>
     public string? Node { get; init; }
+
     /// <summary>Id of the check that found it; null: found while reading.</summary>
     public string? Check { get; init; }
 
@@ -18,7 +23,9 @@ public sealed record DefinitionProblem(string Path, Text Sentence, Severity Seve
     internal const string Script = "script-expression";
 
     public static DefinitionProblem Error(string path, string vi, string en) => new(path, new(vi, en), Severity.Error);
-    public static DefinitionProblem Warning(string path, string vi, string en) => new(path, new(vi, en), Severity.Warning);
+
+    public static DefinitionProblem Warning(string path, string vi, string en) =>
+        new(path, new(vi, en), Severity.Warning);
 
     public override string ToString() => $"{Severity} {Path}: {Sentence.En}";
 }
@@ -26,13 +33,20 @@ public sealed record DefinitionProblem(string Path, Text Sentence, Severity Seve
 /// <summary>Thrown where a term or condition cannot be read; the reader of a whole document turns it into its problem.</summary>
 public sealed class DefinitionException : Exception
 {
-    public DefinitionException(DefinitionProblem problem) : base(problem.ToString()) => Problem = problem;
+    public DefinitionException(DefinitionProblem problem)
+        : base(problem.ToString()) => Problem = problem;
 
-    public DefinitionException() : this("$", "Không đọc được định nghĩa.", "The definition cannot be read.") { }
-    public DefinitionException(string message) : this("$", message, message) { }
-    public DefinitionException(string message, Exception innerException) : base(message, innerException) => Problem = DefinitionProblem.Error("$", message, message);
+    public DefinitionException()
+        : this("$", "Không đọc được định nghĩa.", "The definition cannot be read.") { }
 
-    internal DefinitionException(string path, string vi, string en) : this(DefinitionProblem.Error(path, vi, en)) { }
+    public DefinitionException(string message)
+        : this("$", message, message) { }
+
+    public DefinitionException(string message, Exception innerException)
+        : base(message, innerException) => Problem = DefinitionProblem.Error("$", message, message);
+
+    internal DefinitionException(string path, string vi, string en)
+        : this(DefinitionProblem.Error(path, vi, en)) { }
 
     public DefinitionProblem Problem { get; }
 }

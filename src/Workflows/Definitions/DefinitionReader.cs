@@ -14,24 +14,41 @@ internal sealed class DefinitionReader(Source source)
     public Definition Read()
     {
         var root = source["root"];
-        if (root["type"].Text is not "Elsa.Flowchart") root.Error("Tệp này không có sơ đồ quy trình.", "There is no flowchart in it.");
+        if (root["type"].Text is not "Elsa.Flowchart")
+            root.Error("Tệp này không có sơ đồ quy trình.", "There is no flowchart in it.");
 
         var nodes = ReadNodes(root["activities"]);
         var bends = new Dictionary<Line, ImmutableArray<Spot>>();
         var lines = ReadLines(root["connections"], nodes, bends);
-        var head = new ProcedureHead(source["definitionId"].Text ?? "", source["id"].Text ?? "", source["version"].Whole ?? 1, Procedure["prefix"].Text ?? "", StepReader.Class(Procedure).Text);
-        foreach (var step in nodes.Values.OfType<HumanStep>().ToArray()) nodes[step.Id] = step.Returning(lines, nodes).Within(head);
-        if (nodes.Count == 0) root["activities"].Error("Quy trình chưa có bước nào.", "The procedure has no steps.");
+        var head = new ProcedureHead(
+            source["definitionId"].Text ?? "",
+            source["id"].Text ?? "",
+            source["version"].Whole ?? 1,
+            Procedure["prefix"].Text ?? "",
+            StepReader.Class(Procedure).Text
+        );
+        foreach (var step in nodes.Values.OfType<HumanStep>().ToArray())
+            nodes[step.Id] = step.Returning(lines, nodes).Within(head);
+        if (nodes.Count == 0)
+            root["activities"].Error("Quy trình chưa có bước nào.", "The procedure has no steps.");
 
         var all = nodes.ToFrozenDictionary();
-        var map = new LineMap(nodes.Keys, lines, nodes.Values.OfType<HumanStep>().SelectMany(step => step.Outcomes.SelectMany(outcome => outcome.ReturnsTo.Select(to => (step.Id, to)))));
+        var map = new LineMap(
+            nodes.Keys,
+            lines,
+            nodes
+                .Values.OfType<HumanStep>()
+                .SelectMany(step => step.Outcomes.SelectMany(outcome => outcome.ReturnsTo.Select(to => (step.Id, to))))
+        );
         return new Definition
         {
             Id = source["definitionId"].RequiredText("definitionId"),
             VersionId = source["id"].Text ?? "",
             Version = source["version"].Whole ?? 1,
             Name = new Text(source["name"].RequiredText("name"), Procedure["en"]["name"].Text),
-            About = source["description"].Text is { } about ? new Text(about, Procedure["en"]["description"].Text) : null,
+            About = source["description"].Text is { } about
+                ? new Text(about, Procedure["en"]["description"].Text)
+                : null,
             Prefix = Procedure["prefix"].Text ?? "",
             SubjectKind = Procedure["subject"].Text ?? "organisation",
             Class = Confidential(StepReader.Class(Procedure)) ?? Confidentiality.B,
@@ -43,11 +60,42 @@ internal sealed class DefinitionReader(Source source)
             Title = Procedure["title"].Text is { Length: > 0 } title ? title : null,
             Terms = ReadTerms(Procedure["terms"]),
             RulesOn = [.. Procedure["rulesOn"].Items.Select(ReadRulesOn).OfType<RulesOn>()],
-            Dossier = [.. Procedure["dossier"].Items.Select(line => line["code"].RequiredText("code") is var code ? new DossierLine(code, line.Label(code), line["required"].Flag, line["basis"].Text, line["when"].Condition, Confidential(line["class"])) : null!)],
+            Dossier =
+            [
+                .. Procedure["dossier"]
+                    .Items.Select(line =>
+                        line["code"].RequiredText("code") is var code
+                            ? new DossierLine(
+                                code,
+                                line.Label(code),
+                                line["required"].Flag,
+                                line["basis"].Text,
+                                line["when"].Condition,
+                                Confidential(line["class"])
+                            )
+                            : null!
+                    ),
+            ],
             Spans = [.. Procedure["spans"].Items.Select(ReadSpan)],
             Interrupts = [.. Procedure["interrupts"].Items.Select(ReadInterrupt)],
-            Related = [.. Procedure["related"].Items.Select(one => new Campaigns.Related(one["id"].RequiredText("id"), one["procedure"].RequiredText("procedure"), one["of"].RequiredText("of"), one["when"].Condition))],
-            Papers = [.. nodes.Values.OfType<HumanStep>().Where(step => step.Issues is not null).Select(step => step.Issues!.PrintedAt(step.Id)), .. Procedure["papers"].Items.Select(ReadPaper)],
+            Related =
+            [
+                .. Procedure["related"]
+                    .Items.Select(one => new Campaigns.Related(
+                        one["id"].RequiredText("id"),
+                        one["procedure"].RequiredText("procedure"),
+                        one["of"].RequiredText("of"),
+                        one["when"].Condition
+                    )),
+            ],
+            Papers =
+            [
+                .. nodes
+                    .Values.OfType<HumanStep>()
+                    .Where(step => step.Issues is not null)
+                    .Select(step => step.Issues!.PrintedAt(step.Id)),
+                .. Procedure["papers"].Items.Select(ReadPaper),
+            ],
             Nodes = all,
             Lines = lines,
             First = FindFirst(root, nodes, lines),
@@ -63,19 +111,30 @@ internal sealed class DefinitionReader(Source source)
         var ports = new Dictionary<(string, string), Text>();
         foreach (var activity in activities.Items)
         {
-            if (activity["id"].Json is not { ValueKind: JsonValueKind.String } named || named.GetString() is not { Length: > 0 } id) continue;
-            if (Spot.Read(activity["metadata"]["designer"]["position"]) is { } spot) spots.TryAdd(id, spot);
+            if (
+                activity["id"].Json is not { ValueKind: JsonValueKind.String } named
+                || named.GetString() is not { Length: > 0 } id
+            )
+                continue;
+            if (Spot.Read(activity["metadata"]["designer"]["position"]) is { } spot)
+                spots.TryAdd(id, spot);
             if (activity["metadata"]["ports"] is { IsObject: true } words)
                 foreach (var port in words.Json.EnumerateObject())
-                    if (words[port.Name] is { IsObject: true } name && name["vi"].Json.ValueKind == JsonValueKind.String) ports.TryAdd((id, port.Name), name.Label(port.Name));
+                    if (
+                        words[port.Name] is { IsObject: true } name
+                        && name["vi"].Json.ValueKind == JsonValueKind.String
+                    )
+                        ports.TryAdd((id, port.Name), name.Label(port.Name));
         }
         return new Layout(spots.ToFrozenDictionary(), bends.ToFrozenDictionary(), ports.ToFrozenDictionary());
     }
 
     public static Confidentiality? Confidential(Source source)
     {
-        if (source.Text is not { } text) return null;
-        if (Enum.TryParse<Confidentiality>(text, out var found) && Enum.IsDefined(found)) return found;
+        if (source.Text is not { } text)
+            return null;
+        if (Enum.TryParse<Confidentiality>(text, out var found) && Enum.IsDefined(found))
+            return found;
         source.Error($"Không có mức bảo mật “{text}”.", $"There is no class “{text}” (A, B or C).");
         return NeedToKnow.From;
     }
@@ -83,12 +142,22 @@ internal sealed class DefinitionReader(Source source)
     private static StartRule ReadStart(Source source)
     {
         var daily = source["daily"];
-        var opened = daily.IsObject && daily["members"].Condition is { } members && daily["on"].Term is { } on ? new DailyStart(members, on, daily["once"].Texts) : null;
-        if (daily.IsObject && opened is null) daily.Error("Việc mở hồ sơ hằng ngày cần điều kiện chọn đảng viên và ngày mở.", "A daily opening needs a condition over members and a day.");
+        var opened =
+            daily.IsObject && daily["members"].Condition is { } members && daily["on"].Term is { } on
+                ? new DailyStart(members, on, daily["once"].Texts)
+                : null;
+        if (daily.IsObject && opened is null)
+            daily.Error(
+                "Việc mở hồ sơ hằng ngày cần điều kiện chọn đảng viên và ngày mở.",
+                "A daily opening needs a condition over members and a day."
+            );
         return new StartRule(StepReader.Who(source["who"]), opened)
         {
-            Openings = [.. source["openings"].Items.Select(Opening.Read).OfType<Opening>()], Single = source["single"].IsNothing || source["single"].Flag, Every = Opening.ReadEvery(source["every"]),
-            ByOrder = source["byOrder"].Flag, Asks = source["asks"].Words(),
+            Openings = [.. source["openings"].Items.Select(Opening.Read).OfType<Opening>()],
+            Single = source["single"].IsNothing || source["single"].Flag,
+            Every = Opening.ReadEvery(source["every"]),
+            ByOrder = source["byOrder"].Flag,
+            Asks = source["asks"].Words(),
         };
     }
 
@@ -97,25 +166,45 @@ internal sealed class DefinitionReader(Source source)
         var terms = new Dictionary<string, Term>();
         if (source.IsObject)
             foreach (var property in source.Json.EnumerateObject())
-                if (source[property.Name].Term is { } term) terms[property.Name] = term;
+                if (source[property.Name].Term is { } term)
+                    terms[property.Name] = term;
         return terms.ToFrozenDictionary();
     }
 
     private static RulesOn? ReadRulesOn(Source source)
     {
-        if (source["on"].IsNothing) source["on"].Error("Thiếu ngày của các quy định này.", "The day of these rules is missing.");
+        if (source["on"].IsNothing)
+            source["on"].Error("Thiếu ngày của các quy định này.", "The day of these rules is missing.");
         return source["on"].Term is { } on ? new RulesOn(source["rules"].Texts, on) : null;
     }
 
     private static Span ReadSpan(Source source)
     {
         var id = source["id"].RequiredText("id");
-        var span = new Span(id, source.Label(id), source["rule"].Text, source["statutory"].Flag, source["from"].Term, source["startsAt"].Text,
-            source["until"].Texts, StepReader.Who(source["who"]), source["ladder"].Text, source["extension"].Text, StepReader.Who(source["extendedBy"]))
+        var span = new Span(
+            id,
+            source.Label(id),
+            source["rule"].Text,
+            source["statutory"].Flag,
+            source["from"].Term,
+            source["startsAt"].Text,
+            source["until"].Texts,
+            StepReader.Who(source["who"]),
+            source["ladder"].Text,
+            source["extension"].Text,
+            StepReader.Who(source["extendedBy"])
+        )
         {
-            Due = source["due"].Term, Watch = source["watch"].Flag, Without = source["without"].Texts, BreachReason = source["breachReason"].Text,
+            Due = source["due"].Term,
+            Watch = source["watch"].Flag,
+            Without = source["without"].Texts,
+            BreachReason = source["breachReason"].Text,
         };
-        if (span.Due is null && (span.Rule is null || span.From is null)) source.Error("Thời hạn cần một ngày cố định, hoặc quy định và ngày bắt đầu tính.", "A span needs a due day, or a rule and the day to count from.");
+        if (span.Due is null && (span.Rule is null || span.From is null))
+            source.Error(
+                "Thời hạn cần một ngày cố định, hoặc quy định và ngày bắt đầu tính.",
+                "A span needs a due day, or a rule and the day to count from."
+            );
         return span;
     }
 
@@ -123,21 +212,51 @@ internal sealed class DefinitionReader(Source source)
     {
         var id = source["id"].RequiredText("id");
         var command = source["command"].RequiredText("command");
-        if (command is not ("" or "withdraw" or "move" or "event")) source["command"].Error($"Không có loại sự việc “{command}”.", $"Nothing such as “{command}” comes in between.");
-        return new Interrupt(id, command, source.Label(id), source["after"].Text, source["before"].Text, source["when"].Condition, source["goTo"].Text, source["lapse"].Texts, source["document"].Text)
+        if (command is not ("" or "withdraw" or "move" or "event"))
+            source["command"]
+                .Error($"Không có loại sự việc “{command}”.", $"Nothing such as “{command}” comes in between.");
+        return new Interrupt(
+            id,
+            command,
+            source.Label(id),
+            source["after"].Text,
+            source["before"].Text,
+            source["when"].Condition,
+            source["goTo"].Text,
+            source["lapse"].Texts,
+            source["document"].Text
+        )
         {
-            Consequence = source["consequence"].Words(), Who = StepReader.Who(source["who"]), At = source["at"].Texts, Fields = FormReading.Fields(source["fields"]),
-            BranchOnly = source["scope"].Text == "branch", ByRegister = source["byRegister"].Flag, TakesOver = source["takesOver"].Flag, Effects = StepReader.Effects(source["effects"]),
-            SuspendsUntil = source["suspendsUntil"].Term, Opens = Sequel.Read(source["opens"]),
+            Consequence = source["consequence"].Words(),
+            Who = StepReader.Who(source["who"]),
+            At = source["at"].Texts,
+            Fields = FormReading.Fields(source["fields"]),
+            BranchOnly = source["scope"].Text == "branch",
+            ByRegister = source["byRegister"].Flag,
+            TakesOver = source["takesOver"].Flag,
+            Effects = StepReader.Effects(source["effects"]),
+            SuspendsUntil = source["suspendsUntil"].Term,
+            Opens = Sequel.Read(source["opens"]),
         };
     }
 
     private static PrintedPaper ReadPaper(Source source)
     {
         var code = source["code"].RequiredText("code");
-        return new PrintedPaper(code, source.Label(code), source["of"].Texts, source["template"].RequiredText("template"))
+        return new PrintedPaper(
+            code,
+            source.Label(code),
+            source["of"].Texts,
+            source["template"].RequiredText("template")
+        )
         {
-            Outcomes = source["outcomes"].Texts, Issuer = source["issuer"].Text ?? "cell", Series = source["series"].Text ?? "", DateField = source["dateField"].Text, Signs = source["signs"].Text, Grounds = source["grounds"].Texts, List = source["list"].Flag,
+            Outcomes = source["outcomes"].Texts,
+            Issuer = source["issuer"].Text ?? "cell",
+            Series = source["series"].Text ?? "",
+            DateField = source["dateField"].Text,
+            Signs = source["signs"].Text,
+            Grounds = source["grounds"].Texts,
+            List = source["list"].Flag,
         };
     }
 
@@ -147,14 +266,23 @@ internal sealed class DefinitionReader(Source source)
         foreach (var activity in source.Items)
         {
             var id = activity["id"].RequiredText("id");
-            if (id.Length == 0) continue;
+            if (id.Length == 0)
+                continue;
             var node = StepReader.Read(activity with { Node = id }, id);
-            if (!nodes.TryAdd(id, node)) (activity["id"] with { Node = id }).Error($"Có hai bước cùng mã “{id}”.", $"Two steps have the id “{id}”.");
+            if (!nodes.TryAdd(id, node))
+                (activity["id"] with { Node = id }).Error(
+                    $"Có hai bước cùng mã “{id}”.",
+                    $"Two steps have the id “{id}”."
+                );
         }
         return nodes;
     }
 
-    private static ImmutableArray<Line> ReadLines(Source source, Dictionary<string, Node> nodes, Dictionary<Line, ImmutableArray<Spot>> bends)
+    private static ImmutableArray<Line> ReadLines(
+        Source source,
+        Dictionary<string, Node> nodes,
+        Dictionary<Line, ImmutableArray<Spot>> bends
+    )
     {
         var lines = ImmutableArray.CreateBuilder<Line>();
         foreach (var connection in source.Items)
@@ -163,20 +291,30 @@ internal sealed class DefinitionReader(Source source)
             var flat = connection["source"].Json.ValueKind == JsonValueKind.String;
             var from = (flat ? connection["source"] : connection["source"]["activity"]).Text;
             var to = (flat ? connection["target"] : connection["target"]["activity"]).Text;
-            var port = (flat ? connection["sourcePort"] : connection["source"]["port"]).Text is { Length: > 0 } given ? given : "Done";
+            var port = (flat ? connection["sourcePort"] : connection["source"]["port"]).Text is { Length: > 0 } given
+                ? given
+                : "Done";
             if (from is null || to is null || !nodes.ContainsKey(from) || !nodes.ContainsKey(to))
             {
                 var missing = from is null || !nodes.ContainsKey(from) ? from : to;
-                (connection with { Node = from }).Error($"Đường nối dẫn từ hoặc đến bước không có: “{missing}”.", $"A line leads from or to a step that does not exist: “{missing}”.");
+                (connection with { Node = from }).Error(
+                    $"Đường nối dẫn từ hoặc đến bước không có: “{missing}”.",
+                    $"A line leads from or to a step that does not exist: “{missing}”."
+                );
                 continue;
             }
             if (!nodes[from].Ports.Contains(port))
             {
-                if (nodes[from] is not UnknownNode) (connection with { Node = from }).Error($"Bước “{nodes[from].Label}” không có cổng “{port}”.", $"The step “{nodes[from].Label.En}” has no port “{port}”.");
+                if (nodes[from] is not UnknownNode)
+                    (connection with { Node = from }).Error(
+                        $"Bước “{nodes[from].Label}” không có cổng “{port}”.",
+                        $"The step “{nodes[from].Label.En}” has no port “{port}”."
+                    );
                 continue;
             }
             lines.Add(new Line(from, port, to));
-            if (connection["vertices"].Json.ValueKind == JsonValueKind.Array) bends.TryAdd(lines[^1], [.. connection["vertices"].Items.Select(Spot.Read).OfType<Spot>()]);
+            if (connection["vertices"].Json.ValueKind == JsonValueKind.Array)
+                bends.TryAdd(lines[^1], [.. connection["vertices"].Items.Select(Spot.Read).OfType<Spot>()]);
         }
         return lines.ToImmutable();
     }
@@ -184,9 +322,14 @@ internal sealed class DefinitionReader(Source source)
     private static string FindFirst(Source root, Dictionary<string, Node> nodes, ImmutableArray<Line> lines)
     {
         var starts = nodes.Values.OfType<StartNode>().Select(node => node.Id).ToList();
-        if (starts.Count == 0) starts = [.. nodes.Keys.Where(id => lines.All(line => line.To != id))];
+        if (starts.Count == 0)
+            starts = [.. nodes.Keys.Where(id => lines.All(line => line.To != id))];
         if (starts.Count != 1 && nodes.Count > 0)
-            root["activities"].Error("Quy trình phải có đúng một chỗ bắt đầu: bước “Bắt đầu”, hoặc một bước không có đường dẫn tới.", "A procedure begins at exactly one place: the step “Start”, or one step that no line leads to.");
+            root["activities"]
+                .Error(
+                    "Quy trình phải có đúng một chỗ bắt đầu: bước “Bắt đầu”, hoặc một bước không có đường dẫn tới.",
+                    "A procedure begins at exactly one place: the step “Start”, or one step that no line leads to."
+                );
         return starts.Count > 0 ? starts[0] : nodes.Keys.FirstOrDefault() ?? "";
     }
 }

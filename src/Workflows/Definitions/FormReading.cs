@@ -9,42 +9,65 @@ internal static class FormReading
     public static ImmutableArray<Field> Fields(Source source) => Fields(source, []);
 
     /// <summary>The fields as drawn. One with the id of a kind's own field need not repeat its type and label.</summary>
-    public static ImmutableArray<Field> Fields(Source source, ImmutableArray<Field> own) => [.. source.Items.Select(item => Read(item, own))];
+    public static ImmutableArray<Field> Fields(Source source, ImmutableArray<Field> own) =>
+        [.. source.Items.Select(item => Read(item, own))];
 
     /// <summary>The kind's own fields in front of the drawn ones; a drawn field of the same id adds its properties to the kind's.</summary>
     public static ImmutableArray<Field> WithOwn(ImmutableArray<Field> own, ImmutableArray<Field> drawn) =>
-        [.. own.Select(field => drawn.FirstOrDefault(each => each.Id == field.Id) is { } more ? Merged(field, more) : field), .. drawn.Where(each => own.All(field => field.Id != each.Id))];
+        [
+            .. own.Select(field =>
+                drawn.FirstOrDefault(each => each.Id == field.Id) is { } more ? Merged(field, more) : field
+            ),
+            .. drawn.Where(each => own.All(field => field.Id != each.Id)),
+        ];
 
     /// <summary>The kind's parts, each with the drawn fields that belong to it: those of its own fields, and others in the part that they name, else in the last.</summary>
     public static ImmutableArray<Part> Parts(ImmutableArray<Part> own, ImmutableArray<Field> drawn) =>
-        [.. own.Select(part => part with { Fields = WithOwn(part.Fields, [.. drawn.Where(field => own.Any(each => Has(each, field)) ? Has(part, field) : (field.Part ?? own[^1].Id) == part.Id)]) })];
+        [
+            .. own.Select(part =>
+                part with
+                {
+                    Fields = WithOwn(
+                        part.Fields,
+                        [
+                            .. drawn.Where(field =>
+                                own.Any(each => Has(each, field))
+                                    ? Has(part, field)
+                                    : (field.Part ?? own[^1].Id) == part.Id
+                            ),
+                        ]
+                    ),
+                }
+            ),
+        ];
 
     private static bool Has(Part part, Field field) => part.Fields.Any(own => own.Id == field.Id);
 
-    private static Field Merged(Field own, Field drawn) => drawn with
-    {
-        Type = own.Type,
-        Required = own.Required || drawn.Required,
-        Help = drawn.Help ?? own.Help,
-        Options = drawn.Options.IsEmpty ? own.Options : drawn.Options,
-        OptionsFrom = drawn.OptionsFrom ?? own.OptionsFrom,
-        Min = drawn.Min ?? own.Min,
-        Max = drawn.Max ?? own.Max,
-        Whole = own.Whole || drawn.Whole,
-        MinItems = drawn.MinItems ?? own.MinItems,
-        MaxItems = drawn.MaxItems ?? own.MaxItems,
-        Fields = drawn.Fields.IsEmpty ? own.Fields : drawn.Fields,
-        Scores = drawn.Scores ?? own.Scores,
-        NotBefore = [.. own.NotBefore, .. drawn.NotBefore],
-        NotAfter = [.. own.NotAfter, .. drawn.NotAfter],
-        Future = own.Future || drawn.Future,
-        RequiredWhen = drawn.RequiredWhen ?? own.RequiredWhen,
-        ShownWhen = drawn.ShownWhen ?? own.ShownWhen,
-        Prefill = drawn.Prefill ?? own.Prefill,
-        Example = drawn.Example ?? own.Example,
-        ReadOnly = own.ReadOnly || drawn.ReadOnly,
-        Private = own.Private || drawn.Private,
-    };
+    private static Field Merged(Field own, Field drawn) =>
+        drawn with
+        {
+            Type = own.Type,
+            Required = own.Required || drawn.Required,
+            Help = drawn.Help ?? own.Help,
+            Options = drawn.Options.IsEmpty ? own.Options : drawn.Options,
+            OptionsFrom = drawn.OptionsFrom ?? own.OptionsFrom,
+            Min = drawn.Min ?? own.Min,
+            Max = drawn.Max ?? own.Max,
+            Whole = own.Whole || drawn.Whole,
+            MinItems = drawn.MinItems ?? own.MinItems,
+            MaxItems = drawn.MaxItems ?? own.MaxItems,
+            Fields = drawn.Fields.IsEmpty ? own.Fields : drawn.Fields,
+            Scores = drawn.Scores ?? own.Scores,
+            NotBefore = [.. own.NotBefore, .. drawn.NotBefore],
+            NotAfter = [.. own.NotAfter, .. drawn.NotAfter],
+            Future = own.Future || drawn.Future,
+            RequiredWhen = drawn.RequiredWhen ?? own.RequiredWhen,
+            ShownWhen = drawn.ShownWhen ?? own.ShownWhen,
+            Prefill = drawn.Prefill ?? own.Prefill,
+            Example = drawn.Example ?? own.Example,
+            ReadOnly = own.ReadOnly || drawn.ReadOnly,
+            Private = own.Private || drawn.Private,
+        };
 
     private static Field Read(Source source, ImmutableArray<Field> own)
     {
@@ -82,7 +105,9 @@ internal static class FormReading
 
     /// <summary>Of a repeat, <c>{"rows": 2}</c>: how many rows.</summary>
     private static Term? Example(Source source, FieldType type) =>
-        type == FieldType.Repeat && source["rows"].Json is { ValueKind: System.Text.Json.JsonValueKind.Number } rows ? new LiteralTerm(rows.Clone()) : source.Term;
+        type == FieldType.Repeat && source["rows"].Json is { ValueKind: System.Text.Json.JsonValueKind.Number } rows
+            ? new LiteralTerm(rows.Clone())
+            : source.Term;
 
     private static FieldOption Option(Source source)
     {
@@ -93,11 +118,17 @@ internal static class FormReading
     private static FieldType Type(Source source)
     {
         var text = source.RequiredText("type");
-        if (Enum.GetValues<FieldType>().Cast<FieldType?>().FirstOrDefault(type => NameOf(type!.Value) == text) is { } found) return found;
-        if (text.Length > 0) source.Error($"Không có loại trường “{text}”.", $"There is no type of field “{text}”.");
+        if (
+            Enum.GetValues<FieldType>().Cast<FieldType?>().FirstOrDefault(type => NameOf(type!.Value) == text) is
+            { } found
+        )
+            return found;
+        if (text.Length > 0)
+            source.Error($"Không có loại trường “{text}”.", $"There is no type of field “{text}”.");
         return FieldType.Text;
     }
 
     /// <summary>The name of a field type in JSON: longText, yesNo.</summary>
-    public static string NameOf(FieldType type) => type.ToString() is var name ? char.ToLowerInvariant(name[0]) + name[1..] : "";
+    public static string NameOf(FieldType type) =>
+        type.ToString() is var name ? char.ToLowerInvariant(name[0]) + name[1..] : "";
 }

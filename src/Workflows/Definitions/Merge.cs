@@ -9,23 +9,48 @@ public static partial class Merge
 
     /// <summary>Replaces every <c>{path}</c> by the printed value (dates 05/02/2026), in both languages; what is empty leaves nothing.</summary>
     /// <exception cref="Rules.RuleFaultException">A rule it names has no value on the day.</exception>
-    public static Text Fill(Text text, IValues values) => new(Fill(text.Vi, values, words => words.Vi), text.English is { } english ? Fill(english, values, words => words.En) : null);
+    public static Text Fill(Text text, IValues values) =>
+        new(
+            Fill(text.Vi, values, words => words.Vi),
+            text.English is { } english ? Fill(english, values, words => words.En) : null
+        );
 
     /// <summary>Replaces every <c>{rule.id}</c> and nothing else: of a text that is shown where no case is asked.</summary>
     public static Text FillRules(Text text, Func<string, Text> inWords)
     {
-        return new(Filled(text.Vi, words => words.Vi), text.English is { } english ? Filled(english, words => words.En) : null);
+        return new(
+            Filled(text.Vi, words => words.Vi),
+            text.English is { } english ? Filled(english, words => words.En) : null
+        );
 
         string Filled(string of, Func<Text, string> language) =>
-            Place().Replace(of, match => match.Groups[1].Value is var name && name.StartsWith(Rule, StringComparison.Ordinal) ? language(inWords(name[Rule.Length..])) : match.Value);
+            Place()
+                .Replace(of, match =>
+                    match.Groups[1].Value is var name && name.StartsWith(Rule, StringComparison.Ordinal)
+                        ? language(inWords(name[Rule.Length..]))
+                        : match.Value
+                );
     }
 
     /// <summary>The paths and rules that a text merges.</summary>
-    public static IEnumerable<Reference> References(Text text) => Place().Matches($"{text.Vi} {text.English}").Select(match => match.Groups[1].Value).Distinct()
-        .Select(name => name.StartsWith(Rule, StringComparison.Ordinal) ? Reference.Rule(name[Rule.Length..]) : Reference.Path(name));
+    public static IEnumerable<Reference> References(Text text) =>
+        Place()
+            .Matches($"{text.Vi} {text.English}")
+            .Select(match => match.Groups[1].Value)
+            .Distinct()
+            .Select(name =>
+                name.StartsWith(Rule, StringComparison.Ordinal)
+                    ? Reference.Rule(name[Rule.Length..])
+                    : Reference.Path(name)
+            );
 
-    private static string Fill(string text, IValues values, Func<Text, string> language) => Place().Replace(text, match => match.Groups[1].Value is var name && name.StartsWith(Rule, StringComparison.Ordinal)
-        ? language(values.RuleInWords(name[Rule.Length..])) : values.At(name).Print());
+    private static string Fill(string text, IValues values, Func<Text, string> language) =>
+        Place()
+            .Replace(text, match =>
+                match.Groups[1].Value is var name && name.StartsWith(Rule, StringComparison.Ordinal)
+                    ? language(values.RuleInWords(name[Rule.Length..]))
+                    : values.At(name).Print()
+            );
 
     [GeneratedRegex(@"\{([A-Za-z][\w.-]*)\}", RegexOptions.CultureInvariant)]
     private static partial Regex Place();

@@ -16,7 +16,8 @@ public static class NeedToKnow
 
     private static readonly ConditionalWeakTable<Definition, Definition> Told = [];
     private static readonly ConditionalWeakTable<Definition, ImmutableHashSet<string>> Secret = [];
-    private static readonly ConditionalWeakTable<Definition, ConcurrentDictionary<string, Definition>> Opened = [], Shown = [];
+    private static readonly ConditionalWeakTable<Definition, ConcurrentDictionary<string, Definition>> Opened = [],
+        Shown = [];
 
     public static bool IsNeedToKnow(this Confidentiality @class) => @class >= From;
 
@@ -24,27 +25,83 @@ public static class NeedToKnow
     public static bool IsNeedToKnow(this Confidentiality? @class) => @class >= From;
 
     /// <summary>Its steps that are stricter than the case: need-to-know inside an internal case.</summary>
-    public static ImmutableHashSet<string> SecretSteps(this Definition definition) => definition.Class.IsNeedToKnow() ? []
-        : Secret.GetValue(definition, one => [.. one.Nodes.Values.OfType<HumanStep>().Where(step => step.Class.IsNeedToKnow()).Select(step => step.Id)]);
+    public static ImmutableHashSet<string> SecretSteps(this Definition definition) =>
+        definition.Class.IsNeedToKnow()
+            ? []
+            : Secret.GetValue(definition, one =>
+                [
+                    .. one
+                        .Nodes.Values.OfType<HumanStep>()
+                        .Where(step => step.Class.IsNeedToKnow())
+                        .Select(step => step.Id),
+                ]
+            );
 
     /// <summary>The drawing for a case in which these steps were secret for a time and are so no more.</summary>
     public static Definition Disclosing(this Definition definition, IReadOnlyCollection<string>? steps)
     {
-        if (steps is not { Count: > 0 }) return definition;
-        return Opened.GetOrCreateValue(definition).GetOrAdd(string.Join(',', steps.Order(StringComparer.Ordinal)), _ => definition with
-        {
-            Nodes = System.Collections.Frozen.FrozenDictionary.ToFrozenDictionary(definition.Nodes.ToDictionary(node => node.Key, node => node.Value is HumanStep step && steps.Contains(step.Id) ? step with { Class = null, Neutral = null } : node.Value)),
-        });
+        if (steps is not { Count: > 0 })
+            return definition;
+        return Opened
+            .GetOrCreateValue(definition)
+            .GetOrAdd(string.Join(',', steps.Order(StringComparer.Ordinal)), _ =>
+                definition with
+                {
+                    Nodes = System.Collections.Frozen.FrozenDictionary.ToFrozenDictionary(
+                        definition.Nodes.ToDictionary(
+                            node => node.Key,
+                            node =>
+                                node.Value is HumanStep step && steps.Contains(step.Id)
+                                    ? step with
+                                    {
+                                        Class = null,
+                                        Neutral = null,
+                                    }
+                                    : node.Value
+                        )
+                    ),
+                }
+            );
     }
 
     /// <summary>The drawing for somebody who needs to know these steps of a case and no others: to him all else is a secret inside an open case.</summary>
     public static Definition Showing(this Definition definition, IReadOnlyCollection<string> steps) =>
-        Shown.GetOrCreateValue(definition).GetOrAdd(string.Join(',', steps.Order(StringComparer.Ordinal)), _ => definition with
-        {
-            Class = Confidentiality.B, Passing = null, Circle = null,
-            Nodes = System.Collections.Frozen.FrozenDictionary.ToFrozenDictionary(definition.Nodes.ToDictionary(node => node.Key, node => node.Value is HumanStep step ? step with { Class = steps.Contains(step.Id) ? null : From } : node.Value)),
-            Dossier = [.. definition.Dossier.Select(line => steps.Any(id => definition.Nodes.GetValueOrDefault(id) is HumanStep step && (step.Issues?.Code == line.Code || step.Dossier.Any(one => one.Code == line.Code))) ? line : line with { Class = From })],
-        });
+        Shown
+            .GetOrCreateValue(definition)
+            .GetOrAdd(string.Join(',', steps.Order(StringComparer.Ordinal)), _ =>
+                definition with
+                {
+                    Class = Confidentiality.B,
+                    Passing = null,
+                    Circle = null,
+                    Nodes = System.Collections.Frozen.FrozenDictionary.ToFrozenDictionary(
+                        definition.Nodes.ToDictionary(
+                            node => node.Key,
+                            node =>
+                                node.Value is HumanStep step
+                                    ? step with
+                                    {
+                                        Class = steps.Contains(step.Id) ? null : From,
+                                    }
+                                    : node.Value
+                        )
+                    ),
+                    Dossier =
+                    [
+                        .. definition.Dossier.Select(line =>
+                            steps.Any(id =>
+                                definition.Nodes.GetValueOrDefault(id) is HumanStep step
+                                && (step.Issues?.Code == line.Code || step.Dossier.Any(one => one.Code == line.Code))
+                            )
+                                ? line
+                                : line with
+                                {
+                                    Class = From,
+                                }
+                        ),
+                    ],
+                }
+            );
 
     /// <summary>
     /// The drawing as those outside every circle know it: without the steps, outcomes and papers that are need-to-know, and without the ways that only lead
@@ -56,14 +113,40 @@ public static class NeedToKnow
     {
         var secret = whole.SecretSteps();
         var papers = whole.Dossier.Where(line => line.Class.IsNeedToKnow()).Select(line => line.Code).ToHashSet();
-        if (whole.Class.IsNeedToKnow() || (secret.IsEmpty && papers.Count == 0 && !whole.Nodes.Values.OfType<HumanStep>().Any(step => step.Outcomes.Any(outcome => outcome.Class.IsNeedToKnow())))) return whole;
+        if (
+            whole.Class.IsNeedToKnow()
+            || (
+                secret.IsEmpty
+                && papers.Count == 0
+                && !whole
+                    .Nodes.Values.OfType<HumanStep>()
+                    .Any(step => step.Outcomes.Any(outcome => outcome.Class.IsNeedToKnow()))
+            )
+        )
+            return whole;
 
         // a secret outcome that is told as an open one goes its ways
-        var lines = whole.Lines.Where(line => !secret.Contains(line.From) && !secret.Contains(line.To)).Select(line => (Drawn: line, Told: whole.Nodes[line.From] is HumanStep step ? line with { Port = step.Told(line.Port) } : line))
-            .Where(line => line.Drawn == line.Told || line.Told.Port == Outcome.Veiled).ToList();
+        var lines = whole
+            .Lines.Where(line => !secret.Contains(line.From) && !secret.Contains(line.To))
+            .Select(line =>
+                (
+                    Drawn: line,
+                    Told: whole.Nodes[line.From] is HumanStep step ? line with { Port = step.Told(line.Port) } : line
+                )
+            )
+            .Where(line => line.Drawn == line.Told || line.Told.Port == Outcome.Veiled)
+            .ToList();
         var nodes = whole.Nodes.Where(node => !secret.Contains(node.Key)).ToDictionary();
         // what only says where a way goes, and to which no way leads any more
-        while (nodes.Values.FirstOrDefault(node => Steers(node) && node.Id != whole.First && whole.Map.Incoming(node.Id) > 0 && lines.All(line => line.Told.To != node.Id)) is { } dead)
+        while (
+            nodes.Values.FirstOrDefault(node =>
+                Steers(node)
+                && node.Id != whole.First
+                && whole.Map.Incoming(node.Id) > 0
+                && lines.All(line => line.Told.To != node.Id)
+            )
+                is { } dead
+        )
         {
             nodes.Remove(dead.Id);
             lines.RemoveAll(line => line.Told.From == dead.Id);
@@ -72,31 +155,90 @@ public static class NeedToKnow
             nodes[id] = node switch
             {
                 HumanStep step => Without(step, secret, papers),
-                FlowFork fork => fork with { Branches = [.. fork.Branches.Where(branch => whole.Map.From(id, branch).IsEmpty || lines.Any(line => line.Told.From == id && line.Told.Port == branch))] },
+                FlowFork fork => fork with
+                {
+                    Branches =
+                    [
+                        .. fork.Branches.Where(branch =>
+                            whole.Map.From(id, branch).IsEmpty
+                            || lines.Any(line => line.Told.From == id && line.Told.Port == branch)
+                        ),
+                    ],
+                },
                 _ => node,
             };
         ImmutableArray<Line> told = [.. lines.Select(line => line.Told)];
         var all = System.Collections.Frozen.FrozenDictionary.ToFrozenDictionary(nodes);
-        var map = new LineMap(nodes.Keys, told, nodes.Values.OfType<HumanStep>().SelectMany(step => step.Outcomes.SelectMany(outcome => outcome.ReturnsTo.Select(to => (step.Id, to)))));
+        var map = new LineMap(
+            nodes.Keys,
+            told,
+            nodes
+                .Values.OfType<HumanStep>()
+                .SelectMany(step => step.Outcomes.SelectMany(outcome => outcome.ReturnsTo.Select(to => (step.Id, to))))
+        );
         return whole with
         {
-            Nodes = all, Lines = told, Map = map, Forks = new Forks(all, map),
+            Nodes = all,
+            Lines = told,
+            Map = map,
+            Forks = new Forks(all, map),
             Dossier = [.. whole.Dossier.Where(line => !papers.Contains(line.Code))],
-            Spans = [.. whole.Spans.Where(span => !secret.Contains(span.StartsAt ?? "")).Select(span => span with { Until = [.. span.Until.Where(Open)], Without = [.. span.Without.Where(Open)] })],
-            Interrupts = [.. whole.Interrupts.Where(one => Open(one.GoTo ?? "") && (one.At.IsEmpty || one.At.Any(Open))).Select(one => one with { At = [.. one.At.Where(Open)] })],
-            Papers = [.. whole.Papers.Where(paper => paper.Of.IsEmpty || paper.Of.Any(Open)).Where(paper => !papers.Contains(paper.Code)).Select(paper => paper with { Of = [.. paper.Of.Where(Open)] })],
-            Layout = whole.Layout with { Bends = System.Collections.Frozen.FrozenDictionary.ToFrozenDictionary(lines.Where(line => whole.Layout.Bends.ContainsKey(line.Drawn)).ToDictionary(line => line.Told, line => whole.Layout.Bends[line.Drawn])) },
+            Spans =
+            [
+                .. whole
+                    .Spans.Where(span => !secret.Contains(span.StartsAt ?? ""))
+                    .Select(span =>
+                        span with
+                        {
+                            Until = [.. span.Until.Where(Open)],
+                            Without = [.. span.Without.Where(Open)],
+                        }
+                    ),
+            ],
+            Interrupts =
+            [
+                .. whole
+                    .Interrupts.Where(one => Open(one.GoTo ?? "") && (one.At.IsEmpty || one.At.Any(Open)))
+                    .Select(one => one with { At = [.. one.At.Where(Open)] }),
+            ],
+            Papers =
+            [
+                .. whole
+                    .Papers.Where(paper => paper.Of.IsEmpty || paper.Of.Any(Open))
+                    .Where(paper => !papers.Contains(paper.Code))
+                    .Select(paper => paper with { Of = [.. paper.Of.Where(Open)] }),
+            ],
+            Layout = whole.Layout with
+            {
+                Bends = System.Collections.Frozen.FrozenDictionary.ToFrozenDictionary(
+                    lines
+                        .Where(line => whole.Layout.Bends.ContainsKey(line.Drawn))
+                        .ToDictionary(line => line.Told, line => whole.Layout.Bends[line.Drawn])
+                ),
+            },
         };
 
         bool Open(string step) => !secret.Contains(step);
     }
 
-    private static HumanStep Without(HumanStep step, ImmutableHashSet<string> secret, HashSet<string> papers) => step with
-    {
-        Outcomes = [.. step.Outcomes.Select(outcome => outcome.Class.IsNeedToKnow() ? step.InPlaceOf(outcome) : outcome).DistinctBy(outcome => outcome.Id)
-            .Select(outcome => outcome with { ReturnsTo = [.. outcome.ReturnsTo.Where(to => !secret.Contains(to))], Lapse = [.. outcome.Lapse.Where(code => !papers.Contains(code))] })],
-        Dossier = [.. step.Dossier.Where(line => !papers.Contains(line.Code))],
-    };
+    private static HumanStep Without(HumanStep step, ImmutableHashSet<string> secret, HashSet<string> papers) =>
+        step with
+        {
+            Outcomes =
+            [
+                .. step
+                    .Outcomes.Select(outcome => outcome.Class.IsNeedToKnow() ? step.InPlaceOf(outcome) : outcome)
+                    .DistinctBy(outcome => outcome.Id)
+                    .Select(outcome =>
+                        outcome with
+                        {
+                            ReturnsTo = [.. outcome.ReturnsTo.Where(to => !secret.Contains(to))],
+                            Lapse = [.. outcome.Lapse.Where(code => !papers.Contains(code))],
+                        }
+                    ),
+            ],
+            Dossier = [.. step.Dossier.Where(line => !papers.Contains(line.Code))],
+        };
 
     private static bool Steers(Node node) => node is EndNode or FlowDecision or FlowSwitch or FlowFork or FlowJoin;
 }

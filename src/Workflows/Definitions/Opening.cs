@@ -11,15 +11,20 @@ public sealed record Opening(bool OfOrganisations, Condition Scope, Recurrence? 
 {
     /// <summary>For when it is planned: the first step with a day of its own then lies in the period.</summary>
     public Term? Planned { get; init; }
+
     /// <summary>The last day on which it may be entered; then it ends by itself.</summary>
     public Term? Closes { get; init; }
+
     /// <summary>Rule: how many days of the period one has to have been in scope.</summary>
     public string? MinDays { get; init; }
+
     /// <summary>Rule: after so many periods in a row without an entry somebody is told.</summary>
     public string? AlertAfter { get; init; }
     public ImmutableArray<Who> AlertTo { get; init; } = [];
+
     /// <summary>Beside the period: what else tells one opening from the next.</summary>
     public ImmutableArray<Term> Once { get; init; } = [];
+
     /// <summary>Nothing is opened: somebody is told that it is time, and opens the case or leaves it. Null: the job opens it.</summary>
     public Suggested? Suggest { get; init; }
 
@@ -27,22 +32,37 @@ public sealed record Opening(bool OfOrganisations, Condition Scope, Recurrence? 
     {
         var organisations = source["organisations"];
         var scope = organisations.IsNothing ? source["members"] : organisations;
-        if (scope.IsNothing) source.Error("Chưa chọn mở hồ sơ cho tổ chức nào hay đảng viên nào.", "It is not chosen for which organisations or members cases are opened.");
-        if (source["on"].IsNothing) source["on"].Error("Thiếu ngày mở.", "The day of the opening is missing.");
+        if (scope.IsNothing)
+            source.Error(
+                "Chưa chọn mở hồ sơ cho tổ chức nào hay đảng viên nào.",
+                "It is not chosen for which organisations or members cases are opened."
+            );
+        if (source["on"].IsNothing)
+            source["on"].Error("Thiếu ngày mở.", "The day of the opening is missing.");
         var every = ReadEvery(source["every"]);
         var (condition, on) = (scope.Condition, source["on"].Term);
-        return condition is null || on is null ? null : new Opening(!organisations.IsNothing, condition, every, on)
-        {
-            Planned = source["planned"].Term, Closes = source["closes"].Term, MinDays = source["minDays"].Text, AlertAfter = source["alert"]["after"].Text, AlertTo = StepReader.Who(source["alert"]["to"]), Once = source["once"].TermList,
-            Suggest = Suggested.Read(source["suggest"]),
-        };
+        return condition is null || on is null
+            ? null
+            : new Opening(!organisations.IsNothing, condition, every, on)
+            {
+                Planned = source["planned"].Term,
+                Closes = source["closes"].Term,
+                MinDays = source["minDays"].Text,
+                AlertAfter = source["alert"]["after"].Text,
+                AlertTo = StepReader.Who(source["alert"]["to"]),
+                Once = source["once"].TermList,
+                Suggest = Suggested.Read(source["suggest"]),
+            };
     }
 
     internal static Recurrence? ReadEvery(Source every)
     {
-        if (every.IsNothing) return null;
-        if (every.IsObject) return new Recurrence(null, every["rule"].RequiredText("rule"));
-        if (Recurrence.Units.Contains(every.Text ?? "")) return new Recurrence(every.Text);
+        if (every.IsNothing)
+            return null;
+        if (every.IsObject)
+            return new Recurrence(null, every["rule"].RequiredText("rule"));
+        if (Recurrence.Units.Contains(every.Text ?? ""))
+            return new Recurrence(every.Text);
         every.Error($"Không có chu kỳ “{every.Text}”.", $"Nothing recurs every “{every.Text}”.");
         return null;
     }
@@ -56,9 +76,12 @@ public sealed record Suggested(Text Words, ImmutableArray<Who> To, ImmutableSort
 {
     internal static Suggested? Read(Source source)
     {
-        if (source.IsNothing) return null;
-        if (source["vi"].IsNothing) source["vi"].Error("Thiếu câu gợi ý.", "The words of the suggestion are missing.");
-        if (source["to"].IsNothing) source["to"].Error("Thiếu người được gợi ý.", "Nobody gets the suggestion.");
+        if (source.IsNothing)
+            return null;
+        if (source["vi"].IsNothing)
+            source["vi"].Error("Thiếu câu gợi ý.", "The words of the suggestion are missing.");
+        if (source["to"].IsNothing)
+            source["to"].Error("Thiếu người được gợi ý.", "Nobody gets the suggestion.");
         return new(source.Label("…"), StepReader.Who(source["to"]), source["data"].Terms);
     }
 }

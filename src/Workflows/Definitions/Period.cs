@@ -14,14 +14,24 @@ public sealed record Period(string Id, DateOnly Start, DateOnly End)
 
     /// <summary>As sentences say it: "tháng 1/2027", "quý I/2027", "năm 2027".</summary>
     [JsonIgnore]
-    public Text Name => Id.Length switch
-    {
-        4 => new($"năm {Id}", $"the year {Id}"),
-        > 7 => new(string.Create(CultureInfo.InvariantCulture, $"đợt {End:dd/MM/yyyy}"), string.Create(CultureInfo.InvariantCulture, $"the round of {End:dd/MM/yyyy}")),
-        _ when Id[5] == 'Q' => new($"quý {Quarters[(End.Month - 1) / 3]}/{End.Year}", $"quarter {Quarters[(End.Month - 1) / 3]} of {End.Year}"),
-        _ when Id[5] == 'H' => new(End.Month == 6 ? $"6 tháng đầu năm {End.Year}" : $"6 tháng cuối năm {End.Year}", $"the {(End.Month == 6 ? "first" : "second")} half of {End.Year}"),
-        _ => new($"tháng {End.Month}/{End.Year}", string.Create(CultureInfo.InvariantCulture, $"{End:MMMM yyyy}")),
-    };
+    public Text Name =>
+        Id.Length switch
+        {
+            4 => new($"năm {Id}", $"the year {Id}"),
+            > 7 => new(
+                string.Create(CultureInfo.InvariantCulture, $"đợt {End:dd/MM/yyyy}"),
+                string.Create(CultureInfo.InvariantCulture, $"the round of {End:dd/MM/yyyy}")
+            ),
+            _ when Id[5] == 'Q' => new(
+                $"quý {Quarters[(End.Month - 1) / 3]}/{End.Year}",
+                $"quarter {Quarters[(End.Month - 1) / 3]} of {End.Year}"
+            ),
+            _ when Id[5] == 'H' => new(
+                End.Month == 6 ? $"6 tháng đầu năm {End.Year}" : $"6 tháng cuối năm {End.Year}",
+                $"the {(End.Month == 6 ? "first" : "second")} half of {End.Year}"
+            ),
+            _ => new($"tháng {End.Month}/{End.Year}", string.Create(CultureInfo.InvariantCulture, $"{End:MMMM yyyy}")),
+        };
 }
 
 /// <summary>How often something comes round.</summary>
@@ -29,27 +39,51 @@ public sealed record Period(string Id, DateOnly Start, DateOnly End)
 /// <param name="Rounds">the rule with the days of the year, each MM-dd</param>
 public sealed record Recurrence(string? Unit, string? Rounds = null)
 {
-    public const string Month = "month", Quarter = "quarter", HalfYear = "half-year", Year = "year";
+    public const string Month = "month",
+        Quarter = "quarter",
+        HalfYear = "half-year",
+        Year = "year";
     public static readonly ImmutableArray<string> Units = [Month, Quarter, HalfYear, Year];
 
     /// <summary>The period that a day lies in; null when the rule names no days.</summary>
-    internal Period? On(DateOnly day, IValues values) => Unit switch
-    {
-        Month => Months(day, 1, $"{day:yyyy-MM}"),
-        Quarter => Months(day, 3, $"{day:yyyy}-Q{(day.Month + 2) / 3}"),
-        HalfYear => Months(day, 6, $"{day:yyyy}-H{(day.Month + 5) / 6}"),
-        Year => Months(day, 12, $"{day:yyyy}"),
-        _ => Round(day, [.. values.Rule(Rounds!).Items.Select(item => item.Print())]),
-    };
+    internal Period? On(DateOnly day, IValues values) =>
+        Unit switch
+        {
+            Month => Months(day, 1, $"{day:yyyy-MM}"),
+            Quarter => Months(day, 3, $"{day:yyyy}-Q{(day.Month + 2) / 3}"),
+            HalfYear => Months(day, 6, $"{day:yyyy}-H{(day.Month + 5) / 6}"),
+            Year => Months(day, 12, $"{day:yyyy}"),
+            _ => Round(day, [.. values.Rule(Rounds!).Items.Select(item => item.Print())]),
+        };
 
     /// <summary>The period of an id; null when this never has it.</summary>
-    internal Period? Named(string id, IValues values) => DayIn(id) is { } day && On(day, values) is { } period && period.Id == id ? period : null;
+    internal Period? Named(string id, IValues values) =>
+        DayIn(id) is { } day && On(day, values) is { } period && period.Id == id ? period : null;
 
     private static DateOnly? DayIn(string id)
     {
-        var month = id.Length >= 7 && id[5] == 'Q' ? (id[6] - '0') * 3 : id.Length >= 7 && id[5] == 'H' ? (id[6] - '0') * 6 : 0;
-        var day = month > 0 ? $"{id[..4]}-{month:00}-01" : id.Length switch { 4 => $"{id}-01-01", 7 => $"{id}-01", _ => id };
-        return DateOnly.TryParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var found) ? found : null;
+        var month =
+            id.Length >= 7 && id[5] == 'Q' ? (id[6] - '0') * 3
+            : id.Length >= 7 && id[5] == 'H' ? (id[6] - '0') * 6
+            : 0;
+        var day =
+            month > 0
+                ? $"{id[..4]}-{month:00}-01"
+                : id.Length switch
+                {
+                    4 => $"{id}-01-01",
+                    7 => $"{id}-01",
+                    _ => id,
+                };
+        return DateOnly.TryParseExact(
+            day,
+            "yyyy-MM-dd",
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var found
+        )
+            ? found
+            : null;
     }
 
     private static Period Months(DateOnly day, int months, string id)
@@ -60,10 +94,31 @@ public sealed record Recurrence(string? Unit, string? Rounds = null)
 
     private static Period? Round(DateOnly day, ImmutableArray<string> days)
     {
-        var ends = Enumerable.Range(day.Year - 1, 3).SelectMany(year => days.Select(one => DateOnly.TryParseExact($"{year:0000}-{one}", "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var end) ? end : (DateOnly?)null))
-            .OfType<DateOnly>().Order().ToArray();
-        if (ends.Length == 0) return null;
+        var ends = Enumerable
+            .Range(day.Year - 1, 3)
+            .SelectMany(year =>
+                days.Select(one =>
+                    DateOnly.TryParseExact(
+                        $"{year:0000}-{one}",
+                        "yyyy-MM-dd",
+                        CultureInfo.InvariantCulture,
+                        DateTimeStyles.None,
+                        out var end
+                    )
+                        ? end
+                        : (DateOnly?)null
+                )
+            )
+            .OfType<DateOnly>()
+            .Order()
+            .ToArray();
+        if (ends.Length == 0)
+            return null;
         var end = ends.First(one => one >= day);
-        return new(end.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture), ends.Last(one => one < day).AddDays(1), end);
+        return new(
+            end.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
+            ends.Last(one => one < day).AddDays(1),
+            end
+        );
     }
 }

@@ -10,8 +10,12 @@ public sealed record DayOfPeriod(Term Day) : ComputedTerm
     internal override string Name => "dayOfPeriod";
     internal override ImmutableArray<Term> Parts => [Day];
 
-    public override Value Of(IValues values) => values.At("period.start").Day is { } start && Whole(Day.Of(values)) is { } day && day > 0
-        ? Value.Of(new DateOnly(start.Year, start.Month, Math.Min(day, DateTime.DaysInMonth(start.Year, start.Month)))) : Value.Empty;
+    public override Value Of(IValues values) =>
+        values.At("period.start").Day is { } start && Whole(Day.Of(values)) is { } day && day > 0
+            ? Value.Of(
+                new DateOnly(start.Year, start.Month, Math.Min(day, DateTime.DaysInMonth(start.Year, start.Month)))
+            )
+            : Value.Empty;
 
     public override JsonNode ToJson() => new JsonObject { [Name] = Day.ToJson() };
 }
@@ -21,7 +25,10 @@ public sealed record EndOfYear(Term Year) : ComputedTerm
 {
     internal override string Name => "endOfYear";
     internal override ImmutableArray<Term> Parts => [Year];
-    public override Value Of(IValues values) => Whole(Year.Of(values)) is { } year and > 0 and < 10_000 ? Value.Of(new DateOnly(year, 12, 31)) : Value.Empty;
+
+    public override Value Of(IValues values) =>
+        Whole(Year.Of(values)) is { } year and > 0 and < 10_000 ? Value.Of(new DateOnly(year, 12, 31)) : Value.Empty;
+
     public override JsonNode ToJson() => new JsonObject { [Name] = Year.ToJson() };
 }
 
@@ -30,7 +37,10 @@ public sealed record StartOfYear(Term Day) : ComputedTerm
 {
     internal override string Name => "startOfYear";
     internal override ImmutableArray<Term> Parts => [Day];
-    public override Value Of(IValues values) => Day.Of(values).Day is { } day ? Value.Of(new DateOnly(day.Year, 1, 1)) : Value.Empty;
+
+    public override Value Of(IValues values) =>
+        Day.Of(values).Day is { } day ? Value.Of(new DateOnly(day.Year, 1, 1)) : Value.Empty;
+
     public override JsonNode ToJson() => new JsonObject { [Name] = Day.ToJson() };
 }
 
@@ -39,7 +49,10 @@ public sealed record StartOfQuarter(Term Day) : ComputedTerm
 {
     internal override string Name => "startOfQuarter";
     internal override ImmutableArray<Term> Parts => [Day];
-    public override Value Of(IValues values) => Day.Of(values).Day is { } day ? Value.Of(new DateOnly(day.Year, (day.Month - 1) / 3 * 3 + 1, 1)) : Value.Empty;
+
+    public override Value Of(IValues values) =>
+        Day.Of(values).Day is { } day ? Value.Of(new DateOnly(day.Year, (day.Month - 1) / 3 * 3 + 1, 1)) : Value.Empty;
+
     public override JsonNode ToJson() => new JsonObject { [Name] = Day.ToJson() };
 }
 
@@ -48,7 +61,10 @@ public sealed record PlainNumber(Term Number) : ComputedTerm
 {
     internal override string Name => "plain";
     internal override ImmutableArray<Term> Parts => [Number];
-    public override Value Of(IValues values) => Value.Of(Number.Of(values).Number?.ToString("0.##", CultureInfo.InvariantCulture));
+
+    public override Value Of(IValues values) =>
+        Value.Of(Number.Of(values).Number?.ToString("0.##", CultureInfo.InvariantCulture));
+
     public override JsonNode ToJson() => new JsonObject { [Name] = Number.ToJson() };
 }
 
@@ -60,11 +76,13 @@ public sealed record NextDay(Term Day) : ComputedTerm
 
     public override Value Of(IValues values)
     {
-        if (values.At("today").Day is not { } today || Whole(Day.Of(values)) is not { } day || day < 1) return Value.Empty;
+        if (values.At("today").Day is not { } today || Whole(Day.Of(values)) is not { } day || day < 1)
+            return Value.Empty;
         var next = In(today);
         return Value.Of(next < today ? In(new DateOnly(today.Year, today.Month, 1).AddMonths(1)) : next);
 
-        DateOnly In(DateOnly month) => new(month.Year, month.Month, Math.Min(day, DateTime.DaysInMonth(month.Year, month.Month)));
+        DateOnly In(DateOnly month) =>
+            new(month.Year, month.Month, Math.Min(day, DateTime.DaysInMonth(month.Year, month.Month)));
     }
 
     public override JsonNode ToJson() => new JsonObject { [Name] = Day.ToJson() };
@@ -75,7 +93,12 @@ public sealed record FirstWorkingDayOnOrAfter(Term Day) : ComputedTerm
 {
     internal override string Name => "firstWorkingDayOnOrAfter";
     internal override ImmutableArray<Term> Parts => [Day];
-    public override Value Of(IValues values) => Day.Of(values).Day is { } day && day > DateOnly.MinValue ? Value.Of(values.AddWorkingDays(day.AddDays(-1), 1)) : Value.Empty;
+
+    public override Value Of(IValues values) =>
+        Day.Of(values).Day is { } day && day > DateOnly.MinValue
+            ? Value.Of(values.AddWorkingDays(day.AddDays(-1), 1))
+            : Value.Empty;
+
     public override JsonNode ToJson() => new JsonObject { [Name] = Day.ToJson() };
 }
 
@@ -84,7 +107,11 @@ public sealed record ShareOf(Term Part, Term Total) : ComputedTerm
 {
     internal override string Name => "share";
     internal override ImmutableArray<Term> Parts => [Part, Total];
-    public override Value Of(IValues values) => Part.Of(values).Number is { } part && Total.Of(values).Number is { } whole ? Value.Share(part, whole) : Value.Empty;
+
+    public override Value Of(IValues values) =>
+        Part.Of(values).Number is { } part && Total.Of(values).Number is { } whole
+            ? Value.Share(part, whole)
+            : Value.Empty;
 }
 
 /// <summary>For how many years (or other numbers) without a gap the condition holds, counted back from the latest row.</summary>
@@ -92,13 +119,31 @@ public sealed record RunTerm(string Path, string By, Condition That) : Term
 {
     public override Value Of(IValues values)
     {
-        var rows = values.At(Path).Items.Select(Condition.Row).Select(row => (Row: row, At: Value.At(row.Json, By).Number)).Where(row => row.At is not null).ToLookup(row => row.At!.Value, row => row.Row);
+        var rows = values
+            .At(Path)
+            .Items.Select(Condition.Row)
+            .Select(row => (Row: row, At: Value.At(row.Json, By).Number))
+            .Where(row => row.At is not null)
+            .ToLookup(row => row.At!.Value, row => row.Row);
         var run = 0;
         if (rows.Count > 0)
-            for (var at = rows.Max(group => group.Key); rows.Contains(at) && rows[at].Any(row => That.Holds(values.InRow(row))); at--) run++;
+            for (
+                var at = rows.Max(group => group.Key);
+                rows.Contains(at) && rows[at].Any(row => That.Holds(values.InRow(row)));
+                at--
+            )
+                run++;
         return Value.Of(run);
     }
 
-    public override IEnumerable<Reference> References => [Reference.Path(Path), .. That.References.Select(reference => reference.Inside(Path))];
-    public override JsonNode ToJson() => new JsonObject { ["run"] = Path, ["by"] = By, ["that"] = That.ToJson() };
+    public override IEnumerable<Reference> References =>
+        [Reference.Path(Path), .. That.References.Select(reference => reference.Inside(Path))];
+
+    public override JsonNode ToJson() =>
+        new JsonObject
+        {
+            ["run"] = Path,
+            ["by"] = By,
+            ["that"] = That.ToJson(),
+        };
 }

@@ -6,6 +6,8 @@ namespace Procedures.Definitions;
 public readonly record struct Reference(string Name, bool IsRule, ImmutableArray<string> Rows)
 {
     internal static Reference Path(string path) => new(path, false, []);
+
     internal static Reference Rule(string id) => new(id, true, []);
+
     internal Reference Inside(string repeat) => this with { Rows = Rows.Insert(0, repeat) };
 }

@@ -22,7 +22,8 @@ public sealed record MembersTerm(Condition That, Term? Place, ImmutableSortedDic
         foreach (var member in values.MembersOf(Place?.Of(values)))
             try
             {
-                if (That.Holds(member)) rows.Add(Row(member));
+                if (That.Holds(member))
+                    rows.Add(Row(member));
             }
             // what all of them lack is asked for at once
             catch (FactMissing one)
@@ -33,18 +34,30 @@ public sealed record MembersTerm(Condition That, Term? Place, ImmutableSortedDic
     }
 
     private ObjectValue Row(IValues member) =>
-        new(JsonSerializer.SerializeToElement(new JsonObject(With.Select(column => KeyValuePair.Create(column.Key, column.Value.Of(member).ToJson())).Prepend(KeyValuePair.Create(Member, member.At("subject.person").ToJson())))));
+        new(
+            JsonSerializer.SerializeToElement(
+                new JsonObject(
+                    With.Select(column => KeyValuePair.Create(column.Key, column.Value.Of(member).ToJson()))
+                        .Prepend(KeyValuePair.Create(Member, member.At("subject.person").ToJson()))
+                )
+            )
+        );
 
     /// <summary>Whether its rows have the column.</summary>
     internal bool Has(string column) => column == Member || With.ContainsKey(column);
 
-    public override IEnumerable<Reference> References => [.. That.References, .. Place?.References ?? [], .. With.Values.SelectMany(column => column.References)];
+    public override IEnumerable<Reference> References =>
+        [.. That.References, .. Place?.References ?? [], .. With.Values.SelectMany(column => column.References)];
 
     public override JsonNode ToJson()
     {
         var json = new JsonObject { ["members"] = That.ToJson() };
-        if (Place is not null) json["of"] = Place.ToJson();
-        if (!With.IsEmpty) json["with"] = new JsonObject(With.Select(column => KeyValuePair.Create(column.Key, (JsonNode?)column.Value.ToJson())));
+        if (Place is not null)
+            json["of"] = Place.ToJson();
+        if (!With.IsEmpty)
+            json["with"] = new JsonObject(
+                With.Select(column => KeyValuePair.Create(column.Key, (JsonNode?)column.Value.ToJson()))
+            );
         return json;
     }
 }
@@ -54,7 +67,11 @@ public sealed record WithinTerm(Term Organisation, Term Other) : ComputedTerm
 {
     internal override string Name => "within";
     internal override ImmutableArray<Term> Parts => [Organisation, Other];
-    public override Value Of(IValues values) => Whole(Organisation.Of(values)) is { } one && Whole(Other.Of(values)) is { } other ? Value.Of(values.IsWithin(one, other)) : Value.Empty;
+
+    public override Value Of(IValues values) =>
+        Whole(Organisation.Of(values)) is { } one && Whole(Other.Of(values)) is { } other
+            ? Value.Of(values.IsWithin(one, other))
+            : Value.Empty;
 }
 
 /// <summary>Completed years from the first day to the second; who joined on 29 February completes them on the 28th.</summary>
@@ -62,15 +79,32 @@ public sealed record YearsBetween(Term From, Term To) : ComputedTerm
 {
     internal override string Name => "yearsBetween";
     internal override ImmutableArray<Term> Parts => [From, To];
-    public override Value Of(IValues values) => From.Of(values).Day is { } from && To.Of(values).Day is { } to && to >= from ? Value.Of(to.Year - from.Year - (from.AddYears(to.Year - from.Year) > to ? 1 : 0)) : Value.Empty;
+
+    public override Value Of(IValues values) =>
+        From.Of(values).Day is { } from && To.Of(values).Day is { } to && to >= from
+            ? Value.Of(to.Year - from.Year - (from.AddYears(to.Year - from.Year) > to ? 1 : 0))
+            : Value.Empty;
 }
 
 /// <summary>The greatest number of a rule's list that a number has come to: <c>{"reached": "badge.milestones", "of": term}</c>. Empty before the first.</summary>
 public sealed record ReachedTerm(string Rule, Term Number) : Term
 {
-    public override Value Of(IValues values) => Number.Of(values).Number is not { } number ? Value.Empty
-        : values.Rule(Rule).Items.Select(item => decimal.TryParse(item.Print(), NumberStyles.None, CultureInfo.InvariantCulture, out var step) ? step : (decimal?)null).Where(step => step <= number).Max() is { } reached ? Value.Of(reached) : Value.Empty;
+    public override Value Of(IValues values) =>
+        Number.Of(values).Number is not { } number ? Value.Empty
+        : values
+            .Rule(Rule)
+            .Items.Select(item =>
+                decimal.TryParse(item.Print(), NumberStyles.None, CultureInfo.InvariantCulture, out var step)
+                    ? step
+                    : (decimal?)null
+            )
+            .Where(step => step <= number)
+            .Max()
+            is { } reached
+            ? Value.Of(reached)
+        : Value.Empty;
 
     public override IEnumerable<Reference> References => [Reference.Rule(Rule), .. Number.References];
+
     public override JsonNode ToJson() => new JsonObject { ["reached"] = Rule, ["of"] = Number.ToJson() };
 }

@@ -11,28 +11,45 @@ public sealed record ValuesTerm(string Path, string? Column, Condition? That = n
     /// <summary>Columns that are looked up for each row, in place of what stands there or beside it.</summary>
     public ImmutableSortedDictionary<string, Term> With { get; init; } = ImmutableSortedDictionary<string, Term>.Empty;
 
-    public override Value Of(IValues values) => Value.Of(
-    [
-        .. values.At(Path).Items.Select(Condition.Row).Where(row => That?.Holds(values.InRow(row)) != false).Select(row => Column is null ? Written(row, values) : Value.At(row.Json, Column)).Where(value => !value.IsEmpty),
-    ]);
+    public override Value Of(IValues values) =>
+        Value.Of([
+            .. values
+                .At(Path)
+                .Items.Select(Condition.Row)
+                .Where(row => That?.Holds(values.InRow(row)) != false)
+                .Select(row => Column is null ? Written(row, values) : Value.At(row.Json, Column))
+                .Where(value => !value.IsEmpty),
+        ]);
 
     private ObjectValue Written(ObjectValue row, IValues values)
     {
-        if (With.IsEmpty) return row;
+        if (With.IsEmpty)
+            return row;
         var written = (JsonObject)row.ToJson()!;
-        foreach (var (column, term) in With) written[column] = term.Of(values.InRow(row)).ToJson();
+        foreach (var (column, term) in With)
+            written[column] = term.Of(values.InRow(row)).ToJson();
         return new ObjectValue(JsonSerializer.SerializeToElement(written));
     }
 
     public override IEnumerable<Reference> References =>
-        [Reference.Path(Path), .. Column is null ? Array.Empty<Reference>() : [Reference.Path(Column).Inside(Path)], .. That?.References.Select(reference => reference.Inside(Path)) ?? [], .. With.Values.SelectMany(term => term.References).Select(reference => reference.Inside(Path))];
+        [
+            Reference.Path(Path),
+            .. Column is null ? Array.Empty<Reference>() : [Reference.Path(Column).Inside(Path)],
+            .. That?.References.Select(reference => reference.Inside(Path)) ?? [],
+            .. With.Values.SelectMany(term => term.References).Select(reference => reference.Inside(Path)),
+        ];
 
     public override JsonNode ToJson()
     {
         var json = new JsonObject { ["values"] = Path };
-        if (Column is not null) json["of"] = Column;
-        if (That is not null) json["that"] = That.ToJson();
-        if (!With.IsEmpty) json["with"] = new JsonObject(With.Select(column => KeyValuePair.Create(column.Key, (JsonNode?)column.Value.ToJson())));
+        if (Column is not null)
+            json["of"] = Column;
+        if (That is not null)
+            json["that"] = That.ToJson();
+        if (!With.IsEmpty)
+            json["with"] = new JsonObject(
+                With.Select(column => KeyValuePair.Create(column.Key, (JsonNode?)column.Value.ToJson()))
+            );
         return json;
     }
 }
@@ -45,9 +62,16 @@ public sealed record Mean(ImmutableArray<Term> Among) : ComputedTerm
 
     public override Value Of(IValues values)
     {
-        DateOnly[] days = [.. Among.SelectMany(part => part.Of(values).Items).Select(item => item.Day).OfType<DateOnly>()];
-        if (days.Length > 0) return Value.Of(DateOnly.FromDayNumber((int)(days.Sum(day => (long)day.DayNumber) / days.Length)));
-        decimal[] numbers = [.. Among.SelectMany(part => part.Of(values).Items).Select(item => item.Number).OfType<decimal>()];
+        DateOnly[] days =
+        [
+            .. Among.SelectMany(part => part.Of(values).Items).Select(item => item.Day).OfType<DateOnly>(),
+        ];
+        if (days.Length > 0)
+            return Value.Of(DateOnly.FromDayNumber((int)(days.Sum(day => (long)day.DayNumber) / days.Length)));
+        decimal[] numbers =
+        [
+            .. Among.SelectMany(part => part.Of(values).Items).Select(item => item.Number).OfType<decimal>(),
+        ];
         return numbers.Length == 0 ? Value.Empty : Value.Of(decimal.Truncate(numbers.Sum() * 10 / numbers.Length) / 10);
     }
 }

@@ -8,7 +8,12 @@ namespace Procedures.Definitions;
 /// A place in a definition's JSON while it is read: the element, its path, and where problems go. Tolerant of what Elsa writes: PascalCase keys,
 /// <c>$values</c> lists, inputs wrapped in <c>{typeName, expression: {type, value}}</c>. A thing that cannot be read becomes a problem, never an exception.
 /// </summary>
-internal readonly record struct Source(JsonElement Json, string Path, List<DefinitionProblem> Problems, string? Node = null)
+internal readonly record struct Source(
+    JsonElement Json,
+    string Path,
+    List<DefinitionProblem> Problems,
+    string? Node = null
+)
 {
     public bool IsObject => Json.ValueKind == JsonValueKind.Object;
     public bool IsNothing => Json.ValueKind is JsonValueKind.Undefined or JsonValueKind.Null;
@@ -19,7 +24,13 @@ internal readonly record struct Source(JsonElement Json, string Path, List<Defin
         get
         {
             var known = Inputs.IsDefaultOrEmpty ? null : Inputs.FirstOrDefault(each => each.Property == name);
-            return this with { Json = Property(name), Path = $"{Path}.{name}", Called = known?.Label, Inputs = known?.Fields ?? default };
+            return this with
+            {
+                Json = Property(name),
+                Path = $"{Path}.{name}",
+                Called = known?.Label,
+                Inputs = known?.Fields ?? default,
+            };
         }
     }
 
@@ -29,24 +40,42 @@ internal readonly record struct Source(JsonElement Json, string Path, List<Defin
 
     private JsonElement Property(string name)
     {
-        if (!IsObject) return default;
-        if (Json.TryGetProperty(name, out var value)) return value;
+        if (!IsObject)
+            return default;
+        if (Json.TryGetProperty(name, out var value))
+            return value;
         foreach (var property in Json.EnumerateObject())
-            if (property.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) return property.Value;
+            if (property.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
+                return property.Value;
         return default;
     }
 
     /// <summary>The same thing without some of its properties.</summary>
-    public Source Without(params string[] names) => !IsObject ? this
-        : this with { Json = JsonSerializer.SerializeToElement(Json.EnumerateObject().Where(property => !names.Contains(property.Name, StringComparer.OrdinalIgnoreCase)).ToDictionary(property => property.Name, property => property.Value)) };
+    public Source Without(params string[] names) =>
+        !IsObject
+            ? this
+            : this with
+            {
+                Json = JsonSerializer.SerializeToElement(
+                    Json.EnumerateObject()
+                        .Where(property => !names.Contains(property.Name, StringComparer.OrdinalIgnoreCase))
+                        .ToDictionary(property => property.Name, property => property.Value)
+                ),
+            };
 
     public Source At(int i, JsonElement item) => this with { Json = item, Path = $"{Path}[{i}]" };
 
     public void Error(string vi, string en) => Problems.Add(DefinitionProblem.Error(Path, vi, en) with { Node = Node });
+
     /// <summary>That nothing is here, by the label that an administrator knows; by these words where it has none.</summary>
-    public void Missing(string vi, string en) => Error($"Thiếu “{Called?.Vi ?? vi}”.", $"“{Called?.En ?? en}” is missing.");
-    internal static string ScriptVi(string type) => $"Công thức viết bằng “{type}” không chạy ở đây; đề nghị đặt lại bằng các lựa chọn của bước.";
-    private void Script(string vi, string en) => Problems.Add(DefinitionProblem.Error(Path, vi, en) with { Node = Node, Check = DefinitionProblem.Script });
+    public void Missing(string vi, string en) =>
+        Error($"Thiếu “{Called?.Vi ?? vi}”.", $"“{Called?.En ?? en}” is missing.");
+
+    internal static string ScriptVi(string type) =>
+        $"Công thức viết bằng “{type}” không chạy ở đây; đề nghị đặt lại bằng các lựa chọn của bước.";
+
+    private void Script(string vi, string en) =>
+        Problems.Add(DefinitionProblem.Error(Path, vi, en) with { Node = Node, Check = DefinitionProblem.Script });
 
     /// <summary>The items of a list; a single thing is a list of one.</summary>
     public IEnumerable<Source> Items
@@ -54,9 +83,13 @@ internal readonly record struct Source(JsonElement Json, string Path, List<Defin
         get
         {
             var me = this;
-            if (IsNothing) return [];
-            if (IsObject && Property("$values") is { ValueKind: JsonValueKind.Array } values) return values.EnumerateArray().Select((item, i) => me.At(i, item));
-            return Json.ValueKind == JsonValueKind.Array ? Json.EnumerateArray().Select((item, i) => me.At(i, item)) : [this];
+            if (IsNothing)
+                return [];
+            if (IsObject && Property("$values") is { ValueKind: JsonValueKind.Array } values)
+                return values.EnumerateArray().Select((item, i) => me.At(i, item));
+            return Json.ValueKind == JsonValueKind.Array
+                ? Json.EnumerateArray().Select((item, i) => me.At(i, item))
+                : [this];
         }
     }
 
@@ -64,9 +97,12 @@ internal readonly record struct Source(JsonElement Json, string Path, List<Defin
     {
         get
         {
-            if (IsNothing) return null;
-            if (Json.ValueKind is JsonValueKind.Number or JsonValueKind.True or JsonValueKind.False) return Json.ToString();
-            if (Json.ValueKind == JsonValueKind.String) return Json.GetString();
+            if (IsNothing)
+                return null;
+            if (Json.ValueKind is JsonValueKind.Number or JsonValueKind.True or JsonValueKind.False)
+                return Json.ToString();
+            if (Json.ValueKind == JsonValueKind.String)
+                return Json.GetString();
             Error("Cần một chuỗi chữ.", "A text is needed.");
             return null;
         }
@@ -75,7 +111,8 @@ internal readonly record struct Source(JsonElement Json, string Path, List<Defin
     /// <param name="name">one of <see cref="PropertyNames"/></param>
     public string RequiredText(string name)
     {
-        if (!IsNothing && Text is { Length: > 0 } text) return text;
+        if (!IsNothing && Text is { Length: > 0 } text)
+            return text;
         var words = PropertyNames.Of(name);
         Missing(words.Vi, words.En);
         return "";
@@ -85,9 +122,12 @@ internal readonly record struct Source(JsonElement Json, string Path, List<Defin
     {
         get
         {
-            if (IsNothing || Json.ValueKind == JsonValueKind.False) return false;
-            if (Json.ValueKind == JsonValueKind.True) return true;
-            if (Json.ValueKind == JsonValueKind.String && bool.TryParse(Json.GetString(), out var yes)) return yes;
+            if (IsNothing || Json.ValueKind == JsonValueKind.False)
+                return false;
+            if (Json.ValueKind == JsonValueKind.True)
+                return true;
+            if (Json.ValueKind == JsonValueKind.String && bool.TryParse(Json.GetString(), out var yes))
+                return yes;
             Error("Cần chọn có hoặc không.", "Yes or no is needed.");
             return false;
         }
@@ -97,36 +137,62 @@ internal readonly record struct Source(JsonElement Json, string Path, List<Defin
     {
         get
         {
-            if (IsNothing) return null;
-            if (Json.ValueKind == JsonValueKind.Number && Json.TryGetDecimal(out var number)) return number;
-            if (Json.ValueKind == JsonValueKind.String && decimal.TryParse(Json.GetString(), System.Globalization.NumberStyles.Number, System.Globalization.CultureInfo.InvariantCulture, out number)) return number;
+            if (IsNothing)
+                return null;
+            if (Json.ValueKind == JsonValueKind.Number && Json.TryGetDecimal(out var number))
+                return number;
+            if (
+                Json.ValueKind == JsonValueKind.String
+                && decimal.TryParse(
+                    Json.GetString(),
+                    System.Globalization.NumberStyles.Number,
+                    System.Globalization.CultureInfo.InvariantCulture,
+                    out number
+                )
+            )
+                return number;
             Error("Cần một số.", "A number is needed.");
             return null;
         }
     }
 
-    public int? Whole => Number is { } number && number == decimal.Truncate(number) && Math.Abs(number) < int.MaxValue ? (int)number : null;
+    public int? Whole =>
+        Number is { } number && number == decimal.Truncate(number) && Math.Abs(number) < int.MaxValue
+            ? (int)number
+            : null;
 
-    public ImmutableArray<string> Texts => [.. Items.Select(item => item.Text).OfType<string>().Where(text => text.Length > 0)];
+    public ImmutableArray<string> Texts =>
+        [.. Items.Select(item => item.Text).OfType<string>().Where(text => text.Length > 0)];
 
     /// <summary><c>{vi, en}</c>, or a Vietnamese text with the English twin given beside it.</summary>
     public Text? Words(string? english = null)
     {
-        if (IsNothing) return null;
-        if (!IsObject) return Text is { } text ? new Text(text, english) : null;
+        if (IsNothing)
+            return null;
+        if (!IsObject)
+            return Text is { } text ? new Text(text, english) : null;
         return this["vi"].Text is { } vi ? new Text(vi, this["en"].Text ?? english) : null;
     }
 
     /// <summary>The label of a thing that carries vi and en among its other properties; its id when it has none.</summary>
-    public Text Label(string id) => this["vi"].Text is { Length: > 0 } vi ? new Text(vi, this["en"].Text) : new Text(id);
+    public Text Label(string id) =>
+        this["vi"].Text is { Length: > 0 } vi ? new Text(vi, this["en"].Text) : new Text(id);
 
     public Term? Term
     {
         get
         {
-            if (IsNothing) return null;
-            try { return Definitions.Term.Parse(Json, Path); }
-            catch (DefinitionException refused) { Problems.Add(refused.Problem with { Node = Node }); return null; }
+            if (IsNothing)
+                return null;
+            try
+            {
+                return Definitions.Term.Parse(Json, Path);
+            }
+            catch (DefinitionException refused)
+            {
+                Problems.Add(refused.Problem with { Node = Node });
+                return null;
+            }
         }
     }
 
@@ -134,9 +200,17 @@ internal readonly record struct Source(JsonElement Json, string Path, List<Defin
     {
         get
         {
-            if (IsNothing) return null;
-            try { return Definitions.Condition.Parse(Json, Path); }
-            catch (DefinitionException refused) { Problems.Add(refused.Problem with { Node = Node }); return null; }
+            if (IsNothing)
+                return null;
+            try
+            {
+                return Definitions.Condition.Parse(Json, Path);
+            }
+            catch (DefinitionException refused)
+            {
+                Problems.Add(refused.Problem with { Node = Node });
+                return null;
+            }
         }
     }
 
@@ -148,7 +222,8 @@ internal readonly record struct Source(JsonElement Json, string Path, List<Defin
             var terms = ImmutableSortedDictionary.CreateBuilder<string, Term>(StringComparer.Ordinal);
             if (IsObject)
                 foreach (var property in Json.EnumerateObject())
-                    if (this[property.Name].Term is { } term) terms[property.Name] = term;
+                    if (this[property.Name].Term is { } term)
+                        terms[property.Name] = term;
             return terms.ToImmutable();
         }
     }
@@ -160,11 +235,16 @@ internal readonly record struct Source(JsonElement Json, string Path, List<Defin
     {
         get
         {
-            if (!IsObject) return this;
+            if (!IsObject)
+                return this;
             var expression = this["expression"];
             if (!expression.IsObject)
             {
-                if (this["type"].Json.ValueKind != JsonValueKind.String || Property("value").ValueKind == JsonValueKind.Undefined) return this;
+                if (
+                    this["type"].Json.ValueKind != JsonValueKind.String
+                    || Property("value").ValueKind == JsonValueKind.Undefined
+                )
+                    return this;
                 expression = this;
             }
             var type = expression["type"].Text ?? "Literal";
@@ -174,7 +254,8 @@ internal readonly record struct Source(JsonElement Json, string Path, List<Defin
                 case "Literal" or "Condition":
                     return value;
                 case "Object":
-                    if (value.Json.ValueKind != JsonValueKind.String) return value;
+                    if (value.Json.ValueKind != JsonValueKind.String)
+                        return value;
                     try
                     {
                         using var document = JsonDocument.Parse(value.Json.GetString()!);
@@ -186,7 +267,10 @@ internal readonly record struct Source(JsonElement Json, string Path, List<Defin
                         return value with { Json = default };
                     }
                 default:
-                    (expression with { Path = $"{expression.Path}.type" }).Script(ScriptVi(type), $"Expressions of type “{type}” do not run here; use Condition, Literal or Object.");
+                    (expression with { Path = $"{expression.Path}.type" }).Script(
+                        ScriptVi(type),
+                        $"Expressions of type “{type}” do not run here; use Condition, Literal or Object."
+                    );
                     return value with { Json = default };
             }
         }

@@ -9,28 +9,53 @@ internal static class StepReader
     public static Node Read(Source activity, string id)
     {
         var metadata = activity["metadata"];
-        var label = new Text(metadata["displayText"].Text is { Length: > 0 } shown ? shown : activity["name"].Text is { Length: > 0 } name ? name : id, activity["en"]["displayText"].Text);
+        var label = new Text(
+            metadata["displayText"].Text is { Length: > 0 } shown ? shown
+                : activity["name"].Text is { Length: > 0 } name ? name
+                : id,
+            activity["en"]["displayText"].Text
+        );
         var type = activity["type"].Text ?? "";
-        if (StepKinds.Of(type) is { } kind) return kind.Read(activity with { Inputs = kind.Inputs }, id, label);
-        activity["type"].Error($"Không có loại bước “{type[(type.LastIndexOf('.') + 1)..]}”.", $"There is no kind of step “{type}”.");
+        if (StepKinds.Of(type) is { } kind)
+            return kind.Read(activity with { Inputs = kind.Inputs }, id, label);
+        activity["type"]
+            .Error(
+                $"Không có loại bước “{type[(type.LastIndexOf('.') + 1)..]}”.",
+                $"There is no kind of step “{type}”."
+            );
         return new UnknownNode(id, label, type);
     }
 
     /// <summary>"C", or <c>{"is": "C", "until": step, "then": "B"}</c>: of a procedure as of a step.</summary>
-    internal static Source Class(Source activity) => activity["class"].Input is { IsObject: true } changes ? changes["is"] : activity["class"].Input;
+    internal static Source Class(Source activity) =>
+        activity["class"].Input is { IsObject: true } changes ? changes["is"] : activity["class"].Input;
 
     /// <summary>Alternatives of who: a list, or one alone.</summary>
     public static ImmutableArray<Who> Who(Source source) => [.. source.Items.Select(OneWho)];
 
     private static Who OneWho(Source source)
     {
-        var who = new Who(source["role"].Text, source["of"].Text, source["person"].Text, source["orElse"].IsObject ? OneWho(source["orElse"]) : null, source["when"].Condition) { Members = source["members"].Text, Every = source["every"].Flag, Under = source["under"].Text, Own = source["own"].Flag };
-        if (who is { Role: null, Person: null, Members: null }) source.Error("Cần một chức danh hoặc một người của hồ sơ.", "A role or a person of the case is needed.");
+        var who = new Who(
+            source["role"].Text,
+            source["of"].Text,
+            source["person"].Text,
+            source["orElse"].IsObject ? OneWho(source["orElse"]) : null,
+            source["when"].Condition
+        )
+        {
+            Members = source["members"].Text,
+            Every = source["every"].Flag,
+            Under = source["under"].Text,
+            Own = source["own"].Flag,
+        };
+        if (who is { Role: null, Person: null, Members: null })
+            source.Error("Cần một chức danh hoặc một người của hồ sơ.", "A role or a person of the case is needed.");
         return who;
     }
 
     /// <summary>What every step that somebody handles has, drawn beside what its kind brings.</summary>
-    public static T Human<T>(Source activity, T step, StepKind kind) where T : HumanStep
+    public static T Human<T>(Source activity, T step, StepKind kind)
+        where T : HumanStep
     {
         var en = activity["en"];
         var drawn = FormReading.Fields(activity["fields"].Input, step.OwnFields);
@@ -45,9 +70,19 @@ internal static class StepReader
             Neutral = activity["neutral"].Words(),
             Question = activity["question"].Input.Words(),
             Key = activity["key"].Input.Flag,
-            Fields = parts.IsEmpty ? FormReading.WithOwn(step.OwnFields, drawn) : [.. parts.SelectMany(part => part.Fields).DistinctBy(field => field.Id)],
+            Fields = parts.IsEmpty
+                ? FormReading.WithOwn(step.OwnFields, drawn)
+                : [.. parts.SelectMany(part => part.Fields).DistinctBy(field => field.Id)],
             Parts = parts,
-            Dossier = [.. activity["dossier"].Input.Items.Select(line => line.IsObject ? new StepDossierLine(line["code"].RequiredText("code"), line["outcomes"].Texts) : new StepDossierLine(line.Text ?? "", []))],
+            Dossier =
+            [
+                .. activity["dossier"]
+                    .Input.Items.Select(line =>
+                        line.IsObject
+                            ? new StepDossierLine(line["code"].RequiredText("code"), line["outcomes"].Texts)
+                            : new StepDossierLine(line.Text ?? "", [])
+                    ),
+            ],
             Outcomes = Outcomes(activity["outcomes"], kind),
             Checks = [.. activity["checks"].Input.Items.Select(Check).OfType<Check>()],
             EventDate = step.EventDate ?? activity["eventDate"].Input.Text,
@@ -66,26 +101,50 @@ internal static class StepReader
     private static ImmutableArray<Outcome> Outcomes(Source source, StepKind kind)
     {
         var drawn = source.Input.Items.Select(Outcome).ToImmutableArray();
-        if (kind.DrawsOutcomes) return drawn.IsEmpty ? kind.Outcomes : [.. drawn.Select(outcome => outcome is { SuspendsUntil: null, ExtendsHost: null } && kind.Outcomes.Any(own => own.GoesBack && own.Id == outcome.Id) ? outcome with { GoesBack = true } : outcome)];
+        if (kind.DrawsOutcomes)
+            return drawn.IsEmpty
+                ? kind.Outcomes
+                :
+                [
+                    .. drawn.Select(outcome =>
+                        outcome is { SuspendsUntil: null, ExtendsHost: null }
+                        && kind.Outcomes.Any(own => own.GoesBack && own.Id == outcome.Id)
+                            ? outcome with
+                            {
+                                GoesBack = true,
+                            }
+                            : outcome
+                    ),
+                ];
         foreach (var extra in drawn.Where(outcome => kind.Outcomes.All(each => each.Id != outcome.Id)))
-            source.Error($"Bước “{kind.Name.Vi}” không có kết quả “{extra.Id}”.", $"A step “{kind.Name.En}” has no outcome “{extra.Id}”.");
-        return [.. kind.Outcomes.Select(own => drawn.FirstOrDefault(outcome => outcome.Id == own.Id) is { } found ? Merged(own, found) : own)];
+            source.Error(
+                $"Bước “{kind.Name.Vi}” không có kết quả “{extra.Id}”.",
+                $"A step “{kind.Name.En}” has no outcome “{extra.Id}”."
+            );
+        return
+        [
+            .. kind.Outcomes.Select(own =>
+                drawn.FirstOrDefault(outcome => outcome.Id == own.Id) is { } found ? Merged(own, found) : own
+            ),
+        ];
     }
 
-    private static Outcome Merged(Outcome own, Outcome drawn) => drawn with
-    {
-        Label = drawn.Label.Vi == drawn.Id ? own.Label : drawn.Label,
-        Computed = own.Computed,
-        ReturnsToItself = own.ReturnsToItself,
-        Optional = own.Optional,
-        Unfinished = own.Unfinished || drawn.Unfinished,
-        CommentRequired = own.CommentRequired || drawn.CommentRequired,
-        Final = own.Final || drawn.Final,
-    };
+    private static Outcome Merged(Outcome own, Outcome drawn) =>
+        drawn with
+        {
+            Label = drawn.Label.Vi == drawn.Id ? own.Label : drawn.Label,
+            Computed = own.Computed,
+            ReturnsToItself = own.ReturnsToItself,
+            Optional = own.Optional,
+            Unfinished = own.Unfinished || drawn.Unfinished,
+            CommentRequired = own.CommentRequired || drawn.CommentRequired,
+            Final = own.Final || drawn.Final,
+        };
 
     private static Outcome Outcome(Source source)
     {
-        if (source.Json.ValueKind == System.Text.Json.JsonValueKind.String) return new Outcome(source.Text!, new Text(source.Text!));
+        if (source.Json.ValueKind == System.Text.Json.JsonValueKind.String)
+            return new Outcome(source.Text!, new Text(source.Text!));
         var id = source["id"].RequiredText("id");
         return new Outcome(id, source.Label(id))
         {
@@ -115,16 +174,32 @@ internal static class StepReader
     private static Check? Check(Source source)
     {
         var id = source["id"].RequiredText("id");
-        if (source["that"].IsNothing) source["that"].Error("Thiếu điều kiện phải đạt.", "The condition that must hold is missing.");
-        return source["that"].Condition is { } that ? new Check(id, source["outcomes"].Texts, source["path"].Text ?? "", that, source.Label(id)) { Warns = source["warns"].Flag } : null;
+        if (source["that"].IsNothing)
+            source["that"].Error("Thiếu điều kiện phải đạt.", "The condition that must hold is missing.");
+        return source["that"].Condition is { } that
+            ? new Check(id, source["outcomes"].Texts, source["path"].Text ?? "", that, source.Label(id))
+            {
+                Warns = source["warns"].Flag,
+            }
+            : null;
     }
 
     private static RowReminder Reminder(Source source)
     {
         var id = source["id"].RequiredText("id");
         var mail = source["mail"];
-        return new RowReminder(id, source["rows"].RequiredText("rows"), source["from"].RequiredText("from"), source["rule"].RequiredText("rule"), source["answers"].RequiredText("answers"),
-            source["key"].RequiredText("key"), source["answered"].RequiredText("answered"), Who(source["to"]), mail["subject"].Words(), mail["text"].Words());
+        return new RowReminder(
+            id,
+            source["rows"].RequiredText("rows"),
+            source["from"].RequiredText("from"),
+            source["rule"].RequiredText("rule"),
+            source["answers"].RequiredText("answers"),
+            source["key"].RequiredText("key"),
+            source["answered"].RequiredText("answered"),
+            Who(source["to"]),
+            mail["subject"].Words(),
+            mail["text"].Words()
+        );
     }
 
     public static ImmutableArray<Effect> Effects(Source source)
@@ -135,34 +210,51 @@ internal static class StepReader
             var values = ImmutableSortedDictionary.CreateBuilder<string, Term>(StringComparer.Ordinal);
             foreach (var property in item.Json.EnumerateObject())
             {
-                if (property.Name is "on" or "kind" or "when" or "each") continue;
+                if (property.Name is "on" or "kind" or "when" or "each")
+                    continue;
                 // the values of a record have names of their own
                 if (property.Name == "values" && item["values"] is { IsObject: true } own)
                     foreach (var value in own.Json.EnumerateObject())
-                        if (own[value.Name].Term is { } noted) values[$"values.{value.Name}"] = noted;
-                if (property.Name != "values" && item[property.Name].Term is { } term) values[property.Name] = term;
+                        if (own[value.Name].Term is { } noted)
+                            values[$"values.{value.Name}"] = noted;
+                if (property.Name != "values" && item[property.Name].Term is { } term)
+                    values[property.Name] = term;
             }
-            effects.Add(new Effect(item["on"].Text, item["kind"].RequiredText("effect"), values.ToImmutable(), item["when"].Condition) { Each = item["each"].Text });
+            effects.Add(
+                new Effect(
+                    item["on"].Text,
+                    item["kind"].RequiredText("effect"),
+                    values.ToImmutable(),
+                    item["when"].Condition
+                )
+                {
+                    Each = item["each"].Text,
+                }
+            );
         }
         return effects.ToImmutable();
     }
 
     public static Condition RequiredCondition(Source source)
     {
-        if (source.IsNothing) source.Error("Thiếu điều kiện.", "The condition is missing.");
+        if (source.IsNothing)
+            source.Error("Thiếu điều kiện.", "The condition is missing.");
         return source.Condition ?? new All([]);
     }
 
     public static Term RequiredTerm(Source source)
     {
-        if (source.IsNothing) source.Missing("ngày phải chờ tới", "the day to wait for");
+        if (source.IsNothing)
+            source.Missing("ngày phải chờ tới", "the day to wait for");
         return source.Term ?? new PathTerm("today");
     }
 
     public static string Mode(Source source, params string[] allowed)
     {
-        if (source.Text is not { Length: > 0 } text) return allowed[0];
-        if (allowed.Contains(text)) return text;
+        if (source.Text is not { Length: > 0 } text)
+            return allowed[0];
+        if (allowed.Contains(text))
+            return text;
         source.Error($"Không có cách “{text}”.", $"There is no mode “{text}”.");
         return allowed[0];
     }

@@ -53,14 +53,17 @@ public interface IValues
     bool IsWithin(int organisation, int other) => organisation == other;
 
     /// <summary>The value given last among the paths: that of the step being completed first, then by completion; empty ones are left out. Without a history: the last of the list.</summary>
-    Value Latest(ImmutableArray<string> paths) => paths.Reverse().Select(At).FirstOrDefault(value => !value.IsEmpty) ?? Value.Empty;
+    Value Latest(ImmutableArray<string> paths) =>
+        paths.Reverse().Select(At).FirstOrDefault(value => !value.IsEmpty) ?? Value.Empty;
 }
 
 /// <summary>The value at a path: <c>meetingDate</c>, <c>open-dossier.birthDate</c>, <c>subject.state</c>.</summary>
 public sealed record PathTerm(string Path) : Term
 {
     public override Value Of(IValues values) => values.At(Path);
+
     public override IEnumerable<Reference> References => [Reference.Path(Path)];
+
     public override JsonNode ToJson() => JsonValue.Create(Path);
 }
 
@@ -71,8 +74,11 @@ public sealed record LiteralTerm(JsonElement Json) : Term
     public Value Value { get; } = Value.From(Json);
 
     public override Value Of(IValues values) => Value;
+
     public override IEnumerable<Reference> References => [];
+
     public override JsonNode ToJson() => new JsonObject { ["value"] = Node };
+
     internal JsonNode? Node => JsonNode.Parse(Json.GetRawText());
 }
 
@@ -80,20 +86,26 @@ public sealed record LiteralTerm(JsonElement Json) : Term
 public sealed record RuleTerm(string Id) : Term
 {
     public override Value Of(IValues values) => values.Rule(Id);
+
     public override IEnumerable<Reference> References => [Reference.Rule(Id)];
+
     public override JsonNode ToJson() => new JsonObject { ["rule"] = Id };
 }
 
 /// <summary>How many rows or items stand at a path, or how many of them the condition holds for; 0 when there are none.</summary>
 public sealed record CountTerm(string Path, Condition? That = null) : Term
 {
-    public override Value Of(IValues values) => Value.Of(values.At(Path).Items.Count(item => That?.Holds(values.InRow(Condition.Row(item))) != false));
-    public override IEnumerable<Reference> References => [Reference.Path(Path), .. That?.References.Select(reference => reference.Inside(Path)) ?? []];
+    public override Value Of(IValues values) =>
+        Value.Of(values.At(Path).Items.Count(item => That?.Holds(values.InRow(Condition.Row(item))) != false));
+
+    public override IEnumerable<Reference> References =>
+        [Reference.Path(Path), .. That?.References.Select(reference => reference.Inside(Path)) ?? []];
 
     public override JsonNode ToJson()
     {
         var json = new JsonObject { ["count"] = Path };
-        if (That is not null) json["that"] = That.ToJson();
+        if (That is not null)
+            json["that"] = That.ToJson();
         return json;
     }
 }
@@ -104,10 +116,13 @@ public sealed record FiguresTerm(string Path) : Term
     public override Value Of(IValues values)
     {
         var text = values.At(Path).Print();
-        return text.Any(char.IsAsciiDigit) && text.All(letter => char.IsAsciiDigit(letter) || letter is ' ' or '.') ? Value.Of(text.Count(char.IsAsciiDigit)) : Value.Empty;
+        return text.Any(char.IsAsciiDigit) && text.All(letter => char.IsAsciiDigit(letter) || letter is ' ' or '.')
+            ? Value.Of(text.Count(char.IsAsciiDigit))
+            : Value.Empty;
     }
 
     public override IEnumerable<Reference> References => [Reference.Path(Path)];
+
     public override JsonNode ToJson() => new JsonObject { ["figures"] = Path };
 }
 
@@ -115,8 +130,11 @@ public sealed record FiguresTerm(string Path) : Term
 public sealed record LatestTerm(ImmutableArray<string> Paths) : Term
 {
     public override Value Of(IValues values) => values.Latest(Paths);
+
     public override IEnumerable<Reference> References => Paths.Select(Reference.Path);
-    public override JsonNode ToJson() => new JsonObject { ["latest"] = new JsonArray([.. Paths.Select(path => JsonValue.Create(path))]) };
+
+    public override JsonNode ToJson() =>
+        new JsonObject { ["latest"] = new JsonArray([.. Paths.Select(path => JsonValue.Create(path))]) };
 }
 
 /// <summary>A term computed from others.</summary>
@@ -128,9 +146,12 @@ public abstract record ComputedTerm : Term
     internal abstract ImmutableArray<Term> Parts { get; }
 
     public override IEnumerable<Reference> References => Parts.SelectMany(part => part.References);
-    public override JsonNode ToJson() => new JsonObject { [Name] = new JsonArray([.. Parts.Select(part => part.ToJson())]) };
 
-    private protected static int? Whole(Value value) => value.Number is { } n && n == decimal.Truncate(n) && Math.Abs(n) < 100_000 ? (int)n : null;
+    public override JsonNode ToJson() =>
+        new JsonObject { [Name] = new JsonArray([.. Parts.Select(part => part.ToJson())]) };
+
+    private protected static int? Whole(Value value) =>
+        value.Number is { } n && n == decimal.Truncate(n) && Math.Abs(n) < 100_000 ? (int)n : null;
 }
 
 /// <summary>Calendar months later; a day that the month lacks becomes its last day.</summary>
@@ -138,7 +159,11 @@ public sealed record AddMonths(Term From, Term Months) : ComputedTerm
 {
     internal override string Name => "addMonths";
     internal override ImmutableArray<Term> Parts => [From, Months];
-    public override Value Of(IValues values) => From.Of(values).Day is { } day && Whole(Months.Of(values)) is { } months ? Value.Of(Later(day, months)) : Value.Empty;
+
+    public override Value Of(IValues values) =>
+        From.Of(values).Day is { } day && Whole(Months.Of(values)) is { } months
+            ? Value.Of(Later(day, months))
+            : Value.Empty;
 
     private static DateOnly? Later(DateOnly day, int months)
     {
@@ -151,10 +176,16 @@ public sealed record AddDays(Term From, Term Days) : ComputedTerm
 {
     internal override string Name => "addDays";
     internal override ImmutableArray<Term> Parts => [From, Days];
-    public override Value Of(IValues values) => From.Of(values).Day is { } day && Whole(Days.Of(values)) is { } days ? Value.Of(Later(day, days)) : Value.Empty;
+
+    public override Value Of(IValues values) =>
+        From.Of(values).Day is { } day && Whole(Days.Of(values)) is { } days ? Value.Of(Later(day, days)) : Value.Empty;
 
     private static DateOnly? Later(DateOnly day, int days) =>
-        day.DayNumber + days is var number && number >= DateOnly.MinValue.DayNumber && number <= DateOnly.MaxValue.DayNumber ? DateOnly.FromDayNumber(number) : null;
+        day.DayNumber + days is var number
+        && number >= DateOnly.MinValue.DayNumber
+        && number <= DateOnly.MaxValue.DayNumber
+            ? DateOnly.FromDayNumber(number)
+            : null;
 }
 
 /// <summary>Working days later, in the organisation's calendar.</summary>
@@ -162,7 +193,11 @@ public sealed record AddWorkingDays(Term From, Term Days) : ComputedTerm
 {
     internal override string Name => "addWorkingDays";
     internal override ImmutableArray<Term> Parts => [From, Days];
-    public override Value Of(IValues values) => From.Of(values).Day is { } day && Whole(Days.Of(values)) is { } days ? Value.Of(values.AddWorkingDays(day, days)) : Value.Empty;
+
+    public override Value Of(IValues values) =>
+        From.Of(values).Day is { } day && Whole(Days.Of(values)) is { } days
+            ? Value.Of(values.AddWorkingDays(day, days))
+            : Value.Empty;
 }
 
 /// <summary>Completed calendar months from the first day to the second: the greatest n with first + n months ≤ second. Negative when the second comes first.</summary>
@@ -170,11 +205,14 @@ public sealed record MonthsBetween(Term From, Term To) : ComputedTerm
 {
     internal override string Name => "monthsBetween";
     internal override ImmutableArray<Term> Parts => [From, To];
-    public override Value Of(IValues values) => From.Of(values).Day is { } from && To.Of(values).Day is { } to ? Value.Of(Completed(from, to)) : Value.Empty;
+
+    public override Value Of(IValues values) =>
+        From.Of(values).Day is { } from && To.Of(values).Day is { } to ? Value.Of(Completed(from, to)) : Value.Empty;
 
     private static int Completed(DateOnly from, DateOnly to)
     {
-        if (to < from) return -Completed(to, from);
+        if (to < from)
+            return -Completed(to, from);
         var months = (to.Year - from.Year) * 12 + to.Month - from.Month;
         return from.AddMonths(months) > to ? months - 1 : months;
     }
@@ -192,10 +230,12 @@ public sealed record Sum(ImmutableArray<Term> Terms) : ComputedTerm
         foreach (var part in Terms)
         {
             var items = part.Of(values).Items;
-            if (items.IsEmpty) return Value.Empty;
+            if (items.IsEmpty)
+                return Value.Empty;
             foreach (var item in items)
             {
-                if (item.Number is not { } number) return Value.Empty;
+                if (item.Number is not { } number)
+                    return Value.Empty;
                 total += number;
             }
         }
@@ -208,7 +248,12 @@ public sealed record Least(ImmutableArray<Term> Among) : ComputedTerm
 {
     internal override string Name => "min";
     internal override ImmutableArray<Term> Parts => Among;
-    public override Value Of(IValues values) => Among.SelectMany(part => part.Of(values).Items).Where(item => !item.IsEmpty).Aggregate(Value.Empty, (least, item) => least.IsEmpty || item.CompareTo(least) < 0 ? item : least);
+
+    public override Value Of(IValues values) =>
+        Among
+            .SelectMany(part => part.Of(values).Items)
+            .Where(item => !item.IsEmpty)
+            .Aggregate(Value.Empty, (least, item) => least.IsEmpty || item.CompareTo(least) < 0 ? item : least);
 }
 
 /// <summary>The latest day or the greatest number of those that are there; a list gives all its items.</summary>
@@ -216,7 +261,14 @@ public sealed record Greatest(ImmutableArray<Term> Among) : ComputedTerm
 {
     internal override string Name => "max";
     internal override ImmutableArray<Term> Parts => Among;
-    public override Value Of(IValues values) => Among.SelectMany(part => part.Of(values).Items).Where(item => !item.IsEmpty).Aggregate(Value.Empty, (greatest, item) => greatest.IsEmpty || item.CompareTo(greatest) > 0 ? item : greatest);
+
+    public override Value Of(IValues values) =>
+        Among
+            .SelectMany(part => part.Of(values).Items)
+            .Where(item => !item.IsEmpty)
+            .Aggregate(Value.Empty, (greatest, item) =>
+                greatest.IsEmpty || item.CompareTo(greatest) > 0 ? item : greatest
+            );
 }
 
 /// <summary>The day itself when it is a working day, else the last working day before it.</summary>
@@ -224,7 +276,10 @@ public sealed record LastWorkingDayOnOrBefore(Term Day) : ComputedTerm
 {
     internal override string Name => "lastWorkingDayOnOrBefore";
     internal override ImmutableArray<Term> Parts => [Day];
-    public override Value Of(IValues values) => Day.Of(values).Day is { } day ? Value.Of(values.LastWorkingDayOnOrBefore(day)) : Value.Empty;
+
+    public override Value Of(IValues values) =>
+        Day.Of(values).Day is { } day ? Value.Of(values.LastWorkingDayOnOrBefore(day)) : Value.Empty;
+
     public override JsonNode ToJson() => new JsonObject { [Name] = Day.ToJson() };
 }
 
@@ -233,6 +288,9 @@ public sealed record Minus(Term Number) : ComputedTerm
 {
     internal override string Name => "minus";
     internal override ImmutableArray<Term> Parts => [Number];
-    public override Value Of(IValues values) => Number.Of(values).Number is { } number ? Value.Of(-number) : Value.Empty;
+
+    public override Value Of(IValues values) =>
+        Number.Of(values).Number is { } number ? Value.Of(-number) : Value.Empty;
+
     public override JsonNode ToJson() => new JsonObject { [Name] = Number.ToJson() };
 }

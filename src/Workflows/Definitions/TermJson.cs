@@ -6,7 +6,43 @@ namespace Procedures.Definitions;
 /// <summary>Reads terms from a definition.</summary>
 internal static class TermJson
 {
-    private static readonly string[] Names = ["value", "rule", "addMonths", "addDays", "addWorkingDays", "monthsBetween", "count", "figures", "sum", "min", "max", "minus", "latest", "lastWorkingDayOnOrBefore", "firstWorkingDayOnOrAfter", "dayOfPeriod", "share", "run", "holds", "cap", "needed", "first", "values", "mean", "nextDay", "endOfYear", "plain", "members", "within", "yearsBetween", "reached", "startOfYear", "startOfQuarter", "cases"];
+    private static readonly string[] Names =
+    [
+        "value",
+        "rule",
+        "addMonths",
+        "addDays",
+        "addWorkingDays",
+        "monthsBetween",
+        "count",
+        "figures",
+        "sum",
+        "min",
+        "max",
+        "minus",
+        "latest",
+        "lastWorkingDayOnOrBefore",
+        "firstWorkingDayOnOrAfter",
+        "dayOfPeriod",
+        "share",
+        "run",
+        "holds",
+        "cap",
+        "needed",
+        "first",
+        "values",
+        "mean",
+        "nextDay",
+        "endOfYear",
+        "plain",
+        "members",
+        "within",
+        "yearsBetween",
+        "reached",
+        "startOfYear",
+        "startOfQuarter",
+        "cases",
+    ];
 
     public static Term Parse(JsonElement json, string path)
     {
@@ -19,19 +55,42 @@ internal static class TermJson
             case JsonValueKind.Object:
                 break;
             default:
-                throw new DefinitionException(path, "Cần một đường dẫn hoặc một phép tính.", "A path or a computation is needed.");
+                throw new DefinitionException(
+                    path,
+                    "Cần một đường dẫn hoặc một phép tính.",
+                    "A path or a computation is needed."
+                );
         }
 
-        if (IsTerm(json) is not { } name) throw new DefinitionException(path, "Phép tính này chưa chọn cách tính, hoặc chọn nhiều cách.", "A computation has exactly one way to compute.");
+        if (IsTerm(json) is not { } name)
+            throw new DefinitionException(
+                path,
+                "Phép tính này chưa chọn cách tính, hoặc chọn nhiều cách.",
+                "A computation has exactly one way to compute."
+            );
         var part = json.GetProperty(name);
         var at = $"{path}.{name}";
         return name switch
         {
             "value" => new LiteralTerm(part.Clone()),
             "rule" => new RuleTerm(Text(part, at)),
-            "count" => new CountTerm(Text(part, at), json.TryGetProperty("that", out var that) ? ConditionJson.Parse(that, $"{path}.that") : null),
-            "run" => new RunTerm(Text(part, at), Beside(json, path, "by"), json.TryGetProperty("that", out var holds) ? ConditionJson.Parse(holds, $"{path}.that") : new All([])),
-            "values" => new ValuesTerm(Text(part, at), json.TryGetProperty("of", out _) ? Beside(json, path, "of") : null, json.TryGetProperty("that", out var those) ? ConditionJson.Parse(those, $"{path}.that") : null) { With = Columns(json, path) },
+            "count" => new CountTerm(
+                Text(part, at),
+                json.TryGetProperty("that", out var that) ? ConditionJson.Parse(that, $"{path}.that") : null
+            ),
+            "run" => new RunTerm(
+                Text(part, at),
+                Beside(json, path, "by"),
+                json.TryGetProperty("that", out var holds) ? ConditionJson.Parse(holds, $"{path}.that") : new All([])
+            ),
+            "values" => new ValuesTerm(
+                Text(part, at),
+                json.TryGetProperty("of", out _) ? Beside(json, path, "of") : null,
+                json.TryGetProperty("that", out var those) ? ConditionJson.Parse(those, $"{path}.that") : null
+            )
+            {
+                With = Columns(json, path),
+            },
             "mean" => new Mean(Many(part, at)),
             "nextDay" => new NextDay(Parse(part, at)),
             "endOfYear" => new EndOfYear(Parse(part, at)),
@@ -44,19 +103,72 @@ internal static class TermJson
             "addDays" => Two(part, at, (a, b) => new AddDays(a, b)),
             "addWorkingDays" => Two(part, at, (a, b) => new AddWorkingDays(a, b)),
             "monthsBetween" => Two(part, at, (a, b) => new MonthsBetween(a, b)),
-            "latest" => new LatestTerm([.. Many(part, at).Select((item, i) => item is PathTerm one ? one.Path : throw new DefinitionException($"{at}[{i}]", "Cần một đường dẫn.", "A path is needed."))]),
+            "latest" => new LatestTerm([
+                .. Many(part, at)
+                    .Select(
+                        (item, i) =>
+                            item is PathTerm one
+                                ? one.Path
+                                : throw new DefinitionException($"{at}[{i}]", "Cần một đường dẫn.", "A path is needed.")
+                    ),
+            ]),
             "holds" => new HoldsTerm(ConditionJson.Parse(part, at)),
-            "cap" => new CapTerm(Text(part, at), json.TryGetProperty("of", out var number) ? Parse(number, $"{path}.of") : throw new DefinitionException(path, "Thiếu số dùng để tính mức tối đa.", "The number of which the largest share is taken is missing.")),
-            "needed" => new NeededTerm(Text(part, at), json.TryGetProperty("of", out var counting) ? Parse(counting, $"{path}.of") : throw new DefinitionException(path, "Thiếu số người được tính.", "The number of those who count is missing.")),
-            "first" => new FirstTerm(part.ValueKind == JsonValueKind.Array ? [.. part.EnumerateArray().Select((one, i) => Case(one, $"{at}[{i}]"))] : throw new DefinitionException(at, "Cần một danh sách.", "A list is needed.")),
-            "members" => new MembersTerm(ConditionJson.Parse(part, at), json.TryGetProperty("of", out var place) ? Parse(place, $"{path}.of") : null, Columns(json, path)),
+            "cap" => new CapTerm(
+                Text(part, at),
+                json.TryGetProperty("of", out var number)
+                    ? Parse(number, $"{path}.of")
+                    : throw new DefinitionException(
+                        path,
+                        "Thiếu số dùng để tính mức tối đa.",
+                        "The number of which the largest share is taken is missing."
+                    )
+            ),
+            "needed" => new NeededTerm(
+                Text(part, at),
+                json.TryGetProperty("of", out var counting)
+                    ? Parse(counting, $"{path}.of")
+                    : throw new DefinitionException(
+                        path,
+                        "Thiếu số người được tính.",
+                        "The number of those who count is missing."
+                    )
+            ),
+            "first" => new FirstTerm(
+                part.ValueKind == JsonValueKind.Array
+                    ? [.. part.EnumerateArray().Select((one, i) => Case(one, $"{at}[{i}]"))]
+                    : throw new DefinitionException(at, "Cần một danh sách.", "A list is needed.")
+            ),
+            "members" => new MembersTerm(
+                ConditionJson.Parse(part, at),
+                json.TryGetProperty("of", out var place) ? Parse(place, $"{path}.of") : null,
+                Columns(json, path)
+            ),
             "within" => Two(part, at, (a, b) => new WithinTerm(a, b)),
             "yearsBetween" => Two(part, at, (a, b) => new YearsBetween(a, b)),
-            "reached" => new ReachedTerm(Text(part, at), json.TryGetProperty("of", out var counted) ? Parse(counted, $"{path}.of") : throw new DefinitionException(path, "Thiếu số để so với các mốc.", "The number that is held against the list is missing.")),
+            "reached" => new ReachedTerm(
+                Text(part, at),
+                json.TryGetProperty("of", out var counted)
+                    ? Parse(counted, $"{path}.of")
+                    : throw new DefinitionException(
+                        path,
+                        "Thiếu số để so với các mốc.",
+                        "The number that is held against the list is missing."
+                    )
+            ),
             "startOfYear" => new StartOfYear(Parse(part, at)),
             "startOfQuarter" => new StartOfQuarter(Parse(part, at)),
-            "cases" => new CasesTerm(Text(part, at), json.TryGetProperty("since", out var since) ? Parse(since, $"{path}.since") : throw new DefinitionException(path, "Thiếu ngày bắt đầu đếm.", "The day since which they are counted is missing."),
-                json.TryGetProperty("ended", out var ended) ? Texts(ended, $"{path}.ended") : [], json.TryGetProperty("give", out _) ? Given(json, path) : null),
+            "cases" => new CasesTerm(
+                Text(part, at),
+                json.TryGetProperty("since", out var since)
+                    ? Parse(since, $"{path}.since")
+                    : throw new DefinitionException(
+                        path,
+                        "Thiếu ngày bắt đầu đếm.",
+                        "The day since which they are counted is missing."
+                    ),
+                json.TryGetProperty("ended", out var ended) ? Texts(ended, $"{path}.ended") : [],
+                json.TryGetProperty("give", out _) ? Given(json, path) : null
+            ),
             "minus" => new Minus(Parse(part, at)),
             "sum" => new Sum(Many(part, at)),
             "min" => new Least(Many(part, at)),
@@ -65,12 +177,27 @@ internal static class TermJson
         };
     }
 
-    private static (Condition? When, Term Is) Case(JsonElement json, string path) => json.ValueKind == JsonValueKind.Object && json.TryGetProperty("is", out var value)
-        ? (json.TryGetProperty("when", out var when) ? ConditionJson.Parse(when, $"{path}.when") : null, Parse(value, $"{path}.is"))
-        : throw new DefinitionException(path, "Thiếu giá trị khi điều kiện đúng.", "The value while the condition holds is missing.");
+    private static (Condition? When, Term Is) Case(JsonElement json, string path) =>
+        json.ValueKind == JsonValueKind.Object && json.TryGetProperty("is", out var value)
+            ? (
+                json.TryGetProperty("when", out var when) ? ConditionJson.Parse(when, $"{path}.when") : null,
+                Parse(value, $"{path}.is")
+            )
+            : throw new DefinitionException(
+                path,
+                "Thiếu giá trị khi điều kiện đúng.",
+                "The value while the condition holds is missing."
+            );
 
-    private static ImmutableSortedDictionary<string, Term> Columns(JsonElement json, string path) => json.TryGetProperty("with", out var with) && with.ValueKind == JsonValueKind.Object
-        ? with.EnumerateObject().ToImmutableSortedDictionary(column => column.Name, column => Parse(column.Value, $"{path}.with.{column.Name}"), StringComparer.Ordinal) : ImmutableSortedDictionary<string, Term>.Empty;
+    private static ImmutableSortedDictionary<string, Term> Columns(JsonElement json, string path) =>
+        json.TryGetProperty("with", out var with) && with.ValueKind == JsonValueKind.Object
+            ? with.EnumerateObject()
+                .ToImmutableSortedDictionary(
+                    column => column.Name,
+                    column => Parse(column.Value, $"{path}.with.{column.Name}"),
+                    StringComparer.Ordinal
+                )
+            : ImmutableSortedDictionary<string, Term>.Empty;
 
     /// <summary>The name of the computation that an object is, or null.</summary>
     public static string? IsTerm(JsonElement json)
@@ -78,15 +205,19 @@ internal static class TermJson
         string? found = null;
         foreach (var property in json.EnumerateObject())
         {
-            if (!Names.Contains(property.Name)) continue;
-            if (found is not null) return null;
+            if (!Names.Contains(property.Name))
+                continue;
+            if (found is not null)
+                return null;
             found = property.Name;
         }
         return found;
     }
 
     private static Term Two(JsonElement json, string path, Func<Term, Term, Term> make) =>
-        Many(json, path) is [var a, var b] ? make(a, b) : throw new DefinitionException(path, "Cần đúng hai giá trị.", "Exactly two terms are needed.");
+        Many(json, path) is [var a, var b]
+            ? make(a, b)
+            : throw new DefinitionException(path, "Cần đúng hai giá trị.", "Exactly two terms are needed.");
 
     private static ImmutableArray<Term> Many(JsonElement json, string path) =>
         json.ValueKind == JsonValueKind.Array
@@ -94,14 +225,25 @@ internal static class TermJson
             : throw new DefinitionException(path, "Cần một danh sách giá trị.", "A list of terms is needed.");
 
     /// <summary>What of their meetings is asked for.</summary>
-    private static string Given(JsonElement json, string path) => Beside(json, path, "give") is CasesTerm.Attendance or CasesTerm.Score ? json.GetProperty("give").GetString()!
-        : throw new DefinitionException($"{path}.give", "Chọn “attendance” hoặc “score”.", "Choose “attendance” or “score”.");
+    private static string Given(JsonElement json, string path) =>
+        Beside(json, path, "give") is CasesTerm.Attendance or CasesTerm.Score
+            ? json.GetProperty("give").GetString()!
+            : throw new DefinitionException(
+                $"{path}.give",
+                "Chọn “attendance” hoặc “score”.",
+                "Choose “attendance” or “score”."
+            );
 
     private static ImmutableArray<string> Texts(JsonElement json, string path) =>
-        json.ValueKind == JsonValueKind.Array ? [.. json.EnumerateArray().Select((item, i) => Text(item, $"{path}[{i}]"))] : [Text(json, path)];
+        json.ValueKind == JsonValueKind.Array
+            ? [.. json.EnumerateArray().Select((item, i) => Text(item, $"{path}[{i}]"))]
+            : [Text(json, path)];
 
-    private static string Beside(JsonElement json, string path, string name) => Text(json.TryGetProperty(name, out var value) ? value : default, $"{path}.{name}");
+    private static string Beside(JsonElement json, string path, string name) =>
+        Text(json.TryGetProperty(name, out var value) ? value : default, $"{path}.{name}");
 
     private static string Text(JsonElement json, string path) =>
-        json.ValueKind == JsonValueKind.String && json.GetString() is { Length: > 0 } text ? text : throw new DefinitionException(path, "Cần một tên.", "A name is needed.");
+        json.ValueKind == JsonValueKind.String && json.GetString() is { Length: > 0 } text
+            ? text
+            : throw new DefinitionException(path, "Cần một tên.", "A name is needed.");
 }

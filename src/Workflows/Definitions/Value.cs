@@ -12,26 +12,59 @@ public abstract record Value
     private protected Value() { }
 
     public static readonly Value Empty = new EmptyValue();
+
     public static Value Of(string? text) => string.IsNullOrEmpty(text) ? Empty : new TextValue(text);
+
     public static Value Of(decimal number) => new NumberValue(number);
+
     public static Value Of(DateOnly? day) => day is { } d ? new DateValue(d) : Empty;
+
     /// <summary>A day that is known only in part is no day: it is shown as it is known, and whoever needs the day has to ask for it.</summary>
-    public static Value Of(KnownDay? day) => day is { } d ? d.Part == KnownPart.Day ? new DateValue(d.First) : new TextValue(d.ToString()) : Empty;
+    public static Value Of(KnownDay? day) =>
+        day is { } d
+            ? d.Part == KnownPart.Day
+                ? new DateValue(d.First)
+                : new TextValue(d.ToString())
+            : Empty;
+
     public static Value Of(bool yes) => new YesNoValue(yes);
+
     public static Value Of(ImmutableArray<Value> items) => new ListValue(items);
+
     /// <summary>An exact fraction: compared as it is, printed as a percentage that is cut off. Empty of nothing.</summary>
-    public static Value Share(decimal part, decimal whole) => whole == 0 ? Empty : whole < 0 ? new ShareValue(-part, -whole) : new ShareValue(part, whole);
+    public static Value Share(decimal part, decimal whole) =>
+        whole == 0 ? Empty
+        : whole < 0 ? new ShareValue(-part, -whole)
+        : new ShareValue(part, whole);
 
     public bool IsEmpty => this is EmptyValue || this is ListValue { Items.IsEmpty: true };
     internal bool IsList => this is ListValue;
-    public DateOnly? Day => this is DateValue d ? d.Day0 : this is TextValue t && DateOnly.TryParseExact(t.Text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
-    public decimal? Number => this is NumberValue n ? n.Number0 : this is ShareValue s ? s.Part / s.Total : this is TextValue t && decimal.TryParse(t.Text, NumberStyles.Number, CultureInfo.InvariantCulture, out var number) ? number : null;
+    public DateOnly? Day =>
+        this is DateValue d ? d.Day0
+        : this is TextValue t
+        && DateOnly.TryParseExact(t.Text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+            ? day
+        : null;
+    public decimal? Number =>
+        this is NumberValue n ? n.Number0
+        : this is ShareValue s ? s.Part / s.Total
+        : this is TextValue t
+        && decimal.TryParse(t.Text, NumberStyles.Number, CultureInfo.InvariantCulture, out var number)
+            ? number
+        : null;
+
     /// <summary>A number without parts that a count or an id can be.</summary>
     public int? Whole => Number is { } n && n == decimal.Truncate(n) && Math.Abs(n) <= int.MaxValue ? (int)n : null;
     public bool? YesNo => this is YesNoValue y ? y.Yes : null;
-    public ImmutableArray<Value> Items => this is ListValue l ? l.Items0 : IsEmpty ? [] : [this];
+    public ImmutableArray<Value> Items =>
+        this is ListValue l ? l.Items0
+        : IsEmpty ? []
+        : [this];
 
-    private (decimal Part, decimal Whole)? Fraction => this is ShareValue share ? (share.Part, share.Total) : Number is { } number ? (number, 1) : null;
+    private (decimal Part, decimal Whole)? Fraction =>
+        this is ShareValue share ? (share.Part, share.Total)
+        : Number is { } number ? (number, 1)
+        : null;
 
     /// <summary>As printed in a Vietnamese sentence: dates 05/02/2026, numbers 1.950, lists with commas.</summary>
     public abstract string Print();
@@ -45,66 +78,137 @@ public abstract record Value
     /// <summary>Days by date, numbers by value, text by its letters.</summary>
     internal int CompareTo(Value other)
     {
-        if (this is TextValue a && other is TextValue b) return Math.Sign(string.CompareOrdinal(a.Text, b.Text));
-        if (this is not NumberValue && other is not NumberValue && Day is { } day && other.Day is { } otherDay) return day.CompareTo(otherDay);
-        if ((this is ShareValue || other is ShareValue) && Fraction is var (part, whole) && other.Fraction is var (otherPart, otherWhole)) return (part * otherWhole).CompareTo(otherPart * whole);
+        if (this is TextValue a && other is TextValue b)
+            return Math.Sign(string.CompareOrdinal(a.Text, b.Text));
+        if (this is not NumberValue && other is not NumberValue && Day is { } day && other.Day is { } otherDay)
+            return day.CompareTo(otherDay);
+        if (
+            (this is ShareValue || other is ShareValue)
+            && Fraction is var (part, whole)
+            && other.Fraction is var (otherPart, otherWhole)
+        )
+            return (part * otherWhole).CompareTo(otherPart * whole);
         return Number is { } number && other.Number is { } otherNumber ? number.CompareTo(otherNumber) : NotComparable;
     }
 
     /// <summary>Same day, number, answer or text; a number and its digits are the same.</summary>
     internal bool IsSameAs(Value other)
     {
-        if (IsEmpty || other.IsEmpty) return false;
-        if (YesNo is { } yes) return other.YesNo is { } otherYes ? yes == otherYes : other is TextValue text && text.Text == (yes ? "true" : "false");
-        if (other.YesNo is not null) return other.IsSameAs(this);
-        if (this is ObjectValue row && other is ObjectValue otherRow) return JsonElement.DeepEquals(row.Json, otherRow.Json);
+        if (IsEmpty || other.IsEmpty)
+            return false;
+        if (YesNo is { } yes)
+            return other.YesNo is { } otherYes
+                ? yes == otherYes
+                : other is TextValue text && text.Text == (yes ? "true" : "false");
+        if (other.YesNo is not null)
+            return other.IsSameAs(this);
+        if (this is ObjectValue row && other is ObjectValue otherRow)
+            return JsonElement.DeepEquals(row.Json, otherRow.Json);
         return CompareTo(other) == 0;
     }
 
     /// <summary>Reads a JSON value; ISO dates become dates, objects become <see cref="ObjectValue"/>.</summary>
-    public static Value From(JsonElement json) => json.ValueKind switch
-    {
-        JsonValueKind.String => json.GetString() is { } s && DateOnly.TryParseExact(s, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? Of(day) : Of(json.GetString()),
-        JsonValueKind.Number => json.TryGetDecimal(out var number) ? Of(number) : Empty,
-        JsonValueKind.True => Of(true),
-        JsonValueKind.False => Of(false),
-        JsonValueKind.Array => Of([.. json.EnumerateArray().Select(From)]),
-        JsonValueKind.Object => new ObjectValue(json),
-        _ => Empty,
-    };
+    public static Value From(JsonElement json) =>
+        json.ValueKind switch
+        {
+            JsonValueKind.String => json.GetString() is { } s
+            && DateOnly.TryParseExact(s, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+                ? Of(day)
+                : Of(json.GetString()),
+            JsonValueKind.Number => json.TryGetDecimal(out var number) ? Of(number) : Empty,
+            JsonValueKind.True => Of(true),
+            JsonValueKind.False => Of(false),
+            JsonValueKind.Array => Of([.. json.EnumerateArray().Select(From)]),
+            JsonValueKind.Object => new ObjectValue(json),
+            _ => Empty,
+        };
 
     /// <summary>The value at a path of names inside a JSON object; a path into a list gives the values of all rows, without the empty ones.</summary>
     public static Value At(JsonElement json, string path)
     {
         var dot = path.IndexOf('.', StringComparison.Ordinal);
         var name = dot < 0 ? path : path[..dot];
-        if (json.ValueKind == JsonValueKind.Array) return Of([.. json.EnumerateArray().SelectMany(row => At(row, path).Items)]);
-        if (json.ValueKind != JsonValueKind.Object || !json.TryGetProperty(name, out var inner)) return Empty;
+        if (json.ValueKind == JsonValueKind.Array)
+            return Of([.. json.EnumerateArray().SelectMany(row => At(row, path).Items)]);
+        if (json.ValueKind != JsonValueKind.Object || !json.TryGetProperty(name, out var inner))
+            return Empty;
         return dot < 0 ? From(inner) : At(inner, path[(dot + 1)..]);
     }
 
     /// <summary>The text in a field of a JSON object; null when none stands there.</summary>
     internal static string? TextAt(JsonElement json, string field) =>
-        json.ValueKind == JsonValueKind.Object && json.TryGetProperty(field, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;
+        json.ValueKind == JsonValueKind.Object
+        && json.TryGetProperty(field, out var value)
+        && value.ValueKind == JsonValueKind.String
+            ? value.GetString()
+            : null;
 
-    private sealed record EmptyValue : Value { public override string Print() => ""; public override JsonNode? ToJson() => null; }
-    private sealed record TextValue(string Text) : Value { public override string Print() => Text; public override JsonNode? ToJson() => JsonValue.Create(Text); }
-    private sealed record NumberValue(decimal Number0) : Value { public override string Print() => Number0.ToString("#,0.##", Vietnamese.Culture); public override JsonNode? ToJson() => JsonValue.Create(Number0); }
-    private sealed record ShareValue(decimal Part, decimal Total) : Value { public override string Print() => Percent.Of(Part, Total); public override JsonNode? ToJson() => JsonValue.Create(Part / Total); }
-    private sealed record DateValue(DateOnly Day0) : Value { public override string Print() => Day0.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture); public override JsonNode? ToJson() => JsonValue.Create(Day0.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)); }
-    private sealed record YesNoValue(bool Yes) : Value { public override string Print() => Yes ? "có" : "không"; public override JsonNode? ToJson() => JsonValue.Create(Yes); }
-    private sealed record ListValue(ImmutableArray<Value> Items0) : Value { public override string Print() => string.Join(", ", Items0.Select(i => i.Print())); public override JsonNode? ToJson() => new JsonArray([.. Items0.Select(i => i.ToJson())]); }
+    private sealed record EmptyValue : Value
+    {
+        public override string Print() => "";
+
+        public override JsonNode? ToJson() => null;
+    }
+
+    private sealed record TextValue(string Text) : Value
+    {
+        public override string Print() => Text;
+
+        public override JsonNode? ToJson() => JsonValue.Create(Text);
+    }
+
+    private sealed record NumberValue(decimal Number0) : Value
+    {
+        public override string Print() => Number0.ToString("#,0.##", Vietnamese.Culture);
+
+        public override JsonNode? ToJson() => JsonValue.Create(Number0);
+    }
+
+    private sealed record ShareValue(decimal Part, decimal Total) : Value
+    {
+        public override string Print() => Percent.Of(Part, Total);
+
+        public override JsonNode? ToJson() => JsonValue.Create(Part / Total);
+    }
+
+    private sealed record DateValue(DateOnly Day0) : Value
+    {
+        public override string Print() => Day0.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
+
+        public override JsonNode? ToJson() =>
+            JsonValue.Create(Day0.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));
+    }
+
+    private sealed record YesNoValue(bool Yes) : Value
+    {
+        public override string Print() => Yes ? "có" : "không";
+
+        public override JsonNode? ToJson() => JsonValue.Create(Yes);
+    }
+
+    private sealed record ListValue(ImmutableArray<Value> Items0) : Value
+    {
+        public override string Print() => string.Join(", ", Items0.Select(i => i.Print()));
+
+        public override JsonNode? ToJson() => new JsonArray([.. Items0.Select(i => i.ToJson())]);
+    }
 }
 
 /// <summary>A row of a repeat group.</summary>
 public sealed record ObjectValue(JsonElement Json) : Value
 {
     public override string Print() => "";
+
     public override JsonNode? ToJson() => JsonNode.Parse(Json.GetRawText());
 }
 
 /// <summary>How numbers are written in Vietnamese, whatever the machine's culture data.</summary>
 public static class Vietnamese
 {
-    public static readonly NumberFormatInfo Culture = new() { NumberGroupSeparator = ".", NumberDecimalSeparator = ",", NumberGroupSizes = [3] };
+    public static readonly NumberFormatInfo Culture = new()
+    {
+        NumberGroupSeparator = ".",
+        NumberDecimalSeparator = ",",
+        NumberGroupSizes = [3],
+    };
 }

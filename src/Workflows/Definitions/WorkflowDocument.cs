@@ -11,7 +11,12 @@ namespace Procedures.Definitions;
 /// </summary>
 public sealed class WorkflowDocument
 {
-    private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, NewLine = "\n" };
+    private static readonly JsonSerializerOptions Indented = new()
+    {
+        WriteIndented = true,
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        NewLine = "\n",
+    };
 
     // whoever stores a document and its checks both ask for the typed view
     private Reading? lastRead;
@@ -28,12 +33,20 @@ public sealed class WorkflowDocument
     {
         try
         {
-            using var document = JsonDocument.Parse(json, new JsonDocumentOptions { AllowDuplicateProperties = false, MaxDepth = 64 });
-            if (document.RootElement.ValueKind == JsonValueKind.Object) return new WorkflowDocument(JsonObject.Create(document.RootElement.Clone())!);
+            using var document = JsonDocument.Parse(
+                json,
+                new JsonDocumentOptions { AllowDuplicateProperties = false, MaxDepth = 64 }
+            );
+            if (document.RootElement.ValueKind == JsonValueKind.Object)
+                return new WorkflowDocument(JsonObject.Create(document.RootElement.Clone())!);
         }
         catch (JsonException refused)
         {
-            throw new DefinitionException("$", $"Tệp này không phải là tệp quy trình, hoặc bị hỏng từ dòng {refused.LineNumber + 1}.", $"The file is not valid JSON (line {refused.LineNumber + 1}).");
+            throw new DefinitionException(
+                "$",
+                $"Tệp này không phải là tệp quy trình, hoặc bị hỏng từ dòng {refused.LineNumber + 1}.",
+                $"The file is not valid JSON (line {refused.LineNumber + 1})."
+            );
         }
         throw new DefinitionException("$", "Tệp này không phải là tệp quy trình.", "The file is not a JSON object.");
     }
@@ -48,7 +61,8 @@ public sealed class WorkflowDocument
     public Definition ToDefinition()
     {
         var text = Json.ToJsonString();
-        if (lastRead is { } last && last.Text == text) return last.Definition;
+        if (lastRead is { } last && last.Text == text)
+            return last.Definition;
         var problems = new List<DefinitionProblem>();
         using var document = JsonDocument.Parse(text);
         var definition = new DefinitionReader(new Source(document.RootElement.Clone(), "$", problems)).Read();

@@ -9,10 +9,17 @@ namespace Procedures.Digests;
 [JsonConverter(typeof(NamesOnly<Consequence>))]
 public enum Consequence
 {
-    [JsonStringEnumMemberName("statutory-late")] StatutoryLate,
-    [JsonStringEnumMemberName("internal-late")] InternalLate,
-    [JsonStringEnumMemberName("due-soon")] DueSoon,
-    [JsonStringEnumMemberName("parked")] Parked,
+    [JsonStringEnumMemberName("statutory-late")]
+    StatutoryLate,
+
+    [JsonStringEnumMemberName("internal-late")]
+    InternalLate,
+
+    [JsonStringEnumMemberName("due-soon")]
+    DueSoon,
+
+    [JsonStringEnumMemberName("parked")]
+    Parked,
 }
 
 /// <summary>A running deadline, or a case with a parked token, as it stands on a morning.</summary>
@@ -24,8 +31,19 @@ public enum Consequence
 /// <param name="Calendar">the working days of the case's organisation</param>
 /// <param name="RepeatEvery">working days after which it is told again while it is late</param>
 public sealed record DigestItem(
-    CaseId Case, string CaseNumber, int Deadline, bool IsParked, bool Statutory, DateOnly Due, bool Secret, string UnitPath,
-    ImmutableArray<OrganisationId> Places, ImmutableArray<PersonId> Handlers, WorkingCalendar Calendar, int RepeatEvery)
+    CaseId Case,
+    string CaseNumber,
+    int Deadline,
+    bool IsParked,
+    bool Statutory,
+    DateOnly Due,
+    bool Secret,
+    string UnitPath,
+    ImmutableArray<OrganisationId> Places,
+    ImmutableArray<PersonId> Handlers,
+    WorkingCalendar Calendar,
+    int RepeatEvery
+)
 {
     /// <summary>The step of a case that came by itself with its month or quarter, by a day of the house: its own ladder says who hears of it, and others are told beside other news.</summary>
     public bool ComesRound { get; init; }
@@ -34,12 +52,15 @@ public sealed record DigestItem(
     /// <param name="soon">so many working days ahead something is due soon</param>
     public Consequence? ConsequenceOn(DateOnly today, int soon) =>
         IsParked ? Consequence.Parked
-        : today > Due ? Statutory ? Consequence.StatutoryLate : Consequence.InternalLate
+        : today > Due
+            ? Statutory ? Consequence.StatutoryLate
+                : Consequence.InternalLate
         : Calendar.WorkingDaysBetween(today, Due) <= soon ? Consequence.DueSoon
         : null;
 
     /// <summary>Working days late; late over days off alone is one day late. 0 when it is not late.</summary>
-    public int DaysLate(DateOnly today) => !IsParked && today > Due ? Math.Max(1, Calendar.WorkingDaysBetween(Due, today)) : 0;
+    public int DaysLate(DateOnly today) =>
+        !IsParked && today > Due ? Math.Max(1, Calendar.WorkingDaysBetween(Due, today)) : 0;
 
     /// <summary>Working days left; 0 on the due day and after it.</summary>
     public int DaysLeft(DateOnly today) => IsParked || today >= Due ? 0 : Calendar.WorkingDaysBetween(today, Due);

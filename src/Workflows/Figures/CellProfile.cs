@@ -9,10 +9,17 @@ public readonly record struct Village(bool HeadIsMember, bool HeadIsSecretary)
 {
     /// <summary>"Thôn 1"</summary>
     public string? Name { get; init; }
+
     /// <summary>Who heads it; null: nobody has written it down.</summary>
     public string? Head { get; init; }
 
-    public bool IsCountedIn(string figure) => figure switch { Figure.VillageHeads => HeadIsMember, Figure.VillageSecretaries => HeadIsSecretary, _ => false };
+    public bool IsCountedIn(string figure) =>
+        figure switch
+        {
+            Figure.VillageHeads => HeadIsMember,
+            Figure.VillageSecretaries => HeadIsSecretary,
+            _ => false,
+        };
 }
 
 /// <summary>What a cell has said of itself once: whether it is one of a village, and who heads its villages.</summary>
@@ -21,22 +28,61 @@ public sealed record CellProfile(string? Kind, ImmutableArray<Village> Villages)
     /// <summary>Kind of a cell where people live, not where they work.</summary>
     public const string Residential = "residential";
 
-    private static readonly string[] Settlements = ["thôn", "làng", "bản", "buôn", "bon", "plei", "tổ dân phố", "khu phố", "khu dân cư", "xóm", "ấp", "khóm"];
+    private static readonly string[] Settlements =
+    [
+        "thôn",
+        "làng",
+        "bản",
+        "buôn",
+        "bon",
+        "plei",
+        "tổ dân phố",
+        "khu phố",
+        "khu dân cư",
+        "xóm",
+        "ấp",
+        "khóm",
+    ];
 
-    public static CellProfile Read(JsonElement data) => new(
-        Value.At(data, "cellKind").Print() is { Length: > 0 } kind ? kind : null,
-        data.ValueKind == JsonValueKind.Object && data.TryGetProperty("villages", out var villages) && villages.ValueKind == JsonValueKind.Array
-            ? [.. villages.EnumerateArray().Select(village => new Village(IsTrue(village, "headIsMember"), IsTrue(village, "headIsSecretary")) { Name = Value.TextAt(village, "name"), Head = Value.TextAt(village, "head") })] : []);
+    public static CellProfile Read(JsonElement data) =>
+        new(
+            Value.At(data, "cellKind").Print() is { Length: > 0 } kind ? kind : null,
+            data.ValueKind == JsonValueKind.Object
+            && data.TryGetProperty("villages", out var villages)
+            && villages.ValueKind == JsonValueKind.Array
+                ?
+                [
+                    .. villages
+                        .EnumerateArray()
+                        .Select(village => new Village(
+                            IsTrue(village, "headIsMember"),
+                            IsTrue(village, "headIsSecretary")
+                        )
+                        {
+                            Name = Value.TextAt(village, "name"),
+                            Head = Value.TextAt(village, "head"),
+                        }),
+                ]
+                : []
+        );
 
     /// <summary>Whether it is a cell of a village or a street group: as it says of itself, else as it is called.</summary>
     public static bool IsResidential(CellProfile? profile, string name)
     {
-        if (profile?.Kind is { } kind) return kind == Residential;
+        if (profile?.Kind is { } kind)
+            return kind == Residential;
         var called = name.StartsWith("Chi bộ ", StringComparison.OrdinalIgnoreCase) ? name.AsSpan(7) : name;
         foreach (var word in Settlements)
-            if (called.StartsWith(word, StringComparison.OrdinalIgnoreCase) && (called.Length == word.Length || called[word.Length] == ' ')) return true;
+            if (
+                called.StartsWith(word, StringComparison.OrdinalIgnoreCase)
+                && (called.Length == word.Length || called[word.Length] == ' ')
+            )
+                return true;
         return false;
     }
 
-    private static bool IsTrue(JsonElement village, string name) => village.ValueKind == JsonValueKind.Object && village.TryGetProperty(name, out var said) && said.ValueKind == JsonValueKind.True;
+    private static bool IsTrue(JsonElement village, string name) =>
+        village.ValueKind == JsonValueKind.Object
+        && village.TryGetProperty(name, out var said)
+        && said.ValueKind == JsonValueKind.True;
 }

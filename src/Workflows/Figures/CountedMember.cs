@@ -4,7 +4,13 @@ namespace Procedures.Figures;
 
 /// <summary>What the register says of somebody from a day to a day, as far as figures ask. Flat and small: a whole province fits into memory and is gone through in milliseconds.</summary>
 /// <param name="To">the last day; <see cref="DateOnly.MaxValue"/>: it still holds</param>
-public readonly record struct CountedMember(PersonId Person, DateOnly From, DateOnly To, string State, OrganisationId Cell)
+public readonly record struct CountedMember(
+    PersonId Person,
+    DateOnly From,
+    DateOnly To,
+    string State,
+    OrganisationId Cell
+)
 {
     public string Sex { get; init; } = "";
     public string Ethnicity { get; init; } = "";
@@ -15,6 +21,7 @@ public readonly record struct CountedMember(PersonId Person, DateOnly From, Date
     public DateOnly? DecisionDate { get; init; }
     public bool Exempt { get; init; }
     public bool TemporaryHere { get; init; }
+
     /// <summary>He was a member once before, and that had ended.</summary>
     public bool Readmitted { get; init; }
 
@@ -27,14 +34,24 @@ public readonly record struct CountedMember(PersonId Person, DateOnly From, Date
     public KnownDay? Joined => JoinDate is { } first ? new KnownDay(first, JoinKnown) : null;
 
     /// <summary>Full years on a day; where only the year of birth is known, year minus year.</summary>
-    public int? AgeOn(DateOnly day) => BirthDate is not { } born ? null
-        : day.Year - born.Year - (BirthKnown == KnownPart.Day && (day.Month, day.Day).CompareTo((born.Month, born.Day)) < 0 || BirthKnown == KnownPart.Month && day.Month < born.Month ? 1 : 0);
+    public int? AgeOn(DateOnly day) =>
+        BirthDate is not { } born
+            ? null
+            : day.Year
+                - born.Year
+                - (
+                    BirthKnown == KnownPart.Day && (day.Month, day.Day).CompareTo((born.Month, born.Day)) < 0
+                    || BirthKnown == KnownPart.Month && day.Month < born.Month
+                        ? 1
+                        : 0
+                );
 
     /// <summary>Somebody's history as it is known at a moment, day after day.</summary>
     /// <param name="rows">in the order in which they were written</param>
     public static IEnumerable<CountedMember> Of(IReadOnlyList<MemberRow> rows, Instant at)
     {
-        if (rows.Count == 1) return [Of(rows[0].Record, rows[0].ValidFrom, rows[0].ValidTo, false)];
+        if (rows.Count == 1)
+            return [Of(rows[0].Record, rows[0].ValidFrom, rows[0].ValidTo, false)];
         var found = new List<CountedMember>();
         // when he joined the last time, and whether that has ended
         var (joined, hasEnded, again) = ((DateOnly?)null, false, false);
@@ -42,20 +59,38 @@ public readonly record struct CountedMember(PersonId Person, DateOnly From, Date
         {
             if (record.IsMember)
             {
-                if (hasEnded) again = record.JoinDate != joined;
+                if (hasEnded)
+                    again = record.JoinDate != joined;
                 (joined, hasEnded) = (record.JoinDate, false);
             }
-            else if (joined is not null) hasEnded |= MemberStates.HasEnded(record.State);
+            else if (joined is not null)
+                hasEnded |= MemberStates.HasEnded(record.State);
             var next = Of(record, from, to, record.IsMember && again);
-            if (found.Count > 0 && found[^1] is var last && last.To.AddDays(1) == next.From && last with { From = next.From, To = next.To } == next) found[^1] = last with { To = next.To };
-            else found.Add(next);
+            if (
+                found.Count > 0
+                && found[^1] is var last
+                && last.To.AddDays(1) == next.From
+                && last with { From = next.From, To = next.To } == next
+            )
+                found[^1] = last with { To = next.To };
+            else
+                found.Add(next);
         }
         return found;
     }
 
-    private static CountedMember Of(MemberRecord record, DateOnly from, DateOnly? to, bool again) => new(record.Id, from, to ?? DateOnly.MaxValue, string.Intern(record.State), record.Cell)
-    {
-        Sex = string.Intern(record.Sex), Ethnicity = string.Intern(record.Ethnicity), BirthDate = record.BirthDate, BirthKnown = record.BirthKnown, JoinDate = record.JoinDate, JoinKnown = record.JoinKnown,
-        DecisionDate = record.DecisionDate, Exempt = record.Exempt, TemporaryHere = record.TemporaryHere, Readmitted = again,
-    };
+    private static CountedMember Of(MemberRecord record, DateOnly from, DateOnly? to, bool again) =>
+        new(record.Id, from, to ?? DateOnly.MaxValue, string.Intern(record.State), record.Cell)
+        {
+            Sex = string.Intern(record.Sex),
+            Ethnicity = string.Intern(record.Ethnicity),
+            BirthDate = record.BirthDate,
+            BirthKnown = record.BirthKnown,
+            JoinDate = record.JoinDate,
+            JoinKnown = record.JoinKnown,
+            DecisionDate = record.DecisionDate,
+            Exempt = record.Exempt,
+            TemporaryHere = record.TemporaryHere,
+            Readmitted = again,
+        };
 }

@@ -7,46 +7,225 @@ namespace Procedures.Figures;
 /// <param name="Counts">what exactly is counted, in a few words</param>
 public sealed record Figure(string Id, Text Name, Text Counts)
 {
-    public const string Committees = "committees", Grassroots = "grassroots", Cells = "cells", SmallCells = "small-cells", Members = "members", Admitted = "admitted", AdmittedDecided = "admitted-decided", StruckOff = "struck-off",
-        Disciplined = "disciplined", VillageCommittees = "village-committees", VillageHeads = "village-heads", VillageSecretaries = "village-secretaries", VillageCells = "village-cells", Villages = "villages", Congresses = "congresses",
-        VacantSeats = "vacant-seats", Rhythm = "rhythm", Informed = "informed", Proposals = "proposals", Tasks = "tasks", TasksInTime = "tasks-in-time", LateTransfers = "late-transfers", Growth = "growth", Kinds = "kinds.";
+    public const string Committees = "committees",
+        Grassroots = "grassroots",
+        Cells = "cells",
+        SmallCells = "small-cells",
+        Members = "members",
+        Admitted = "admitted",
+        AdmittedDecided = "admitted-decided",
+        StruckOff = "struck-off",
+        Disciplined = "disciplined",
+        VillageCommittees = "village-committees",
+        VillageHeads = "village-heads",
+        VillageSecretaries = "village-secretaries",
+        VillageCells = "village-cells",
+        Villages = "villages",
+        Congresses = "congresses",
+        VacantSeats = "vacant-seats",
+        Rhythm = "rhythm",
+        Informed = "informed",
+        Proposals = "proposals",
+        Tasks = "tasks",
+        TasksInTime = "tasks-in-time",
+        LateTransfers = "late-transfers",
+        Growth = "growth",
+        Kinds = "kinds.";
 
     /// <summary>What happened in the days of the period; else what there is at their end.</summary>
     public bool IsFlow { get; init; }
+
     /// <summary>No register and no case ever knows it: somebody writes it down, with where he has it from.</summary>
     public bool IsTyped { get; init; }
+
     /// <summary>There is a target for it each year.</summary>
     public bool HasTarget { get; init; }
+
     /// <summary>Behind it stand people: who may not see them sees no list.</summary>
     public bool IsOfPeople { get; init; }
+
     /// <summary>What the lines of its list are called that it counts, and those that it could count and does not.</summary>
     public Text Counted { get; init; } = new("Đã có", "Counted");
     public Text Missing { get; init; } = new("Chưa có", "Not yet");
 
     public static readonly ImmutableArray<Figure> All =
     [
-        new(Members, new("Tổng số đảng viên", "Members"), new("đảng viên chính thức và dự bị, mỗi người ở một chi bộ", "official members and probationers, each in one cell")) { IsOfPeople = true },
-        new(Admitted, new("Kết nạp đảng viên", "Admitted"), new("theo ngày tổ chức lễ kết nạp", "by the day of the ceremony")) { IsFlow = true, HasTarget = true, IsOfPeople = true },
-        new(AdmittedDecided, new("Có quyết định kết nạp", "Admission decided"), new("theo ngày quyết định", "by the day of the decision")) { IsFlow = true, IsOfPeople = true },
-        new(StruckOff, new("Xóa tên", "Struck off"), new("chính thức và dự bị, theo ngày quyết định", "official members and probationers, by the day of the decision")) { IsFlow = true, IsOfPeople = true },
-        new(Disciplined, new("Đảng viên bị kỷ luật", "Disciplined"), new("số của ủy ban kiểm tra", "as the inspection commission says")) { IsFlow = true, IsTyped = true },
-        new(Committees, new("Đảng bộ trực thuộc", "Committees directly below"), new("theo loại tổ chức của ngày cuối kỳ", "by their type on the last day")),
-        new(Grassroots, new("Tổ chức cơ sở đảng", "Grassroots organisations"), new("đảng bộ cơ sở và chi bộ cơ sở", "grassroots committees and cells")),
+        new(
+            Members,
+            new("Tổng số đảng viên", "Members"),
+            new(
+                "đảng viên chính thức và dự bị, mỗi người ở một chi bộ",
+                "official members and probationers, each in one cell"
+            )
+        )
+        {
+            IsOfPeople = true,
+        },
+        new(
+            Admitted,
+            new("Kết nạp đảng viên", "Admitted"),
+            new("theo ngày tổ chức lễ kết nạp", "by the day of the ceremony")
+        )
+        {
+            IsFlow = true,
+            HasTarget = true,
+            IsOfPeople = true,
+        },
+        new(
+            AdmittedDecided,
+            new("Có quyết định kết nạp", "Admission decided"),
+            new("theo ngày quyết định", "by the day of the decision")
+        )
+        {
+            IsFlow = true,
+            IsOfPeople = true,
+        },
+        new(
+            StruckOff,
+            new("Xóa tên", "Struck off"),
+            new(
+                "chính thức và dự bị, theo ngày quyết định",
+                "official members and probationers, by the day of the decision"
+            )
+        )
+        {
+            IsFlow = true,
+            IsOfPeople = true,
+        },
+        new(
+            Disciplined,
+            new("Đảng viên bị kỷ luật", "Disciplined"),
+            new("số của ủy ban kiểm tra", "as the inspection commission says")
+        )
+        {
+            IsFlow = true,
+            IsTyped = true,
+        },
+        new(
+            Committees,
+            new("Đảng bộ trực thuộc", "Committees directly below"),
+            new("theo loại tổ chức của ngày cuối kỳ", "by their type on the last day")
+        ),
+        new(
+            Grassroots,
+            new("Tổ chức cơ sở đảng", "Grassroots organisations"),
+            new("đảng bộ cơ sở và chi bộ cơ sở", "grassroots committees and cells")
+        ),
         new(Cells, new("Chi bộ", "Cells"), new("kể cả chi bộ cơ sở", "grassroots cells too")),
-        new(SmallCells, new("Chi bộ ít đảng viên chính thức", "Cells with few official members"), new("nhiều nhất một người trên mức tối thiểu", "at most one above the least number")),
-        new(VillageCommittees, new("Chi bộ thôn có chi ủy", "Village cells with a committee"), new("chi bộ thôn, làng, tổ dân phố có từ 2 chi ủy viên", "cells of villages and street groups where two or more sit in the committee")),
-        new(VillageHeads, new("Trưởng thôn là đảng viên", "Village heads who are members"), new("trên tổng số thôn, làng, tổ dân phố", "of all villages and street groups")) { Counted = new("Là đảng viên", "Members"), Missing = new("Chưa là đảng viên", "Not members") },
-        new(VillageSecretaries, new("Trưởng thôn là bí thư chi bộ", "Village heads who are secretaries"), new("trên tổng số thôn, làng, tổ dân phố", "of all villages and street groups")) { Counted = new("Là bí thư", "Secretaries"), Missing = new("Không là bí thư", "Others") },
-        new(VacantSeats, new("Cấp ủy còn khuyết", "Committees with vacant seats"), new("ít người hơn số lượng đại hội đã quyết định", "fewer sit there than their congress has decided")),
-        new(Congresses, new("Chi bộ đã đại hội", "Cells that held their congress"), new("trên số chi bộ trong phạm vi của đợt", "of the cells in the campaign's scope")) { Counted = new("Đã đại hội", "Held"), Missing = new("Chưa đại hội", "Not held") },
-        new(Rhythm, new("Chi bộ duy trì nền nếp sinh hoạt", "Cells that keep their meetings"), new("họp đủ các tháng, có chuyên đề mỗi quý", "met every month, with a topic every quarter")) { IsFlow = true, Counted = new("Đủ các kỳ", "Kept all"), Missing = new("Chưa đủ", "Missed some") },
-        new(Proposals, new("Kiến nghị đã trả lời", "Proposals answered"), new("trên số kiến nghị gửi lên cấp trên trong kỳ", "of those raised to a level above in the period")) { IsFlow = true, Counted = new("Đã trả lời", "Answered"), Missing = new("Chưa trả lời", "Not answered") },
-        new(Informed, new("Đảng viên đã được quán triệt", "Members who have been told"), new("cộng các văn bản đến hạn phổ biến trong kỳ", "over all texts that were to be made known in the period")) { IsFlow = true },
-        new(Tasks, new("Đề án, nhiệm vụ hoàn thành", "Tasks finished"), new("trên số việc của chương trình công tác đến hạn trong kỳ", "of those of work programmes that were due in the period")) { IsFlow = true, Counted = new("Hoàn thành", "Finished"), Missing = new("Quá hạn", "Overdue") },
-        new(TasksInTime, new("Hoàn thành đúng hạn đầu", "Finished by the first day"), new("trên số việc đã hoàn thành; dời hạn vẫn tính theo hạn đầu", "of those that are finished, whatever day they were moved to")) { IsFlow = true, Counted = new("Đúng hạn đầu", "In time"), Missing = new("Sau hạn đầu", "After it") },
-        new(LateTransfers, new("Chuyển sinh hoạt quá hạn", "Transfers that are late"), new("hồ sơ có việc đã quá hạn hôm nay", "cases in which something is late today")),
-        .. OrganisationKinds.All.Select(kind => new Figure(Kinds + kind.Id, kind.Name, new("trên tổng số chi bộ", "of all cells"))),
-        new(Kinds + OrganisationKinds.Unsaid, new("Chưa ghi loại hình", "Kind not said"), new("trên tổng số chi bộ", "of all cells")),
+        new(
+            SmallCells,
+            new("Chi bộ ít đảng viên chính thức", "Cells with few official members"),
+            new("nhiều nhất một người trên mức tối thiểu", "at most one above the least number")
+        ),
+        new(
+            VillageCommittees,
+            new("Chi bộ thôn có chi ủy", "Village cells with a committee"),
+            new(
+                "chi bộ thôn, làng, tổ dân phố có từ 2 chi ủy viên",
+                "cells of villages and street groups where two or more sit in the committee"
+            )
+        ),
+        new(
+            VillageHeads,
+            new("Trưởng thôn là đảng viên", "Village heads who are members"),
+            new("trên tổng số thôn, làng, tổ dân phố", "of all villages and street groups")
+        )
+        {
+            Counted = new("Là đảng viên", "Members"),
+            Missing = new("Chưa là đảng viên", "Not members"),
+        },
+        new(
+            VillageSecretaries,
+            new("Trưởng thôn là bí thư chi bộ", "Village heads who are secretaries"),
+            new("trên tổng số thôn, làng, tổ dân phố", "of all villages and street groups")
+        )
+        {
+            Counted = new("Là bí thư", "Secretaries"),
+            Missing = new("Không là bí thư", "Others"),
+        },
+        new(
+            VacantSeats,
+            new("Cấp ủy còn khuyết", "Committees with vacant seats"),
+            new("ít người hơn số lượng đại hội đã quyết định", "fewer sit there than their congress has decided")
+        ),
+        new(
+            Congresses,
+            new("Chi bộ đã đại hội", "Cells that held their congress"),
+            new("trên số chi bộ trong phạm vi của đợt", "of the cells in the campaign's scope")
+        )
+        {
+            Counted = new("Đã đại hội", "Held"),
+            Missing = new("Chưa đại hội", "Not held"),
+        },
+        new(
+            Rhythm,
+            new("Chi bộ duy trì nền nếp sinh hoạt", "Cells that keep their meetings"),
+            new("họp đủ các tháng, có chuyên đề mỗi quý", "met every month, with a topic every quarter")
+        )
+        {
+            IsFlow = true,
+            Counted = new("Đủ các kỳ", "Kept all"),
+            Missing = new("Chưa đủ", "Missed some"),
+        },
+        new(
+            Proposals,
+            new("Kiến nghị đã trả lời", "Proposals answered"),
+            new("trên số kiến nghị gửi lên cấp trên trong kỳ", "of those raised to a level above in the period")
+        )
+        {
+            IsFlow = true,
+            Counted = new("Đã trả lời", "Answered"),
+            Missing = new("Chưa trả lời", "Not answered"),
+        },
+        new(
+            Informed,
+            new("Đảng viên đã được quán triệt", "Members who have been told"),
+            new("cộng các văn bản đến hạn phổ biến trong kỳ", "over all texts that were to be made known in the period")
+        )
+        {
+            IsFlow = true,
+        },
+        new(
+            Tasks,
+            new("Đề án, nhiệm vụ hoàn thành", "Tasks finished"),
+            new(
+                "trên số việc của chương trình công tác đến hạn trong kỳ",
+                "of those of work programmes that were due in the period"
+            )
+        )
+        {
+            IsFlow = true,
+            Counted = new("Hoàn thành", "Finished"),
+            Missing = new("Quá hạn", "Overdue"),
+        },
+        new(
+            TasksInTime,
+            new("Hoàn thành đúng hạn đầu", "Finished by the first day"),
+            new(
+                "trên số việc đã hoàn thành; dời hạn vẫn tính theo hạn đầu",
+                "of those that are finished, whatever day they were moved to"
+            )
+        )
+        {
+            IsFlow = true,
+            Counted = new("Đúng hạn đầu", "In time"),
+            Missing = new("Sau hạn đầu", "After it"),
+        },
+        new(
+            LateTransfers,
+            new("Chuyển sinh hoạt quá hạn", "Transfers that are late"),
+            new("hồ sơ có việc đã quá hạn hôm nay", "cases in which something is late today")
+        ),
+        .. OrganisationKinds.All.Select(kind => new Figure(
+            Kinds + kind.Id,
+            kind.Name,
+            new("trên tổng số chi bộ", "of all cells")
+        )),
+        new(
+            Kinds + OrganisationKinds.Unsaid,
+            new("Chưa ghi loại hình", "Kind not said"),
+            new("trên tổng số chi bộ", "of all cells")
+        ),
     ];
 
     public static Figure? Find(string id) => All.FirstOrDefault(one => one.Id == id);

@@ -9,17 +9,31 @@ namespace Procedures.Figures;
 /// <param name="Source">where it comes from: a resolution, "Biểu 1 năm 2025"</param>
 public sealed record FigureEntry(string Kind, string Figure, FigurePeriod Period, long? Number, string Source)
 {
-    public const string Target = "target", Typed = "typed";
+    public const string Target = "target",
+        Typed = "typed";
 
     /// <summary>With how many members later years are compared: the earliest number that was written down for a whole year before a period.</summary>
     public static FigureEntry? BaseOf(FigurePeriod period, ImmutableArray<FigureEntry> standing) =>
-        standing.Where(entry => entry is { Kind: Typed, Figure: Figures.Figure.Members } && entry.Period.IsYear && entry.Period.Last < period.First).MinBy(entry => entry.Period.First);
+        standing
+            .Where(entry =>
+                entry is { Kind: Typed, Figure: Figures.Figure.Members }
+                && entry.Period.IsYear
+                && entry.Period.Last < period.First
+            )
+            .MinBy(entry => entry.Period.First);
 
     /// <summary>Of entries in the order in which they were written: the last of each figure and period, without those that were taken back.</summary>
     public static ImmutableArray<FigureEntry> Standing(IEnumerable<FigureEntry> entries)
     {
         var last = new Dictionary<(string, string, FigurePeriod), FigureEntry>();
-        foreach (var entry in entries) last[(entry.Kind, entry.Figure, entry.Period)] = entry;
-        return [.. last.Values.Where(entry => entry.Number is not null).OrderBy(entry => entry.Period.First).ThenBy(entry => entry.Figure, StringComparer.Ordinal)];
+        foreach (var entry in entries)
+            last[(entry.Kind, entry.Figure, entry.Period)] = entry;
+        return
+        [
+            .. last
+                .Values.Where(entry => entry.Number is not null)
+                .OrderBy(entry => entry.Period.First)
+                .ThenBy(entry => entry.Figure, StringComparer.Ordinal),
+        ];
     }
 }

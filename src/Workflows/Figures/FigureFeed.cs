@@ -40,18 +40,25 @@ public sealed record FigureFeed(string Figure, string? Counts = null, string? Le
     /// <param name="newestFirst">its published versions; older ones are read only where the newest names no figure</param>
     public static FigureFeed? Of(IEnumerable<Definition> newestFirst)
     {
-        if (newestFirst.FirstOrDefault() is not { } newest) return null;
-        if (newest.Feeds is { } named) return named;
-        if (!Earlier.Value.TryGetValue(newest.Id, out var earlier)) return null;
+        if (newestFirst.FirstOrDefault() is not { } newest)
+            return null;
+        if (newest.Feeds is { } named)
+            return named;
+        if (!Earlier.Value.TryGetValue(newest.Id, out var earlier))
+            return null;
         return newestFirst.Any(version => version.Feeds is not null) ? null : earlier;
     }
 
     internal static FigureFeed? Read(Source source) =>
-        source["figure"].Text is { Length: > 0 } figure ? new(figure, source["counts"].Text, source["leavesOut"].Text) : null;
+        source["figure"].Text is { Length: > 0 } figure
+            ? new(figure, source["counts"].Text, source["leavesOut"].Text)
+            : null;
 
     private static FrozenDictionary<string, FigureFeed> ReadEarlier()
     {
         using var file = typeof(FigureFeed).Assembly.GetManifestResourceStream("earlier-feeds.json")!;
-        return JsonSerializer.Deserialize<Dictionary<string, FigureFeed>>(file, JsonSerializerOptions.Web)!.ToFrozenDictionary();
+        return JsonSerializer
+            .Deserialize<Dictionary<string, FigureFeed>>(file, JsonSerializerOptions.Web)!
+            .ToFrozenDictionary();
     }
 }

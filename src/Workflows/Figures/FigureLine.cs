@@ -9,46 +9,75 @@ public sealed record FigureLine(Figure Figure, FigureNumber Now, FigureNumber Be
 {
     /// <summary>What is known today, where it was locked as something else.</summary>
     public FigureNumber? Live { get; init; }
+
     /// <summary>Where a number comes from that somebody wrote down.</summary>
     public string? Source { get; init; }
+
     /// <summary>Resolution that set the year's target.</summary>
     public string? TargetSource { get; init; }
 
     /// <summary>"nhập sau khi chốt: +2"; null: nothing came later.</summary>
-    public Text? Later => Live is { N: { } live } && Now.N is { } locked && live != locked
-        ? new($"nhập sau khi chốt: {(live > locked ? "+" : "−")}{FigureNumber.Written(Math.Abs(live - locked))}", $"entered after the lock: {(live > locked ? "+" : "−")}{FigureNumber.Written(Math.Abs(live - locked))}") : null;
+    public Text? Later =>
+        Live is { N: { } live } && Now.N is { } locked && live != locked
+            ? new(
+                $"nhập sau khi chốt: {(live > locked ? "+" : "−")}{FigureNumber.Written(Math.Abs(live - locked))}",
+                $"entered after the lock: {(live > locked ? "+" : "−")}{FigureNumber.Written(Math.Abs(live - locked))}"
+            )
+            : null;
 }
 
 /// <summary>What is known of the figures of a unit in a period.</summary>
 /// <param name="Live">as the register and the cases say today</param>
 /// <param name="Locked">as it was locked; null: it is not</param>
-public sealed record KnownFigures(FigurePeriod Period, IReadOnlyDictionary<string, FigureNumber> Live, IReadOnlyDictionary<string, FigureNumber>? Locked = null)
+public sealed record KnownFigures(
+    FigurePeriod Period,
+    IReadOnlyDictionary<string, FigureNumber> Live,
+    IReadOnlyDictionary<string, FigureNumber>? Locked = null
+)
 {
     /// <summary>What counts: the locked number, else one that was written down for exactly this period (nobody counts it, or the register began too late for it), else what is counted.</summary>
     /// <param name="entries">those of the unit that stand</param>
     public (FigureNumber Number, string? Source) Of(string figure, ImmutableArray<FigureEntry> entries)
     {
-        if (Locked?.TryGetValue(figure, out var locked) == true) return (locked, null);
+        if (Locked?.TryGetValue(figure, out var locked) == true)
+            return (locked, null);
         var live = Live.GetValueOrDefault(figure);
-        if (Find(FigureEntry.Typed, figure, Period, entries) is not { } typed) return (live, null);
-        var villages = figure is Figure.VillageHeads or Figure.VillageSecretaries ? Find(FigureEntry.Typed, Figure.Villages, Period, entries)?.Number : null;
+        if (Find(FigureEntry.Typed, figure, Period, entries) is not { } typed)
+            return (live, null);
+        var villages = figure is Figure.VillageHeads or Figure.VillageSecretaries
+            ? Find(FigureEntry.Typed, Figure.Villages, Period, entries)?.Number
+            : null;
         return (new(typed.Number, villages ?? live.Of), typed.Source);
     }
 
     /// <summary>The lines of the board.</summary>
     /// <param name="before">of the same days a year earlier</param>
-    public ImmutableArray<FigureLine> Lines(IEnumerable<Figure> figures, KnownFigures before, ImmutableArray<FigureEntry> entries) =>
-    [
-        .. from figure in figures
-           let found = Of(figure.Id, entries)
-           let target = figure.HasTarget ? Find(FigureEntry.Target, figure.Id, Period.TargetYear, entries) : null
-           let live = Locked is null ? FigureNumber.Unknown : Live.GetValueOrDefault(figure.Id)
-           select new FigureLine(figure, target is null ? found.Number : found.Number with { Of = target.Number }, before.Of(figure.Id, entries).Number)
-           {
-               Live = live.IsKnown ? live : null, Source = found.Source, TargetSource = target?.Source,
-           },
-    ];
+    public ImmutableArray<FigureLine> Lines(
+        IEnumerable<Figure> figures,
+        KnownFigures before,
+        ImmutableArray<FigureEntry> entries
+    ) =>
+        [
+            .. from figure in figures
+            let found = Of(figure.Id, entries)
+            let target = figure.HasTarget ? Find(FigureEntry.Target, figure.Id, Period.TargetYear, entries) : null
+            let live = Locked is null ? FigureNumber.Unknown : Live.GetValueOrDefault(figure.Id)
+            select new FigureLine(
+                figure,
+                target is null ? found.Number : found.Number with { Of = target.Number },
+                before.Of(figure.Id, entries).Number
+            )
+            {
+                Live = live.IsKnown ? live : null,
+                Source = found.Source,
+                TargetSource = target?.Source,
+            },
+        ];
 
-    private static FigureEntry? Find(string kind, string figure, FigurePeriod period, ImmutableArray<FigureEntry> entries) =>
-        entries.FirstOrDefault(entry => entry.Kind == kind && entry.Figure == figure && entry.Period == period);
+    private static FigureEntry? Find(
+        string kind,
+        string figure,
+        FigurePeriod period,
+        ImmutableArray<FigureEntry> entries
+    ) => entries.FirstOrDefault(entry => entry.Kind == kind && entry.Figure == figure && entry.Period == period);
 }

@@ -9,34 +9,40 @@ public readonly record struct FigurePeriod(DateOnly First, DateOnly Last)
     public static FigurePeriod Year(int year) => new(new(year, 1, 1), new(year, 12, 31));
 
     /// <param name="half">1 or 2</param>
-    public static FigurePeriod HalfYear(int year, int half) => half == 1 ? new(new(year, 1, 1), new(year, 6, 30)) : new(new(year, 7, 1), new(year, 12, 31));
+    public static FigurePeriod HalfYear(int year, int half) =>
+        half == 1 ? new(new(year, 1, 1), new(year, 6, 30)) : new(new(year, 7, 1), new(year, 12, 31));
 
     /// <summary>From the first of January to a day.</summary>
     public static FigurePeriod YearTo(DateOnly day) => new(new(day.Year, 1, 1), day);
 
     /// <summary>Null where it would end before it begins, or before there were reports.</summary>
-    public static FigurePeriod? Of(DateOnly first, DateOnly last) => first <= last && first.Year > 1900 && last.Year < 9999 ? new(first, last) : null;
+    public static FigurePeriod? Of(DateOnly first, DateOnly last) =>
+        first <= last && first.Year > 1900 && last.Year < 9999 ? new(first, last) : null;
 
     /// <summary>The same days a year earlier; a month that is whole stays so, whatever February has.</summary>
     [JsonIgnore]
     public FigurePeriod YearBefore => new(First.AddYears(-1), Last.AddDays(1).AddYears(-1).AddDays(-1));
 
     /// <summary>Whose target it is measured against: there is one for each year, also for its halves.</summary>
-    [JsonIgnore] public FigurePeriod TargetYear => Year(Last.Year);
+    [JsonIgnore]
+    public FigurePeriod TargetYear => Year(Last.Year);
 
     public bool Covers(DateOnly day) => First <= day && day <= Last;
 
     /// <summary>As much of it as has passed.</summary>
     public FigurePeriod Until(DateOnly today) => today < Last && today >= First ? this with { Last = today } : this;
 
-    [JsonIgnore] public bool IsYear => this == Year(First.Year);
+    [JsonIgnore]
+    public bool IsYear => this == Year(First.Year);
 
     /// <summary>As sentences say it: "6 tháng đầu năm 2027", "năm 2027", "từ 01/01/2027 đến 20/11/2027".</summary>
     [JsonIgnore]
-    public Text Name => this == Year(First.Year) ? new($"năm {First.Year}", $"the year {First.Year}")
+    public Text Name =>
+        this == Year(First.Year) ? new($"năm {First.Year}", $"the year {First.Year}")
         : this == HalfYear(First.Year, 1) ? new($"6 tháng đầu năm {First.Year}", $"the first half of {First.Year}")
         : this == HalfYear(First.Year, 2) ? new($"6 tháng cuối năm {First.Year}", $"the second half of {First.Year}")
-        : First == Last ? new(Written(First)) : new($"từ {Written(First)} đến {Written(Last)}", $"{Written(First)} to {Written(Last)}");
+        : First == Last ? new(Written(First))
+        : new($"từ {Written(First)} đến {Written(Last)}", $"{Written(First)} to {Written(Last)}");
 
     private static string Written(DateOnly day) => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
 }

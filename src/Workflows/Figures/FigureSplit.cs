@@ -11,57 +11,110 @@ public sealed record FigurePart(string Id, Text Name, int Cells, MemberCounts No
 /// <summary>The members of a unit by the organisations directly below it, by the kind of place or by area. The parts add up to the whole.</summary>
 public static class FigureSplit
 {
-    public const string ByUnit = "unit", ByKind = "kind", ByArea = "area";
+    public const string ByUnit = "unit",
+        ByKind = "kind",
+        ByArea = "area";
     public static readonly ImmutableArray<string> Ways = [ByUnit, ByKind, ByArea];
 
-    public static ImmutableArray<FigurePart> Of(string way, RegisterFigures register, OrganisationId unit, FigurePeriod period)
+    public static ImmutableArray<FigurePart> Of(
+        string way,
+        RegisterFigures register,
+        OrganisationId unit,
+        FigurePeriod period
+    )
     {
         var (tree, parts, cells) = (register.Tree, new Dictionary<string, int>(), new List<int>());
         // a cell lies where it lay on the day of which something is counted
         int PartFor(OrganisationId cell, DateOnly day)
         {
-            if (PartOf(way, cell, unit, tree, day) is not { } id) return -1;
-            if (parts.TryGetValue(id, out var at)) return at;
+            if (PartOf(way, cell, unit, tree, day) is not { } id)
+                return -1;
+            if (parts.TryGetValue(id, out var at))
+                return at;
             cells.Add(0);
             return parts[id] = cells.Count - 1;
         }
-        foreach (var one in TreeCounts.Within(unit, tree, period.Last).Where(one => OrganisationTypes.IsCell(tree.TypeAt(one.Id, period.Last))))
-            if (PartFor(one.Id, period.Last) is >= 0 and var at) cells[at]++;
+        foreach (
+            var one in TreeCounts
+                .Within(unit, tree, period.Last)
+                .Where(one => OrganisationTypes.IsCell(tree.TypeAt(one.Id, period.Last)))
+        )
+            if (PartFor(one.Id, period.Last) is >= 0 and var at)
+                cells[at]++;
         // parts that are no more by the last day still have what happened in them
-        foreach (var move in register.Members.In(period).Moves) PartFor(move.Cell, move.Day);
-        int Known(OrganisationId cell, DateOnly day) => PartOf(way, cell, unit, tree, day) is { } id ? parts.GetValueOrDefault(id, -1) : -1;
-        var (now, before) = (MemberCounts.Of(register.Members, period, cells.Count, Known), MemberCounts.Of(register.Members, period.YearBefore, cells.Count, Known));
+        foreach (var move in register.Members.In(period).Moves)
+            PartFor(move.Cell, move.Day);
+        int Known(OrganisationId cell, DateOnly day) =>
+            PartOf(way, cell, unit, tree, day) is { } id ? parts.GetValueOrDefault(id, -1) : -1;
+        var (now, before) = (
+            MemberCounts.Of(register.Members, period, cells.Count, Known),
+            MemberCounts.Of(register.Members, period.YearBefore, cells.Count, Known)
+        );
         var isKnownBefore = register.IsKnown(unit, period.YearBefore);
         return
         [
-            .. parts.Where(part => cells[part.Value] + now[part.Value].Members + now[part.Value].Admitted + now[part.Value].StruckOff > 0)
-                .Select(part => new FigurePart(part.Key, NameOf(way, part.Key, tree), cells[part.Value], now[part.Value], isKnownBefore ? before[part.Value] : null)),
+            .. parts
+                .Where(part =>
+                    cells[part.Value] + now[part.Value].Members + now[part.Value].Admitted + now[part.Value].StruckOff
+                    > 0
+                )
+                .Select(part => new FigurePart(
+                    part.Key,
+                    NameOf(way, part.Key, tree),
+                    cells[part.Value],
+                    now[part.Value],
+                    isKnownBefore ? before[part.Value] : null
+                )),
         ];
     }
 
     /// <summary>In which part of a unit a cell lies on a day; null: in none.</summary>
-    private static string? PartOf(string way, OrganisationId cell, OrganisationId unit, OrganisationDirectory tree, DateOnly day)
+    private static string? PartOf(
+        string way,
+        OrganisationId cell,
+        OrganisationId unit,
+        OrganisationDirectory tree,
+        DateOnly day
+    )
     {
-        if (tree.Find(cell) is not { } found) return null;
+        if (tree.Find(cell) is not { } found)
+            return null;
         if (way == ByUnit)
         {
-            if (cell == unit) return cell.ToString();
+            if (cell == unit)
+                return cell.ToString();
             for (OrganisationId? at = cell; at is { } one; at = tree.ParentAt(one, day))
-                if (tree.ParentAt(one, day) == unit) return one.ToString();
+                if (tree.ParentAt(one, day) == unit)
+                    return one.ToString();
             return null;
         }
-        if (!tree.IsWithin(cell, unit, day)) return null;
-        if (way == ByKind) return TreeCounts.KindOf(found, tree, day);
-        for (Organisation? at = found; at is not null; at = tree.ParentAt(at.Id, day) is { } above ? tree.Find(above) : null)
-            if (at.Area is { Length: > 0 } area) return area;
+        if (!tree.IsWithin(cell, unit, day))
+            return null;
+        if (way == ByKind)
+            return TreeCounts.KindOf(found, tree, day);
+        for (
+            Organisation? at = found;
+            at is not null;
+            at = tree.ParentAt(at.Id, day) is { } above ? tree.Find(above) : null
+        )
+            if (at.Area is { Length: > 0 } area)
+                return area;
         return "";
     }
 
-    private static Text NameOf(string way, string id, OrganisationDirectory tree) => way switch
-    {
-        ByUnit => tree.Find(new OrganisationId(int.Parse(id, System.Globalization.CultureInfo.InvariantCulture))) is { } one ? new(one.Name, one.NameEn) : new(id),
-        ByKind when id == OrganisationKinds.Unsaid => new("Chưa ghi loại hình", "Kind not said"),
-        ByKind => new(OrganisationKinds.NameOf(id), OrganisationKinds.NameOf(id, english: true)),
-        _ => id switch { "" => new("Chưa ghi khu vực", "Area not said"), _ => new(OrganisationAreas.NameOf(id), OrganisationAreas.NameOf(id, english: true)) },
-    };
+    private static Text NameOf(string way, string id, OrganisationDirectory tree) =>
+        way switch
+        {
+            ByUnit => tree.Find(new OrganisationId(int.Parse(id, System.Globalization.CultureInfo.InvariantCulture)))
+                is { } one
+                ? new(one.Name, one.NameEn)
+                : new(id),
+            ByKind when id == OrganisationKinds.Unsaid => new("Chưa ghi loại hình", "Kind not said"),
+            ByKind => new(OrganisationKinds.NameOf(id), OrganisationKinds.NameOf(id, english: true)),
+            _ => id switch
+            {
+                "" => new("Chưa ghi khu vực", "Area not said"),
+                _ => new(OrganisationAreas.NameOf(id), OrganisationAreas.NameOf(id, english: true)),
+            },
+        };
 }

@@ -15,14 +15,19 @@ public sealed class MemberBook
     private const int Remembered = 24;
 
     // stretches of one person lie together, in the order of their days
-    private readonly ImmutableArray<CountedMember> settled, newer;
+    private readonly ImmutableArray<CountedMember> settled,
+        newer;
     private readonly ImmutableHashSet<PersonId> changed;
     private readonly Lazy<FrozenDictionary<OrganisationId, DateOnly>> begins;
     private readonly ConcurrentDictionary<FigurePeriod, PeriodMembers> periods = new();
 
     public static readonly MemberBook Empty = new([], [], []);
 
-    private MemberBook(ImmutableArray<CountedMember> settled, ImmutableHashSet<PersonId> changed, ImmutableArray<CountedMember> newer)
+    private MemberBook(
+        ImmutableArray<CountedMember> settled,
+        ImmutableHashSet<PersonId> changed,
+        ImmutableArray<CountedMember> newer
+    )
     {
         (this.settled, this.changed, this.newer) = (settled, changed, newer);
         begins = new(FindBeginnings);
@@ -36,11 +41,14 @@ public sealed class MemberBook
     /// <param name="stretches">their whole histories now</param>
     public MemberBook With(IReadOnlyCollection<PersonId> people, IEnumerable<CountedMember> stretches)
     {
-        if (people.Count == 0) return this;
+        if (people.Count == 0)
+            return this;
         var known = people.ToHashSet();
         ImmutableArray<CountedMember> beside = [.. newer.Where(one => !known.Contains(one.Person)), .. stretches];
         var all = changed.Union(known);
-        return all.Count <= Beside ? new(settled, all, beside) : new([.. settled.Where(one => !all.Contains(one.Person)), .. beside], [], []);
+        return all.Count <= Beside
+            ? new(settled, all, beside)
+            : new([.. settled.Where(one => !all.Contains(one.Person)), .. beside], [], []);
     }
 
     /// <summary>Everybody who is a member on a day, once.</summary>
@@ -49,8 +57,10 @@ public sealed class MemberBook
     /// <summary>What happened in a period, and what there is at its end.</summary>
     public PeriodMembers In(FigurePeriod period)
     {
-        if (periods.TryGetValue(period, out var known)) return known;
-        if (periods.Count >= Remembered) periods.Clear();
+        if (periods.TryGetValue(period, out var known))
+            return known;
+        if (periods.Count >= Remembered)
+            periods.Clear();
         return periods[period] = PeriodMembers.Of(this, period);
     }
 
@@ -59,7 +69,8 @@ public sealed class MemberBook
     {
         DateOnly? first = null;
         foreach (var cell in cells)
-            if (begins.Value.TryGetValue(cell, out var day) && !(first <= day)) first = day;
+            if (begins.Value.TryGetValue(cell, out var day) && !(first <= day))
+                first = day;
         return first;
     }
 
@@ -78,35 +89,53 @@ public sealed class MemberBook
         var last = default((PersonId, DateOnly));
         foreach (var one in Stretches())
         {
-            if (!one.Counts || one.DecisionDate is not { } day || !period.Covers(day) || last == (one.Person, day)) continue;
+            if (!one.Counts || one.DecisionDate is not { } day || !period.Covers(day) || last == (one.Person, day))
+                continue;
             last = (one.Person, day);
             yield return (one, day);
         }
     }
 
-    private IEnumerable<CountedMember> Stretches() => changed.IsEmpty ? settled : settled.Where(one => !changed.Contains(one.Person)).Concat(newer);
+    private IEnumerable<CountedMember> Stretches() =>
+        changed.IsEmpty ? settled : settled.Where(one => !changed.Contains(one.Person)).Concat(newer);
 
     private FrozenDictionary<OrganisationId, DateOnly> FindBeginnings()
     {
         var first = new Dictionary<OrganisationId, DateOnly>();
         foreach (var one in Stretches())
-            if (one.State == MemberStates.Official && one.Counts && (!first.TryGetValue(one.Cell, out var day) || one.From < day)) first[one.Cell] = one.From;
+            if (
+                one.State == MemberStates.Official
+                && one.Counts
+                && (!first.TryGetValue(one.Cell, out var day) || one.From < day)
+            )
+                first[one.Cell] = one.From;
         return first.ToFrozenDictionary();
     }
 
-    private void Look(ImmutableArray<CountedMember> stretches, ImmutableHashSet<PersonId> without, FigurePeriod period, ImmutableArray<MemberMove>.Builder moves)
+    private void Look(
+        ImmutableArray<CountedMember> stretches,
+        ImmutableHashSet<PersonId> without,
+        FigurePeriod period,
+        ImmutableArray<MemberMove>.Builder moves
+    )
     {
         var all = stretches.AsSpan();
-        for (var at = 0; at < all.Length;)
+        for (var at = 0; at < all.Length; )
         {
             var end = at + 1;
-            while (end < all.Length && all[end].Person == all[at].Person) end++;
-            if (without.IsEmpty || !without.Contains(all[at].Person)) LookAt(all[at..end], period, moves);
+            while (end < all.Length && all[end].Person == all[at].Person)
+                end++;
+            if (without.IsEmpty || !without.Contains(all[at].Person))
+                LookAt(all[at..end], period, moves);
             at = end;
         }
     }
 
-    private void LookAt(ReadOnlySpan<CountedMember> history, FigurePeriod period, ImmutableArray<MemberMove>.Builder moves)
+    private void LookAt(
+        ReadOnlySpan<CountedMember> history,
+        FigurePeriod period,
+        ImmutableArray<MemberMove>.Builder moves
+    )
     {
         // as whom he was counted the last time
         CountedMember? last = null;
@@ -115,17 +144,32 @@ public sealed class MemberBook
             var (now, before) = (history[at], at > 0 ? history[at - 1] : (CountedMember?)null);
             if (now.Counts)
             {
-                if (last is not { } was || was.JoinDate != now.JoinDate && before?.Counts == false) Came(now, last is not null, period, moves);
-                else if (before?.Counts == false) Add(new(now, now.From, MemberStates.HasEnded(before.Value.State) || before.Value.State == MemberStates.Out ? MemberMoves.Restored : MemberMoves.Arrived, null, now.Cell));
-                else if (was.Cell != now.Cell) Add(new(now, now.From, MemberMoves.Moved, was.Cell, now.Cell));
+                if (last is not { } was || was.JoinDate != now.JoinDate && before?.Counts == false)
+                    Came(now, last is not null, period, moves);
+                else if (before?.Counts == false)
+                    Add(
+                        new(
+                            now,
+                            now.From,
+                            MemberStates.HasEnded(before.Value.State) || before.Value.State == MemberStates.Out
+                                ? MemberMoves.Restored
+                                : MemberMoves.Arrived,
+                            null,
+                            now.Cell
+                        )
+                    );
+                else if (was.Cell != now.Cell)
+                    Add(new(now, now.From, MemberMoves.Moved, was.Cell, now.Cell));
                 last = now;
             }
-            else if (before is { Counts: true } gone) Add(new(gone, now.From, MemberMoves.Going(now), gone.Cell, null));
+            else if (before is { Counts: true } gone)
+                Add(new(gone, now.From, MemberMoves.Going(now), gone.Cell, null));
         }
 
         void Add(MemberMove move)
         {
-            if (period.Covers(move.Day)) moves.Add(move);
+            if (period.Covers(move.Day))
+                moves.Add(move);
         }
     }
 
@@ -134,7 +178,13 @@ public sealed class MemberBook
     {
         var joined = now.Joined ?? new KnownDay(now.From);
         // of a ceremony of which the year alone is known nobody can say in which half of it it was
-        if (period.Covers(joined.First) && period.Covers(joined.Last)) moves.Add(new(now, joined.First, MemberMoves.Admitted, null, now.Cell));
-        else if (joined.Last < now.From && period.Covers(now.From) && (again || begins.Value.GetValueOrDefault(now.Cell, now.From) < now.From)) moves.Add(new(now, now.From, MemberMoves.Arrived, null, now.Cell));
+        if (period.Covers(joined.First) && period.Covers(joined.Last))
+            moves.Add(new(now, joined.First, MemberMoves.Admitted, null, now.Cell));
+        else if (
+            joined.Last < now.From
+            && period.Covers(now.From)
+            && (again || begins.Value.GetValueOrDefault(now.Cell, now.From) < now.From)
+        )
+            moves.Add(new(now, now.From, MemberMoves.Arrived, null, now.Cell));
     }
 }

@@ -8,31 +8,55 @@ public sealed record MemberCounts
     public int Members { get; private set; }
     public int Probationary { get; private set; }
     public int Women { get; private set; }
+
     /// <summary>By the day of the ceremony.</summary>
     public int Admitted { get; private set; }
+
     /// <summary>By the day of the decision.</summary>
     public int AdmittedDecided { get; private set; }
+
     /// <summary>Official members and probationers.</summary>
     public int StruckOff { get; private set; }
+
     /// <summary>By month of the period, in its order.</summary>
     public int[] AdmittedByMonth { get; private init; } = [];
 
     /// <summary>Counts each group by itself.</summary>
     /// <param name="groupOf">to which a cell belongs on a day; negative: to none</param>
-    public static MemberCounts[] Of(MemberBook book, FigurePeriod period, int groups, Func<OrganisationId, DateOnly, int> groupOf)
+    public static MemberCounts[] Of(
+        MemberBook book,
+        FigurePeriod period,
+        int groups,
+        Func<OrganisationId, DateOnly, int> groupOf
+    )
     {
-        MemberCounts[] counts = [.. Enumerable.Range(0, groups).Select(_ => new MemberCounts { AdmittedByMonth = new int[MonthOf(period.Last, period) + 1] })];
+        MemberCounts[] counts =
+        [
+            .. Enumerable
+                .Range(0, groups)
+                .Select(_ => new MemberCounts { AdmittedByMonth = new int[MonthOf(period.Last, period) + 1] }),
+        ];
         var members = book.In(period);
         foreach (var cell in members.Cells)
         {
-            if (groupOf(cell.Cell, period.Last) is not (>= 0 and var group)) continue;
+            if (groupOf(cell.Cell, period.Last) is not (>= 0 and var group))
+                continue;
             var count = counts[group];
-            (count.Members, count.Probationary, count.Women) = (count.Members + cell.Members, count.Probationary + cell.Probationary, count.Women + cell.Women);
+            (count.Members, count.Probationary, count.Women) = (
+                count.Members + cell.Members,
+                count.Probationary + cell.Probationary,
+                count.Women + cell.Women
+            );
         }
         foreach (var move in members.Moves)
         {
-            if (move.Kind is not (MemberMoves.Admitted or MemberMoves.StruckOff or MemberMoves.StruckOffProbationary) || groupOf(move.Cell, move.Day) is not (>= 0 and var group)) continue;
-            if (move.Kind != MemberMoves.Admitted) counts[group].StruckOff++;
+            if (
+                move.Kind is not (MemberMoves.Admitted or MemberMoves.StruckOff or MemberMoves.StruckOffProbationary)
+                || groupOf(move.Cell, move.Day) is not (>= 0 and var group)
+            )
+                continue;
+            if (move.Kind != MemberMoves.Admitted)
+                counts[group].StruckOff++;
             else
             {
                 counts[group].Admitted++;
@@ -40,9 +64,11 @@ public sealed record MemberCounts
             }
         }
         foreach (var (cell, day) in members.Decided)
-            if (groupOf(cell, day) is >= 0 and var group) counts[group].AdmittedDecided++;
+            if (groupOf(cell, day) is >= 0 and var group)
+                counts[group].AdmittedDecided++;
         return counts;
     }
 
-    private static int MonthOf(DateOnly day, FigurePeriod period) => (day.Year - period.First.Year) * 12 + day.Month - period.First.Month;
+    private static int MonthOf(DateOnly day, FigurePeriod period) =>
+        (day.Year - period.First.Year) * 12 + day.Month - period.First.Month;
 }

@@ -9,7 +9,13 @@ namespace Procedures.Figures;
 /// <param name="Kind">one of <see cref="MemberMoves"/></param>
 /// <param name="From">the cell that counted him; null: none did</param>
 /// <param name="To">the cell that counts him; null: none does</param>
-public readonly record struct MemberMove(CountedMember Who, DateOnly Day, string Kind, OrganisationId? From, OrganisationId? To)
+public readonly record struct MemberMove(
+    CountedMember Who,
+    DateOnly Day,
+    string Kind,
+    OrganisationId? From,
+    OrganisationId? To
+)
 {
     public PersonId Person => Who.Person;
 
@@ -20,16 +26,29 @@ public readonly record struct MemberMove(CountedMember Who, DateOnly Day, string
 /// <summary>Why the number of members changes.</summary>
 public static class MemberMoves
 {
-    public const string Admitted = "admitted", Arrived = "arrived", Restored = "restored";
+    public const string Admitted = "admitted",
+        Arrived = "arrived",
+        Restored = "restored";
+
     /// <summary>From one cell of the province to another.</summary>
     public const string Moved = "moved";
-    public const string Departed = "departed", OffList = "off-list";
-    // what ends a membership is called as the state that it leaves behind
-    public const string StruckOff = MemberStates.StruckOff, StruckOffProbationary = MemberStates.StruckOffProbationary, AdmissionCancelled = MemberStates.AdmissionCancelled,
-        Left = MemberStates.Left, Expelled = MemberStates.Expelled, Deceased = MemberStates.Deceased;
+    public const string Departed = "departed",
+        OffList = "off-list";
 
-    public static readonly ImmutableArray<string> In = [Admitted, Arrived, Restored], Out = [Deceased, Expelled, StruckOff, StruckOffProbationary, AdmissionCancelled, Left, Departed, OffList];
+    // what ends a membership is called as the state that it leaves behind
+    public const string StruckOff = MemberStates.StruckOff,
+        StruckOffProbationary = MemberStates.StruckOffProbationary,
+        AdmissionCancelled = MemberStates.AdmissionCancelled,
+        Left = MemberStates.Left,
+        Expelled = MemberStates.Expelled,
+        Deceased = MemberStates.Deceased;
+
+    public static readonly ImmutableArray<string> In = [Admitted, Arrived, Restored],
+        Out = [Deceased, Expelled, StruckOff, StruckOffProbationary, AdmissionCancelled, Left, Departed, OffList];
 
     /// <summary>How somebody went whom the register calls this afterwards.</summary>
-    internal static string Going(CountedMember after) => MemberStates.HasEnded(after.State) ? after.State : after.State == MemberStates.Elsewhere || after.TemporaryHere ? Departed : OffList;
+    internal static string Going(CountedMember after) =>
+        MemberStates.HasEnded(after.State) ? after.State
+        : after.State == MemberStates.Elsewhere || after.TemporaryHere ? Departed
+        : OffList;
 }

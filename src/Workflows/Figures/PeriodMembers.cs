@@ -10,7 +10,11 @@ public readonly record struct CellMembers(OrganisationId Cell, int Members, int 
 /// <param name="Cells">as they stand on its last day</param>
 /// <param name="Moves">who came and who went in it</param>
 /// <param name="Decided">where somebody's admission was decided in it</param>
-public sealed record PeriodMembers(ImmutableArray<CellMembers> Cells, ImmutableArray<MemberMove> Moves, ImmutableArray<(OrganisationId Cell, DateOnly Day)> Decided)
+public sealed record PeriodMembers(
+    ImmutableArray<CellMembers> Cells,
+    ImmutableArray<MemberMove> Moves,
+    ImmutableArray<(OrganisationId Cell, DateOnly Day)> Decided
+)
 {
     internal static PeriodMembers Of(MemberBook book, FigurePeriod period)
     {
@@ -18,8 +22,17 @@ public sealed record PeriodMembers(ImmutableArray<CellMembers> Cells, ImmutableA
         foreach (var one in book.On(period.Last))
         {
             var so = cells.GetValueOrDefault(one.Cell, new(one.Cell, 0, 0, 0));
-            cells[one.Cell] = so with { Members = so.Members + 1, Probationary = so.Probationary + (one.State == MemberStates.Probationary ? 1 : 0), Women = so.Women + (one.Sex == "female" ? 1 : 0) };
+            cells[one.Cell] = so with
+            {
+                Members = so.Members + 1,
+                Probationary = so.Probationary + (one.State == MemberStates.Probationary ? 1 : 0),
+                Women = so.Women + (one.Sex == "female" ? 1 : 0),
+            };
         }
-        return new([.. cells.Values], book.Moves(period), [.. book.Decided(period).Select(one => (one.Who.Cell, one.Day))]);
+        return new(
+            [.. cells.Values],
+            book.Moves(period),
+            [.. book.Decided(period).Select(one => (one.Who.Cell, one.Day))]
+        );
     }
 }

@@ -5,23 +5,31 @@ namespace Procedures.Figures;
 
 /// <summary>All figures that the register answers by itself, for any unit and any period.</summary>
 /// <param name="Profiles">what cells have said of themselves</param>
-public sealed record RegisterFigures(MemberBook Members, OrganisationDirectory Tree, IReadOnlyDictionary<OrganisationId, CellProfile> Profiles)
+public sealed record RegisterFigures(
+    MemberBook Members,
+    OrganisationDirectory Tree,
+    IReadOnlyDictionary<OrganisationId, CellProfile> Profiles
+)
 {
     /// <summary>How many official members a cell has to have; 0: nobody says it.</summary>
     public int LeastOfficials { get; init; }
+
     /// <summary>How many seats the congress of an organisation has set for its committee.</summary>
     public IReadOnlyDictionary<OrganisationId, int> Seats { get; init; } = FrozenDictionary<OrganisationId, int>.Empty;
 
-    public Dictionary<string, FigureNumber> Of(OrganisationId unit, FigurePeriod period) => Of(unit, period, CountsOf(unit, period));
+    public Dictionary<string, FigureNumber> Of(OrganisationId unit, FigurePeriod period) =>
+        Of(unit, period, CountsOf(unit, period));
 
     /// <summary>What there is, and what has happened, to the members of a unit.</summary>
-    public MemberCounts CountsOf(OrganisationId unit, FigurePeriod period) => MemberCounts.Of(Members, period, 1, (cell, day) => IsWithin(cell, unit, day) ? 0 : -1)[0];
+    public MemberCounts CountsOf(OrganisationId unit, FigurePeriod period) =>
+        MemberCounts.Of(Members, period, 1, (cell, day) => IsWithin(cell, unit, day) ? 0 : -1)[0];
 
     /// <param name="counts">its members, who have been counted already</param>
     public Dictionary<string, FigureNumber> Of(OrganisationId unit, FigurePeriod period, MemberCounts counts)
     {
         // before the register knew the organisation nobody can say what lay below it
-        var found = Tree.Find(unit)?.Exists(period.Last) == true ? TreeCounts.Of(unit, Tree, period.Last, Profiles) : [];
+        var found =
+            Tree.Find(unit)?.Exists(period.Last) == true ? TreeCounts.Of(unit, Tree, period.Last, Profiles) : [];
         // of the days before the register began nobody can say how many there were
         var isKnown = IsKnown(unit, period);
         FigureNumber Known(int count) => isKnown ? new(count) : FigureNumber.Unknown;
@@ -29,55 +37,89 @@ public sealed record RegisterFigures(MemberBook Members, OrganisationDirectory T
         found[Figure.Admitted] = Known(counts.Admitted);
         found[Figure.AdmittedDecided] = Known(counts.AdmittedDecided);
         found[Figure.StruckOff] = Known(counts.StruckOff);
-        if (LeastOfficials > 0 && isKnown && found.TryGetValue(Figure.Cells, out var cells)) found[Figure.SmallCells] = new(SmallCells(unit, period).Count(), cells.N);
-        if (Seats.Count > 0 && Tree.WithinAt(unit, period.Last).Any(Seats.ContainsKey)) found[Figure.VacantSeats] = new(Vacancies(unit, period.Last).Count());
+        if (LeastOfficials > 0 && isKnown && found.TryGetValue(Figure.Cells, out var cells))
+            found[Figure.SmallCells] = new(SmallCells(unit, period).Count(), cells.N);
+        if (Seats.Count > 0 && Tree.WithinAt(unit, period.Last).Any(Seats.ContainsKey))
+            found[Figure.VacantSeats] = new(Vacancies(unit, period.Last).Count());
         return found;
     }
 
     /// <summary>Whether the register knows the members of a unit in a period, or in some of its days.</summary>
-    public bool IsKnown(OrganisationId unit, FigurePeriod period) => Members.Begins(Tree.WithinAt(unit, period.Last)) <= period.Last;
+    public bool IsKnown(OrganisationId unit, FigurePeriod period) =>
+        Members.Begins(Tree.WithinAt(unit, period.Last)) <= period.Last;
 
     /// <summary>The people that a figure counts; empty where it counts none.</summary>
-    public IEnumerable<(CountedMember Who, DateOnly Day)> People(string figure, OrganisationId unit, FigurePeriod period) => figure switch
-    {
-        Figure.Members => Members.On(period.Last).Where(one => IsWithin(one.Cell, unit, period.Last)).Select(one => (one, period.Last)),
-        Figure.Admitted => Moves(unit, period, MemberMoves.Admitted),
-        Figure.StruckOff => Moves(unit, period, MemberMoves.StruckOff, MemberMoves.StruckOffProbationary),
-        Figure.AdmittedDecided => Members.Decided(period).Where(one => IsWithin(one.Who.Cell, unit, one.Day)),
-        _ => [],
-    };
+    public IEnumerable<(CountedMember Who, DateOnly Day)> People(
+        string figure,
+        OrganisationId unit,
+        FigurePeriod period
+    ) =>
+        figure switch
+        {
+            Figure.Members => Members
+                .On(period.Last)
+                .Where(one => IsWithin(one.Cell, unit, period.Last))
+                .Select(one => (one, period.Last)),
+            Figure.Admitted => Moves(unit, period, MemberMoves.Admitted),
+            Figure.StruckOff => Moves(unit, period, MemberMoves.StruckOff, MemberMoves.StruckOffProbationary),
+            Figure.AdmittedDecided => Members.Decided(period).Where(one => IsWithin(one.Who.Cell, unit, one.Day)),
+            _ => [],
+        };
 
     /// <summary>The organisations that a figure counts; empty where it counts none.</summary>
-    public IEnumerable<OrganisationId> Organisations(string figure, OrganisationId unit, FigurePeriod period) => figure switch
-    {
-        Figure.SmallCells => SmallCells(unit, period),
-        Figure.VacantSeats => Vacancies(unit, period.Last).Select(one => one.Organisation),
-        _ => TreeCounts.Within(unit, Tree, period.Last).Where(one => TreeCounts.CountedIn(one, unit, Tree, period.Last, Profiles).Contains(figure)).Select(one => one.Id),
-    };
+    public IEnumerable<OrganisationId> Organisations(string figure, OrganisationId unit, FigurePeriod period) =>
+        figure switch
+        {
+            Figure.SmallCells => SmallCells(unit, period),
+            Figure.VacantSeats => Vacancies(unit, period.Last).Select(one => one.Organisation),
+            _ => TreeCounts
+                .Within(unit, Tree, period.Last)
+                .Where(one => TreeCounts.CountedIn(one, unit, Tree, period.Last, Profiles).Contains(figure))
+                .Select(one => one.Id),
+        };
 
     /// <summary>What cells have said of their villages.</summary>
     public IEnumerable<(OrganisationId Cell, Village Village)> Villages(OrganisationId unit, DateOnly day)
     {
         foreach (var cell in TreeCounts.Within(unit, Tree, day))
-            foreach (var village in Profiles.GetValueOrDefault(cell.Id)?.Villages ?? []) yield return (cell.Id, village);
+        foreach (var village in Profiles.GetValueOrDefault(cell.Id)?.Villages ?? [])
+            yield return (cell.Id, village);
     }
 
     /// <summary>Organisations in whose committee fewer sit than their congress has decided, and how many are missing. The unit's own is among them.</summary>
-    public IEnumerable<(OrganisationId Organisation, int Seats, int Vacant)> Vacancies(OrganisationId unit, DateOnly day)
+    public IEnumerable<(OrganisationId Organisation, int Seats, int Vacant)> Vacancies(
+        OrganisationId unit,
+        DateOnly day
+    )
     {
         foreach (var one in Tree.WithinAt(unit, day))
-            if (Seats.TryGetValue(one, out var seats) && seats - Tree.Committee(one, day).Length is > 0 and var vacant) yield return (one, seats, vacant);
+            if (Seats.TryGetValue(one, out var seats) && seats - Tree.Committee(one, day).Length is > 0 and var vacant)
+                yield return (one, seats, vacant);
     }
 
     /// <summary>Cells that one more loss, or two, would leave without enough official members. Of one without anybody the register knows nothing.</summary>
     private IEnumerable<OrganisationId> SmallCells(OrganisationId unit, FigurePeriod period)
     {
-        var within = TreeCounts.Within(unit, Tree, period.Last).Where(one => OrganisationTypes.IsCell(Tree.TypeAt(one.Id, period.Last))).Select(one => one.Id).ToHashSet();
-        return Members.In(period).Cells.Where(cell => cell.Members - cell.Probationary <= LeastOfficials + 1 && within.Contains(cell.Cell)).Select(cell => cell.Cell);
+        var within = TreeCounts
+            .Within(unit, Tree, period.Last)
+            .Where(one => OrganisationTypes.IsCell(Tree.TypeAt(one.Id, period.Last)))
+            .Select(one => one.Id)
+            .ToHashSet();
+        return Members
+            .In(period)
+            .Cells.Where(cell => cell.Members - cell.Probationary <= LeastOfficials + 1 && within.Contains(cell.Cell))
+            .Select(cell => cell.Cell);
     }
 
-    private IEnumerable<(CountedMember Who, DateOnly Day)> Moves(OrganisationId unit, FigurePeriod period, params string[] kinds) =>
-        Members.In(period).Moves.Where(move => kinds.Contains(move.Kind) && IsWithin(move.Cell, unit, move.Day)).Select(move => (move.Who, move.Day));
+    private IEnumerable<(CountedMember Who, DateOnly Day)> Moves(
+        OrganisationId unit,
+        FigurePeriod period,
+        params string[] kinds
+    ) =>
+        Members
+            .In(period)
+            .Moves.Where(move => kinds.Contains(move.Kind) && IsWithin(move.Cell, unit, move.Day))
+            .Select(move => (move.Who, move.Day));
 
     private bool IsWithin(OrganisationId cell, OrganisationId unit, DateOnly day) => Tree.IsWithin(cell, unit, day);
 }

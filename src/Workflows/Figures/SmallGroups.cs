@@ -13,16 +13,26 @@ namespace Procedures.Figures;
 public sealed class SmallGroups
 {
     // a sum is worth more than any number of figures, and among these the large ones more than the small
-    private const int Inner = 1_000, Sum = 1_000_000;
+    private const int Inner = 1_000,
+        Sum = 1_000_000;
 
-    private readonly int least, rows, columns;
+    private readonly int least,
+        rows,
+        columns;
     private readonly int[][] figures;
     private readonly bool[][] unsaid;
 
     private SmallGroups(IReadOnlyList<IReadOnlyList<int>> counted, int least)
     {
         (this.least, rows, columns) = (least, counted.Count, counted[0].Count);
-        figures = [.. counted.Select(row => (int[])[.. row, row.Sum()]), [.. Enumerable.Range(0, columns).Select(column => counted.Sum(row => row[column])), counted.Sum(row => row.Sum())]];
+        figures =
+        [
+            .. counted.Select(row => (int[])[.. row, row.Sum()]),
+            [
+                .. Enumerable.Range(0, columns).Select(column => counted.Sum(row => row[column])),
+                counted.Sum(row => row.Sum()),
+            ],
+        ];
         unsaid = [.. figures.Select(row => row.Select(IsSmall).ToArray())];
     }
 
@@ -30,7 +40,12 @@ public sealed class SmallGroups
     /// <param name="least">the smallest figure that is said; nothing and what is not there may always be said</param>
     public static ToldFigures Tell(IReadOnlyList<IReadOnlyList<int>> counted, int least)
     {
-        if (counted.Count == 0 || counted[0].Count == 0 || counted.Any(row => row.Count != counted[0].Count || row.Any(figure => figure < 0))) throw new ArgumentException("A table has rows of equal length and no figure below 0.", nameof(counted));
+        if (
+            counted.Count == 0
+            || counted[0].Count == 0
+            || counted.Any(row => row.Count != counted[0].Count || row.Any(figure => figure < 0))
+        )
+            throw new ArgumentException("A table has rows of equal length and no figure below 0.", nameof(counted));
         var table = new SmallGroups(counted, least);
         return table.Protect() ? table.Told() : table.TotalAlone();
     }
@@ -41,47 +56,86 @@ public sealed class SmallGroups
     private bool Protect()
     {
         for (var row = 0; row <= rows; row++)
-            for (var column = 0; column <= columns; column++)
-            {
-                if (!IsSmall(figures[row][column])) continue;
-                var ring = new[] { Ring(row, column, 1), Ring(row, column, -1) }.OfType<(int Cost, List<(int Row, int Column)> Cells)>().OrderBy(found => found.Cost).Select(found => found.Cells).FirstOrDefault();
-                if (ring is null) return false;
-                foreach (var (along, across) in ring) unsaid[along][across] = true;
-            }
+        for (var column = 0; column <= columns; column++)
+        {
+            if (!IsSmall(figures[row][column]))
+                continue;
+            var ring = new[] { Ring(row, column, 1), Ring(row, column, -1) }
+                .OfType<(int Cost, List<(int Row, int Column)> Cells)>()
+                .OrderBy(found => found.Cost)
+                .Select(found => found.Cells)
+                .FirstOrDefault();
+            if (ring is null)
+                return false;
+            foreach (var (along, across) in ring)
+                unsaid[along][across] = true;
+        }
         return true;
     }
 
-    private ToldFigures Told() => new([.. figures.Select((row, at) => row.Select((figure, column) => unsaid[at][column] ? new ToldFigure(null, IsSmall(figure)) : new ToldFigure(figure, false)).ToImmutableArray())]);
+    private ToldFigures Told() =>
+        new([
+            .. figures.Select(
+                (row, at) =>
+                    row.Select(
+                            (figure, column) =>
+                                unsaid[at][column]
+                                    ? new ToldFigure(null, IsSmall(figure))
+                                    : new ToldFigure(figure, false)
+                        )
+                        .ToImmutableArray()
+            ),
+        ]);
 
-    private ToldFigures TotalAlone() => new([.. figures.Select((row, at) => row.Select((figure, column) =>
-        at < rows || column < columns ? new ToldFigure(null, false) : IsSmall(figure) ? new ToldFigure(null, true) : new ToldFigure(figure, false)).ToImmutableArray())]);
+    private ToldFigures TotalAlone() =>
+        new([
+            .. figures.Select(
+                (row, at) =>
+                    row.Select(
+                            (figure, column) =>
+                                at < rows || column < columns ? new ToldFigure(null, false)
+                                : IsSmall(figure) ? new ToldFigure(null, true)
+                                : new ToldFigure(figure, false)
+                        )
+                        .ToImmutableArray()
+            ),
+        ]);
 
     /// <summary>The cheapest ring through a figure along which it would be one more, or one less; null when there is none.</summary>
     private (int Cost, List<(int Row, int Column)> Cells)? Ring(int row, int column, int step)
     {
-        if (!MayMove(row, column, step)) return null;
+        if (!MayMove(row, column, step))
+            return null;
         // from the figure's column back to its row; columns are counted on after the rows
         var start = rows + 1 + column;
-        var (costs, before) = (Enumerable.Repeat(int.MaxValue, rows + columns + 2).ToArray(), new int[rows + columns + 2]);
+        var (costs, before) = (
+            Enumerable.Repeat(int.MaxValue, rows + columns + 2).ToArray(),
+            new int[rows + columns + 2]
+        );
         var next = new PriorityQueue<int, int>([(start, 0)]);
         costs[start] = 0;
         while (next.TryDequeue(out var from, out var cost) && from != row)
         {
-            if (cost > costs[from]) continue;
+            if (cost > costs[from])
+                continue;
             var isRow = from <= rows;
             foreach (var to in isRow ? Enumerable.Range(rows + 1, columns + 1) : Enumerable.Range(0, rows + 1))
             {
                 var (along, across) = isRow ? (from, to - rows - 1) : (to, from - rows - 1);
-                if ((along, across) == (row, column) || !MayMove(along, across, isRow ? step : -step)) continue;
+                if ((along, across) == (row, column) || !MayMove(along, across, isRow ? step : -step))
+                    continue;
                 var sum = cost + CostOf(along, across);
-                if (sum >= costs[to]) continue;
+                if (sum >= costs[to])
+                    continue;
                 (costs[to], before[to]) = (sum, from);
                 next.Enqueue(to, sum);
             }
         }
-        if (costs[row] == int.MaxValue) return null;
+        if (costs[row] == int.MaxValue)
+            return null;
         var ring = new List<(int, int)>();
-        for (var at = row; at != start; at = before[at]) ring.Add(at <= rows ? (at, before[at] - rows - 1) : (before[at], at - rows - 1));
+        for (var at = row; at != start; at = before[at])
+            ring.Add(at <= rows ? (at, before[at] - rows - 1) : (before[at], at - rows - 1));
         return (costs[row], ring);
     }
 
@@ -93,5 +147,8 @@ public sealed class SmallGroups
         return IsSmall(figure) ? IsSmall(moved) : (row < rows || column < columns) && figure >= least && moved >= least;
     }
 
-    private int CostOf(int row, int column) => unsaid[row][column] ? 0 : row == rows || column == columns ? Sum : Inner + Math.Min(figures[row][column], Inner - 1);
+    private int CostOf(int row, int column) =>
+        unsaid[row][column] ? 0
+        : row == rows || column == columns ? Sum
+        : Inner + Math.Min(figures[row][column], Inner - 1);
 }

@@ -8,7 +8,10 @@ namespace Procedures.Figures;
 public readonly record struct ToldFigure(int? Number, bool IsSmall)
 {
     /// <param name="least">the smallest figure that is said</param>
-    public Text Words(int least) => Number is { } number ? new(number.ToString("#,0", Definitions.Vietnamese.Culture)) : IsSmall ? new($"dưới {least}", $"fewer than {least}") : new("không nêu", "not given");
+    public Text Words(int least) =>
+        Number is { } number ? new(number.ToString("#,0", Definitions.Vietnamese.Culture))
+        : IsSmall ? new($"dưới {least}", $"fewer than {least}")
+        : new("không nêu", "not given");
 }
 
 /// <summary>A table as it is published: its last row and its last column are sums.</summary>

@@ -7,38 +7,58 @@ public static class TreeCounts
 {
     /// <summary>All of them that exist on the day, without the unit itself unless it is a cell.</summary>
     public static IEnumerable<Organisation> Within(OrganisationId unit, OrganisationDirectory tree, DateOnly day) =>
-        tree.WithinAt(unit, day).Select(tree.Get).Where(one => one.Exists(day) && (one.Id != unit || OrganisationTypes.IsCell(tree.TypeAt(unit, day))));
+        tree.WithinAt(unit, day)
+            .Select(tree.Get)
+            .Where(one => one.Exists(day) && (one.Id != unit || OrganisationTypes.IsCell(tree.TypeAt(unit, day))));
 
     /// <summary>The figures in which an organisation is counted below a unit.</summary>
-    public static IEnumerable<string> CountedIn(Organisation one, OrganisationId unit, OrganisationDirectory tree, DateOnly day, IReadOnlyDictionary<OrganisationId, CellProfile> profiles)
+    public static IEnumerable<string> CountedIn(
+        Organisation one,
+        OrganisationId unit,
+        OrganisationDirectory tree,
+        DateOnly day,
+        IReadOnlyDictionary<OrganisationId, CellProfile> profiles
+    )
     {
         var type = tree.TypeAt(one.Id, day);
-        if (OrganisationTypes.IsGrassroots(type)) yield return Figure.Grassroots;
+        if (OrganisationTypes.IsGrassroots(type))
+            yield return Figure.Grassroots;
         if (!OrganisationTypes.IsCell(type))
         {
-            if (tree.ParentAt(one.Id, day) == unit) yield return Figure.Committees;
+            if (tree.ParentAt(one.Id, day) == unit)
+                yield return Figure.Committees;
             yield break;
         }
         yield return Figure.Cells;
         yield return Figure.Kinds + KindOf(one, tree, day);
-        if (!CellProfile.IsResidential(profiles.GetValueOrDefault(one.Id), one.Name)) yield break;
+        if (!CellProfile.IsResidential(profiles.GetValueOrDefault(one.Id), one.Name))
+            yield break;
         yield return Figure.VillageCells;
-        if (tree.Body(one.Id, Bodies.CellCommittee, day).Length >= 2) yield return Figure.VillageCommittees;
+        if (tree.Body(one.Id, Bodies.CellCommittee, day).Length >= 2)
+            yield return Figure.VillageCommittees;
     }
 
     /// <summary>All figures that count organisations.</summary>
-    public static Dictionary<string, FigureNumber> Of(OrganisationId unit, OrganisationDirectory tree, DateOnly day, IReadOnlyDictionary<OrganisationId, CellProfile> profiles)
+    public static Dictionary<string, FigureNumber> Of(
+        OrganisationId unit,
+        OrganisationDirectory tree,
+        DateOnly day,
+        IReadOnlyDictionary<OrganisationId, CellProfile> profiles
+    )
     {
         var counts = new Dictionary<string, long>();
         var (heads, secretaries, villages) = (0L, 0L, 0L);
         foreach (var one in Within(unit, tree, day))
         {
-            foreach (var figure in CountedIn(one, unit, tree, day, profiles)) counts[figure] = counts.GetValueOrDefault(figure) + 1;
+            foreach (var figure in CountedIn(one, unit, tree, day, profiles))
+                counts[figure] = counts.GetValueOrDefault(figure) + 1;
             foreach (var village in profiles.GetValueOrDefault(one.Id)?.Villages ?? [])
             {
                 villages++;
-                if (village.IsCountedIn(Figure.VillageHeads)) heads++;
-                if (village.IsCountedIn(Figure.VillageSecretaries)) secretaries++;
+                if (village.IsCountedIn(Figure.VillageHeads))
+                    heads++;
+                if (village.IsCountedIn(Figure.VillageSecretaries))
+                    secretaries++;
             }
         }
         var cells = counts.GetValueOrDefault(Figure.Cells);
@@ -46,20 +66,32 @@ public static class TreeCounts
         FigureNumber OfVillages(long count) => villages == 0 ? FigureNumber.Unknown : new(count, villages);
         var found = new Dictionary<string, FigureNumber>
         {
-            [Figure.Committees] = new(counts.GetValueOrDefault(Figure.Committees)), [Figure.Grassroots] = new(counts.GetValueOrDefault(Figure.Grassroots)), [Figure.Cells] = new(cells),
-            [Figure.VillageCommittees] = new(counts.GetValueOrDefault(Figure.VillageCommittees), counts.GetValueOrDefault(Figure.VillageCells)),
-            [Figure.VillageHeads] = OfVillages(heads), [Figure.VillageSecretaries] = OfVillages(secretaries),
+            [Figure.Committees] = new(counts.GetValueOrDefault(Figure.Committees)),
+            [Figure.Grassroots] = new(counts.GetValueOrDefault(Figure.Grassroots)),
+            [Figure.Cells] = new(cells),
+            [Figure.VillageCommittees] = new(
+                counts.GetValueOrDefault(Figure.VillageCommittees),
+                counts.GetValueOrDefault(Figure.VillageCells)
+            ),
+            [Figure.VillageHeads] = OfVillages(heads),
+            [Figure.VillageSecretaries] = OfVillages(secretaries),
         };
         foreach (var (figure, count) in counts)
-            if (figure.StartsWith(Figure.Kinds, StringComparison.Ordinal)) found[figure] = new(count, cells);
+            if (figure.StartsWith(Figure.Kinds, StringComparison.Ordinal))
+                found[figure] = new(count, cells);
         return found;
     }
 
     /// <summary>What kind of place a cell is formed at: as said of it, else of the nearest organisation above of which it is said.</summary>
     public static string KindOf(Organisation cell, OrganisationDirectory tree, DateOnly day)
     {
-        for (Organisation? at = cell; at is not null; at = tree.ParentAt(at.Id, day) is { } above ? tree.Find(above) : null)
-            if (at.KindAt(day) is { Length: > 0 } kind) return kind;
+        for (
+            Organisation? at = cell;
+            at is not null;
+            at = tree.ParentAt(at.Id, day) is { } above ? tree.Find(above) : null
+        )
+            if (at.KindAt(day) is { Length: > 0 } kind)
+                return kind;
         return OrganisationKinds.Unsaid;
     }
 }

@@ -25,26 +25,54 @@ public sealed class MailKind : OwnKind
     public override bool HasBasis => false;
 
     public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files) =>
-        files.Mails.Values.ToDictionary(mail => mail.Id, mail => ImmutableArray.Create(new Stretch(null, null, Content(mail.Texts.ToDictionary(text => text.Id, text => text.Says), mail.Name))));
+        files.Mails.Values.ToDictionary(
+            mail => mail.Id,
+            mail =>
+                ImmutableArray.Create(
+                    new Stretch(
+                        null,
+                        null,
+                        Content(mail.Texts.ToDictionary(text => text.Id, text => text.Says), mail.Name)
+                    )
+                )
+        );
 
-    public override Text NameOf(string key, JsonElement content) => MailTemplate.Words(content) is { Vi.Length: > 0 } name ? name : new(key);
+    public override Text NameOf(string key, JsonElement content) =>
+        MailTemplate.Words(content) is { Vi.Length: > 0 } name ? name : new(key);
 
     /// <summary>Its first sentences, with the fields in words.</summary>
     public override Text Words(string key, JsonElement content, OwnLook look)
     {
-        if (!look.Shipped.Mails.TryGetValue(key, out var mail)) return new(key);
+        if (!look.Shipped.Mails.TryGetValue(key, out var mail))
+            return new(key);
         var texts = mail.Texts.Select(text => Said(content, text)).ToArray();
-        return new(string.Join(" · ", texts.Select(text => InWords(mail, text.Vi, Language.Vietnamese))), string.Join(" · ", texts.Select(text => InWords(mail, text.En, Language.English))));
+        return new(
+            string.Join(" · ", texts.Select(text => InWords(mail, text.Vi, Language.Vietnamese))),
+            string.Join(" · ", texts.Select(text => InWords(mail, text.En, Language.English)))
+        );
     }
 
-    public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look) => !look.Shipped.Mails.TryGetValue(key, out var mail) ? [] :
-    [
-        .. mail.Texts.SelectMany(text => new[]
-        {
-            new Field(text.Id, FieldType.LongText, text.Label) { Required = true, Help = Offered(mail, text) },
-            new Field(text.Id + English, FieldType.LongText, new($"{text.Label.Vi} (tiếng Anh)", $"{text.Label.En} (English)")),
-        }),
-    ];
+    public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look) =>
+        !look.Shipped.Mails.TryGetValue(key, out var mail)
+            ? []
+            :
+            [
+                .. mail.Texts.SelectMany(text =>
+                    new[]
+                    {
+                        new Field(text.Id, FieldType.LongText, text.Label)
+                        {
+                            Required = true,
+                            Help = Offered(mail, text),
+                        },
+                        new Field(
+                            text.Id + English,
+                            FieldType.LongText,
+                            new($"{text.Label.Vi} (tiếng Anh)", $"{text.Label.En} (English)")
+                        ),
+                    }
+                ),
+            ];
 
     public override JsonObject Fill(string key, JsonElement now, OwnLook look)
     {
@@ -64,22 +92,37 @@ public sealed class MailKind : OwnKind
         var changed = new Dictionary<string, Text>();
         foreach (var text in mail.Texts)
         {
-            var said = new Text(OneLine(Value.At(typed, text.Id).Print()), OneLine(Value.At(typed, text.Id + English).Print()) is { Length: > 0 } english ? english : null);
-            if (Fault(mail, text, said.Vi) is { } fault) errors.Add(new(text.Id, fault));
-            if (said.English is { } other && Fault(mail, text, other) is { } wrong) errors.Add(new(text.Id + English, wrong));
-            if (said.Vi != text.Says.Vi || said.English is not null && said.English != text.Says.English) changed[text.Id] = said.English == text.Says.English ? new(said.Vi) : said;
+            var said = new Text(
+                OneLine(Value.At(typed, text.Id).Print()),
+                OneLine(Value.At(typed, text.Id + English).Print()) is { Length: > 0 } english ? english : null
+            );
+            if (Fault(mail, text, said.Vi) is { } fault)
+                errors.Add(new(text.Id, fault));
+            if (said.English is { } other && Fault(mail, text, other) is { } wrong)
+                errors.Add(new(text.Id + English, wrong));
+            if (said.Vi != text.Says.Vi || said.English is not null && said.English != text.Says.English)
+                changed[text.Id] = said.English == text.Says.English ? new(said.Vi) : said;
         }
         return errors.Count > 0 ? new(null, errors.ToImmutable()) : new(Content(changed, mail.Name), []);
     }
 
     public override Text? Fault(string key, JsonElement content, OwnLook look)
     {
-        if (!look.Shipped.Mails.TryGetValue(key, out var mail)) return new($"Không có thư “{key}”.", $"There is no mail “{key}”.");
+        if (!look.Shipped.Mails.TryGetValue(key, out var mail))
+            return new($"Không có thư “{key}”.", $"There is no mail “{key}”.");
         foreach (var own in content.EnumerateObject().Where(own => own.Value.ValueKind == JsonValueKind.Object))
         {
-            if (mail.Find(own.Name) is not { } text) return new($"Thư “{mail.Name.Vi}” không có câu “{own.Name}”.", $"The mail “{mail.Name.En}” has no text “{own.Name}”.");
+            if (mail.Find(own.Name) is not { } text)
+                return new(
+                    $"Thư “{mail.Name.Vi}” không có câu “{own.Name}”.",
+                    $"The mail “{mail.Name.En}” has no text “{own.Name}”."
+                );
             var said = MailTemplate.Words(own.Value);
-            if ((Fault(mail, text, said.Vi) ?? (said.English is { } english ? Fault(mail, text, english) : null)) is { } fault) return fault;
+            if (
+                (Fault(mail, text, said.Vi) ?? (said.English is { } english ? Fault(mail, text, english) : null)) is
+                { } fault
+            )
+                return fault;
         }
         return null;
     }
@@ -89,25 +132,46 @@ public sealed class MailKind : OwnKind
 
     private static Text? Fault(MailTemplate mail, MailText text, string words) =>
         words.Length == 0 ? new($"{text.Label.Vi}: chưa có chữ nào.", $"{text.Label.En}: nothing is written.")
-        : words.Length > Longest ? new($"{text.Label.Vi}: tối đa {Longest} ký tự.", $"{text.Label.En}: at most {Longest} characters.")
-        : words.Contains('\n', StringComparison.Ordinal) ? new($"{text.Label.Vi}: viết liền trên một dòng.", $"{text.Label.En}: write it on one line.")
-        : MailTemplate.Foreign(text, words) is { } foreign ? new($"{text.Label.Vi}: không có trường {{{foreign}}}. {Offered(mail, text).Vi}", $"{text.Label.En}: there is no field {{{foreign}}}. {Offered(mail, text).En}")
+        : words.Length > Longest
+            ? new($"{text.Label.Vi}: tối đa {Longest} ký tự.", $"{text.Label.En}: at most {Longest} characters.")
+        : words.Contains('\n', StringComparison.Ordinal)
+            ? new($"{text.Label.Vi}: viết liền trên một dòng.", $"{text.Label.En}: write it on one line.")
+        : MailTemplate.Foreign(text, words) is { } foreign
+            ? new(
+                $"{text.Label.Vi}: không có trường {{{foreign}}}. {Offered(mail, text).Vi}",
+                $"{text.Label.En}: there is no field {{{foreign}}}. {Offered(mail, text).En}"
+            )
         : null;
 
     /// <summary>What may be merged, as the form says it: "Trường dùng được: {count} số đếm được."</summary>
     private static Text Offered(MailTemplate mail, MailText text)
     {
         var fields = mail.Fields.Where(field => text.Fields.Contains(field.Id)).ToArray();
-        return fields.Length == 0 ? new("Câu này không dùng trường nào.", "It merges no fields.")
-            : new($"Trường dùng được: {string.Join(", ", fields.Select(field => $"{{{field.Id}}} {field.Name.Vi}"))}.", $"Fields: {string.Join(", ", fields.Select(field => $"{{{field.Id}}} {field.Name.En}"))}.");
+        return fields.Length == 0
+            ? new("Câu này không dùng trường nào.", "It merges no fields.")
+            : new(
+                $"Trường dùng được: {string.Join(", ", fields.Select(field => $"{{{field.Id}}} {field.Name.Vi}"))}.",
+                $"Fields: {string.Join(", ", fields.Select(field => $"{{{field.Id}}} {field.Name.En}"))}."
+            );
     }
 
-    private static string OneLine(string text) => string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    private static string OneLine(string text) =>
+        string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
-    private static string InWords(MailTemplate mail, string words, Language language) => MailTemplate.Merge(words, field => $"[{mail.Fields.FirstOrDefault(one => one.Id == field)?.Name.In(language) ?? field}]");
+    private static string InWords(MailTemplate mail, string words, Language language) =>
+        MailTemplate.Merge(words, field =>
+            $"[{mail.Fields.FirstOrDefault(one => one.Id == field)?.Name.In(language) ?? field}]"
+        );
 
-    private static Text Said(JsonElement content, MailText text) => content.ValueKind == JsonValueKind.Object && content.TryGetProperty(text.Id, out var own) && MailTemplate.Words(own) is { Vi.Length: > 0 } said
-        ? said with { English = said.English ?? text.Says.English } : text.Says;
+    private static Text Said(JsonElement content, MailText text) =>
+        content.ValueKind == JsonValueKind.Object
+        && content.TryGetProperty(text.Id, out var own)
+        && MailTemplate.Words(own) is { Vi.Length: > 0 } said
+            ? said with
+            {
+                English = said.English ?? text.Says.English,
+            }
+            : text.Says;
 
     private static JsonElement Content(Dictionary<string, Text> texts, Text name)
     {
@@ -115,7 +179,8 @@ public sealed class MailKind : OwnKind
         foreach (var (id, text) in texts)
         {
             var said = new JsonObject { ["vi"] = text.Vi };
-            if (text.English is { } english) said["en"] = english;
+            if (text.English is { } english)
+                said["en"] = english;
             content[id] = said;
         }
         return JsonSerializer.SerializeToElement(content);

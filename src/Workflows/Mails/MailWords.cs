@@ -12,20 +12,29 @@ public sealed class MailWords(MailTemplate template, JsonElement? own, Language 
     /// <summary>A text with its values put in.</summary>
     public string Say(string id, params ReadOnlySpan<(string Field, object? Value)> values)
     {
-        var text = template.Find(id) ?? throw new ArgumentException($"The mail {template.Id} has no text {id}.", nameof(id));
+        var text = template.Find(id)
+            ?? throw new ArgumentException($"The mail {template.Id} has no text {id}.", nameof(id));
         var known = new Dictionary<string, object?>();
-        foreach (var (field, value) in values) known[field] = value;
-        return MailTemplate.Merge(Written(text, known.GetValueOrDefault("count") is 1), field => Convert.ToString(known.GetValueOrDefault(field), CultureInfo.InvariantCulture) ?? "");
+        foreach (var (field, value) in values)
+            known[field] = value;
+        return MailTemplate.Merge(Written(text, known.GetValueOrDefault("count") is 1), field =>
+            Convert.ToString(known.GetValueOrDefault(field), CultureInfo.InvariantCulture) ?? ""
+        );
     }
 
     private string Written(MailText text, bool isOne)
     {
-        var changed = own is { ValueKind: JsonValueKind.Object } texts && texts.TryGetProperty(text.Id, out var found) ? MailTemplate.Words(found) : null;
+        var changed =
+            own is { ValueKind: JsonValueKind.Object } texts && texts.TryGetProperty(text.Id, out var found)
+                ? MailTemplate.Words(found)
+                : null;
         return language switch
         {
             Language.Vietnamese => changed is { Vi.Length: > 0 } vietnamese ? vietnamese.Vi : text.Says.Vi,
             // who wrote Vietnamese alone has said nothing about the English
-            Language.English => changed is { English.Length: > 0 } english ? english.En : isOne && text.One is { } one ? one : text.Says.En,
+            Language.English => changed is { English.Length: > 0 } english ? english.En
+            : isOne && text.One is { } one ? one
+            : text.Says.En,
         };
     }
 }

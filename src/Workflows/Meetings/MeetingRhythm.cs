@@ -6,7 +6,13 @@ namespace Procedures.Meetings;
 /// <param name="Period">2027-01, 2027-Q1</param>
 /// <param name="Outcome">held, not-held, no-entry …; null: it may still be entered</param>
 /// <param name="Attended">who came, of those who were expected: <paramref name="Expected"/></param>
-public sealed record PeriodMeeting(OrganisationId Cell, string Period, string? Outcome, int Attended = 0, int Expected = 0)
+public sealed record PeriodMeeting(
+    OrganisationId Cell,
+    string Period,
+    string? Outcome,
+    int Attended = 0,
+    int Expected = 0
+)
 {
     public const string Held = "held";
     public bool IsHeld => Outcome == Held;
@@ -17,8 +23,10 @@ public sealed record CellRhythm(OrganisationId Cell, ImmutableSortedDictionary<s
 {
     /// <summary>It existed, and owed a meeting, in all of the periods.</summary>
     public bool OwedAll(IReadOnlyCollection<string> periods) => periods.All(Meetings.ContainsKey);
+
     /// <summary>It met in all of them.</summary>
-    public bool MetInAll(IReadOnlyCollection<string> periods) => periods.All(period => Meetings.GetValueOrDefault(period)?.IsHeld == true);
+    public bool MetInAll(IReadOnlyCollection<string> periods) =>
+        periods.All(period => Meetings.GetValueOrDefault(period)?.IsHeld == true);
 }
 
 /// <summary>
@@ -28,15 +36,33 @@ public sealed record CellRhythm(OrganisationId Cell, ImmutableSortedDictionary<s
 /// <param name="Periods">months and quarters that are over, and can no longer be entered</param>
 public sealed record MeetingRhythm(ImmutableArray<CellRhythm> Cells, ImmutableArray<string> Periods)
 {
-    public static MeetingRhythm Of(IEnumerable<PeriodMeeting> meetings, IEnumerable<string> periods) => new(
-        [.. meetings.GroupBy(meeting => meeting.Cell).OrderBy(cell => cell.Key).Select(cell => new CellRhythm(cell.Key, cell.OrderByDescending(meeting => meeting.IsHeld).DistinctBy(meeting => meeting.Period).ToImmutableSortedDictionary(meeting => meeting.Period, meeting => meeting, StringComparer.Ordinal)))],
-        [.. periods.Order(StringComparer.Ordinal)]);
+    public static MeetingRhythm Of(IEnumerable<PeriodMeeting> meetings, IEnumerable<string> periods) =>
+        new(
+            [
+                .. meetings
+                    .GroupBy(meeting => meeting.Cell)
+                    .OrderBy(cell => cell.Key)
+                    .Select(cell => new CellRhythm(
+                        cell.Key,
+                        cell.OrderByDescending(meeting => meeting.IsHeld)
+                            .DistinctBy(meeting => meeting.Period)
+                            .ToImmutableSortedDictionary(
+                                meeting => meeting.Period,
+                                meeting => meeting,
+                                StringComparer.Ordinal
+                            )
+                    )),
+            ],
+            [.. periods.Order(StringComparer.Ordinal)]
+        );
 
     /// <summary>Cells that owed a meeting in every period; of none while no period is over.</summary>
     public IEnumerable<CellRhythm> Owing => Periods.IsEmpty ? [] : Cells.Where(cell => cell.OwedAll(Periods));
+
     /// <summary>Those of them that met in every period.</summary>
     public IEnumerable<CellRhythm> Keeping => Owing.Where(cell => cell.MetInAll(Periods));
 
     /// <summary>The meetings owed for one period.</summary>
-    public IEnumerable<PeriodMeeting> In(string period) => Cells.Select(cell => cell.Meetings.GetValueOrDefault(period)).OfType<PeriodMeeting>();
+    public IEnumerable<PeriodMeeting> In(string period) =>
+        Cells.Select(cell => cell.Meetings.GetValueOrDefault(period)).OfType<PeriodMeeting>();
 }

@@ -20,7 +20,8 @@ public static class Dated
     /// </summary>
     public static Dated<T>? RowAt<T>(this ImmutableArray<Dated<T>> rows, DateOnly on)
     {
-        Dated<T>? first = null, last = null;
+        Dated<T>? first = null,
+            last = null;
         foreach (var row in rows)
         {
             if (row.Covers(on))

@@ -18,7 +18,8 @@ public sealed record Organisation(
     ImmutableArray<Dated<string>> Flags,
     string? Area,
     DateOnly Founded,
-    DateOnly? Dissolved = null)
+    DateOnly? Dissolved = null
+)
 {
     private const string FormerKind = "kind:";
 
@@ -45,7 +46,14 @@ public sealed record Organisation(
 
     /// <summary>The organisation under the name that the register had at a moment: a paper keeps the one it was signed under.</summary>
     public Organisation Named(Instant at) =>
-        FormerNames.Where(one => at < one.Until).MinBy(one => one.Until) is { } then ? this with { Name = then.Name, NameEn = then.NameEn, Place = then.Place } : this;
+        FormerNames.Where(one => at < one.Until).MinBy(one => one.Until) is { } then
+            ? this with
+            {
+                Name = then.Name,
+                NameEn = then.NameEn,
+                Place = then.Place,
+            }
+            : this;
 
     /// <summary>From which day on it has its kind.</summary>
     internal DateOnly KindSince => FormerKinds.Select(row => row.To!.Value.AddDays(1)).Append(Founded).Max();
@@ -54,16 +62,25 @@ public sealed record Organisation(
 
     private static bool IsFormerKind(Dated<string> flag) => flag.Value.StartsWith(FormerKind, StringComparison.Ordinal);
 
-    public string? KindAt(DateOnly on) => FormerKinds.Where(row => on <= row.To).MinBy(row => row.To) is { } then ? then.Value[FormerKind.Length..] : Kind;
+    public string? KindAt(DateOnly on) =>
+        FormerKinds.Where(row => on <= row.To).MinBy(row => row.To) is { } then
+            ? then.Value[FormerKind.Length..]
+            : Kind;
 
     /// <summary>The same, of another kind from a day on. The first that is ever said of it holds for all its days.</summary>
-    public Organisation WithKind(string? kind, DateOnly from) => this with
-    {
-        Kind = kind, Flags = Kind is { } was && was != kind && KindSince is var since && since < from ? Flags.Add(new(FormerKind + was, since, from.AddDays(-1))) : Flags,
-    };
+    public Organisation WithKind(string? kind, DateOnly from) =>
+        this with
+        {
+            Kind = kind,
+            Flags =
+                Kind is { } was && was != kind && KindSince is var since && since < from
+                    ? Flags.Add(new(FormerKind + was, since, from.AddDays(-1)))
+                    : Flags,
+        };
 
     /// <summary>What is marked of it on a day.</summary>
-    public IEnumerable<string> MarksAt(DateOnly on) => Flags.Where(flag => flag.Covers(on) && !IsFormerKind(flag)).Select(flag => flag.Value);
+    public IEnumerable<string> MarksAt(DateOnly on) =>
+        Flags.Where(flag => flag.Covers(on) && !IsFormerKind(flag)).Select(flag => flag.Value);
 
     public bool HasFlag(string flag, DateOnly on) => Flags.Any(f => f.Value == flag && f.Covers(on));
 
@@ -77,7 +94,15 @@ public sealed record CommitteeTerm(DateOnly From, string Name);
 public sealed record FormerName(Instant Until, string Name, string NameEn, string? Place = null);
 
 /// <summary>A person holding a post of an organisation, from a day to a day, both included.</summary>
-public sealed record Position(int Id, PersonId Person, string Name, OrganisationId Organisation, string Role, DateOnly From, DateOnly? To = null)
+public sealed record Position(
+    int Id,
+    PersonId Person,
+    string Name,
+    OrganisationId Organisation,
+    string Role,
+    DateOnly From,
+    DateOnly? To = null
+)
 {
     /// <summary>The holder works on paper alone, without an account: the work of the post goes to others, who enter it from what he signed.</summary>
     public bool OnPaper { get; init; }
@@ -93,13 +118,26 @@ public sealed record Position(int Id, PersonId Person, string Name, Organisation
 
 /// <summary>A person is away from the first to the last day, both included; the substitute, when named, gets the work of every post the person holds.</summary>
 /// <param name="SubstituteName">of a substitute who may hold no post himself</param>
-public sealed record Absence(PersonId Person, DateOnly From, DateOnly To, PersonId? Substitute = null, string? SubstituteName = null)
+public sealed record Absence(
+    PersonId Person,
+    DateOnly From,
+    DateOnly To,
+    PersonId? Substitute = null,
+    string? SubstituteName = null
+)
 {
     public bool Covers(DateOnly on) => From <= on && on <= To;
 }
 
 /// <summary>A member of a committee's body (<see cref="Bodies"/>): the base of that body's votes. A cell's meeting is not listed here, it is the register's roll.</summary>
-public sealed record BodyMember(OrganisationId Organisation, string Body, PersonId Person, string Name, DateOnly From, DateOnly? To = null)
+public sealed record BodyMember(
+    OrganisationId Organisation,
+    string Body,
+    PersonId Person,
+    string Name,
+    DateOnly From,
+    DateOnly? To = null
+)
 {
     /// <summary>Whether somebody sits there on that day or will later.</summary>
     public bool IsOpenAt(DateOnly day) => To is not { } end || end >= day && end >= From;
@@ -114,12 +152,20 @@ public sealed record BodyMember(OrganisationId Organisation, string Body, Person
 /// <param name="Role">The post through which the person gets it (a substitute gets it through the post of the absent one).</param>
 /// <param name="How"><see cref="AsHolder"/>, <see cref="AsSubstitute"/>, <see cref="AsDeputy"/>, <see cref="OnBehalf"/> or <see cref="Colleague"/>.</param>
 /// <param name="For">The person in whose place it is, when there is one: absent, or concerned by the case.</param>
-public sealed record Holder(PersonId Person, string Name, string Role, OrganisationId Organisation, string How, PersonId? For = null)
+public sealed record Holder(
+    PersonId Person,
+    string Name,
+    string Role,
+    OrganisationId Organisation,
+    string How,
+    PersonId? For = null
+)
 {
     public const string AsHolder = "holder";
     public const string AsSubstitute = "substitute";
     public const string AsDeputy = "deputy";
     public const string OnBehalf = "on-behalf";
+
     /// <summary>Lent to him, or given to him by name.</summary>
     public const string Colleague = "colleague";
 }

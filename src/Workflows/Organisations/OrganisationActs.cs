@@ -9,12 +9,25 @@ namespace Procedures.Organisations;
 /// <param name="Members">how many members belong to the organisation itself on the day after the act</param>
 /// <param name="People">how many others stand on its lists: sympathisers, applicants</param>
 /// <param name="OpenCases">how many cases are open in the organisation itself</param>
-public sealed record OrganisationFacts(OrganisationDirectory Directory, DateOnly Today, Instant Now, int Members = 0, int People = 0, int OpenCases = 0);
+public sealed record OrganisationFacts(
+    OrganisationDirectory Directory,
+    DateOnly Today,
+    Instant Now,
+    int Members = 0,
+    int People = 0,
+    int OpenCases = 0
+);
 
 /// <summary>What an act on an organisation does: the refusal, or the organisations and posts as they are then.</summary>
 /// <param name="PeopleGoTo">the cell to which everybody on the lists of the organisation goes</param>
 /// <param name="Detail">what changes, old → new</param>
-public sealed record OrganisationDecision(Refusal? Refusal, ImmutableArray<Organisation> Organisations, ImmutableArray<Position> Posts, OrganisationId? PeopleGoTo, Text Detail)
+public sealed record OrganisationDecision(
+    Refusal? Refusal,
+    ImmutableArray<Organisation> Organisations,
+    ImmutableArray<Position> Posts,
+    OrganisationId? PeopleGoTo,
+    Text Detail
+)
 {
     internal static OrganisationDecision No(Refusal refusal) => new(refusal, [], [], null, new(""));
 }
@@ -24,10 +37,16 @@ public static partial class OrganisationActs
 {
     public static OrganisationDecision Decide(OrganisationAct act, OrganisationFacts facts)
     {
-        if (act is FoundOrganisation found) return Found(found, facts);
-        if (facts.Directory.Find(act.Organisation) is not { } one) return No("not-found", "Không tìm thấy tổ chức này.", "There is no such organisation.");
+        if (act is FoundOrganisation found)
+            return Found(found, facts);
+        if (facts.Directory.Find(act.Organisation) is not { } one)
+            return No("not-found", "Không tìm thấy tổ chức này.", "There is no such organisation.");
         if (one.Dissolved is { } ended && ended < facts.Today && act is not EditOrganisation { From: null })
-            return No("ended", $"{one.Name} đã kết thúc hoạt động ngày {Written(ended)}.", $"{one.NameEn} ended on {Written(ended)}.");
+            return No(
+                "ended",
+                $"{one.Name} đã kết thúc hoạt động ngày {Written(ended)}.",
+                $"{one.NameEn} ended on {Written(ended)}."
+            );
         return act switch
         {
             EditOrganisation edit => Edit(edit, one, facts),
@@ -41,173 +60,416 @@ public static partial class OrganisationActs
     public static string NextCode(OrganisationDirectory directory, OrganisationId parent, string type, DateOnly on)
     {
         var above = directory.Get(parent).Code;
-        var neighbours = directory.ChildrenAt(parent, on).Select(directory.Get).Where(one => one.Code.StartsWith(above + ".", StringComparison.Ordinal)).ToArray();
+        var neighbours = directory
+            .ChildrenAt(parent, on)
+            .Select(directory.Get)
+            .Where(one => one.Code.StartsWith(above + ".", StringComparison.Ordinal))
+            .ToArray();
         var like = neighbours.LastOrDefault(one => one.Types.RowAt(on)?.Value == type) ?? neighbours.LastOrDefault();
-        var stem = like?.Code[..like.Code.LastIndexOf('.')] ?? (type == OrganisationTypes.Cell && above.Count(letter => letter == '.') == 2 ? above + ".000" : above);
+        var stem = like?.Code[..like.Code.LastIndexOf('.')]
+            ?? (type == OrganisationTypes.Cell && above.Count(letter => letter == '.') == 2 ? above + ".000" : above);
         var taken = directory.All.Select(one => one.Code).ToHashSet(StringComparer.Ordinal);
         for (var number = 1; ; number++)
-            if (string.Create(CultureInfo.InvariantCulture, $"{stem}.{number:000}") is var code && !taken.Contains(code)) return code;
+            if (
+                string.Create(CultureInfo.InvariantCulture, $"{stem}.{number:000}") is var code
+                && !taken.Contains(code)
+            )
+                return code;
     }
 
     private static OrganisationDecision Found(FoundOrganisation found, OrganisationFacts facts)
     {
         var errors = new Dictionary<string, Text>();
         var profile = Tidied(found.Profile);
-        if (facts.Directory.Find(found.Parent) is not { } parent || !parent.Exists(facts.Today)) errors.Add("parent", new("Đề nghị chọn tổ chức cấp trên.", "Choose the organisation above."));
-        else if (OrganisationTypes.IsCell(facts.Directory.TypeAt(parent.Id, facts.Today))) errors.Add("parent", NothingBelow);
-        else if (profile.Code.Length == 0 && OrganisationTypes.IsKnown(profile.Type)) profile = profile with { Code = NextCode(facts.Directory, found.Parent, profile.Type, facts.Today) };
+        if (facts.Directory.Find(found.Parent) is not { } parent || !parent.Exists(facts.Today))
+            errors.Add("parent", new("Đề nghị chọn tổ chức cấp trên.", "Choose the organisation above."));
+        else if (OrganisationTypes.IsCell(facts.Directory.TypeAt(parent.Id, facts.Today)))
+            errors.Add("parent", NothingBelow);
+        else if (profile.Code.Length == 0 && OrganisationTypes.IsKnown(profile.Type))
+            profile = profile with { Code = NextCode(facts.Directory, found.Parent, profile.Type, facts.Today) };
         Check(profile, default, facts, errors);
-        if (found.From > facts.Today) errors.Add("from", MemberActs.NotYet("from", found.From).Sentence);
-        if (errors.Count > 0) return No(errors);
-        var made = Apply(profile, new Organisation(new OrganisationId(facts.Directory.All.Max(one => one.Id.Value) + 1), profile.Code, profile.Name, profile.NameEn, Dated.Since<OrganisationId?>(found.Parent, found.From),
-            Dated.Since(profile.Type, found.From), [.. OrganisationProfile.Split(profile.Flags).Select(flag => new Dated<string>(flag, found.From))], profile.Area, found.From));
-        return new(null, [made], [], null, new($"{OrganisationTypes.NameOf(profile.Type)}, {facts.Directory.NameOf(found.Parent)}", $"{OrganisationTypes.NameOf(profile.Type, true)}, {facts.Directory.NameOf(found.Parent, true)}"));
+        if (found.From > facts.Today)
+            errors.Add("from", MemberActs.NotYet("from", found.From).Sentence);
+        if (errors.Count > 0)
+            return No(errors);
+        var made = Apply(
+            profile,
+            new Organisation(
+                new OrganisationId(facts.Directory.All.Max(one => one.Id.Value) + 1),
+                profile.Code,
+                profile.Name,
+                profile.NameEn,
+                Dated.Since<OrganisationId?>(found.Parent, found.From),
+                Dated.Since(profile.Type, found.From),
+                [.. OrganisationProfile.Split(profile.Flags).Select(flag => new Dated<string>(flag, found.From))],
+                profile.Area,
+                found.From
+            )
+        );
+        return new(
+            null,
+            [made],
+            [],
+            null,
+            new(
+                $"{OrganisationTypes.NameOf(profile.Type)}, {facts.Directory.NameOf(found.Parent)}",
+                $"{OrganisationTypes.NameOf(profile.Type, true)}, {facts.Directory.NameOf(found.Parent, true)}"
+            )
+        );
     }
 
     private static OrganisationDecision Edit(EditOrganisation edit, Organisation one, OrganisationFacts facts)
     {
         var wanted = Tidied(edit.Wanted);
         var fields = OrganisationField.Differing(edit.Seen, wanted);
-        if (fields.IsEmpty) return OrganisationDecision.No(MemberActs.Unchanged);
+        if (fields.IsEmpty)
+            return OrganisationDecision.No(MemberActs.Unchanged);
         var current = OrganisationProfile.Of(one, facts.Today);
         if (fields.FirstOrDefault(field => !Equals(field.Read(current), field.Read(edit.Seen))) is { } moved)
-            return No("changed-meanwhile", $"{moved.Name.Vi} đã được người khác sửa thành “{moved.Print(current).Vi}”. Đề nghị xem lại.", $"{moved.Name.En} was changed to “{moved.Print(current).En}” by somebody else. Look at it again.");
+            return No(
+                "changed-meanwhile",
+                $"{moved.Name.Vi} đã được người khác sửa thành “{moved.Print(current).Vi}”. Đề nghị xem lại.",
+                $"{moved.Name.En} was changed to “{moved.Print(current).En}” by somebody else. Look at it again."
+            );
         var errors = new Dictionary<string, Text>();
         Check(wanted, one.Id, facts, errors);
-        if (edit.From is null && string.IsNullOrWhiteSpace(edit.Reason)) errors.Add("reason", Refusal.ReasonMissing.Sentence);
-        if (edit.From > facts.Today) errors.Add("from", MemberActs.NotYet("from", edit.From.Value).Sentence);
-        if (edit.From < one.Founded) errors.TryAdd("from", new($"{one.Name} thành lập ngày {Written(one.Founded)}.", $"{one.NameEn} was founded on {Written(one.Founded)}."));
+        if (edit.From is null && string.IsNullOrWhiteSpace(edit.Reason))
+            errors.Add("reason", Refusal.ReasonMissing.Sentence);
+        if (edit.From > facts.Today)
+            errors.Add("from", MemberActs.NotYet("from", edit.From.Value).Sentence);
+        if (edit.From < one.Founded)
+            errors.TryAdd(
+                "from",
+                new(
+                    $"{one.Name} thành lập ngày {Written(one.Founded)}.",
+                    $"{one.NameEn} was founded on {Written(one.Founded)}."
+                )
+            );
         var (types, flags) = (one.Types, one.Flags);
         if (fields.Any(field => field.Id == "type"))
         {
-            if (one.Id == facts.Directory.Root) errors.TryAdd("type", new("Đảng bộ tỉnh không đổi loại được.", "The province stays the province."));
-            else if (OrganisationTypes.IsCell(wanted.Type) && facts.Directory.ChildrenAt(one.Id, facts.Today).Any()) errors.TryAdd("type", NothingBelow);
-            else if (!OrganisationTypes.IsCell(wanted.Type) && facts.Members > 0) errors.TryAdd("type", Homeless(facts.Members));
+            if (one.Id == facts.Directory.Root)
+                errors.TryAdd("type", new("Đảng bộ tỉnh không đổi loại được.", "The province stays the province."));
+            else if (OrganisationTypes.IsCell(wanted.Type) && facts.Directory.ChildrenAt(one.Id, facts.Today).Any())
+                errors.TryAdd("type", NothingBelow);
+            else if (!OrganisationTypes.IsCell(wanted.Type) && facts.Members > 0)
+                errors.TryAdd("type", Homeless(facts.Members));
             types = Put(one.Types, wanted.Type, edit.From, facts.Today, errors);
         }
-        if (fields.Any(field => field.Id == "flags")) flags = Flags(one.Flags, OrganisationProfile.Split(wanted.Flags), edit.From, one.Founded);
+        if (fields.Any(field => field.Id == "flags"))
+            flags = Flags(one.Flags, OrganisationProfile.Split(wanted.Flags), edit.From, one.Founded);
         if (edit.From is { } day && fields.Any(field => field.Id == "kind"))
         {
-            if (day < one.KindSince) errors.TryAdd("from", ChangedSince(one.KindSince));
+            if (day < one.KindSince)
+                errors.TryAdd("from", ChangedSince(one.KindSince));
             flags = (one with { Flags = flags }).WithKind(wanted.Kind, day).Flags;
         }
-        if (errors.Count > 0) return No(errors);
-        var after = Apply(fields.Aggregate(current, (so, field) => field.Take(so, wanted)), one) with { Types = types, Flags = flags };
+        if (errors.Count > 0)
+            return No(errors);
+        var after = Apply(fields.Aggregate(current, (so, field) => field.Take(so, wanted)), one) with
+        {
+            Types = types,
+            Flags = flags,
+        };
         // papers that are signed keep the name under which they were
-        if (after.Name != one.Name || after.NameEn != one.NameEn || after.Place != one.Place) after = after with { FormerNames = one.FormerNames.Add(new(facts.Now, one.Name, one.NameEn, one.Place)) };
+        if (after.Name != one.Name || after.NameEn != one.NameEn || after.Place != one.Place)
+            after = after with { FormerNames = one.FormerNames.Add(new(facts.Now, one.Name, one.NameEn, one.Place)) };
         return new(null, [after], [], null, Changes.Join(fields.Select(field => field.Change(edit.Seen, wanted))));
     }
 
     private static OrganisationDecision Move(MoveOrganisation move, Organisation one, OrganisationFacts facts)
     {
         var (directory, errors) = (facts.Directory, new Dictionary<string, Text>());
-        if (one.Id == directory.Root) return No("root", "Đảng bộ tỉnh không trực thuộc tổ chức nào.", "Nothing stands above the province.");
-        if (directory.Find(move.Parent) is not { } parent || !parent.Exists(facts.Today)) errors.Add("parent", new("Đề nghị chọn tổ chức cấp trên mới.", "Choose the new organisation above."));
-        else if (directory.IsWithin(parent.Id, one.Id, move.From)) errors.Add("parent", new($"{parent.Name} nằm trong chính {one.Name}.", $"{parent.NameEn} lies within {one.NameEn} itself."));
-        else if (OrganisationTypes.IsCell(directory.TypeAt(parent.Id, move.From))) errors.Add("parent", NothingBelow);
-        else if (directory.ParentAt(one.Id, move.From) == parent.Id) errors.Add("parent", new($"{one.Name} đang trực thuộc {parent.Name}.", $"{one.NameEn} hangs below {parent.NameEn} already."));
-        if (move.From > facts.Today) errors.TryAdd("from", MemberActs.NotYet("from", move.From).Sentence);
+        if (one.Id == directory.Root)
+            return No("root", "Đảng bộ tỉnh không trực thuộc tổ chức nào.", "Nothing stands above the province.");
+        if (directory.Find(move.Parent) is not { } parent || !parent.Exists(facts.Today))
+            errors.Add("parent", new("Đề nghị chọn tổ chức cấp trên mới.", "Choose the new organisation above."));
+        else if (directory.IsWithin(parent.Id, one.Id, move.From))
+            errors.Add(
+                "parent",
+                new($"{parent.Name} nằm trong chính {one.Name}.", $"{parent.NameEn} lies within {one.NameEn} itself.")
+            );
+        else if (OrganisationTypes.IsCell(directory.TypeAt(parent.Id, move.From)))
+            errors.Add("parent", NothingBelow);
+        else if (directory.ParentAt(one.Id, move.From) == parent.Id)
+            errors.Add(
+                "parent",
+                new($"{one.Name} đang trực thuộc {parent.Name}.", $"{one.NameEn} hangs below {parent.NameEn} already.")
+            );
+        if (move.From > facts.Today)
+            errors.TryAdd("from", MemberActs.NotYet("from", move.From).Sentence);
         var parents = errors.Count > 0 ? one.Parents : Put(one.Parents, move.Parent, move.From, facts.Today, errors);
-        return errors.Count > 0 ? No(errors) : new(null, [one with { Parents = parents }], [], null, Changes.Say(new("Trực thuộc", "Below"),
-            new(directory.NameOf(directory.ParentAt(one.Id, facts.Today)!.Value), directory.NameOf(directory.ParentAt(one.Id, facts.Today)!.Value, true)), new(directory.NameOf(move.Parent), directory.NameOf(move.Parent, true))));
+        return errors.Count > 0
+            ? No(errors)
+            : new(
+                null,
+                [one with { Parents = parents }],
+                [],
+                null,
+                Changes.Say(
+                    new("Trực thuộc", "Below"),
+                    new(
+                        directory.NameOf(directory.ParentAt(one.Id, facts.Today)!.Value),
+                        directory.NameOf(directory.ParentAt(one.Id, facts.Today)!.Value, true)
+                    ),
+                    new(directory.NameOf(move.Parent), directory.NameOf(move.Parent, true))
+                )
+            );
     }
 
     private static OrganisationDecision End(EndOrganisation end, Organisation one, OrganisationFacts facts)
     {
         var (directory, errors, from) = (facts.Directory, new Dictionary<string, Text>(), end.LastDay.AddDays(1));
-        if (one.Id == directory.Root) return No("root", "Đảng bộ tỉnh không giải thể ở đây được.", "The province cannot be dissolved here.");
-        if (from > facts.Today.AddDays(1)) errors.Add("lastDay", MemberActs.NotYet("lastDay", end.LastDay).Sentence);
-        if (end.LastDay < one.Founded) errors.TryAdd("lastDay", new($"{one.Name} thành lập ngày {Written(one.Founded)}.", $"{one.NameEn} was founded on {Written(one.Founded)}."));
+        if (one.Id == directory.Root)
+            return No("root", "Đảng bộ tỉnh không giải thể ở đây được.", "The province cannot be dissolved here.");
+        if (from > facts.Today.AddDays(1))
+            errors.Add("lastDay", MemberActs.NotYet("lastDay", end.LastDay).Sentence);
+        if (end.LastDay < one.Founded)
+            errors.TryAdd(
+                "lastDay",
+                new(
+                    $"{one.Name} thành lập ngày {Written(one.Founded)}.",
+                    $"{one.NameEn} was founded on {Written(one.Founded)}."
+                )
+            );
         ImmutableArray<OrganisationId> below = [.. directory.ChildrenAt(one.Id, facts.Today)];
         var isCell = OrganisationTypes.IsCell(directory.TypeAt(one.Id, facts.Today));
         Organisation? into = null;
         if (end.Into is { } id)
         {
             into = directory.Find(id);
-            if (into is null || !into.Exists(facts.Today)) errors.Add("into", new("Đề nghị chọn tổ chức nhận.", "Choose the organisation that goes on."));
-            else if (directory.IsWithin(into.Id, one.Id, facts.Today)) errors.Add("into", new($"{into.Name} nằm trong chính {one.Name}.", $"{into.NameEn} lies within {one.NameEn} itself."));
+            if (into is null || !into.Exists(facts.Today))
+                errors.Add("into", new("Đề nghị chọn tổ chức nhận.", "Choose the organisation that goes on."));
+            else if (directory.IsWithin(into.Id, one.Id, facts.Today))
+                errors.Add(
+                    "into",
+                    new($"{into.Name} nằm trong chính {one.Name}.", $"{into.NameEn} lies within {one.NameEn} itself.")
+                );
             else if (isCell != OrganisationTypes.IsCell(directory.TypeAt(into.Id, facts.Today)))
-                errors.Add("into", isCell ? new("Chi bộ chỉ sáp nhập được vào một chi bộ.", "A cell can only be merged into a cell.") : NothingBelow);
+                errors.Add(
+                    "into",
+                    isCell
+                        ? new("Chi bộ chỉ sáp nhập được vào một chi bộ.", "A cell can only be merged into a cell.")
+                        : NothingBelow
+                );
         }
-        else if (facts.Members > 0) errors.TryAdd("members", Homeless(facts.Members));
+        else if (facts.Members > 0)
+            errors.TryAdd("members", Homeless(facts.Members));
         else if (facts.OpenCases + facts.People > 0)
-            errors.TryAdd("into", new($"Còn {facts.OpenCases} hồ sơ đang mở và {facts.People} quần chúng trong danh sách; đề nghị chọn chi bộ nhận.", $"{facts.OpenCases} cases are open and {facts.People} people are on its lists; choose the cell that takes them."));
-        else if (below.Length > 0) errors.TryAdd("into", new($"Còn {below.Length} tổ chức trực thuộc chưa có cấp trên mới.", $"{below.Length} organisations below it have nothing above them."));
-        if (errors.Count > 0) return No(errors);
+            errors.TryAdd(
+                "into",
+                new(
+                    $"Còn {facts.OpenCases} hồ sơ đang mở và {facts.People} quần chúng trong danh sách; đề nghị chọn chi bộ nhận.",
+                    $"{facts.OpenCases} cases are open and {facts.People} people are on its lists; choose the cell that takes them."
+                )
+            );
+        else if (below.Length > 0)
+            errors.TryAdd(
+                "into",
+                new(
+                    $"Còn {below.Length} tổ chức trực thuộc chưa có cấp trên mới.",
+                    $"{below.Length} organisations below it have nothing above them."
+                )
+            );
+        if (errors.Count > 0)
+            return No(errors);
 
         var organisations = ImmutableArray.CreateBuilder<Organisation>();
         organisations.Add(one with { Dissolved = end.LastDay, Successor = into?.Id });
-        foreach (var child in below.Select(directory.Get)) organisations.Add(child with { Parents = Put(child.Parents, into!.Id, from, facts.Today, errors) });
-        if (errors.Count > 0) return No(errors);
+        foreach (var child in below.Select(directory.Get))
+            organisations.Add(child with { Parents = Put(child.Parents, into!.Id, from, facts.Today, errors) });
+        if (errors.Count > 0)
+            return No(errors);
         var posts = ImmutableArray.CreateBuilder<Position>();
         var next = directory.AllPosts.Select(post => post.Id).DefaultIfEmpty().Max();
-        foreach (var post in directory.AllPosts.Where(post => post.Organisation == one.Id && post.IsOpenAt(from)).OrderBy(post => post.Id))
+        foreach (
+            var post in directory
+                .AllPosts.Where(post => post.Organisation == one.Id && post.IsOpenAt(from))
+                .OrderBy(post => post.Id)
+        )
         {
             posts.Add(post.EndedBefore(from));
-            if (into is not null && !end.Keep.IsDefaultOrEmpty && end.Keep.Contains(post.Id) && directory.Roles.At(directory.TypeAt(into.Id, facts.Today)).Contains(post.Role))
-                posts.Add(post with { Id = ++next, Organisation = into.Id, From = from > post.From ? from : post.From });
+            if (
+                into is not null
+                && !end.Keep.IsDefaultOrEmpty
+                && end.Keep.Contains(post.Id)
+                && directory.Roles.At(directory.TypeAt(into.Id, facts.Today)).Contains(post.Role)
+            )
+                posts.Add(
+                    post with
+                    {
+                        Id = ++next,
+                        Organisation = into.Id,
+                        From = from > post.From ? from : post.From,
+                    }
+                );
         }
-        return new(null, organisations.ToImmutable(), posts.ToImmutable(), isCell ? into?.Id : null,
-            into is null ? new($"Ngày cuối {Written(end.LastDay)}", $"Last day {Written(end.LastDay)}") : new($"Vào {into.Name}, ngày cuối {Written(end.LastDay)}", $"Into {into.NameEn}, last day {Written(end.LastDay)}"));
+        return new(
+            null,
+            organisations.ToImmutable(),
+            posts.ToImmutable(),
+            isCell ? into?.Id : null,
+            into is null
+                ? new($"Ngày cuối {Written(end.LastDay)}", $"Last day {Written(end.LastDay)}")
+                : new(
+                    $"Vào {into.Name}, ngày cuối {Written(end.LastDay)}",
+                    $"Into {into.NameEn}, last day {Written(end.LastDay)}"
+                )
+        );
     }
 
     private static OrganisationProfile Tidied(OrganisationProfile typed)
     {
         string? Or(string? text) => MemberActs.Tidy(text) is { Length: > 0 } word ? word : null;
         var name = MemberActs.Tidy(typed.Name);
-        return typed with { Name = name, NameEn = Or(typed.NameEn) ?? name, Code = Dotted(typed.Code), Place = Or(typed.Place), Symbol = Or(typed.Symbol), Kind = Or(typed.Kind), Area = Or(typed.Area) };
+        return typed with
+        {
+            Name = name,
+            NameEn = Or(typed.NameEn) ?? name,
+            Code = Dotted(typed.Code),
+            Place = Or(typed.Place),
+            Symbol = Or(typed.Symbol),
+            Kind = Or(typed.Kind),
+            Area = Or(typed.Area),
+        };
     }
 
     /// <summary>Codes are typed with or without dots: 2, 3, 3, 3, 3 figures.</summary>
     private static string Dotted(string? code)
     {
         var bare = string.Concat((code ?? "").Where(letter => !char.IsWhiteSpace(letter)));
-        return bare.Length is 5 or 8 or 11 or 14 && bare.All(char.IsAsciiDigit) ? bare[..2] + string.Concat(bare[2..].Chunk(3).Select(part => "." + new string(part))) : bare;
+        return bare.Length is 5 or 8 or 11 or 14 && bare.All(char.IsAsciiDigit)
+            ? bare[..2] + string.Concat(bare[2..].Chunk(3).Select(part => "." + new string(part)))
+            : bare;
     }
 
-    private static void Check(OrganisationProfile profile, OrganisationId own, OrganisationFacts facts, Dictionary<string, Text> errors)
+    private static void Check(
+        OrganisationProfile profile,
+        OrganisationId own,
+        OrganisationFacts facts,
+        Dictionary<string, Text> errors
+    )
     {
-        if (profile.Name.Length is 0 or > 300) errors.TryAdd("name", profile.Name.Length == 0 ? new("Đề nghị nhập tên tổ chức.", "Give the name.") : new("Tên quá dài.", "The name is too long."));
-        if (!OrganisationTypes.IsKnown(profile.Type) || profile.Type == OrganisationTypes.Province && own != facts.Directory.Root) errors.TryAdd("type", new("Đề nghị chọn loại tổ chức.", "Choose the type."));
-        if (profile.Kind is { } kind && !OrganisationKinds.IsKnown(kind)) errors.TryAdd("kind", new("Đề nghị chọn loại hình trong danh sách.", "Choose the kind from the list."));
-        if (profile.Area is { } area && !OrganisationAreas.IsKnown(area)) errors.TryAdd("area", new("Đề nghị chọn khu vực trong danh sách.", "Choose the area from the list."));
-        if (!CodeForm().IsMatch(profile.Code)) errors.TryAdd("code", new("Mã gồm chữ số, chữ cái và dấu chấm, ví dụ 52.201.001.", "A code has figures, letters and dots, e.g. 52.201.001."));
-        else if (facts.Directory.All.FirstOrDefault(one => one.Id != own && one.Code == profile.Code) is { } other) errors.TryAdd("code", new($"Mã {profile.Code} đã dùng cho {other.Name}.", $"{other.NameEn} has the code {profile.Code}."));
+        if (profile.Name.Length is 0 or > 300)
+            errors.TryAdd(
+                "name",
+                profile.Name.Length == 0
+                    ? new("Đề nghị nhập tên tổ chức.", "Give the name.")
+                    : new("Tên quá dài.", "The name is too long.")
+            );
+        if (
+            !OrganisationTypes.IsKnown(profile.Type)
+            || profile.Type == OrganisationTypes.Province && own != facts.Directory.Root
+        )
+            errors.TryAdd("type", new("Đề nghị chọn loại tổ chức.", "Choose the type."));
+        if (profile.Kind is { } kind && !OrganisationKinds.IsKnown(kind))
+            errors.TryAdd("kind", new("Đề nghị chọn loại hình trong danh sách.", "Choose the kind from the list."));
+        if (profile.Area is { } area && !OrganisationAreas.IsKnown(area))
+            errors.TryAdd("area", new("Đề nghị chọn khu vực trong danh sách.", "Choose the area from the list."));
+        if (!CodeForm().IsMatch(profile.Code))
+            errors.TryAdd(
+                "code",
+                new(
+                    "Mã gồm chữ số, chữ cái và dấu chấm, ví dụ 52.201.001.",
+                    "A code has figures, letters and dots, e.g. 52.201.001."
+                )
+            );
+        else if (facts.Directory.All.FirstOrDefault(one => one.Id != own && one.Code == profile.Code) is { } other)
+            errors.TryAdd(
+                "code",
+                new($"Mã {profile.Code} đã dùng cho {other.Name}.", $"{other.NameEn} has the code {profile.Code}.")
+            );
     }
 
-    private static Organisation Apply(OrganisationProfile profile, Organisation one) => one with
-    {
-        Name = profile.Name, NameEn = profile.NameEn, Code = profile.Code, Kind = profile.Kind, Area = profile.Area, Place = profile.Place, Symbol = profile.Symbol, Term = profile.Term,
-        ProvisionalCode = one.ProvisionalCode && one.Code == profile.Code,
-    };
+    private static Organisation Apply(OrganisationProfile profile, Organisation one) =>
+        one with
+        {
+            Name = profile.Name,
+            NameEn = profile.NameEn,
+            Code = profile.Code,
+            Kind = profile.Kind,
+            Area = profile.Area,
+            Place = profile.Place,
+            Symbol = profile.Symbol,
+            Term = profile.Term,
+            ProvisionalCode = one.ProvisionalCode && one.Code == profile.Code,
+        };
 
     /// <summary>A dated value becomes another from a day on; without a day the row of today was wrong.</summary>
-    private static ImmutableArray<Dated<T>> Put<T>(ImmutableArray<Dated<T>> rows, T value, DateOnly? from, DateOnly today, Dictionary<string, Text> errors)
+    private static ImmutableArray<Dated<T>> Put<T>(
+        ImmutableArray<Dated<T>> rows,
+        T value,
+        DateOnly? from,
+        DateOnly today,
+        Dictionary<string, Text> errors
+    )
     {
-        if (from is not { } day) return rows.RowAt(today) is { } wrong ? rows.Replace(wrong, wrong with { Value = value }) : rows;
+        if (from is not { } day)
+            return rows.RowAt(today) is { } wrong ? rows.Replace(wrong, wrong with { Value = value }) : rows;
         if (rows.Any(row => row.From > day))
         {
             var later = rows.Max(row => row.From);
             errors.TryAdd("from", ChangedSince(later));
             return rows;
         }
-        return [.. rows.Where(row => row.From != day).Select(row => row.Covers(day) ? row with { To = day.AddDays(-1) } : row), new(value, day)];
+        return
+        [
+            .. rows.Where(row => row.From != day)
+                .Select(row => row.Covers(day) ? row with { To = day.AddDays(-1) } : row),
+            new(value, day),
+        ];
     }
 
-    private static ImmutableArray<Dated<string>> Flags(ImmutableArray<Dated<string>> rows, ImmutableArray<string> wanted, DateOnly? from, DateOnly founded) =>
-    [
-        // a mark that was never right ends before it began
-        .. rows.Select(row => row.To is null && !wanted.Contains(row.Value) ? row with { To = (from is { } day && day > row.From ? day : row.From).AddDays(-1) } : row),
-        .. wanted.Where(flag => !rows.Any(row => row.Value == flag && row.To is null)).Select(flag => new Dated<string>(flag, from ?? founded)),
-    ];
+    private static ImmutableArray<Dated<string>> Flags(
+        ImmutableArray<Dated<string>> rows,
+        ImmutableArray<string> wanted,
+        DateOnly? from,
+        DateOnly founded
+    ) =>
+        [
+            // a mark that was never right ends before it began
+            .. rows.Select(row =>
+                row.To is null && !wanted.Contains(row.Value)
+                    ? row with
+                    {
+                        To = (from is { } day && day > row.From ? day : row.From).AddDays(-1),
+                    }
+                    : row
+            ),
+            .. wanted
+                .Where(flag => !rows.Any(row => row.Value == flag && row.To is null))
+                .Select(flag => new Dated<string>(flag, from ?? founded)),
+        ];
 
-    private static Text ChangedSince(DateOnly day) => new($"Đã ghi một thay đổi từ {Written(day)}; đề nghị chọn ngày từ đó trở đi.", $"A change from {Written(day)} on is noted; choose that day or a later one.");
-    private static readonly Text NothingBelow = new("Chi bộ không có tổ chức trực thuộc.", "A cell has nothing below it.");
-    private static Text Homeless(int members) => new($"Còn {members} đảng viên chưa có nơi sinh hoạt mới.", $"{members} members have no new place.");
+    private static Text ChangedSince(DateOnly day) =>
+        new(
+            $"Đã ghi một thay đổi từ {Written(day)}; đề nghị chọn ngày từ đó trở đi.",
+            $"A change from {Written(day)} on is noted; choose that day or a later one."
+        );
+
+    private static readonly Text NothingBelow = new(
+        "Chi bộ không có tổ chức trực thuộc.",
+        "A cell has nothing below it."
+    );
+
+    private static Text Homeless(int members) =>
+        new($"Còn {members} đảng viên chưa có nơi sinh hoạt mới.", $"{members} members have no new place.");
+
     private static string Written(DateOnly day) => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
-    private static OrganisationDecision No(string code, string vi, string en) => OrganisationDecision.No(new(code, vi, en));
+
+    private static OrganisationDecision No(string code, string vi, string en) =>
+        OrganisationDecision.No(new(code, vi, en));
+
     private static OrganisationDecision No(Dictionary<string, Text> errors) =>
-        OrganisationDecision.No(Refusal.Invalid(errors.ToImmutableSortedDictionary(error => error.Key, error => ImmutableArray.Create(error.Value), StringComparer.Ordinal)));
+        OrganisationDecision.No(
+            Refusal.Invalid(
+                errors.ToImmutableSortedDictionary(
+                    error => error.Key,
+                    error => ImmutableArray.Create(error.Value),
+                    StringComparer.Ordinal
+                )
+            )
+        );
 
     [GeneratedRegex(@"^[\p{L}0-9][\p{L}0-9.\-]{0,39}$")]
     private static partial Regex CodeForm();

@@ -8,20 +8,44 @@ public sealed partial class OrganisationDirectory
     /// As <see cref="Holders"/>, for work that only a circle may know: nobody enters it on behalf of others. Where neither the holders of the post, their substitutes nor the
     /// role's chain at the organisation can act, the same post at the next organisation above does. Where everybody is away it waits with the nearest who may know of it.
     /// </summary>
-    public ImmutableArray<Holder> HoldersWithin(string role, OrganisationId organisation, DateOnly on, IReadOnlySet<PersonId> excluding)
+    public ImmutableArray<Holder> HoldersWithin(
+        string role,
+        OrganisationId organisation,
+        DateOnly on,
+        IReadOnlySet<PersonId> excluding
+    )
     {
         (OrganisationId Place, string Role)[] chain =
         [
             .. Roles.ChainOf(role).Prepend(role).Select(next => (organisation, next)),
-            .. AncestorsAt(organisation, on).SelectMany(place => Roles.ChainOf(Roles.Above(role)).Prepend(Roles.Above(role)).Select(next => (place, next))),
+            .. AncestorsAt(organisation, on)
+                .SelectMany(place =>
+                    Roles.ChainOf(Roles.Above(role)).Prepend(Roles.Above(role)).Select(next => (place, next))
+                ),
         ];
         PersonId? missing = null;
         foreach (var (place, next) in chain)
         {
             var found = At(role, next, place, on, excluding, out var away);
             missing ??= away;
-            if (!found.IsEmpty) return missing is null || next == role ? found : [.. found.Select(holder => holder with { For = missing })];
+            if (!found.IsEmpty)
+                return missing is null || next == role
+                    ? found
+                    : [.. found.Select(holder => holder with { For = missing })];
         }
-        return [.. chain.SelectMany(one => PostAt(one.Place, one.Role, on)).Where(post => !post.OnPaper && !excluding.Contains(post.Person)).Take(1).Select(post => new Holder(post.Person, post.Name, post.Role, post.Organisation, HowOf(role, post.Role)))];
+        return
+        [
+            .. chain
+                .SelectMany(one => PostAt(one.Place, one.Role, on))
+                .Where(post => !post.OnPaper && !excluding.Contains(post.Person))
+                .Take(1)
+                .Select(post => new Holder(
+                    post.Person,
+                    post.Name,
+                    post.Role,
+                    post.Organisation,
+                    HowOf(role, post.Role)
+                )),
+        ];
     }
 }

@@ -10,19 +10,25 @@ public sealed partial class OrganisationDirectory
     /// case's own organisation when none is named), sectional and sub-grassroots committees left out; above the province stands the province.
     /// </summary>
     public OrganisationId? Place(
-        string of, OrganisationId caseOrganisation, DateOnly on, OrganisationId? actingBody = null, OrganisationId? decider = null) => of switch
-    {
-        "cell" => caseOrganisation,
-        "sectional" => Nearest(caseOrganisation, on, OrganisationTypes.IsSectional),
-        "grassroots" => Nearest(caseOrganisation, on, OrganisationTypes.IsGrassroots) ?? caseOrganisation,
-        "above" => Above(actingBody ?? caseOrganisation, on),
-        "decider" => decider,
-        "province" => Root,
-        // only the case knows them
-        Places.Former or Places.Handler => null,
-        _ when Places.IsPath(of) => null,
-        _ => throw new ArgumentException($"'{of}' names no place of a case."),
-    };
+        string of,
+        OrganisationId caseOrganisation,
+        DateOnly on,
+        OrganisationId? actingBody = null,
+        OrganisationId? decider = null
+    ) =>
+        of switch
+        {
+            "cell" => caseOrganisation,
+            "sectional" => Nearest(caseOrganisation, on, OrganisationTypes.IsSectional),
+            "grassroots" => Nearest(caseOrganisation, on, OrganisationTypes.IsGrassroots) ?? caseOrganisation,
+            "above" => Above(actingBody ?? caseOrganisation, on),
+            "decider" => decider,
+            "province" => Root,
+            // only the case knows them
+            Places.Former or Places.Handler => null,
+            _ when Places.IsPath(of) => null,
+            _ => throw new ArgumentException($"'{of}' names no place of a case."),
+        };
 
     /// <summary>
     /// Who gets the work of a post on a day: its holders who are there; else the substitutes they named; else the role's chain at the same
@@ -30,7 +36,12 @@ public sealed partial class OrganisationDirectory
     /// committee above, then of the province, on behalf. People in <paramref name="excluding"/> (the person concerned) never get it. Empty only when the province itself has no
     /// organisation officer or head outside that set.
     /// </summary>
-    public ImmutableArray<Holder> Holders(string role, OrganisationId organisation, DateOnly on, IReadOnlySet<PersonId>? excluding = null)
+    public ImmutableArray<Holder> Holders(
+        string role,
+        OrganisationId organisation,
+        DateOnly on,
+        IReadOnlySet<PersonId>? excluding = null
+    )
     {
         var here = At(role, role, organisation, on, excluding, out var missing);
         if (!here.IsEmpty)
@@ -44,7 +55,13 @@ public sealed partial class OrganisationDirectory
         return OnBehalf(Roles.OnBehalfOf(role), organisation, on, excluding, missing);
     }
 
-    private ImmutableArray<Holder> OnBehalf(ImmutableArray<string> officers, OrganisationId organisation, DateOnly on, IReadOnlySet<PersonId>? excluding, PersonId? missing)
+    private ImmutableArray<Holder> OnBehalf(
+        ImmutableArray<string> officers,
+        OrganisationId organisation,
+        DateOnly on,
+        IReadOnlySet<PersonId>? excluding,
+        PersonId? missing
+    )
     {
         var start = Place("grassroots", organisation, on)!.Value;
         foreach (var place in AncestorsAt(start, on).Prepend(start))
@@ -57,10 +74,19 @@ public sealed partial class OrganisationDirectory
             }
         }
         // Everybody up to the province is away without a substitute, or on paper: work waits with the provincial officers rather than with nobody.
-        IEnumerable<string> last = officers.Contains(Roles.OrganisationOfficer) ? [Roles.ProvincialOrganisationOfficer, Roles.ProvincialOrganisationHead, Roles.OrganisationOfficer, Roles.OrganisationHead] : officers;
+        IEnumerable<string> last = officers.Contains(Roles.OrganisationOfficer)
+            ?
+            [
+                Roles.ProvincialOrganisationOfficer,
+                Roles.ProvincialOrganisationHead,
+                Roles.OrganisationOfficer,
+                Roles.OrganisationHead,
+            ]
+            : officers;
         return
         [
-            .. last.Append(Roles.Administrator).SelectMany(r => PostAt(Root, r, on))
+            .. last.Append(Roles.Administrator)
+                .SelectMany(r => PostAt(Root, r, on))
                 .Where(p => excluding?.Contains(p.Person) != true)
                 .Take(1)
                 .Select(p => new Holder(p.Person, p.Name, p.Role, p.Organisation, Holder.OnBehalf, missing)),
@@ -69,7 +95,13 @@ public sealed partial class OrganisationDirectory
 
     // missing: the first holder of the post who cannot act, so that a deputy's work item can say in whose place it is
     private ImmutableArray<Holder> At(
-        string asked, string role, OrganisationId organisation, DateOnly on, IReadOnlySet<PersonId>? excluding, out PersonId? missing)
+        string asked,
+        string role,
+        OrganisationId organisation,
+        DateOnly on,
+        IReadOnlySet<PersonId>? excluding,
+        out PersonId? missing
+    )
     {
         missing = null;
         var present = ImmutableArray.CreateBuilder<Holder>();
@@ -88,7 +120,16 @@ public sealed partial class OrganisationDirectory
             }
             missing ??= post.Person;
             if (SubstituteOf(post.Person, on, excluding) is { } substitute)
-                substitutes.Add(new Holder(substitute, NameOf(substitute) ?? $"#{substitute}", role, organisation, Holder.AsSubstitute, post.Person));
+                substitutes.Add(
+                    new Holder(
+                        substitute,
+                        NameOf(substitute) ?? $"#{substitute}",
+                        role,
+                        organisation,
+                        Holder.AsSubstitute,
+                        post.Person
+                    )
+                );
         }
         return present.Count > 0 ? present.ToImmutable() : substitutes.ToImmutable();
     }
@@ -103,7 +144,10 @@ public sealed partial class OrganisationDirectory
     {
         var asked = new HashSet<PersonId> { person };
         var at = person;
-        while (absences.TryGetValue(at, out var away) && away.FirstOrDefault(a => a.Covers(on) && a.Substitute is not null) is { Substitute: { } next })
+        while (
+            absences.TryGetValue(at, out var away)
+            && away.FirstOrDefault(a => a.Covers(on) && a.Substitute is not null) is { Substitute: { } next }
+        )
         {
             if (!asked.Add(next) || excluding?.Contains(next) == true)
                 return null;

@@ -29,14 +29,17 @@ public sealed partial class OrganisationDirectory
         IEnumerable<Position> positions,
         IEnumerable<Absence> absences,
         IEnumerable<BodyMember> bodyMembers,
-        PostBook? known = null)
+        PostBook? known = null
+    )
     {
         Version = version;
         paths = new(256, FindPath);
         Known = known ?? PostBook.Shipped;
         var all = organisations.ToArray();
         this.organisations = all.ToFrozenDictionary(o => o.Id);
-        everChildren = all.SelectMany(o => o.Parents.Where(p => p.Value is not null).Select(p => (Parent: p.Value!.Value, Child: o.Id)).Distinct())
+        everChildren = all.SelectMany(o =>
+                o.Parents.Where(p => p.Value is not null).Select(p => (Parent: p.Value!.Value, Child: o.Id)).Distinct()
+            )
             .GroupBy(x => x.Parent, x => x.Child)
             .ToFrozenDictionary(g => g.Key, g => g.Order().ToImmutableArray());
         var held = positions.OrderBy(p => p.Id).ToArray();
@@ -45,7 +48,9 @@ public sealed partial class OrganisationDirectory
         var away = absences.OrderBy(a => a.From).ToArray();
         this.absences = away.GroupBy(a => a.Person).ToFrozenDictionary(g => g.Key, g => g.ToImmutableArray());
         var sitting = bodyMembers.ToArray();
-        bodies = sitting.GroupBy(m => (m.Organisation, m.Body)).ToFrozenDictionary(g => g.Key, g => g.ToImmutableArray());
+        bodies = sitting
+            .GroupBy(m => (m.Organisation, m.Body))
+            .ToFrozenDictionary(g => g.Key, g => g.ToImmutableArray());
         seatsOfPerson = new(() => sitting.ToLookup(seat => seat.Person));
         var called = new Dictionary<PersonId, string>();
         foreach (var p in held)
@@ -76,10 +81,16 @@ public sealed partial class OrganisationDirectory
     public Organisation? Find(OrganisationId id) => organisations.GetValueOrDefault(id);
 
     /// <summary>An organisation that must exist; refuses an unknown id.</summary>
-    public Organisation Get(OrganisationId id) => Find(id) ?? throw new KeyNotFoundException($"No organisation has the id {id}.");
+    public Organisation Get(OrganisationId id) =>
+        Find(id) ?? throw new KeyNotFoundException($"No organisation has the id {id}.");
 
     /// <summary>The name shown; an unknown organisation shows as its number.</summary>
-    public string NameOf(OrganisationId id, bool english = false) => Find(id) is { } found ? english ? found.NameEn : found.Name : $"#{id}";
+    public string NameOf(OrganisationId id, bool english = false) =>
+        Find(id) is { } found
+            ? english
+                ? found.NameEn
+                : found.Name
+            : $"#{id}";
 
     public string TypeAt(OrganisationId id, DateOnly on) => Get(id).Types.RowAt(on)?.Value ?? OrganisationTypes.Cell;
 
@@ -87,10 +98,15 @@ public sealed partial class OrganisationDirectory
     /// What holds of an organisation on a day. That a committee has no standing committee shows from who was elected; the mark says it only where nobody has noted who sits in the committee.
     /// </summary>
     public bool HasFlag(OrganisationId id, string flag, DateOnly on) =>
-        flag == OrganisationFlags.NoStandingCommittee && Sits(id, Bodies.FullCommittee, on) ? !Sits(id, Bodies.StandingCommittee, on) : Find(id)?.HasFlag(flag, on) ?? false;
+        flag == OrganisationFlags.NoStandingCommittee && Sits(id, Bodies.FullCommittee, on)
+            ? !Sits(id, Bodies.StandingCommittee, on)
+            : Find(id)?.HasFlag(flag, on) ?? false;
 
     /// <summary>Which body acts where one is named: without a standing committee the full committee does.</summary>
-    public string ActingBody(OrganisationId id, string body, DateOnly on) => body == Bodies.StandingCommittee && HasFlag(id, OrganisationFlags.NoStandingCommittee, on) ? Bodies.FullCommittee : body;
+    public string ActingBody(OrganisationId id, string body, DateOnly on) =>
+        body == Bodies.StandingCommittee && HasFlag(id, OrganisationFlags.NoStandingCommittee, on)
+            ? Bodies.FullCommittee
+            : body;
 
     public OrganisationId? ParentAt(OrganisationId id, DateOnly on) => Get(id).Parents.RowAt(on)?.Value;
 
@@ -152,9 +168,15 @@ public sealed partial class OrganisationDirectory
         bodies.TryGetValue((organisation, body), out var members) ? [.. members.Where(m => m.Covers(on))] : [];
 
     /// <summary>Who sits in the committee that the organisation's congress elects.</summary>
-    public ImmutableArray<BodyMember> Committee(OrganisationId organisation, DateOnly on) => Body(organisation, OrganisationTypes.IsCell(TypeAt(organisation, on)) ? Bodies.CellCommittee : Bodies.FullCommittee, on);
+    public ImmutableArray<BodyMember> Committee(OrganisationId organisation, DateOnly on) =>
+        Body(
+            organisation,
+            OrganisationTypes.IsCell(TypeAt(organisation, on)) ? Bodies.CellCommittee : Bodies.FullCommittee,
+            on
+        );
 
-    private bool Sits(OrganisationId organisation, string body, DateOnly on) => bodies.TryGetValue((organisation, body), out var members) && members.Any(m => m.Covers(on));
+    private bool Sits(OrganisationId organisation, string body, DateOnly on) =>
+        bodies.TryGetValue((organisation, body), out var members) && members.Any(m => m.Covers(on));
 
     /// <summary>A person whom the directory knows by a post or a seat.</summary>
     public string? NameOf(PersonId person) => names.GetValueOrDefault(person);
@@ -164,7 +186,8 @@ public sealed partial class OrganisationDirectory
         postsOfPerson.TryGetValue(person, out var held) ? held.Where(p => p.Covers(on)) : [];
 
     /// <summary>The bodies in which a person sits on that day.</summary>
-    public IEnumerable<BodyMember> SeatsOf(PersonId person, DateOnly on) => seatsOfPerson.Value[person].Where(seat => seat.Covers(on));
+    public IEnumerable<BodyMember> SeatsOf(PersonId person, DateOnly on) =>
+        seatsOfPerson.Value[person].Where(seat => seat.Covers(on));
 
     public bool IsAbsent(PersonId person, DateOnly on) => AbsenceOf(person, on) is not null;
 
@@ -172,22 +195,27 @@ public sealed partial class OrganisationDirectory
     public Absence? AbsenceOf(PersonId person, DateOnly on) => AbsencesOf(person).FirstOrDefault(a => a.Covers(on));
 
     /// <summary>All absences of a person that are known, earliest first.</summary>
-    public ImmutableArray<Absence> AbsencesOf(PersonId person) => absences.TryGetValue(person, out var away) ? away : [];
+    public ImmutableArray<Absence> AbsencesOf(PersonId person) =>
+        absences.TryGetValue(person, out var away) ? away : [];
 
     /// <summary>Who is away on that day.</summary>
-    public IEnumerable<PersonId> AbsentAt(DateOnly on) => absences.Where(away => away.Value.Any(a => a.Covers(on))).Select(away => away.Key);
+    public IEnumerable<PersonId> AbsentAt(DateOnly on) =>
+        absences.Where(away => away.Value.Any(a => a.Covers(on))).Select(away => away.Key);
 
     /// <summary>All posts a person has held, holds or will hold, in the order in which they were given.</summary>
-    public ImmutableArray<Position> AllPostsOf(PersonId person) => postsOfPerson.TryGetValue(person, out var held) ? held : [];
+    public ImmutableArray<Position> AllPostsOf(PersonId person) =>
+        postsOfPerson.TryGetValue(person, out var held) ? held : [];
 
     /// <summary>Every post of an organisation that was given to anybody.</summary>
-    public IEnumerable<Position> AllPostsAt(OrganisationId organisation) => Roles.All.SelectMany(role => posts.TryGetValue((organisation, role), out var held) ? held : []);
+    public IEnumerable<Position> AllPostsAt(OrganisationId organisation) =>
+        Roles.All.SelectMany(role => posts.TryGetValue((organisation, role), out var held) ? held : []);
 
     /// <summary>Every post that was given to anybody.</summary>
     public IEnumerable<Position> AllPosts => postsOfPerson.Values.SelectMany(held => held);
 
     /// <summary>Every seat in a body of an organisation that was given to anybody.</summary>
-    public IEnumerable<BodyMember> SeatsAt(OrganisationId organisation) => Bodies.All.SelectMany(body => bodies.TryGetValue((organisation, body), out var sitting) ? sitting : []);
+    public IEnumerable<BodyMember> SeatsAt(OrganisationId organisation) =>
+        Bodies.All.SelectMany(body => bodies.TryGetValue((organisation, body), out var sitting) ? sitting : []);
 
     /// <summary>Every absence that is known.</summary>
     public IEnumerable<Absence> AllAbsences => absences.Values.SelectMany(away => away);
@@ -196,42 +224,72 @@ public sealed partial class OrganisationDirectory
     public IEnumerable<BodyMember> AllSeats => bodies.Values.SelectMany(sitting => sitting);
 
     /// <summary>The same tree where there are other kinds of posts and bodies.</summary>
-    public OrganisationDirectory Knowing(PostBook known) => known == Known ? this : new(Version, organisations.Values, AllPosts, AllAbsences, AllSeats, known);
+    public OrganisationDirectory Knowing(PostBook known) =>
+        known == Known ? this : new(Version, organisations.Values, AllPosts, AllAbsences, AllSeats, known);
 
     /// <summary>The same tree with other posts or absences: what it will be when a change has been written.</summary>
-    public OrganisationDirectory With(IEnumerable<Position>? posts = null, IEnumerable<Absence>? absences = null) => new(
-        Version, organisations.Values, posts ?? AllPosts, absences ?? AllAbsences, AllSeats, Known);
+    public OrganisationDirectory With(IEnumerable<Position>? posts = null, IEnumerable<Absence>? absences = null) =>
+        new(Version, organisations.Values, posts ?? AllPosts, absences ?? AllAbsences, AllSeats, Known);
 
     /// <summary>The same with these organisations and posts in place of those with their ids.</summary>
-    public OrganisationDirectory Replacing(IReadOnlyCollection<Organisation> changed, IReadOnlyCollection<Position> posts)
+    public OrganisationDirectory Replacing(
+        IReadOnlyCollection<Organisation> changed,
+        IReadOnlyCollection<Position> posts
+    )
     {
         var (ids, held) = (changed.Select(one => one.Id).ToHashSet(), posts.Select(post => post.Id).ToHashSet());
-        return new(Version, organisations.Values.Where(one => !ids.Contains(one.Id)).Concat(changed), AllPosts.Where(post => !held.Contains(post.Id)).Concat(posts), AllAbsences, AllSeats, Known);
+        return new(
+            Version,
+            organisations.Values.Where(one => !ids.Contains(one.Id)).Concat(changed),
+            AllPosts.Where(post => !held.Contains(post.Id)).Concat(posts),
+            AllAbsences,
+            AllSeats,
+            Known
+        );
     }
 
     /// <summary>The same after a change.</summary>
     public OrganisationDirectory With(TreeChange change)
     {
         var seats = change.Seats.Select(SeatKey).ToHashSet();
-        var (ids, held) = (change.Organisations.Select(one => one.Id).ToHashSet(), change.Posts.Select(post => post.Id).ToHashSet());
-        return new(Version, organisations.Values.Where(one => !ids.Contains(one.Id)).Concat(change.Organisations), AllPosts.Where(post => !held.Contains(post.Id)).Concat(change.Posts), AllAbsences,
-            AllSeats.Where(seat => !seats.Contains(SeatKey(seat))).Concat(change.Seats), Known);
+        var (ids, held) = (
+            change.Organisations.Select(one => one.Id).ToHashSet(),
+            change.Posts.Select(post => post.Id).ToHashSet()
+        );
+        return new(
+            Version,
+            organisations.Values.Where(one => !ids.Contains(one.Id)).Concat(change.Organisations),
+            AllPosts.Where(post => !held.Contains(post.Id)).Concat(change.Posts),
+            AllAbsences,
+            AllSeats.Where(seat => !seats.Contains(SeatKey(seat))).Concat(change.Seats),
+            Known
+        );
     }
 
-    private static (OrganisationId, string, PersonId, DateOnly) SeatKey(BodyMember seat) => (seat.Organisation, seat.Body, seat.Person, seat.From);
+    private static (OrganisationId, string, PersonId, DateOnly) SeatKey(BodyMember seat) =>
+        (seat.Organisation, seat.Body, seat.Person, seat.From);
 
     /// <summary>Which organisation goes on with the work of one that has ended by a day; null while it exists, and where nobody does.</summary>
     public OrganisationId? SuccessorAt(OrganisationId id, DateOnly on)
     {
         OrganisationId? successor = null;
-        for (var (at, steps) = (Find(id), 0); at is { Dissolved: { } end, Successor: { } next } && end < on && steps < organisations.Count; at = Find(next), steps++) successor = next;
+        for (
+            var (at, steps) = (Find(id), 0);
+            at is { Dissolved: { } end, Successor: { } next } && end < on && steps < organisations.Count;
+            at = Find(next), steps++
+        )
+            successor = next;
         return successor;
     }
 
     private static OrganisationId RootOf(Organisation[] all)
     {
         var roots = all.Where(o => o.Parents.All(p => p.Value is null)).Select(o => o.Id).ToArray();
-        return roots.Length == 1 ? roots[0] : throw new ArgumentException($"A directory needs exactly one organisation without a parent, found {roots.Length}.");
+        return roots.Length == 1
+            ? roots[0]
+            : throw new ArgumentException(
+                $"A directory needs exactly one organisation without a parent, found {roots.Length}."
+            );
     }
 
     private void RefuseCircles(Organisation[] all)
@@ -241,11 +299,15 @@ public sealed partial class OrganisationDirectory
             foreach (var row in organisation.Parents)
             {
                 if (row.Value is { } parent && !organisations.ContainsKey(parent))
-                    throw new ArgumentException($"Organisation {organisation.Id} hangs below {parent}, which does not exist.");
+                    throw new ArgumentException(
+                        $"Organisation {organisation.Id} hangs below {parent}, which does not exist."
+                    );
                 var steps = 0;
                 for (var at = row.Value; at is { } a; at = ParentAt(a, row.From))
                     if (a == organisation.Id || ++steps > organisations.Count)
-                        throw new ArgumentException($"Organisation {organisation.Id} lies below itself on {row.From:yyyy-MM-dd}.");
+                        throw new ArgumentException(
+                            $"Organisation {organisation.Id} lies below itself on {row.From:yyyy-MM-dd}."
+                        );
             }
         }
     }

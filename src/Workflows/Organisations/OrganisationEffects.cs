@@ -10,39 +10,70 @@ public abstract record OrganisationEffect : TreeEffect
 
     private protected abstract OrganisationAct Act(TreeLook look);
 
-    public override Text? Refusal(TreeLook look) => OrganisationActs.Decide(Act(look), Facts(look)).Refusal is { } refusal ? SentenceOf(refusal) : null;
+    public override Text? Refusal(TreeLook look) =>
+        OrganisationActs.Decide(Act(look), Facts(look)).Refusal is { } refusal ? SentenceOf(refusal) : null;
 
     public override TreeChange Change(TreeLook look) => TreeChange.Of(OrganisationActs.Decide(Act(look), Facts(look)));
 
     private protected static OrganisationFacts Facts(TreeLook look) => new(look.Directory, look.Today, look.Now);
 
-    private protected static Text SentenceOf(Refusal refusal) => refusal.Errors.Values.SelectMany(sentences => sentences).FirstOrDefault() ?? refusal.Sentence;
+    private protected static Text SentenceOf(Refusal refusal) =>
+        refusal.Errors.Values.SelectMany(sentences => sentences).FirstOrDefault() ?? refusal.Sentence;
 }
 
 /// <summary>A new organisation below another one (below the case's, when none is named). Without a code it gets the next free one.</summary>
 public sealed record OrganisationFounded(
-    [property: JsonRequired] string Name, [property: JsonRequired] string Type, [property: JsonRequired] DateOnly From, string? Code = null, OrganisationId? Parent = null, string? Area = null, string? Flags = null) : OrganisationEffect
+    [property: JsonRequired] string Name,
+    [property: JsonRequired] string Type,
+    [property: JsonRequired] DateOnly From,
+    string? Code = null,
+    OrganisationId? Parent = null,
+    string? Area = null,
+    string? Flags = null
+) : OrganisationEffect
 {
     private protected override OrganisationAct Act(TreeLook look) =>
-        new FoundOrganisation(new OrganisationProfile(Name, Name, Code ?? "", Type, Area: Area, Flags: Flags ?? ""), Parent ?? Place, From);
+        new FoundOrganisation(
+            new OrganisationProfile(Name, Name, Code ?? "", Type, Area: Area, Flags: Flags ?? ""),
+            Parent ?? Place,
+            From
+        );
 }
 
 /// <summary>It becomes another from a day on: name, type, area, marks, or what it hangs below. What is not named stays.</summary>
 public sealed record OrganisationChanged(
-    [property: JsonRequired] DateOnly From, string? Name = null, string? Type = null, OrganisationId? Parent = null, string? Area = null, string? Flags = null) : OrganisationEffect
+    [property: JsonRequired] DateOnly From,
+    string? Name = null,
+    string? Type = null,
+    OrganisationId? Parent = null,
+    string? Area = null,
+    string? Flags = null
+) : OrganisationEffect
 {
     public override Text? Refusal(TreeLook look)
     {
-        if (look.Directory.Find(Place) is not { } one) return new("Không tìm thấy tổ chức này.", "There is no such organisation.");
-        if (Edits(one, look) && base.Refusal(look) is { } refused) return refused;
-        return Parent is { } parent && OrganisationActs.Decide(new MoveOrganisation(Place, parent, From), Facts(look)).Refusal is { } no ? SentenceOf(no) : null;
+        if (look.Directory.Find(Place) is not { } one)
+            return new("Không tìm thấy tổ chức này.", "There is no such organisation.");
+        if (Edits(one, look) && base.Refusal(look) is { } refused)
+            return refused;
+        return
+            Parent is { } parent
+            && OrganisationActs.Decide(new MoveOrganisation(Place, parent, From), Facts(look)).Refusal is { } no
+            ? SentenceOf(no)
+            : null;
     }
 
     public override TreeChange Change(TreeLook look)
     {
         var changed = Edits(look.Directory.Get(Place), look) ? base.Change(look) : new TreeChange([], [], []);
-        if (Parent is not { } parent) return changed;
-        return TreeChange.Of(OrganisationActs.Decide(new MoveOrganisation(Place, parent, From), Facts(look with { Directory = look.Directory.Replacing(changed.Organisations, changed.Posts) })));
+        if (Parent is not { } parent)
+            return changed;
+        return TreeChange.Of(
+            OrganisationActs.Decide(
+                new MoveOrganisation(Place, parent, From),
+                Facts(look with { Directory = look.Directory.Replacing(changed.Organisations, changed.Posts) })
+            )
+        );
     }
 
     private protected override OrganisationAct Act(TreeLook look)
@@ -51,17 +82,29 @@ public sealed record OrganisationChanged(
         return new EditOrganisation(Place, seen, Wanted(seen), From);
     }
 
-    private bool Edits(Organisation one, TreeLook look) => OrganisationProfile.Of(one, look.Today) is var seen && seen != Wanted(seen);
+    private bool Edits(Organisation one, TreeLook look) =>
+        OrganisationProfile.Of(one, look.Today) is var seen && seen != Wanted(seen);
 
     private OrganisationProfile Wanted(OrganisationProfile seen) =>
-        seen with { Name = Name ?? seen.Name, NameEn = Name ?? seen.NameEn, Type = Type ?? seen.Type, Area = Area ?? seen.Area, Flags = Flags ?? seen.Flags };
+        seen with
+        {
+            Name = Name ?? seen.Name,
+            NameEn = Name ?? seen.NameEn,
+            Type = Type ?? seen.Type,
+            Area = Area ?? seen.Area,
+            Flags = Flags ?? seen.Flags,
+        };
 }
 
 /// <summary>It exists no more from a day on. Its members have gone before; its posts end, its open cases and papers go to the successor.</summary>
-public sealed record OrganisationDissolved([property: JsonRequired] DateOnly From, OrganisationId? Successor = null) : OrganisationEffect
+public sealed record OrganisationDissolved([property: JsonRequired] DateOnly From, OrganisationId? Successor = null)
+    : OrganisationEffect
 {
-    public override Text? Refusal(TreeLook look) => look.MembersOf(Place, From) is > 0 and var left
-        ? new($"Còn {left} đảng viên chưa có nơi sinh hoạt mới.", $"{left} members have no new place.") : base.Refusal(look);
+    public override Text? Refusal(TreeLook look) =>
+        look.MembersOf(Place, From) is > 0 and var left
+            ? new($"Còn {left} đảng viên chưa có nơi sinh hoạt mới.", $"{left} members have no new place.")
+            : base.Refusal(look);
 
-    private protected override OrganisationAct Act(TreeLook look) => new EndOrganisation(Place, From.AddDays(-1), Successor);
+    private protected override OrganisationAct Act(TreeLook look) =>
+        new EndOrganisation(Place, From.AddDays(-1), Successor);
 }

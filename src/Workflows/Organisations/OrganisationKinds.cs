@@ -5,8 +5,19 @@ namespace Procedures.Organisations;
 /// <summary>Loại hình cơ sở: what kind of place an organisation is formed at, as the figures ask for it.</summary>
 public static class OrganisationKinds
 {
-    public const string Commune = "commune", Ward = "ward", PartyAgency = "party-agency", StateAgency = "state-agency", PublicService = "public-service", PrivateService = "private-service",
-        Army = "army", Police = "police", StateEnterprise = "state-enterprise", PrivateEnterprise = "private-enterprise", Cooperative = "cooperative", Abroad = "abroad", Other = "other";
+    public const string Commune = "commune",
+        Ward = "ward",
+        PartyAgency = "party-agency",
+        StateAgency = "state-agency",
+        PublicService = "public-service",
+        PrivateService = "private-service",
+        Army = "army",
+        Police = "police",
+        StateEnterprise = "state-enterprise",
+        PrivateEnterprise = "private-enterprise",
+        Cooperative = "cooperative",
+        Abroad = "abroad",
+        Other = "other";
 
     /// <summary>What stands for those of which nobody has said it.</summary>
     public const string Unsaid = "unsaid";
@@ -32,5 +43,10 @@ public static class OrganisationKinds
     public static bool IsKnown(string kind) => All.Any(one => one.Id == kind);
 
     /// <summary>The name shown; an unknown kind shows as its id.</summary>
-    public static string NameOf(string kind, bool english = false) => All.FirstOrDefault(one => one.Id == kind).Name is { } name ? english ? name.En : name.Vi : kind;
+    public static string NameOf(string kind, bool english = false) =>
+        All.FirstOrDefault(one => one.Id == kind).Name is { } name
+            ? english
+                ? name.En
+                : name.Vi
+            : kind;
 }

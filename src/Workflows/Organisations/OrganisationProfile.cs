@@ -6,55 +6,111 @@ namespace Procedures.Organisations;
 /// <summary>What is said of an organisation on a day, apart from its place in the tree.</summary>
 /// <param name="Flags">of <see cref="OrganisationFlags"/>, in their order, with commas between</param>
 public sealed record OrganisationProfile(
-    string Name, string NameEn, string Code, string Type, string? Kind = null, string? Area = null, string Flags = "", string? Place = null, string? Symbol = null, CommitteeTerm? Term = null)
+    string Name,
+    string NameEn,
+    string Code,
+    string Type,
+    string? Kind = null,
+    string? Area = null,
+    string Flags = "",
+    string? Place = null,
+    string? Symbol = null,
+    CommitteeTerm? Term = null
+)
 {
-    public static OrganisationProfile Of(Organisation one, DateOnly on) => new(
-        one.Name, one.NameEn, one.Code, one.Types.RowAt(on)?.Value ?? OrganisationTypes.Cell, one.KindAt(on), one.Area, Joined(one.MarksAt(on)),
-        one.Place, one.Symbol, one.Term);
+    public static OrganisationProfile Of(Organisation one, DateOnly on) =>
+        new(
+            one.Name,
+            one.NameEn,
+            one.Code,
+            one.Types.RowAt(on)?.Value ?? OrganisationTypes.Cell,
+            one.KindAt(on),
+            one.Area,
+            Joined(one.MarksAt(on)),
+            one.Place,
+            one.Symbol,
+            one.Term
+        );
 
     public static string Joined(IEnumerable<string> flags)
     {
         var all = flags.ToHashSet();
-        return string.Join(',', OrganisationFlags.All.Where(all.Contains).Concat(all.Except(OrganisationFlags.All).Order(StringComparer.Ordinal)));
+        return string.Join(
+            ',',
+            OrganisationFlags
+                .All.Where(all.Contains)
+                .Concat(all.Except(OrganisationFlags.All).Order(StringComparer.Ordinal))
+        );
     }
 
-    public static ImmutableArray<string> Split(string flags) => [.. flags.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)];
+    public static ImmutableArray<string> Split(string flags) =>
+        [.. flags.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)];
 }
 
 /// <summary>A value of an organisation that may be edited.</summary>
-public sealed record OrganisationField(string Id, Text Name, Func<OrganisationProfile, object?> Read, Func<OrganisationProfile, OrganisationProfile, OrganisationProfile> Take)
+public sealed record OrganisationField(
+    string Id,
+    Text Name,
+    Func<OrganisationProfile, object?> Read,
+    Func<OrganisationProfile, OrganisationProfile, OrganisationProfile> Take
+)
 {
     public static readonly ImmutableArray<OrganisationField> All =
     [
         new("name", new("Tên", "Name"), one => one.Name, (one, from) => one with { Name = from.Name }),
-        new("nameEn", new("Tên tiếng Anh", "English name"), one => one.NameEn, (one, from) => one with { NameEn = from.NameEn }),
+        new(
+            "nameEn",
+            new("Tên tiếng Anh", "English name"),
+            one => one.NameEn,
+            (one, from) => one with { NameEn = from.NameEn }
+        ),
         new("code", new("Mã", "Code"), one => one.Code, (one, from) => one with { Code = from.Code }),
         new("type", new("Loại tổ chức", "Type"), one => one.Type, (one, from) => one with { Type = from.Type }),
         new("kind", new("Loại hình", "Kind"), one => one.Kind, (one, from) => one with { Kind = from.Kind }),
         new("area", new("Khu vực", "Area"), one => one.Area, (one, from) => one with { Area = from.Area }),
         new("flags", new("Đặc điểm", "Marks"), one => one.Flags, (one, from) => one with { Flags = from.Flags }),
-        new("place", new("Nơi ghi trên văn bản", "Place on papers"), one => one.Place, (one, from) => one with { Place = from.Place }),
-        new("symbol", new("Ký hiệu văn bản", "Symbol of papers"), one => one.Symbol, (one, from) => one with { Symbol = from.Symbol }),
+        new(
+            "place",
+            new("Nơi ghi trên văn bản", "Place on papers"),
+            one => one.Place,
+            (one, from) => one with { Place = from.Place }
+        ),
+        new(
+            "symbol",
+            new("Ký hiệu văn bản", "Symbol of papers"),
+            one => one.Symbol,
+            (one, from) => one with { Symbol = from.Symbol }
+        ),
         new("term", new("Nhiệm kỳ", "Term"), one => one.Term, (one, from) => one with { Term = from.Term }),
     ];
 
-    public static ImmutableArray<OrganisationField> Differing(OrganisationProfile one, OrganisationProfile other) => [.. All.Where(field => !Equals(field.Read(one), field.Read(other)))];
+    public static ImmutableArray<OrganisationField> Differing(OrganisationProfile one, OrganisationProfile other) =>
+        [.. All.Where(field => !Equals(field.Read(one), field.Read(other)))];
 
     /// <summary>The value in words; empty when there is none.</summary>
-    public Text Print(OrganisationProfile profile) => Read(profile) switch
-    {
-        null => new(""),
-        CommitteeTerm term => new(string.Create(CultureInfo.InvariantCulture, $"{term.Name} ({term.From:dd/MM/yyyy})")),
-        string word => Id switch
+    public Text Print(OrganisationProfile profile) =>
+        Read(profile) switch
         {
-            "type" => new(OrganisationTypes.NameOf(word), OrganisationTypes.NameOf(word, true)),
-            "kind" => new(OrganisationKinds.NameOf(word), OrganisationKinds.NameOf(word, true)),
-            "area" => new(OrganisationAreas.NameOf(word), OrganisationAreas.NameOf(word, true)),
-            "flags" => new(string.Join(", ", OrganisationProfile.Split(word).Select(flag => OrganisationFlags.NameOf(flag))), string.Join(", ", OrganisationProfile.Split(word).Select(flag => OrganisationFlags.NameOf(flag, true)))),
-            _ => new(word),
-        },
-        var other => new(other.ToString() ?? ""),
-    };
+            null => new(""),
+            CommitteeTerm term => new(
+                string.Create(CultureInfo.InvariantCulture, $"{term.Name} ({term.From:dd/MM/yyyy})")
+            ),
+            string word => Id switch
+            {
+                "type" => new(OrganisationTypes.NameOf(word), OrganisationTypes.NameOf(word, true)),
+                "kind" => new(OrganisationKinds.NameOf(word), OrganisationKinds.NameOf(word, true)),
+                "area" => new(OrganisationAreas.NameOf(word), OrganisationAreas.NameOf(word, true)),
+                "flags" => new(
+                    string.Join(", ", OrganisationProfile.Split(word).Select(flag => OrganisationFlags.NameOf(flag))),
+                    string.Join(
+                        ", ",
+                        OrganisationProfile.Split(word).Select(flag => OrganisationFlags.NameOf(flag, true))
+                    )
+                ),
+                _ => new(word),
+            },
+            var other => new(other.ToString() ?? ""),
+        };
 
     public Text Change(OrganisationProfile from, OrganisationProfile to) => Changes.Say(Name, Print(from), Print(to));
 }
@@ -62,9 +118,19 @@ public sealed record OrganisationField(string Id, Text Name, Func<OrganisationPr
 /// <summary>Khu vực.</summary>
 public static class OrganisationAreas
 {
-    public static readonly ImmutableArray<(string Id, Text Name)> All = [("urban", new("Đô thị", "Urban")), ("rural", new("Nông thôn", "Rural")), ("mountain", new("Miền núi", "Mountain"))];
+    public static readonly ImmutableArray<(string Id, Text Name)> All =
+    [
+        ("urban", new("Đô thị", "Urban")),
+        ("rural", new("Nông thôn", "Rural")),
+        ("mountain", new("Miền núi", "Mountain")),
+    ];
 
     public static bool IsKnown(string area) => All.Any(one => one.Id == area);
 
-    public static string NameOf(string area, bool english = false) => All.FirstOrDefault(one => one.Id == area).Name is { } name ? english ? name.En : name.Vi : area;
+    public static string NameOf(string area, bool english = false) =>
+        All.FirstOrDefault(one => one.Id == area).Name is { } name
+            ? english
+                ? name.En
+                : name.Vi
+            : area;
 }

@@ -16,10 +16,16 @@ public static class OrganisationTypes
     public const string SubGrassrootsCommittee = "sub-grassroots-committee";
     public const string Cell = "cell";
 
-    private static readonly FrozenDictionary<string, (string Vi, string En)> Names = new Dictionary<string, (string, string)>
+    private static readonly FrozenDictionary<string, (string Vi, string En)> Names = new Dictionary<
+        string,
+        (string, string)
+    >
     {
         [Province] = ("Đảng bộ tỉnh", "Provincial Party organisation"),
-        [DirectSuperior] = ("Đảng bộ cấp trên trực tiếp của tổ chức cơ sở đảng", "Party organisation directly above the grassroots"),
+        [DirectSuperior] = (
+            "Đảng bộ cấp trên trực tiếp của tổ chức cơ sở đảng",
+            "Party organisation directly above the grassroots"
+        ),
         [GrassrootsCommittee] = ("Đảng bộ cơ sở", "Grassroots Party organisation"),
         [GrassrootsCell] = ("Chi bộ cơ sở", "Grassroots cell"),
         [SectionalCommittee] = ("Đảng bộ bộ phận", "Sectional Party organisation"),
@@ -27,12 +33,26 @@ public static class OrganisationTypes
         [Cell] = ("Chi bộ", "Cell"),
     }.ToFrozenDictionary();
 
-    public static IEnumerable<string> All => [Province, DirectSuperior, GrassrootsCommittee, GrassrootsCell, SectionalCommittee, SubGrassrootsCommittee, Cell];
+    public static IEnumerable<string> All =>
+        [
+            Province,
+            DirectSuperior,
+            GrassrootsCommittee,
+            GrassrootsCell,
+            SectionalCommittee,
+            SubGrassrootsCommittee,
+            Cell,
+        ];
 
     public static bool IsKnown(string type) => Names.ContainsKey(type);
 
     /// <summary>The name shown; an unknown type shows as its id.</summary>
-    public static string NameOf(string type, bool english = false) => Names.TryGetValue(type, out var name) ? english ? name.En : name.Vi : type;
+    public static string NameOf(string type, bool english = false) =>
+        Names.TryGetValue(type, out var name)
+            ? english
+                ? name.En
+                : name.Vi
+            : type;
 
     /// <summary>Members meet and vote here; it has no committee below it.</summary>
     public static bool IsCell(string type) => type is Cell or GrassrootsCell;
@@ -57,10 +77,14 @@ public static class OrganisationFlags
 
     /// <summary>The cell has consent to hold its meetings online.</summary>
     public const string OnlineMeeting = "online-meeting";
+
     /// <summary>The cell is divided into Party groups, which may meet each by itself.</summary>
     public const string PartyGroups = "party-groups";
 
-    private static readonly FrozenDictionary<string, (string Vi, string En)> Names = new Dictionary<string, (string, string)>
+    private static readonly FrozenDictionary<string, (string Vi, string En)> Names = new Dictionary<
+        string,
+        (string, string)
+    >
     {
         [DelegatedToAdmit] = ("Được ủy quyền kết nạp", "Delegated to admit"),
         [EthnicMinority] = ("Đồng bào dân tộc thiểu số", "Ethnic minority"),
@@ -70,14 +94,28 @@ public static class OrganisationFlags
         [PartyGroups] = ("Có tổ đảng", "Has Party groups"),
     }.ToFrozenDictionary();
 
-    public static IEnumerable<string> All => [DelegatedToAdmit, EthnicMinority, Border, NoStandingCommittee, OnlineMeeting, PartyGroups];
+    public static IEnumerable<string> All =>
+        [DelegatedToAdmit, EthnicMinority, Border, NoStandingCommittee, OnlineMeeting, PartyGroups];
 
-    public static string NameOf(string flag, bool english = false) => Names.TryGetValue(flag, out var name) ? english ? name.En : name.Vi : flag;
+    public static string NameOf(string flag, bool english = false) =>
+        Names.TryGetValue(flag, out var name)
+            ? english
+                ? name.En
+                : name.Vi
+            : flag;
 
     /// <summary>What an organisation is that has no such mark.</summary>
-    public static string NameWithout(string flag, bool english = false) => Without.TryGetValue(flag, out var name) ? english ? name.En : name.Vi : flag;
+    public static string NameWithout(string flag, bool english = false) =>
+        Without.TryGetValue(flag, out var name)
+            ? english
+                ? name.En
+                : name.Vi
+            : flag;
 
-    private static readonly FrozenDictionary<string, (string Vi, string En)> Without = new Dictionary<string, (string, string)>
+    private static readonly FrozenDictionary<string, (string Vi, string En)> Without = new Dictionary<
+        string,
+        (string, string)
+    >
     {
         [DelegatedToAdmit] = ("Không được ủy quyền kết nạp", "Not delegated to admit"),
         [EthnicMinority] = ("Không phải vùng đồng bào dân tộc thiểu số", "No ethnic minority"),

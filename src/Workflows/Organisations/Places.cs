@@ -5,7 +5,15 @@ namespace Procedures.Organisations;
 /// <summary>Where a post is looked for, seen from the case: the word <c>of</c> of a procedure.</summary>
 public static class Places
 {
-    public const string Cell = "cell", Sectional = "sectional", Grassroots = "grassroots", Above = "above", Proposer = "proposer", Decider = "decider", Province = "province", Former = "former", Handler = "handler";
+    public const string Cell = "cell",
+        Sectional = "sectional",
+        Grassroots = "grassroots",
+        Above = "above",
+        Proposer = "proposer",
+        Decider = "decider",
+        Province = "province",
+        Former = "former",
+        Handler = "handler";
 
     /// <summary>The words with their names, from below.</summary>
     public static readonly ImmutableArray<(string Id, Text Name)> All =

@@ -27,11 +27,18 @@ public abstract record RegisterAct
 {
     private protected RegisterAct() { }
 
-    [JsonIgnore] public abstract string Name { get; }
+    [JsonIgnore]
+    public abstract string Name { get; }
+
     /// <summary>The day from which it holds; null: it was wrong all along.</summary>
-    [JsonIgnore] public abstract DateOnly? Since { get; }
-    [JsonIgnore] public virtual PaperMark? On => null;
-    [JsonIgnore] public virtual string? Why => null;
+    [JsonIgnore]
+    public abstract DateOnly? Since { get; }
+
+    [JsonIgnore]
+    public virtual PaperMark? On => null;
+
+    [JsonIgnore]
+    public virtual string? Why => null;
 }
 
 /// <summary>An act on a person of the register.</summary>
@@ -42,81 +49,158 @@ public abstract record MemberAct(PersonId Person) : RegisterAct;
 /// <param name="Another">there is a person of this name and date of birth, and it is another one</param>
 public sealed record AddMember(MemberRecord Record, DateOnly From, bool Another = false) : MemberAct(Record.Id)
 {
-    [JsonIgnore] public override string Name => "member-added";
-    [JsonIgnore] public override DateOnly? Since => From;
+    [JsonIgnore]
+    public override string Name => "member-added";
+
+    [JsonIgnore]
+    public override DateOnly? Since => From;
 }
 
 /// <summary>Values of a record become others from a day on, or (without a day) were wrong all along, for a reason.</summary>
 /// <param name="Seen">the record as it stood before who edits</param>
-public sealed record EditMember(MemberRecord Seen, MemberRecord Wanted, DateOnly? From, PaperMark? Paper = null, string? Reason = null) : MemberAct(Seen.Id)
+public sealed record EditMember(
+    MemberRecord Seen,
+    MemberRecord Wanted,
+    DateOnly? From,
+    PaperMark? Paper = null,
+    string? Reason = null
+) : MemberAct(Seen.Id)
 {
-    [JsonIgnore] public override string Name => From is null ? "register-corrected" : "member-changed";
-    [JsonIgnore] public override DateOnly? Since => From;
-    [JsonIgnore] public override PaperMark? On => Paper;
-    [JsonIgnore] public override string? Why => Reason;
+    [JsonIgnore]
+    public override string Name => From is null ? "register-corrected" : "member-changed";
+
+    [JsonIgnore]
+    public override DateOnly? Since => From;
+
+    [JsonIgnore]
+    public override PaperMark? On => Paper;
+
+    [JsonIgnore]
+    public override string? Why => Reason;
 }
 
 /// <summary>Chuyển sinh hoạt, decided on paper.</summary>
 public sealed record MoveMember(PersonId Person, OrganisationId To, DateOnly From, PaperMark? Paper) : MemberAct(Person)
 {
-    [JsonIgnore] public override string Name => "member-moved";
-    [JsonIgnore] public override DateOnly? Since => From;
-    [JsonIgnore] public override PaperMark? On => Paper;
+    [JsonIgnore]
+    public override string Name => "member-moved";
+
+    [JsonIgnore]
+    public override DateOnly? Since => From;
+
+    [JsonIgnore]
+    public override PaperMark? On => Paper;
 }
 
 /// <summary>Recognised as a full member by a decision on paper.</summary>
 /// <param name="From">official since: the day probation ended</param>
 public sealed record RecogniseMember(PersonId Person, DateOnly From, PaperMark? Paper) : MemberAct(Person)
 {
-    [JsonIgnore] public override string Name => "member-recognised";
-    [JsonIgnore] public override DateOnly? Since => From;
-    [JsonIgnore] public override PaperMark? On => Paper;
+    [JsonIgnore]
+    public override string Name => "member-recognised";
+
+    [JsonIgnore]
+    public override DateOnly? Since => From;
+
+    [JsonIgnore]
+    public override PaperMark? On => Paper;
 }
 
 /// <summary>He died, or membership ended by a decision on paper.</summary>
 /// <param name="State">one of the states in which membership has ended</param>
-public sealed record EndMember(PersonId Person, string State, DateOnly From, PaperMark? Paper = null) : MemberAct(Person)
+public sealed record EndMember(PersonId Person, string State, DateOnly From, PaperMark? Paper = null)
+    : MemberAct(Person)
 {
-    [JsonIgnore] public override string Name => State == MemberStates.Deceased ? "death-noted" : "membership-ended";
-    [JsonIgnore] public override DateOnly? Since => From;
-    [JsonIgnore] public override PaperMark? On => Paper;
+    [JsonIgnore]
+    public override string Name => State == MemberStates.Deceased ? "death-noted" : "membership-ended";
+
+    [JsonIgnore]
+    public override DateOnly? Since => From;
+
+    [JsonIgnore]
+    public override PaperMark? On => Paper;
 }
 
 /// <summary>An act on an organisation of the register.</summary>
 public abstract record OrganisationAct(OrganisationId Organisation) : RegisterAct;
 
 /// <summary>A new organisation. Without a code it gets the next free one.</summary>
-public sealed record FoundOrganisation(OrganisationProfile Profile, OrganisationId Parent, DateOnly From, PaperMark? Paper = null) : OrganisationAct(default(OrganisationId))
+public sealed record FoundOrganisation(
+    OrganisationProfile Profile,
+    OrganisationId Parent,
+    DateOnly From,
+    PaperMark? Paper = null
+) : OrganisationAct(default(OrganisationId))
 {
-    [JsonIgnore] public override string Name => "organisation-founded";
-    [JsonIgnore] public override DateOnly? Since => From;
-    [JsonIgnore] public override PaperMark? On => Paper;
+    [JsonIgnore]
+    public override string Name => "organisation-founded";
+
+    [JsonIgnore]
+    public override DateOnly? Since => From;
+
+    [JsonIgnore]
+    public override PaperMark? On => Paper;
 }
 
 /// <summary>Values of an organisation become others from a day on, or (without a day) were wrong all along, for a reason.</summary>
-public sealed record EditOrganisation(OrganisationId Organisation, OrganisationProfile Seen, OrganisationProfile Wanted, DateOnly? From, PaperMark? Paper = null, string? Reason = null) : OrganisationAct(Organisation)
+public sealed record EditOrganisation(
+    OrganisationId Organisation,
+    OrganisationProfile Seen,
+    OrganisationProfile Wanted,
+    DateOnly? From,
+    PaperMark? Paper = null,
+    string? Reason = null
+) : OrganisationAct(Organisation)
 {
-    [JsonIgnore] public override string Name => From is null ? "register-corrected" : "organisation-changed";
-    [JsonIgnore] public override DateOnly? Since => From;
-    [JsonIgnore] public override PaperMark? On => Paper;
-    [JsonIgnore] public override string? Why => Reason;
+    [JsonIgnore]
+    public override string Name => From is null ? "register-corrected" : "organisation-changed";
+
+    [JsonIgnore]
+    public override DateOnly? Since => From;
+
+    [JsonIgnore]
+    public override PaperMark? On => Paper;
+
+    [JsonIgnore]
+    public override string? Why => Reason;
 }
 
 /// <summary>It hangs below another one from a day on.</summary>
-public sealed record MoveOrganisation(OrganisationId Organisation, OrganisationId Parent, DateOnly From, PaperMark? Paper = null) : OrganisationAct(Organisation)
+public sealed record MoveOrganisation(
+    OrganisationId Organisation,
+    OrganisationId Parent,
+    DateOnly From,
+    PaperMark? Paper = null
+) : OrganisationAct(Organisation)
 {
-    [JsonIgnore] public override string Name => "organisation-moved";
-    [JsonIgnore] public override DateOnly? Since => From;
-    [JsonIgnore] public override PaperMark? On => Paper;
+    [JsonIgnore]
+    public override string Name => "organisation-moved";
+
+    [JsonIgnore]
+    public override DateOnly? Since => From;
+
+    [JsonIgnore]
+    public override PaperMark? On => Paper;
 }
 
 /// <summary>Merged into another, or dissolved.</summary>
 /// <param name="LastDay">the last day on which it exists</param>
 /// <param name="Into">merged: its members, what hangs below it, open cases and later papers go there</param>
 /// <param name="Keep">posts whose holders keep them at <paramref name="Into"/>; all others end</param>
-public sealed record EndOrganisation(OrganisationId Organisation, DateOnly LastDay, OrganisationId? Into = null, ImmutableArray<int> Keep = default, PaperMark? Paper = null) : OrganisationAct(Organisation)
+public sealed record EndOrganisation(
+    OrganisationId Organisation,
+    DateOnly LastDay,
+    OrganisationId? Into = null,
+    ImmutableArray<int> Keep = default,
+    PaperMark? Paper = null
+) : OrganisationAct(Organisation)
 {
-    [JsonIgnore] public override string Name => Into is null ? "organisation-dissolved" : "organisation-merged";
-    [JsonIgnore] public override DateOnly? Since => LastDay.AddDays(1);
-    [JsonIgnore] public override PaperMark? On => Paper;
+    [JsonIgnore]
+    public override string Name => Into is null ? "organisation-dissolved" : "organisation-merged";
+
+    [JsonIgnore]
+    public override DateOnly? Since => LastDay.AddDays(1);
+
+    [JsonIgnore]
+    public override PaperMark? On => Paper;
 }

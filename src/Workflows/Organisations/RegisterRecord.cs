@@ -8,9 +8,18 @@ namespace Procedures.Organisations;
 /// <param name="To">the last day on which it counts; null: for good</param>
 /// <param name="Data">what a record of its kind holds, by the names of <see cref="RecordKinds"/></param>
 /// <param name="State">null: it counts; under-review, annulled, returned</param>
-public sealed record RegisterRecord(long Id, string Kind, DateOnly From, DateOnly? To, JsonElement Data, string? State = null)
+public sealed record RegisterRecord(
+    long Id,
+    string Kind,
+    DateOnly From,
+    DateOnly? To,
+    JsonElement Data,
+    string? State = null
+)
 {
-    public const string Annulled = "annulled", UnderReview = "under-review", Returned = "returned";
+    public const string Annulled = "annulled",
+        UnderReview = "under-review",
+        Returned = "returned";
     public static readonly ImmutableArray<string> States = [UnderReview, Annulled, Returned];
 
     /// <summary>What is under review counts until somebody says otherwise.</summary>
@@ -22,8 +31,10 @@ public sealed record RecordKind(string Id, Text Name, ImmutableArray<(string Id,
 {
     /// <summary>It is noted of organisations; of people where nothing is said.</summary>
     public bool OfOrganisations { get; init; }
+
     /// <summary>Values that tell one row from the next: a new rating of 2026 takes the place of that of 2026, not of the latest one. Empty: the latest row is meant.</summary>
     public ImmutableArray<string> Keys { get; init; } = [];
+
     /// <summary>The value that is given to nobody twice.</summary>
     public string? Unique { get; init; }
 }
@@ -31,30 +42,141 @@ public sealed record RecordKind(string Id, Text Name, ImmutableArray<(string Id,
 /// <summary>Every kind of record; a new one is one line here.</summary>
 public static class RecordKinds
 {
-    public const string Congress = "congress", Profile = "profile", Absence = "absence", Card = "card", PostManagement = "post-management", Rating = "rating", Quarter = "quarter", Sanction = "sanction", Award = "award", Badge = "badge", Education = "education", Delegate = "delegate";
+    public const string Congress = "congress",
+        Profile = "profile",
+        Absence = "absence",
+        Card = "card",
+        PostManagement = "post-management",
+        Rating = "rating",
+        Quarter = "quarter",
+        Sanction = "sanction",
+        Award = "award",
+        Badge = "badge",
+        Education = "education",
+        Delegate = "delegate";
 
-    private static readonly (string, string, Text) Number = ("decisionNo", "text", new("Số quyết định", "Number of the decision")), Decided = ("decisionDate", "date", new("Ngày quyết định", "Date of the decision")),
-        Year = ("year", "number", new("Năm", "Year")), Grade = ("grade", "text", new("Mức", "Grade")), Points = ("points", "number", new("Điểm", "Points"));
+    private static readonly (string, string, Text) Number =
+            ("decisionNo", "text", new("Số quyết định", "Number of the decision")),
+        Decided = ("decisionDate", "date", new("Ngày quyết định", "Date of the decision")),
+        Year = ("year", "number", new("Năm", "Year")),
+        Grade = ("grade", "text", new("Mức", "Grade")),
+        Points = ("points", "number", new("Điểm", "Points"));
 
     public static readonly ImmutableArray<RecordKind> All =
     [
-        new(Rating, new("Xếp loại", "Rating"), [Year, ("object", "text", new("Đối tượng", "Object")), ("self", "text", new("Tự xếp loại", "Own rating")), ("cell", "text", new("Chi bộ xếp loại", "Rated by the cell")), Grade, Points,
-            ("how", "text", new("Cách xác định", "How it was found")), ("group", "text", new("Nhóm", "Group")), Number, Decided, ("notRated", "text", new("Lý do không xếp loại", "Why not rated"))]) { Keys = ["year", "object"] },
-        new(Quarter, new("Đánh giá quý", "Quarterly rating"), [("post", "text", new("Chức danh", "Post")), ("quarter", "text", new("Quý", "Quarter")), Grade, Points]),
-        new(Sanction, new("Kỷ luật", "Sanction"), [Grade, ("body", "text", new("Tập thể quyết định", "Deciding body")), ("at", "organisation", new("Tổ chức quyết định", "Organisation that decided")), Number, ("signedOn", "date", new("Ngày ký", "Signed on")),
-            ("announcedOn", "date", new("Ngày công bố", "Announced on")), ("deliveredOn", "date", new("Ngày giao quyết định", "Delivered on"))]),
-        new(Award, new("Khen thưởng", "Award"), [Year, ("kind", "text", new("Loại", "Kind")), ("form", "text", new("Hình thức", "Form")), Number, Decided]),
-        new(Congress, new("Đại hội", "Congress"), [("heldOn", "date", new("Ngày đại hội", "Held on")), ("termName", "text", new("Nhiệm kỳ", "Term")), ("termUntil", "date", new("Hết nhiệm kỳ", "End of term")),
-            ("seats", "number", new("Số cấp ủy viên", "Seats")), ("ratifiedOn", "date", new("Ngày chuẩn y", "Ratified on"))]) { OfOrganisations = true },
-        new(Card, new("Thẻ đảng viên", "Member card"), [("number", "text", new("Số thẻ", "Number")), ("reason", "text", new("Lý do cấp", "Reason"))]) { Unique = "number" },
-        new(Badge, new("Huy hiệu Đảng", "Party badge"), [("milestone", "number", new("Năm tuổi Đảng", "Years")), ("number", "text", new("Số huy hiệu", "Number")), ("round", "text", new("Đợt", "Round"))]) { Unique = "number" },
+        new(
+            Rating,
+            new("Xếp loại", "Rating"),
+            [
+                Year,
+                ("object", "text", new("Đối tượng", "Object")),
+                ("self", "text", new("Tự xếp loại", "Own rating")),
+                ("cell", "text", new("Chi bộ xếp loại", "Rated by the cell")),
+                Grade,
+                Points,
+                ("how", "text", new("Cách xác định", "How it was found")),
+                ("group", "text", new("Nhóm", "Group")),
+                Number,
+                Decided,
+                ("notRated", "text", new("Lý do không xếp loại", "Why not rated")),
+            ]
+        )
+        {
+            Keys = ["year", "object"],
+        },
+        new(
+            Quarter,
+            new("Đánh giá quý", "Quarterly rating"),
+            [("post", "text", new("Chức danh", "Post")), ("quarter", "text", new("Quý", "Quarter")), Grade, Points]
+        ),
+        new(
+            Sanction,
+            new("Kỷ luật", "Sanction"),
+            [
+                Grade,
+                ("body", "text", new("Tập thể quyết định", "Deciding body")),
+                ("at", "organisation", new("Tổ chức quyết định", "Organisation that decided")),
+                Number,
+                ("signedOn", "date", new("Ngày ký", "Signed on")),
+                ("announcedOn", "date", new("Ngày công bố", "Announced on")),
+                ("deliveredOn", "date", new("Ngày giao quyết định", "Delivered on")),
+            ]
+        ),
+        new(
+            Award,
+            new("Khen thưởng", "Award"),
+            [Year, ("kind", "text", new("Loại", "Kind")), ("form", "text", new("Hình thức", "Form")), Number, Decided]
+        ),
+        new(
+            Congress,
+            new("Đại hội", "Congress"),
+            [
+                ("heldOn", "date", new("Ngày đại hội", "Held on")),
+                ("termName", "text", new("Nhiệm kỳ", "Term")),
+                ("termUntil", "date", new("Hết nhiệm kỳ", "End of term")),
+                ("seats", "number", new("Số cấp ủy viên", "Seats")),
+                ("ratifiedOn", "date", new("Ngày chuẩn y", "Ratified on")),
+            ]
+        )
+        {
+            OfOrganisations = true,
+        },
+        new(
+            Card,
+            new("Thẻ đảng viên", "Member card"),
+            [("number", "text", new("Số thẻ", "Number")), ("reason", "text", new("Lý do cấp", "Reason"))]
+        )
+        {
+            Unique = "number",
+        },
+        new(
+            Badge,
+            new("Huy hiệu Đảng", "Party badge"),
+            [
+                ("milestone", "number", new("Năm tuổi Đảng", "Years")),
+                ("number", "text", new("Số huy hiệu", "Number")),
+                ("round", "text", new("Đợt", "Round")),
+            ]
+        )
+        {
+            Unique = "number",
+        },
         new(Absence, new("Vắng sinh hoạt", "Absence"), []),
-        new(Education, new("Giáo dục, giúp đỡ", "Educated and helped"), [("ground", "text", new("Lý do", "Ground")), ("until", "date", new("Xét lại ngày", "Looked at again on"))]),
-        new(Delegate, new("Đại biểu đại hội", "Delegate to a congress"), [("congressOf", "organisation", new("Đại hội của", "Congress of")), ("substitute", "text", new("Dự khuyết", "Alternate"))]),
+        new(
+            Education,
+            new("Giáo dục, giúp đỡ", "Educated and helped"),
+            [("ground", "text", new("Lý do", "Ground")), ("until", "date", new("Xét lại ngày", "Looked at again on"))]
+        ),
+        new(
+            Delegate,
+            new("Đại biểu đại hội", "Delegate to a congress"),
+            [
+                ("congressOf", "organisation", new("Đại hội của", "Congress of")),
+                ("substitute", "text", new("Dự khuyết", "Alternate")),
+            ]
+        ),
         new("unpaid", new("Chưa đóng đảng phí", "Fee not paid"), [("month", "text", new("Tháng", "Month"))]),
-        new("course", new("Bồi dưỡng", "Course"), [("topic", "text", new("Chuyên đề", "Topic")), ("certificateNo", "text", new("Số chứng nhận", "Number of the certificate"))]),
+        new(
+            "course",
+            new("Bồi dưỡng", "Course"),
+            [
+                ("topic", "text", new("Chuyên đề", "Topic")),
+                ("certificateNo", "text", new("Số chứng nhận", "Number of the certificate")),
+            ]
+        ),
         new(PostManagement, new("Diện quản lý", "Managed above"), [("by", "text", new("Cấp quản lý", "By"))]),
-        new(Profile, new("Đặc điểm chi bộ", "Profile of a cell"), [("cellKind", "text", new("Loại chi bộ", "Kind of cell")), ("meetingDay", "number", new("Ngày họp thường kỳ", "Day of the regular meeting")), ("villages", "text", new("Thôn, tổ dân phố", "Villages"))]) { OfOrganisations = true },
+        new(
+            Profile,
+            new("Đặc điểm chi bộ", "Profile of a cell"),
+            [
+                ("cellKind", "text", new("Loại chi bộ", "Kind of cell")),
+                ("meetingDay", "number", new("Ngày họp thường kỳ", "Day of the regular meeting")),
+                ("villages", "text", new("Thôn, tổ dân phố", "Villages")),
+            ]
+        )
+        {
+            OfOrganisations = true,
+        },
     ];
 
     public static RecordKind? Find(string id) => All.FirstOrDefault(kind => kind.Id == id);

@@ -3,28 +3,79 @@ namespace Procedures.Organisations;
 /// <summary>Who may edit the register by hand. Provincial organisation officers everywhere; organisation officers the members of their organisation and below, and the cells below it.</summary>
 public static class RegisterRights
 {
-    public static bool MayEditMembersOf(OrganisationId cell, PersonId by, OrganisationDirectory directory, DateOnly today) =>
-        directory.PostsOf(by, today).Any(post => directory.Roles.May(post.Role, PostRight.KeepRegister) || directory.Roles.May(post.Role, PostRight.KeepMembers) && directory.IsWithin(cell, post.Organisation, today)
-            // until the province has its officers the administrator stands in for them
-            || post.Role == Roles.Administrator && !directory.AllPosts.Any(other => directory.Roles.May(other.Role, PostRight.KeepRegister) && other.Covers(today)));
+    public static bool MayEditMembersOf(
+        OrganisationId cell,
+        PersonId by,
+        OrganisationDirectory directory,
+        DateOnly today
+    ) =>
+        directory
+            .PostsOf(by, today)
+            .Any(post =>
+                directory.Roles.May(post.Role, PostRight.KeepRegister)
+                || directory.Roles.May(post.Role, PostRight.KeepMembers)
+                    && directory.IsWithin(cell, post.Organisation, today)
+                // until the province has its officers the administrator stands in for them
+                || post.Role == Roles.Administrator
+                    && !directory.AllPosts.Any(other =>
+                        directory.Roles.May(other.Role, PostRight.KeepRegister) && other.Covers(today)
+                    )
+            );
 
     /// <param name="type">what it is, or is to be</param>
     /// <param name="at">the organisation, or above which a new one is to hang</param>
-    public static bool MayEdit(string type, OrganisationId at, PersonId by, OrganisationDirectory directory, DateOnly today) =>
-        directory.PostsOf(by, today).Any(post => directory.Roles.May(post.Role, PostRight.KeepRegister) || post.Role == Roles.Administrator
-            || directory.Roles.May(post.Role, PostRight.KeepMembers) && OrganisationTypes.IsCell(type) && directory.IsWithin(at, post.Organisation, today));
+    public static bool MayEdit(
+        string type,
+        OrganisationId at,
+        PersonId by,
+        OrganisationDirectory directory,
+        DateOnly today
+    ) =>
+        directory
+            .PostsOf(by, today)
+            .Any(post =>
+                directory.Roles.May(post.Role, PostRight.KeepRegister)
+                || post.Role == Roles.Administrator
+                || directory.Roles.May(post.Role, PostRight.KeepMembers)
+                    && OrganisationTypes.IsCell(type)
+                    && directory.IsWithin(at, post.Organisation, today)
+            );
 
     /// <summary>Those to whom a proposal about a cell goes: the organisation officers nearest above; without any, those of the province, else the administrators.</summary>
     /// <param name="concerned">whom it is about: nobody decides about himself</param>
-    public static IReadOnlySet<PersonId> AnswersFor(OrganisationId cell, PersonId concerned, OrganisationDirectory directory, DateOnly today)
+    public static IReadOnlySet<PersonId> AnswersFor(
+        OrganisationId cell,
+        PersonId concerned,
+        OrganisationDirectory directory,
+        DateOnly today
+    )
     {
-        HashSet<PersonId> Holding(Func<Position, bool> which) => [.. directory.AllPosts.Where(post => post.Covers(today) && post.Person != concerned && which(post)).Select(post => post.Person)];
+        HashSet<PersonId> Holding(Func<Position, bool> which) =>
+            [
+                .. directory
+                    .AllPosts.Where(post => post.Covers(today) && post.Person != concerned && which(post))
+                    .Select(post => post.Person),
+            ];
         for (OrganisationId? at = cell; at is { } here; at = directory.ParentAt(here, today))
-            if (Holding(post => post.Organisation == here && (directory.Roles.May(post.Role, PostRight.KeepMembers) || directory.Roles.May(post.Role, PostRight.KeepRegister))) is { Count: > 0 } officers) return officers;
-        return Holding(post => directory.Roles.May(post.Role, PostRight.KeepRegister)) is { Count: > 0 } provincial ? provincial : Holding(post => post.Role == Roles.Administrator);
+            if (
+                Holding(post =>
+                    post.Organisation == here
+                    && (
+                        directory.Roles.May(post.Role, PostRight.KeepMembers)
+                        || directory.Roles.May(post.Role, PostRight.KeepRegister)
+                    )
+                ) is
+                { Count: > 0 } officers
+            )
+                return officers;
+        return Holding(post => directory.Roles.May(post.Role, PostRight.KeepRegister)) is { Count: > 0 } provincial
+            ? provincial
+            : Holding(post => post.Role == Roles.Administrator);
     }
 
     /// <summary>Whether he may propose a correction to those who may make it.</summary>
     public static bool MayPropose(OrganisationId cell, PersonId by, OrganisationDirectory directory, DateOnly today) =>
-        directory.PostsOf(by, today).Any(post => post.Role is Roles.CellSecretary or Roles.CellDeputy && post.Organisation == cell);
+        directory
+            .PostsOf(by, today)
+            .Any(post => post.Role is Roles.CellSecretary or Roles.CellDeputy && post.Organisation == cell);
 }

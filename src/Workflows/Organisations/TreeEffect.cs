@@ -6,17 +6,30 @@ namespace Procedures.Organisations;
 /// <summary>What a change of posts, seats or organisations looks at.</summary>
 /// <param name="SeatsOf">how many seats its congress has decided</param>
 /// <param name="MembersOf">how many members belong to the organisation itself on a day</param>
-public sealed record TreeLook(OrganisationDirectory Directory, DateOnly Today, Instant Now, Func<OrganisationId, int?> SeatsOf, Func<OrganisationId, DateOnly, int> MembersOf)
+public sealed record TreeLook(
+    OrganisationDirectory Directory,
+    DateOnly Today,
+    Instant Now,
+    Func<OrganisationId, int?> SeatsOf,
+    Func<OrganisationId, DateOnly, int> MembersOf
+)
 {
     /// <summary>The tree alone: for what was decided already.</summary>
-    public static TreeLook Of(OrganisationDirectory directory, Instant now) => new(directory, now.Day, now, _ => null, (_, _) => 0);
+    public static TreeLook Of(OrganisationDirectory directory, Instant now) =>
+        new(directory, now.Day, now, _ => null, (_, _) => 0);
 }
 
 /// <summary>Organisations, posts and seats as they are after a change.</summary>
 /// <param name="PeopleGoTo">the cell to which everybody goes who is left on the lists of an organisation that ends</param>
-public sealed record TreeChange(ImmutableArray<Organisation> Organisations, ImmutableArray<Position> Posts, ImmutableArray<BodyMember> Seats, OrganisationId? PeopleGoTo = null)
+public sealed record TreeChange(
+    ImmutableArray<Organisation> Organisations,
+    ImmutableArray<Position> Posts,
+    ImmutableArray<BodyMember> Seats,
+    OrganisationId? PeopleGoTo = null
+)
 {
-    internal static TreeChange Of(OrganisationDecision decision) => new(decision.Organisations, decision.Posts, [], decision.PeopleGoTo);
+    internal static TreeChange Of(OrganisationDecision decision) =>
+        new(decision.Organisations, decision.Posts, [], decision.PeopleGoTo);
 }
 
 /// <summary>A change of posts, seats or organisations, at the case's organisation where none is named.</summary>
@@ -32,83 +45,188 @@ public abstract record TreeEffect : RegisterEffect
     /// <summary>What it makes of the tree. Refuses nothing: that was asked before.</summary>
     public abstract TreeChange Change(TreeLook look);
 
-    private protected OrganisationId Place => Organisation ?? throw new InvalidOperationException($"{GetType().Name} does not say where.");
+    private protected OrganisationId Place =>
+        Organisation ?? throw new InvalidOperationException($"{GetType().Name} does not say where.");
 }
 
 /// <summary>Somebody gets a post, or a seat in a body. The former holder of a post ends the day before.</summary>
 /// <param name="Beyond">a seat more than its congress decided, which the level above alone may give</param>
-public sealed record PostGiven([property: JsonRequired] DateOnly From, string? Role = null, string? Body = null, DateOnly? Until = null, string? Reason = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Beyond = false) : TreeEffect
+public sealed record PostGiven(
+    [property: JsonRequired] DateOnly From,
+    string? Role = null,
+    string? Body = null,
+    DateOnly? Until = null,
+    string? Reason = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Beyond = false
+) : TreeEffect
 {
     public string? PersonName { get; init; }
 
     public override Text? Refusal(TreeLook look)
     {
-        if (Of is null) return new("Chưa chọn người nhận chức danh.", "Nobody is named for the post.");
-        if (Role is { } role) return look.Directory.Roles.IsKnown(role) ? null : new($"Không có chức danh “{role}”.", $"There is no post “{role}”.");
-        if (Body is not { } body || !look.Directory.Bodies.IsKnown(body)) return new($"Không có tập thể “{Body}”.", $"There is no body “{Body}”.");
-        return !Beyond && look.SeatsOf(Place) is { } seats && look.Directory.Body(Place, body, From).Count(one => one.Person != Of) >= seats
-            ? new($"Cấp ủy đã đủ {seats} người như đại hội quyết định.", $"The committee is complete: {seats}, as its congress decided.") : null;
+        if (Of is null)
+            return new("Chưa chọn người nhận chức danh.", "Nobody is named for the post.");
+        if (Role is { } role)
+            return look.Directory.Roles.IsKnown(role)
+                ? null
+                : new($"Không có chức danh “{role}”.", $"There is no post “{role}”.");
+        if (Body is not { } body || !look.Directory.Bodies.IsKnown(body))
+            return new($"Không có tập thể “{Body}”.", $"There is no body “{Body}”.");
+        return
+            !Beyond
+            && look.SeatsOf(Place) is { } seats
+            && look.Directory.Body(Place, body, From).Count(one => one.Person != Of) >= seats
+            ? new(
+                $"Cấp ủy đã đủ {seats} người như đại hội quyết định.",
+                $"The committee is complete: {seats}, as its congress decided."
+            )
+            : null;
     }
 
     public override TreeChange Change(TreeLook look)
     {
         var (person, directory) = (Of!.Value, look.Directory);
         if (Role is null)
-            return new([], [], directory.Body(Place, Body!, From).Any(one => one.Person == person) ? [] : [new BodyMember(Place, Body!, person, PersonName ?? "", From, Until)]);
+            return new(
+                [],
+                [],
+                directory.Body(Place, Body!, From).Any(one => one.Person == person)
+                    ? []
+                    : [new BodyMember(Place, Body!, person, PersonName ?? "", From, Until)]
+            );
         var held = directory.AllPostsAt(Place).Where(post => post.Role == Role && post.IsOpenAt(From)).ToArray();
         var ended = held.Where(post => post.Person != person).Select(post => post.EndedBefore(From));
-        return new([], held.Any(post => post.Person == person && post.Covers(From)) ? [.. ended] : [.. ended, new Position(directory.AllPosts.Select(post => post.Id).DefaultIfEmpty().Max() + 1, person, PersonName ?? "", Place, Role, From, Until)], []);
+        return new(
+            [],
+            held.Any(post => post.Person == person && post.Covers(From))
+                ? [.. ended]
+                :
+                [
+                    .. ended,
+                    new Position(
+                        directory.AllPosts.Select(post => post.Id).DefaultIfEmpty().Max() + 1,
+                        person,
+                        PersonName ?? "",
+                        Place,
+                        Role,
+                        From,
+                        Until
+                    ),
+                ],
+            []
+        );
     }
 }
 
 /// <summary>A post or a seat ends the day before; without a post or body all that he holds there.</summary>
 /// <param name="Everywhere">in whatever organisation; an administrator stays one until somebody takes it over</param>
 /// <param name="Outside">with <paramref name="Everywhere"/> only where this cell does not belong: who goes there leaves the committees behind him</param>
-public sealed record PostEnded([property: JsonRequired] DateOnly From, string? Role = null, string? Body = null, string? Reason = null, bool Everywhere = false, OrganisationId? Outside = null) : TreeEffect
+public sealed record PostEnded(
+    [property: JsonRequired] DateOnly From,
+    string? Role = null,
+    string? Body = null,
+    string? Reason = null,
+    bool Everywhere = false,
+    OrganisationId? Outside = null
+) : TreeEffect
 {
-    public override Text? Refusal(TreeLook look) => Of is null && (Role is null || Everywhere) ? new("Chưa chọn người thôi giữ chức danh.", "Nobody is named who leaves a post.") : null;
+    public override Text? Refusal(TreeLook look) =>
+        Of is null && (Role is null || Everywhere)
+            ? new("Chưa chọn người thôi giữ chức danh.", "Nobody is named who leaves a post.")
+            : null;
 
     public override TreeChange Change(TreeLook look)
     {
-        var posts = Everywhere ? look.Directory.AllPostsOf(Of!.Value).Where(post => post.Role != Roles.Administrator) : look.Directory.AllPostsAt(Place);
+        var posts = Everywhere
+            ? look.Directory.AllPostsOf(Of!.Value).Where(post => post.Role != Roles.Administrator)
+            : look.Directory.AllPostsAt(Place);
         var seats = Everywhere ? look.Directory.AllSeats : look.Directory.SeatsAt(Place);
-        return new([],
-            [.. posts.Where(post => (Of is null || post.Person == Of) && IsLeft(post.Organisation, look) && (Role is null ? Body is null : post.Role == Role) && post.IsOpenAt(From)).Select(post => post.EndedBefore(From))],
-            Of is null || Role is not null ? [] : [.. seats.Where(seat => seat.Person == Of && IsLeft(seat.Organisation, look) && (Body is null || seat.Body == Body) && seat.IsOpenAt(From)).Select(seat => seat.EndedBefore(From))]);
+        return new(
+            [],
+            [
+                .. posts
+                    .Where(post =>
+                        (Of is null || post.Person == Of)
+                        && IsLeft(post.Organisation, look)
+                        && (Role is null ? Body is null : post.Role == Role)
+                        && post.IsOpenAt(From)
+                    )
+                    .Select(post => post.EndedBefore(From)),
+            ],
+            Of is null || Role is not null
+                ? []
+                :
+                [
+                    .. seats
+                        .Where(seat =>
+                            seat.Person == Of
+                            && IsLeft(seat.Organisation, look)
+                            && (Body is null || seat.Body == Body)
+                            && seat.IsOpenAt(From)
+                        )
+                        .Select(seat => seat.EndedBefore(From)),
+                ]
+        );
     }
 
-    private bool IsLeft(OrganisationId organisation, TreeLook look) => Outside is not { } cell || look.Directory.Find(cell) is null || !look.Directory.IsWithin(cell, organisation, look.Today);
+    private bool IsLeft(OrganisationId organisation, TreeLook look) =>
+        Outside is not { } cell
+        || look.Directory.Find(cell) is null
+        || !look.Directory.IsWithin(cell, organisation, look.Today);
 }
 
 /// <summary>Somebody on a roster.</summary>
 public sealed record Elected(PersonId Member, string Name = "");
 
 /// <summary>The whole roster of a body from a day on: who is not on it ends the day before, who stays keeps his first day.</summary>
-public sealed record SeatsSet([property: JsonRequired] string Body, [property: JsonRequired] DateOnly From, ImmutableArray<Elected> Rows = default) : TreeEffect
+public sealed record SeatsSet(
+    [property: JsonRequired] string Body,
+    [property: JsonRequired] DateOnly From,
+    ImmutableArray<Elected> Rows = default
+) : TreeEffect
 {
     /// <summary>In place of rows: the roster as it was before the last election.</summary>
     public const string Former = "former";
 
-    public override Text? Refusal(TreeLook look) => look.Directory.Bodies.IsKnown(Body) ? null : new($"Không có tập thể “{Body}”.", $"There is no body “{Body}”.");
+    public override Text? Refusal(TreeLook look) =>
+        look.Directory.Bodies.IsKnown(Body) ? null : new($"Không có tập thể “{Body}”.", $"There is no body “{Body}”.");
 
     public override TreeChange Change(TreeLook look)
     {
         ImmutableArray<Elected> roster = Rows.IsDefault ? [] : [.. Rows.DistinctBy(seat => seat.Member)];
         var open = look.Directory.SeatsAt(Place).Where(seat => seat.Body == Body && seat.IsOpenAt(From)).ToArray();
-        return new([], [],
-        [
-            .. open.Where(seat => roster.All(one => one.Member != seat.Person) || seat.From > From).Select(seat => seat.EndedBefore(From)),
-            .. roster.Where(one => !open.Any(seat => seat.Person == one.Member && seat.Covers(From))).Select(one => new BodyMember(Place, Body, one.Member, one.Name, From)),
-        ]);
+        return new(
+            [],
+            [],
+            [
+                .. open.Where(seat => roster.All(one => one.Member != seat.Person) || seat.From > From)
+                    .Select(seat => seat.EndedBefore(From)),
+                .. roster
+                    .Where(one => !open.Any(seat => seat.Person == one.Member && seat.Covers(From)))
+                    .Select(one => new BodyMember(Place, Body, one.Member, one.Name, From)),
+            ]
+        );
     }
 
     /// <summary>Who sat there before those who sit there now were elected.</summary>
     /// <param name="electedOn">the day of the last congress: who was elected again has kept his first day. Null: nobody has noted it</param>
-    internal static ImmutableArray<Elected> RosterBefore(OrganisationDirectory directory, OrganisationId organisation, string body, DateOnly on, DateOnly? electedOn)
+    internal static ImmutableArray<Elected> RosterBefore(
+        OrganisationDirectory directory,
+        OrganisationId organisation,
+        string body,
+        DateOnly on,
+        DateOnly? electedOn
+    )
     {
         var now = directory.Body(organisation, body, on);
         var since = electedOn ?? (now.IsEmpty ? (DateOnly?)null : now.Max(seat => seat.From));
-        return since is { } day ? [.. directory.Body(organisation, body, day.AddDays(-1)).Select(seat => new Elected(seat.Person, seat.Name))] : [];
+        return since is { } day
+            ?
+            [
+                .. directory
+                    .Body(organisation, body, day.AddDays(-1))
+                    .Select(seat => new Elected(seat.Person, seat.Name)),
+            ]
+            : [];
     }
 }

@@ -18,8 +18,10 @@ public sealed record OwnEntry(int Number, string Kind, string Key, DateOnly From
     /// <summary>The document that it stands on; null: none yet.</summary>
     public LegalBasis? Basis { get; init; }
     public Confidence State { get; init; } = Confidence.Assumed;
+
     /// <summary>Why it was entered, in the words of who did.</summary>
     public string Reason { get; init; } = "";
+
     /// <summary>What came with the program for this key when it was entered. After an upgrade that differs, somebody looks at both.</summary>
     public JsonElement? Over { get; init; }
     public string ByName { get; init; } = "";

@@ -15,19 +15,41 @@ public static class OwnFile
 {
     public const int Format = 1;
 
-    private static readonly JsonSerializerOptions Json = new(RuleJson.Strict) { WriteIndented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions Json = new(RuleJson.Strict)
+    {
+        WriteIndented = true,
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 
     private sealed record Pack(int FormatVersion, string Office, DateOnly Written, ImmutableArray<Entry> Entries);
 
     private sealed record Entry(
-        string Kind, string Key, DateOnly From, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateOnly? To = null, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] LegalBasis? Basis = null,
-        Confidence State = Confidence.Assumed, string Reason = "", [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] JsonElement? Content = null);
+        string Kind,
+        string Key,
+        DateOnly From,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateOnly? To = null,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] LegalBasis? Basis = null,
+        Confidence State = Confidence.Assumed,
+        string Reason = "",
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] JsonElement? Content = null
+    );
 
     /// <summary>All entries that no later one replaced.</summary>
     public static string Write(OwnLayer layer, string office, DateOnly today)
     {
-        var standing = layer.Entries.Where(entry => layer.Standing(entry.Kind, entry.Key).Any(other => other.Number == entry.Number));
-        var entries = standing.Select(entry => new Entry(entry.Kind, entry.Key, entry.From, entry.To, entry.Basis, entry.State, entry.Reason, entry.Content));
+        var standing = layer.Entries.Where(entry =>
+            layer.Standing(entry.Kind, entry.Key).Any(other => other.Number == entry.Number)
+        );
+        var entries = standing.Select(entry => new Entry(
+            entry.Kind,
+            entry.Key,
+            entry.From,
+            entry.To,
+            entry.Basis,
+            entry.State,
+            entry.Reason,
+            entry.Content
+        ));
         return JsonSerializer.Serialize(new Pack(Format, office, today, [.. entries]), Json);
     }
 
@@ -35,10 +57,12 @@ public static class OwnFile
     /// <exception cref="FormatException">It is no file of rules.</exception>
     public static ImmutableArray<OwnProposal> Read(string name, string text, OwnLook look)
     {
-        if (ReadPack(name, text) is { } pack) return [.. pack.Entries.Select(entry => Judge(ProposalOf(entry), look))];
+        if (ReadPack(name, text) is { } pack)
+            return [.. pack.Entries.Select(entry => Judge(ProposalOf(entry), look))];
         foreach (var kind in OwnKinds.All)
         {
-            if (kind.ReadFile(name, text) is not { } things) continue;
+            if (kind.ReadFile(name, text) is not { } things)
+                continue;
             var inOrder = things.OrderBy(thing => thing.Key, StringComparer.Ordinal);
             return [.. inOrder.SelectMany(thing => ByHand(kind, thing.Key, thing.Value, look))];
         }
@@ -48,11 +72,13 @@ public static class OwnFile
     /// <summary>Null: the file is not one that <see cref="Write"/> made.</summary>
     private static Pack? ReadPack(string name, string text)
     {
-        if (!name.EndsWith(".json", StringComparison.OrdinalIgnoreCase)) return null;
+        if (!name.EndsWith(".json", StringComparison.OrdinalIgnoreCase))
+            return null;
         try
         {
             var root = JsonElement.Parse(text);
-            if (root.ValueKind != JsonValueKind.Object || !root.TryGetProperty("entries", out _)) return null;
+            if (root.ValueKind != JsonValueKind.Object || !root.TryGetProperty("entries", out _))
+                return null;
             var pack = root.Deserialize<Pack>(Json);
             return pack?.FormatVersion == Format ? pack : throw new FormatException("the file is of another format");
         }
@@ -62,18 +88,42 @@ public static class OwnFile
         }
     }
 
-    private static OwnProposal ProposalOf(Entry entry) => new(entry.Kind, entry.Key, entry.From, entry.To, entry.Content) { Basis = entry.Basis, State = entry.State, Reason = entry.Reason };
+    private static OwnProposal ProposalOf(Entry entry) =>
+        new(entry.Kind, entry.Key, entry.From, entry.To, entry.Content)
+        {
+            Basis = entry.Basis,
+            State = entry.State,
+            Reason = entry.Reason,
+        };
 
     /// <summary>What was changed in a file that came with the program: the stretches that are not as delivered.</summary>
-    private static IEnumerable<OwnProposal> ByHand(OwnKind kind, string key, ImmutableArray<Stretch> written, OwnLook look)
+    private static IEnumerable<OwnProposal> ByHand(
+        OwnKind kind,
+        string key,
+        ImmutableArray<Stretch> written,
+        OwnLook look
+    )
     {
         var delivered = look.Shipped.Of(kind).GetValueOrDefault(key, []);
         foreach (var stretch in written)
         {
-            var content = stretch.From is null && delivered is [var only] ? Completed(stretch.Content, only.Content) : stretch.Content;
-            var isAsDelivered = delivered.Any(other => other.From == stretch.From && other.State == stretch.State && other.Basis == stretch.Basis && JsonElement.DeepEquals(other.Content, content));
-            if (isAsDelivered) continue;
-            var proposal = new OwnProposal(kind.Id, key, stretch.From ?? look.Today, stretch.To, content) { Basis = stretch.Basis, State = stretch.State };
+            var content =
+                stretch.From is null && delivered is [var only]
+                    ? Completed(stretch.Content, only.Content)
+                    : stretch.Content;
+            var isAsDelivered = delivered.Any(other =>
+                other.From == stretch.From
+                && other.State == stretch.State
+                && other.Basis == stretch.Basis
+                && JsonElement.DeepEquals(other.Content, content)
+            );
+            if (isAsDelivered)
+                continue;
+            var proposal = new OwnProposal(kind.Id, key, stretch.From ?? look.Today, stretch.To, content)
+            {
+                Basis = stretch.Basis,
+                State = stretch.State,
+            };
             yield return Judge(proposal, look);
         }
     }
@@ -81,32 +131,49 @@ public static class OwnFile
     /// <summary>A template's file holds its text alone; what it is called stays as delivered.</summary>
     private static JsonElement Completed(JsonElement written, JsonElement delivered)
     {
-        if (written.ValueKind != JsonValueKind.Object || delivered.ValueKind != JsonValueKind.Object) return written;
+        if (written.ValueKind != JsonValueKind.Object || delivered.ValueKind != JsonValueKind.Object)
+            return written;
         var whole = JsonObject.Create(delivered)!;
-        foreach (var property in written.EnumerateObject()) whole[property.Name] = JsonNode.Parse(property.Value.GetRawText());
+        foreach (var property in written.EnumerateObject())
+            whole[property.Name] = JsonNode.Parse(property.Value.GetRawText());
         return JsonSerializer.SerializeToElement(whole);
     }
 
     private static OwnProposal Judge(OwnProposal proposal, OwnLook look)
     {
-        if (FaultOf(proposal, look) is { } fault) return proposal with { Fault = fault };
-        var standing = look.Layer.Standing(proposal.Kind, proposal.Key).FirstOrDefault(entry => entry.From == proposal.From);
+        if (FaultOf(proposal, look) is { } fault)
+            return proposal with { Fault = fault };
+        var standing = look
+            .Layer.Standing(proposal.Kind, proposal.Key)
+            .FirstOrDefault(entry => entry.From == proposal.From);
         var isKnown = standing is not null && SaysTheSame(standing, proposal);
         return proposal with { IsKnown = isKnown, Replaces = isKnown ? null : standing };
     }
 
     private static Text? FaultOf(OwnProposal proposal, OwnLook look)
     {
-        if (OwnKinds.Find(proposal.Kind) is not { } kind) return new Text($"Phiên bản này không có loại nội dung “{proposal.Kind}”.", $"This version has no kind of content “{proposal.Kind}”.");
-        if (proposal.To < proposal.From) return new Text("Ngày cuối ở trước ngày đầu.", "The last day is before the first.");
-        if (proposal.Content is { } content) return kind.Fault(proposal.Key, content, look);
-        return look.Find(kind, proposal.Key) is null ? new Text("Ở đây không có mục này.", "There is no such thing here.") : null;
+        if (OwnKinds.Find(proposal.Kind) is not { } kind)
+            return new Text(
+                $"Phiên bản này không có loại nội dung “{proposal.Kind}”.",
+                $"This version has no kind of content “{proposal.Kind}”."
+            );
+        if (proposal.To < proposal.From)
+            return new Text("Ngày cuối ở trước ngày đầu.", "The last day is before the first.");
+        if (proposal.Content is { } content)
+            return kind.Fault(proposal.Key, content, look);
+        return look.Find(kind, proposal.Key) is null
+            ? new Text("Ở đây không có mục này.", "There is no such thing here.")
+            : null;
     }
 
     private static bool SaysTheSame(OwnEntry entry, OwnProposal proposal) =>
-        entry.To == proposal.To && entry.Basis == proposal.Basis && entry.State == proposal.State && Same(entry.Content, proposal.Content);
+        entry.To == proposal.To
+        && entry.Basis == proposal.Basis
+        && entry.State == proposal.State
+        && Same(entry.Content, proposal.Content);
 
-    private static bool Same(JsonElement? a, JsonElement? b) => a is { } one && b is { } other ? JsonElement.DeepEquals(one, other) : a is null && b is null;
+    private static bool Same(JsonElement? a, JsonElement? b) =>
+        a is { } one && b is { } other ? JsonElement.DeepEquals(one, other) : a is null && b is null;
 }
 
 /// <summary>Something that a file would enter.</summary>
@@ -115,10 +182,13 @@ public sealed record OwnProposal(string Kind, string Key, DateOnly From, DateOnl
     public LegalBasis? Basis { get; init; }
     public Confidence State { get; init; } = Confidence.Assumed;
     public string Reason { get; init; } = "";
+
     /// <summary>Why it cannot be taken.</summary>
     public Text? Fault { get; init; }
+
     /// <summary>It stands here already, as it is.</summary>
     public bool IsKnown { get; init; }
+
     /// <summary>What was entered here for the same day and says something else.</summary>
     public OwnEntry? Replaces { get; init; }
 }

@@ -9,11 +9,25 @@ namespace Procedures.Own;
 public static class OwnForm
 {
     public static FormResult Read(ImmutableArray<Field> fields, JsonElement typed, DateOnly today) =>
-        FormReader.Read(new TaskStep("own", new("")) { Fields = fields }, null, typed, Nothing.Here, today, Nothing.Here);
+        FormReader.Read(
+            new TaskStep("own", new("")) { Fields = fields },
+            null,
+            typed,
+            Nothing.Here,
+            today,
+            Nothing.Here
+        );
 
     /// <summary>Whether the form as it is filled asks for a field.</summary>
     public static bool Shows(Field field, ImmutableArray<Field> fields, JsonElement? typed) =>
-        field.ShownWhen?.Holds(new FormValues(new TaskStep("own", new("")) { Fields = fields }, null, Nothing.Here) { Data = typed is { ValueKind: JsonValueKind.Object } data ? System.Text.Json.Nodes.JsonObject.Create(data)! : [] }) != false;
+        field.ShownWhen?.Holds(
+            new FormValues(new TaskStep("own", new("")) { Fields = fields }, null, Nothing.Here)
+            {
+                Data = typed is { ValueKind: JsonValueKind.Object } data
+                    ? System.Text.Json.Nodes.JsonObject.Create(data)!
+                    : [],
+            }
+        ) != false;
 
     /// <summary>There is no case, and nobody of the register to choose.</summary>
     private sealed class Nothing : IValues, IFormDirectory
@@ -21,13 +35,21 @@ public static class OwnForm
         public static readonly Nothing Here = new();
 
         public Value At(string path) => Value.Empty;
+
         public Value Rule(string id) => Value.Empty;
+
         public DateOnly AddWorkingDays(DateOnly from, int days) => from.AddDays(days);
+
         public DateOnly LastWorkingDayOnOrBefore(DateOnly day) => day;
+
         public IValues InRow(ObjectValue row) => this;
+
         public bool IsMember(PersonId id) => false;
+
         public bool IsOrganisation(OrganisationId id) => false;
+
         public bool IsFile(string id) => false;
+
         public ImmutableArray<FieldOption> Options(string optionsFrom) => [];
     }
 }

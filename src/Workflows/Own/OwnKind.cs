@@ -73,7 +73,13 @@ public abstract class OwnKind
     /// <summary>What becomes different for the cases of an organisation; null: nothing, or the same for all.</summary>
     /// <param name="before">as it is now</param>
     /// <param name="after">as it would be</param>
-    public virtual Text? ChangeFor(OrganisationId organisation, string key, DateOnly on, OwnLook before, OwnLook after) => null;
+    public virtual Text? ChangeFor(
+        OrganisationId organisation,
+        string key,
+        DateOnly on,
+        OwnLook before,
+        OwnLook after
+    ) => null;
 
     /// <summary>What an office wrote by hand into a file that came with the program, by key; null: it is no file of this kind. What is as delivered is left out by who asks.</summary>
     public virtual IReadOnlyDictionary<string, ImmutableArray<Stretch>>? ReadFile(string name, string text) => null;
@@ -83,6 +89,7 @@ public abstract class OwnKind
 public sealed record OwnContent(JsonElement? Content, ImmutableArray<FieldError> Errors)
 {
     public static OwnContent Of(JsonNode content) => new(JsonSerializer.SerializeToElement(content), []);
+
     public static OwnContent Wrong(string path, string vi, string en) => new(null, [new FieldError(path, new(vi, en))]);
 }
 

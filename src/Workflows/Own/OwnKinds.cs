@@ -7,8 +7,12 @@ public static class OwnKinds
 {
     public static readonly ImmutableArray<OwnKind> All =
     [
-        new Rules.RuleKind(), new Organisations.CompetenceKind(), new Organisations.PostsKind(), new Organisations.BodiesKind(),
-        new Papers.TemplateKind(), new Mails.MailKind(),
+        new Rules.RuleKind(),
+        new Organisations.CompetenceKind(),
+        new Organisations.PostsKind(),
+        new Organisations.BodiesKind(),
+        new Papers.TemplateKind(),
+        new Mails.MailKind(),
     ];
 
     public static OwnKind? Find(string? id) => All.FirstOrDefault(kind => kind.Id == id);

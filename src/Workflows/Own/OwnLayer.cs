@@ -12,8 +12,17 @@ public sealed class OwnLayer
     private OwnLayer(ImmutableArray<OwnEntry> entries)
     {
         Entries = entries;
-        standing = entries.GroupBy(entry => (entry.Kind, entry.Key))
-            .ToImmutableDictionary(group => group.Key, group => group.GroupBy(entry => entry.From).Select(same => same.MaxBy(entry => entry.Number)!).OrderBy(entry => entry.From).ToImmutableArray());
+        standing = entries
+            .GroupBy(entry => (entry.Kind, entry.Key))
+            .ToImmutableDictionary(
+                group => group.Key,
+                group =>
+                    group
+                        .GroupBy(entry => entry.From)
+                        .Select(same => same.MaxBy(entry => entry.Number)!)
+                        .OrderBy(entry => entry.From)
+                        .ToImmutableArray()
+            );
     }
 
     /// <summary>All that was ever entered, in that order; what was replaced, too.</summary>
@@ -23,15 +32,22 @@ public sealed class OwnLayer
     public int Last => Entries.IsEmpty ? 0 : Entries[^1].Number;
 
     /// <summary>The same with more entries, whose numbers follow.</summary>
-    public OwnLayer With(params IEnumerable<OwnEntry> later) => later.OrderBy(entry => entry.Number).ToImmutableArray() is { IsEmpty: false } more ? new([.. Entries, .. more]) : this;
+    public OwnLayer With(params IEnumerable<OwnEntry> later) =>
+        later.OrderBy(entry => entry.Number).ToImmutableArray() is { IsEmpty: false } more
+            ? new([.. Entries, .. more])
+            : this;
 
     /// <summary>The things of a kind about which something was entered.</summary>
-    public IEnumerable<string> Keys(string kind) => standing.Keys.Where(one => one.Kind == kind).Select(one => one.Key).Order(StringComparer.Ordinal);
+    public IEnumerable<string> Keys(string kind) =>
+        standing.Keys.Where(one => one.Kind == kind).Select(one => one.Key).Order(StringComparer.Ordinal);
 
     /// <summary>The entries about a thing that no later one of the same day replaced, by first day.</summary>
     public ImmutableArray<OwnEntry> Standing(string kind, string key) => standing.GetValueOrDefault((kind, key), []);
 
     /// <summary>What the office says about a thing on a day: of those that cover it, the entry that began last. Null: what comes with the program holds.</summary>
     public OwnEntry? At(string kind, string key, DateOnly on) =>
-        standing.TryGetValue((kind, key), out var entries) && entries.LastOrDefault(entry => entry.Covers(on)) is { Content: not null } entry ? entry : null;
+        standing.TryGetValue((kind, key), out var entries)
+        && entries.LastOrDefault(entry => entry.Covers(on)) is { Content: not null } entry
+            ? entry
+            : null;
 }

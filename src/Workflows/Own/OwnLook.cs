@@ -9,7 +9,13 @@ namespace Procedures.Own;
 /// <param name="Layer">what the office entered over it</param>
 /// <param name="Rules">both together</param>
 /// <param name="Competence">both together</param>
-public sealed record OwnLook(Shipped Shipped, OwnLayer Layer, RuleBook Rules, CompetenceTable Competence, DateOnly Today)
+public sealed record OwnLook(
+    Shipped Shipped,
+    OwnLayer Layer,
+    RuleBook Rules,
+    CompetenceTable Competence,
+    DateOnly Today
+)
 {
     /// <summary>The organisations with their people; null: nobody asks about them.</summary>
     public OrganisationDirectory? Directory { get; init; }
@@ -21,5 +27,6 @@ public sealed record OwnLook(Shipped Shipped, OwnLayer Layer, RuleBook Rules, Co
     public IEnumerable<Definition> Drawn { get; init; } = [];
 
     public IEnumerable<OwnThing> All(OwnKind kind) => OwnThing.All(kind, Shipped, Layer);
+
     public OwnThing? Find(OwnKind kind, string key) => OwnThing.Find(kind, key, Shipped, Layer);
 }

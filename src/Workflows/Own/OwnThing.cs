@@ -8,7 +8,12 @@ namespace Procedures.Own;
 /// <summary>One thing that an office may write over: what comes with the program, and what was entered over it.</summary>
 /// <param name="Shipped">by first day; empty: it is the office's own</param>
 /// <param name="Standing">by first day</param>
-public sealed record OwnThing(OwnKind Kind, string Key, ImmutableArray<Stretch> Shipped, ImmutableArray<OwnEntry> Standing)
+public sealed record OwnThing(
+    OwnKind Kind,
+    string Key,
+    ImmutableArray<Stretch> Shipped,
+    ImmutableArray<OwnEntry> Standing
+)
 {
     /// <summary>What holds when, oldest first.</summary>
     public ImmutableArray<Stretch> Laid { get; } = Stretch.Lay(Shipped, Standing);
@@ -23,40 +28,70 @@ public sealed record OwnThing(OwnKind Kind, string Key, ImmutableArray<Stretch> 
     public DateOnly? NextAfter(DateOnly from) => Laid.Select(one => one.From).FirstOrDefault(begins => begins > from);
 
     /// <summary>The entry of the office that counts today or will; null: there is none.</summary>
-    public OwnEntry? Own(DateOnly today) => Standing.Where(entry => entry.Content is not null && Laid.Any(one => one.Entry?.Number == entry.Number && !(one.To < today))).MaxBy(entry => entry.Number);
+    public OwnEntry? Own(DateOnly today) =>
+        Standing
+            .Where(entry =>
+                entry.Content is not null && Laid.Any(one => one.Entry?.Number == entry.Number && !(one.To < today))
+            )
+            .MaxBy(entry => entry.Number);
 
     /// <summary>What comes with the program, as an entry remembers it.</summary>
-    public JsonElement? ShippedAsJson => Shipped.IsEmpty ? null : JsonSerializer.SerializeToElement(new JsonArray([.. Shipped.Select(one => Written(one))]));
+    public JsonElement? ShippedAsJson =>
+        Shipped.IsEmpty
+            ? null
+            : JsonSerializer.SerializeToElement(new JsonArray([.. Shipped.Select(one => Written(one))]));
 
     /// <summary>Since the office entered its own, the program brought something else.</summary>
     public bool ChangedByBoth(DateOnly today) => Own(today) is { } entry && !Same(entry.Over, ShippedAsJson);
 
     /// <summary>What came with the program when an entry was made.</summary>
-    public static ImmutableArray<Stretch> Remembered(OwnEntry entry) => entry.Over is not { ValueKind: JsonValueKind.Array } over ? [] :
-    [
-        .. over.EnumerateArray().Select(one => new Stretch(Day(one, "from"), Day(one, "to"), one.GetProperty("content"))
+    public static ImmutableArray<Stretch> Remembered(OwnEntry entry) =>
+        entry.Over is not { ValueKind: JsonValueKind.Array } over
+            ? []
+            :
+            [
+                .. over.EnumerateArray()
+                    .Select(one => new Stretch(Day(one, "from"), Day(one, "to"), one.GetProperty("content"))
+                    {
+                        Basis =
+                            one.TryGetProperty("basis", out var basis) && basis.ValueKind == JsonValueKind.Object
+                                ? basis.Deserialize<LegalBasis>(RuleJson.Strict)
+                                : null,
+                        State = one.GetProperty("state").Deserialize<Confidence>(RuleJson.Strict),
+                    }),
+            ];
+
+    private static JsonObject Written(Stretch one) =>
+        new()
         {
-            Basis = one.TryGetProperty("basis", out var basis) && basis.ValueKind == JsonValueKind.Object ? basis.Deserialize<LegalBasis>(RuleJson.Strict) : null, State = one.GetProperty("state").Deserialize<Confidence>(RuleJson.Strict),
-        }),
-    ];
+            ["from"] = JsonSerializer.SerializeToNode(one.From),
+            ["to"] = JsonSerializer.SerializeToNode(one.To),
+            ["content"] = JsonNode.Parse(one.Content.GetRawText()),
+            ["basis"] = JsonSerializer.SerializeToNode(one.Basis, RuleJson.Strict),
+            ["state"] = JsonSerializer.SerializeToNode(one.State, RuleJson.Strict),
+        };
 
-    private static JsonObject Written(Stretch one) => new()
-    {
-        ["from"] = JsonSerializer.SerializeToNode(one.From), ["to"] = JsonSerializer.SerializeToNode(one.To), ["content"] = JsonNode.Parse(one.Content.GetRawText()), ["basis"] = JsonSerializer.SerializeToNode(one.Basis, RuleJson.Strict),
-        ["state"] = JsonSerializer.SerializeToNode(one.State, RuleJson.Strict),
-    };
+    private static DateOnly? Day(JsonElement one, string name) =>
+        one.TryGetProperty(name, out var day) ? day.Deserialize<DateOnly?>() : null;
 
-    private static DateOnly? Day(JsonElement one, string name) => one.TryGetProperty(name, out var day) ? day.Deserialize<DateOnly?>() : null;
-    private static bool Same(JsonElement? a, JsonElement? b) => a is { } one && b is { } other ? JsonElement.DeepEquals(one, other) : a is null && b is null;
+    private static bool Same(JsonElement? a, JsonElement? b) =>
+        a is { } one && b is { } other ? JsonElement.DeepEquals(one, other) : a is null && b is null;
 
     /// <summary>Everything of a kind, by key.</summary>
     public static IEnumerable<OwnThing> All(OwnKind kind, Shipped shipped, OwnLayer layer)
     {
         var brought = shipped.Of(kind);
-        return brought.Keys.Union(layer.Keys(kind.Id)).Order(StringComparer.Ordinal).Select(key => Find(kind, key, shipped, layer)).OfType<OwnThing>();
+        return brought
+            .Keys.Union(layer.Keys(kind.Id))
+            .Order(StringComparer.Ordinal)
+            .Select(key => Find(kind, key, shipped, layer))
+            .OfType<OwnThing>();
     }
 
     /// <summary>Null: neither the program nor the office has it.</summary>
     public static OwnThing? Find(OwnKind kind, string key, Shipped shipped, OwnLayer layer) =>
-        new OwnThing(kind, key, shipped.Of(kind).GetValueOrDefault(key, []), layer.Standing(kind.Id, key)) is { Laid.IsEmpty: false } thing ? thing : null;
+        new OwnThing(kind, key, shipped.Of(kind).GetValueOrDefault(key, []), layer.Standing(kind.Id, key))
+            is { Laid.IsEmpty: false } thing
+            ? thing
+            : null;
 }

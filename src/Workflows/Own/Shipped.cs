@@ -12,7 +12,9 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
 {
     public static readonly Shipped None = new(ImmutableDictionary<string, string>.Empty);
 
-    private readonly Lazy<RuleBook> rules = new(() => RuleBook.Load(In(Files, "rules", ".json").Where(file => file.Name != "competence").Select(file => file.Text)));
+    private readonly Lazy<RuleBook> rules = new(() =>
+        RuleBook.Load(In(Files, "rules", ".json").Where(file => file.Name != "competence").Select(file => file.Text))
+    );
     private readonly Lazy<CompetenceTable> competence = new(() => CompetenceTable.Load(Files["rules/competence.json"]));
 
     private readonly ConcurrentDictionary<OwnKind, IReadOnlyDictionary<string, ImmutableArray<Stretch>>> read = new();
@@ -20,8 +22,12 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
     public RuleBook Rules => rules.Value;
     public CompetenceTable Competence => competence.Value;
 
-    private readonly Lazy<IReadOnlyDictionary<string, MailTemplate>> mails = new(() => In(Files, "mails", ".json").ToDictionary(file => file.Name, file => MailTemplate.Read(file.Name, file.Text)));
-    private readonly Lazy<IReadOnlyDictionary<string, string>> templates = new(() => In(Files, "templates", ".html").ToDictionary(file => file.Name, file => file.Text));
+    private readonly Lazy<IReadOnlyDictionary<string, MailTemplate>> mails = new(() =>
+        In(Files, "mails", ".json").ToDictionary(file => file.Name, file => MailTemplate.Read(file.Name, file.Text))
+    );
+    private readonly Lazy<IReadOnlyDictionary<string, string>> templates = new(() =>
+        In(Files, "templates", ".html").ToDictionary(file => file.Name, file => file.Text)
+    );
 
     /// <summary>The system's own mails by id.</summary>
     public IReadOnlyDictionary<string, MailTemplate> Mails => mails.Value;
@@ -30,12 +36,22 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
     public IReadOnlyDictionary<string, string> Templates => templates.Value;
 
     /// <summary>The things of a kind by key, read once.</summary>
-    public IReadOnlyDictionary<string, ImmutableArray<Stretch>> Of(OwnKind kind) => read.GetOrAdd(kind, one => one.Shipped(this));
+    public IReadOnlyDictionary<string, ImmutableArray<Stretch>> Of(OwnKind kind) =>
+        read.GetOrAdd(kind, one => one.Shipped(this));
 
     /// <summary>The files of a folder by name, without their ending.</summary>
     public IEnumerable<(string Name, string Text)> In(string folder, string ending) => In(Files, folder, ending);
 
-    private static IEnumerable<(string Name, string Text)> In(IReadOnlyDictionary<string, string> files, string folder, string ending) =>
-        files.Where(file => file.Key.StartsWith(folder + "/", StringComparison.Ordinal) && file.Key.EndsWith(ending, StringComparison.Ordinal)).OrderBy(file => file.Key, StringComparer.Ordinal)
+    private static IEnumerable<(string Name, string Text)> In(
+        IReadOnlyDictionary<string, string> files,
+        string folder,
+        string ending
+    ) =>
+        files
+            .Where(file =>
+                file.Key.StartsWith(folder + "/", StringComparison.Ordinal)
+                && file.Key.EndsWith(ending, StringComparison.Ordinal)
+            )
+            .OrderBy(file => file.Key, StringComparer.Ordinal)
             .Select(file => (file.Key[(folder.Length + 1)..^ending.Length], file.Value));
 }

@@ -11,8 +11,10 @@ public sealed record Stretch(DateOnly? From, DateOnly? To, JsonElement Content)
 {
     public LegalBasis? Basis { get; init; }
     public Confidence State { get; init; } = Confidence.Confirmed;
+
     /// <summary>What is not certain about it.</summary>
     public string? Note { get; init; }
+
     /// <summary>The entry that says it; null: it comes with the program.</summary>
     public OwnEntry? Entry { get; init; }
 
@@ -24,23 +26,42 @@ public sealed record Stretch(DateOnly? From, DateOnly? To, JsonElement Content)
     public static ImmutableArray<Stretch> Lay(ImmutableArray<Stretch> shipped, ImmutableArray<OwnEntry> own)
     {
         // everything begins on one of these days, or the day after something ended; between two of them nothing changes
-        var days = shipped.SelectMany(one => new[] { one.From ?? DateOnly.MinValue, After(one.To) }).Concat(own.SelectMany(one => new[] { one.From, After(one.To) }))
-            .Where(day => day != DateOnly.MaxValue).Distinct().Order().ToArray();
+        var days = shipped
+            .SelectMany(one => new[] { one.From ?? DateOnly.MinValue, After(one.To) })
+            .Concat(own.SelectMany(one => new[] { one.From, After(one.To) }))
+            .Where(day => day != DateOnly.MaxValue)
+            .Distinct()
+            .Order()
+            .ToArray();
         var laid = new List<(Stretch Source, Stretch Shown)>();
-        var entered = own.Where(entry => entry.Content is not null).ToDictionary(entry => entry.Number, entry => new Stretch(entry.From, entry.To, entry.Content!.Value) { Basis = entry.Basis, State = entry.State, Entry = entry });
+        var entered = own.Where(entry => entry.Content is not null)
+            .ToDictionary(
+                entry => entry.Number,
+                entry => new Stretch(entry.From, entry.To, entry.Content!.Value)
+                {
+                    Basis = entry.Basis,
+                    State = entry.State,
+                    Entry = entry,
+                }
+            );
         for (var i = 0; i < days.Length; i++)
         {
-            if (On(days[i]) is not { } source) continue;
+            if (On(days[i]) is not { } source)
+                continue;
             DateOnly? until = i + 1 < days.Length ? days[i + 1].AddDays(-1) : null;
-            if (laid is [.., var last] && ReferenceEquals(last.Source, source) && last.Shown.To?.AddDays(1) == days[i]) laid[^1] = (source, last.Shown with { To = until });
-            else laid.Add((source, source with { From = days[i] == DateOnly.MinValue ? null : days[i], To = until }));
+            if (laid is [.., var last] && ReferenceEquals(last.Source, source) && last.Shown.To?.AddDays(1) == days[i])
+                laid[^1] = (source, last.Shown with { To = until });
+            else
+                laid.Add((source, source with { From = days[i] == DateOnly.MinValue ? null : days[i], To = until }));
         }
         return [.. laid.Select(one => one.Shown)];
 
         Stretch? On(DateOnly day) =>
             own.LastOrDefault(entry => entry.Covers(day)) is { Content: not null } entry ? entered[entry.Number]
-            : shipped.LastOrDefault(one => !(day < one.From)) is { } one && one.Covers(day) ? one : null;
+            : shipped.LastOrDefault(one => !(day < one.From)) is { } one && one.Covers(day) ? one
+            : null;
     }
 
-    private static DateOnly After(DateOnly? day) => day is { } last && last < DateOnly.MaxValue ? last.AddDays(1) : DateOnly.MaxValue;
+    private static DateOnly After(DateOnly? day) =>
+        day is { } last && last < DateOnly.MaxValue ? last.AddDays(1) : DateOnly.MaxValue;
 }

@@ -10,28 +10,50 @@ public readonly partial record struct BookNumber(int Serial, string Letter = "")
     public const int MostTyped = 500;
 
     /// <summary>As it is printed: "05-QĐ/ĐU".</summary>
-    public string In(string series) => PaperNumbers.Written(Serial, series) is var written && Letter.Length == 0 ? written : written.Insert(written.TakeWhile(char.IsAsciiDigit).Count(), Letter);
+    public string In(string series) =>
+        PaperNumbers.Written(Serial, series) is var written && Letter.Length == 0
+            ? written
+            : written.Insert(written.TakeWhile(char.IsAsciiDigit).Count(), Letter);
 
     /// <summary>Numbers as a clerk types them: "29", "28a", "29-QĐ/ĐU", "14, 19–21". Empty: they cannot be read, or are too many.</summary>
     public static ImmutableArray<BookNumber> Read(string typed, string series)
     {
         var numbers = ImmutableArray.CreateBuilder<BookNumber>();
-        foreach (var part in typed.Split([',', ';', '\n'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
+        foreach (
+            var part in typed.Split(
+                [',', ';', '\n'],
+                StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries
+            )
+        )
         {
             if (Range().Match(part) is { Success: true } range)
             {
-                var (first, last) = (PaperNumbers.SerialOf(range.Groups["first"].Value), PaperNumbers.SerialOf(range.Groups["last"].Value));
-                if (first < 1 || last < first || last - first >= MostTyped) return [];
-                for (var serial = first; serial <= last; serial++) numbers.Add(new(serial));
+                var (first, last) = (
+                    PaperNumbers.SerialOf(range.Groups["first"].Value),
+                    PaperNumbers.SerialOf(range.Groups["last"].Value)
+                );
+                if (first < 1 || last < first || last - first >= MostTyped)
+                    return [];
+                for (var serial = first; serial <= last; serial++)
+                    numbers.Add(new(serial));
             }
-            else if (One().Match(PaperNumbers.Plain(part, series)) is { Success: true } one && PaperNumbers.SerialOf(one.Value) is > 0 and var serial) numbers.Add(new(serial, one.Groups["letter"].Value.ToLowerInvariant()));
-            else return [];
-            if (numbers.Count > MostTyped) return [];
+            else if (
+                One().Match(PaperNumbers.Plain(part, series)) is { Success: true } one
+                && PaperNumbers.SerialOf(one.Value) is > 0 and var serial
+            )
+                numbers.Add(new(serial, one.Groups["letter"].Value.ToLowerInvariant()));
+            else
+                return [];
+            if (numbers.Count > MostTyped)
+                return [];
         }
         return [.. numbers.Distinct()];
     }
 
-    [GeneratedRegex("""^(?<first>\d{1,5})\s*(-|–|—|đến)\s*(?<last>\d{1,5})$""", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        """^(?<first>\d{1,5})\s*(-|–|—|đến)\s*(?<last>\d{1,5})$""",
+        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Range();
 
     [GeneratedRegex("""^\d{1,5}(?<letter>\p{L}?)$""", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
@@ -53,8 +75,10 @@ public readonly record struct NumberRange(int First, int Last)
     {
         var ranges = ImmutableArray.CreateBuilder<NumberRange>();
         foreach (var serial in serials.Distinct().Order())
-            if (ranges.Count > 0 && ranges[^1].Last == serial - 1) ranges[^1] = ranges[^1] with { Last = serial };
-            else ranges.Add(new(serial, serial));
+            if (ranges.Count > 0 && ranges[^1].Last == serial - 1)
+                ranges[^1] = ranges[^1] with { Last = serial };
+            else
+                ranges.Add(new(serial, serial));
         return ranges.ToImmutable();
     }
 }

@@ -15,12 +15,14 @@ public readonly record struct PaperBook(OrganisationId Issuer, string Series, in
     public static int On(DateOnly day, int? begun, DateOnly? term)
     {
         var now = term is { } first && first <= day ? Of(first) : 0;
-        if (begun >= FirstTerm) return Math.Max(begun.Value, now);
+        if (begun >= FirstTerm)
+            return Math.Max(begun.Value, now);
         // an office that counts by the year goes on so until it says with which number its term's book goes on
         return begun is null && now > 0 ? now : day.Year;
     }
 
-    public static int Of(DateOnly term) => int.Parse(term.ToString("yyyyMMdd", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
+    public static int Of(DateOnly term) =>
+        int.Parse(term.ToString("yyyyMMdd", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 
     public bool IsOfTerm => Begins >= FirstTerm;
 }

@@ -9,6 +9,7 @@ public sealed record PaperField(string Path, Text Label, Text Group)
 {
     /// <summary>True or nothing: it is asked about and never printed.</summary>
     public bool IsAsked { get; init; }
+
     /// <summary>Of rows: what each of them has; a row without names of its own is <c>this</c>.</summary>
     public ImmutableArray<PaperField> Columns { get; init; } = [];
 
@@ -22,21 +23,48 @@ public sealed record PaperField(string Path, Text Label, Text Group)
 /// <summary>What every paper may say, whatever is drawn.</summary>
 internal static class CommonFields
 {
-    private static readonly Text Paper = new("Văn bản này", "This paper"), Case = new("Hồ sơ", "The case"), Subject = new("Người hoặc tổ chức được xét", "Whom the case is about"), Rows = new("Danh sách", "Lists");
+    private static readonly Text Paper = new("Văn bản này", "This paper"),
+        Case = new("Hồ sơ", "The case"),
+        Subject = new("Người hoặc tổ chức được xét", "Whom the case is about"),
+        Rows = new("Danh sách", "Lists");
 
     public static readonly ImmutableArray<PaperField> All =
     [
-        new("paper.number", new("Số văn bản", "Number"), Paper), new("paper.date", new("Ngày văn bản", "Date"), Paper), new("paper.place", new("Nơi ghi ở dòng ngày", "Place beside the date"), Paper),
-        new("paper.name", new("Tên văn bản", "Name"), Paper), new("paper.code", new("Mã mẫu trong hồ sơ", "Code in the dossier"), Paper), new("paper.series", new("Ký hiệu sau số", "Letters after the number"), Paper),
-        new("paper.issuerName", new("Cơ quan ban hành", "Issued by"), Paper), new("paper.issuer", new("Cơ quan ban hành, chữ hoa", "Issued by, in capitals"), Paper), new("paper.above", new("Cấp ủy cấp trên, chữ hoa", "The committee above, in capitals"), Paper),
-        new("paper.body", new("Ký thay mặt (T/M …)", "In whose name it is signed"), Paper), new("paper.post", new("Chức danh người ký", "Post of who signs"), Paper), new("paper.signer", new("Họ và tên người ký", "Who signs"), Paper),
-        new("case.number", new("Số hồ sơ", "Case number"), Case), new("case.name", new("Tên hồ sơ", "What the case is called"), Case), new("case.procedure", new("Tên quy trình", "Procedure"), Case),
-        new("case.organisation", new("Tổ chức của hồ sơ", "The case's organisation"), Case), new("case.above", new("Cấp ủy cấp trên của tổ chức này", "The committee above it"), Case), new("case.openedOn", new("Ngày mở hồ sơ", "Opened on"), Case),
-        new("subject.name", new("Họ và tên", "Name"), Subject), new("subject.birthDate", new("Ngày sinh", "Date of birth"), Subject), new("subject.cell", new("Chi bộ", "Cell"), Subject), new("subject.helper", new("Đảng viên giúp đỡ", "Helper"), Subject),
-        new("subject.joinDate", new("Ngày kết nạp", "Date of admission"), Subject), new("subject.decisionDate", new("Ngày quyết định kết nạp", "Date of the decision to admit"), Subject),
-        new("subject.probationEnd", new("Ngày hết dự bị", "End of probation"), Subject), new("subject.officialDate", new("Ngày công nhận chính thức", "Date of official membership"), Subject),
+        new("paper.number", new("Số văn bản", "Number"), Paper),
+        new("paper.date", new("Ngày văn bản", "Date"), Paper),
+        new("paper.place", new("Nơi ghi ở dòng ngày", "Place beside the date"), Paper),
+        new("paper.name", new("Tên văn bản", "Name"), Paper),
+        new("paper.code", new("Mã mẫu trong hồ sơ", "Code in the dossier"), Paper),
+        new("paper.series", new("Ký hiệu sau số", "Letters after the number"), Paper),
+        new("paper.issuerName", new("Cơ quan ban hành", "Issued by"), Paper),
+        new("paper.issuer", new("Cơ quan ban hành, chữ hoa", "Issued by, in capitals"), Paper),
+        new("paper.above", new("Cấp ủy cấp trên, chữ hoa", "The committee above, in capitals"), Paper),
+        new("paper.body", new("Ký thay mặt (T/M …)", "In whose name it is signed"), Paper),
+        new("paper.post", new("Chức danh người ký", "Post of who signs"), Paper),
+        new("paper.signer", new("Họ và tên người ký", "Who signs"), Paper),
+        new("case.number", new("Số hồ sơ", "Case number"), Case),
+        new("case.name", new("Tên hồ sơ", "What the case is called"), Case),
+        new("case.procedure", new("Tên quy trình", "Procedure"), Case),
+        new("case.organisation", new("Tổ chức của hồ sơ", "The case's organisation"), Case),
+        new("case.above", new("Cấp ủy cấp trên của tổ chức này", "The committee above it"), Case),
+        new("case.openedOn", new("Ngày mở hồ sơ", "Opened on"), Case),
+        new("subject.name", new("Họ và tên", "Name"), Subject),
+        new("subject.birthDate", new("Ngày sinh", "Date of birth"), Subject),
+        new("subject.cell", new("Chi bộ", "Cell"), Subject),
+        new("subject.helper", new("Đảng viên giúp đỡ", "Helper"), Subject),
+        new("subject.joinDate", new("Ngày kết nạp", "Date of admission"), Subject),
+        new("subject.decisionDate", new("Ngày quyết định kết nạp", "Date of the decision to admit"), Subject),
+        new("subject.probationEnd", new("Ngày hết dự bị", "End of probation"), Subject),
+        new("subject.officialDate", new("Ngày công nhận chính thức", "Date of official membership"), Subject),
         new("grounds", new("Các căn cứ", "Grounds"), Rows) { Columns = [new("this", new("Căn cứ", "Ground"), Rows)] },
-        new("fields", new("Mọi điều đã ghi ở bước lập văn bản", "Everything typed at the step that makes it"), Rows) { Columns = [new("label", new("Tên trường", "Field"), Rows), new("words", new("Nội dung", "What it says"), Rows)] },
+        new("fields", new("Mọi điều đã ghi ở bước lập văn bản", "Everything typed at the step that makes it"), Rows)
+        {
+            Columns =
+            [
+                new("label", new("Tên trường", "Field"), Rows),
+                new("words", new("Nội dung", "What it says"), Rows),
+            ],
+        },
     ];
 
     /// <summary>Of a paper that has a row for every case of the same sitting or report.</summary>
@@ -44,10 +72,30 @@ internal static class CommonFields
     [
         new("list", new("Các hồ sơ trong danh sách", "The cases on the list"), Rows)
         {
-            Columns = [new("no", new("Số thứ tự", "No."), Rows), new("name", new("Tên", "Name"), Rows), new("cell", new("Chi bộ", "Cell"), Rows), new("grade", new("Mức", "Grade"), Rows)],
+            Columns =
+            [
+                new("no", new("Số thứ tự", "No."), Rows),
+                new("name", new("Tên", "Name"), Rows),
+                new("cell", new("Chi bộ", "Cell"), Rows),
+                new("grade", new("Mức", "Grade"), Rows),
+            ],
         },
-        new("totals", new("Tổng số theo từng mức", "How many have each grade"), Rows) { Columns = [new("grade", new("Mức", "Grade"), Rows), new("count", new("Số lượng", "How many"), Rows), new("share", new("Tỷ lệ", "Share"), Rows)] },
-        new("missing", new("Người hoặc nơi không có hồ sơ trong đợt", "Who has no case of the campaign"), Rows) { Columns = [new("name", new("Tên", "Name"), Rows), new("reason", new("Lý do", "Reason"), Rows)] },
-        new("quotas", new("Chỉ tiêu của từng nhóm", "How each group stands to its places"), Rows) { Columns = [new("this", new("Nhóm", "Group"), Rows)] },
+        new("totals", new("Tổng số theo từng mức", "How many have each grade"), Rows)
+        {
+            Columns =
+            [
+                new("grade", new("Mức", "Grade"), Rows),
+                new("count", new("Số lượng", "How many"), Rows),
+                new("share", new("Tỷ lệ", "Share"), Rows),
+            ],
+        },
+        new("missing", new("Người hoặc nơi không có hồ sơ trong đợt", "Who has no case of the campaign"), Rows)
+        {
+            Columns = [new("name", new("Tên", "Name"), Rows), new("reason", new("Lý do", "Reason"), Rows)],
+        },
+        new("quotas", new("Chỉ tiêu của từng nhóm", "How each group stands to its places"), Rows)
+        {
+            Columns = [new("this", new("Nhóm", "Group"), Rows)],
+        },
     ];
 }

@@ -15,45 +15,106 @@ public sealed class PaperFields
 
     /// <param name="uses">the papers that are printed by the template; what one of them does not know is left out. None: what every paper knows</param>
     /// <param name="rules">say what choices and points consist of</param>
-    public static ImmutableArray<PaperField> Of(IReadOnlyCollection<(Definition Definition, PrintedPaper Paper)> uses, RuleBook? rules)
+    public static ImmutableArray<PaperField> Of(
+        IReadOnlyCollection<(Definition Definition, PrintedPaper Paper)> uses,
+        RuleBook? rules
+    )
     {
-        IEnumerable<PaperField> offered = uses.Count == 0 ? CommonFields.All : uses.SelectMany(use => new PaperFields(use.Definition, rules).Of(use.Paper));
-        return [.. offered.Where(field => uses.All(use => PaperWords.Knows(use.Definition, use.Paper, new TemplatePlace(field.Path, [], !field.Columns.IsEmpty)))).DistinctBy(field => field.Path)];
+        IEnumerable<PaperField> offered =
+            uses.Count == 0
+                ? CommonFields.All
+                : uses.SelectMany(use => new PaperFields(use.Definition, rules).Of(use.Paper));
+        return
+        [
+            .. offered
+                .Where(field =>
+                    uses.All(use =>
+                        PaperWords.Knows(
+                            use.Definition,
+                            use.Paper,
+                            new TemplatePlace(field.Path, [], !field.Columns.IsEmpty)
+                        )
+                    )
+                )
+                .DistinctBy(field => field.Path),
+        ];
     }
 
     private ImmutableArray<PaperField> Of(PrintedPaper paper)
     {
         var here = new Text("Bước lập văn bản này", "The step that makes it");
-        var steps = definition.Nodes.Values.OfType<HumanStep>().OrderBy(step => definition.Layout.Spots.GetValueOrDefault(step.Id).Y).ToArray();
+        var steps = definition
+            .Nodes.Values.OfType<HumanStep>()
+            .OrderBy(step => definition.Layout.Spots.GetValueOrDefault(step.Id).Y)
+            .ToArray();
         return
         [
-            .. CommonFields.All, .. paper.List ? CommonFields.OfList : [],
+            .. CommonFields.All,
+            .. paper.List ? CommonFields.OfList : [],
             .. All("step.", FormOf(paper.Of[0]), definition.Nodes.GetValueOrDefault(paper.Of[0]) as HumanStep, here),
-            .. paper.Rows is { } rows && FormOf(paper.Of[0]).FirstOrDefault(field => field.Id == rows) is { } repeat ? OfForm("row.", repeat.Fields, new("Dòng của văn bản này", "The row of this paper")) : [],
-            .. steps.Where(step => !paper.Of.Contains(step.Id)).SelectMany(step => All($"{step.Id}.", step.Fields, step, step.Label)),
-            .. definition.Interrupts.Where(interrupt => !paper.Of.Contains(interrupt.Id)).SelectMany(interrupt => OfForm($"{interrupt.Id}.", Checks.Mentions.FieldsOf(interrupt), NameOf(interrupt))),
-            .. steps.Select(step => new PaperField($"from.{step.Id}", new($"Khi hồ sơ được chuyển đến từ “{step.Label.Vi}”", $"If the case came from “{step.Label.En}”"), here) { IsAsked = true }),
+            .. paper.Rows is { } rows && FormOf(paper.Of[0]).FirstOrDefault(field => field.Id == rows) is { } repeat
+                ? OfForm("row.", repeat.Fields, new("Dòng của văn bản này", "The row of this paper"))
+                : [],
+            .. steps
+                .Where(step => !paper.Of.Contains(step.Id))
+                .SelectMany(step => All($"{step.Id}.", step.Fields, step, step.Label)),
+            .. definition
+                .Interrupts.Where(interrupt => !paper.Of.Contains(interrupt.Id))
+                .SelectMany(interrupt =>
+                    OfForm($"{interrupt.Id}.", Checks.Mentions.FieldsOf(interrupt), NameOf(interrupt))
+                ),
+            .. steps.Select(step => new PaperField(
+                $"from.{step.Id}",
+                new($"Khi hồ sơ được chuyển đến từ “{step.Label.Vi}”", $"If the case came from “{step.Label.En}”"),
+                here
+            )
+            {
+                IsAsked = true,
+            }),
         ];
     }
 
     /// <summary>With the step where it can happen, when another one has the same name.</summary>
     private Text NameOf(Interrupt interrupt) =>
-        definition.Interrupts.Any(other => other.Id != interrupt.Id && other.Name.Vi == interrupt.Name.Vi) && interrupt.At is [var first, ..] && definition.Nodes.GetValueOrDefault(first) is { } step
-            ? new($"{interrupt.Name.Vi} (từ bước “{step.Label.Vi}”)", $"{interrupt.Name.En} (from the step “{step.Label.En}”)") : interrupt.Name;
+        definition.Interrupts.Any(other => other.Id != interrupt.Id && other.Name.Vi == interrupt.Name.Vi)
+        && interrupt.At is [var first, ..]
+        && definition.Nodes.GetValueOrDefault(first) is { } step
+            ? new(
+                $"{interrupt.Name.Vi} (từ bước “{step.Label.Vi}”)",
+                $"{interrupt.Name.En} (from the step “{step.Label.En}”)"
+            )
+            : interrupt.Name;
 
     private ImmutableArray<Field> FormOf(string step) =>
-        definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields : definition.Interrupts.FirstOrDefault(interrupt => interrupt.Id == step) is { } interrupt ? Checks.Mentions.FieldsOf(interrupt) : [];
+        definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields
+        : definition.Interrupts.FirstOrDefault(interrupt => interrupt.Id == step) is { } interrupt
+            ? Checks.Mentions.FieldsOf(interrupt)
+        : [];
 
     /// <summary>The form of a step and its result. What both call the same is told apart by the part in which it is typed.</summary>
     private IEnumerable<PaperField> All(string at, ImmutableArray<Field> form, HumanStep? step, Text group)
     {
         PaperField[] all = [.. OfForm(at, form, group), .. OfStep(at, step, group)];
-        var same = all.GroupBy(field => field.Label.Vi).Where(fields => fields.Count() > 1).SelectMany(fields => fields).ToHashSet();
-        return all.Select(field => same.Contains(field) && step?.Parts.FirstOrDefault(part => part.Fields.Any(own => field.Path == at + own.Id)) is { } part
-            ? field with { Label = new($"{field.Label.Vi} ({Inside(part.Label.Vi)})", $"{field.Label.En} ({Inside(part.Label.En)})") } : field);
+        var same = all.GroupBy(field => field.Label.Vi)
+            .Where(fields => fields.Count() > 1)
+            .SelectMany(fields => fields)
+            .ToHashSet();
+        return all.Select(field =>
+            same.Contains(field)
+            && step?.Parts.FirstOrDefault(part => part.Fields.Any(own => field.Path == at + own.Id)) is { } part
+                ? field with
+                {
+                    Label = new(
+                        $"{field.Label.Vi} ({Inside(part.Label.Vi)})",
+                        $"{field.Label.En} ({Inside(part.Label.En)})"
+                    ),
+                }
+                : field
+        );
     }
 
-    private IEnumerable<PaperField> OfForm(string at, ImmutableArray<Field> fields, Text group) => fields.Where(field => field.Type != FieldType.File).SelectMany(field => OfField(at + field.Id, field, group));
+    private IEnumerable<PaperField> OfForm(string at, ImmutableArray<Field> fields, Text group) =>
+        fields.Where(field => field.Type != FieldType.File).SelectMany(field => OfField(at + field.Id, field, group));
 
     /// <summary>What a field holds; a choice and a yes or no also as something to ask about.</summary>
     private IEnumerable<PaperField> OfField(string path, Field field, Text group)
@@ -66,15 +127,42 @@ public sealed class PaperFields
                 ImmutableArray<PaperField> columns = [.. OfForm("", field.Fields, group)];
                 var rows = new PaperField(path, field.Label, group) { Columns = columns };
                 return field.Fields.Any(column => column.Type == FieldType.Member)
-                    ? [rows, new(path + PaperWords.ByName, new($"{field.Label.Vi}, theo thứ tự tên", $"{field.Label.En}, in the order of names"), group) { Columns = columns }] : [rows];
+                    ?
+                    [
+                        rows,
+                        new(
+                            path + PaperWords.ByName,
+                            new($"{field.Label.Vi}, theo thứ tự tên", $"{field.Label.En}, in the order of names"),
+                            group
+                        )
+                        {
+                            Columns = columns,
+                        },
+                    ]
+                    : [rows];
             case FieldType.YesNo:
                 return [new(path, field.Label, group), Asked($"{path}-yes", field.Label, new("có", "yes"), group)];
             default:
                 // a choice from the rows of an earlier step has their fields
-                var chosen = field.OptionsFrom?.Split('.') is [var step, var repeat] ? FormOf(step).FirstOrDefault(other => other.Id == repeat)?.Fields ?? [] : [];
-                chosen = [.. chosen.Where(inside => inside.Type != FieldType.Repeat).Select(inside => inside with { OptionsFrom = null })];
-                var options = RuleChoices.RuleOf(field.OptionsFrom) is { } rule ? RuleChoices.Of(Latest(rule)) : field.Options;
-                return [new(path, field.Label, group), .. options.Select(option => Asked($"{path}-{option.Id}", field.Label, option.Label, group)), .. OfForm($"{path}.", chosen, group).Select(inside => inside with { Label = Within(field.Label, inside.Label) })];
+                var chosen = field.OptionsFrom?.Split('.') is [var step, var repeat]
+                    ? FormOf(step).FirstOrDefault(other => other.Id == repeat)?.Fields ?? []
+                    : [];
+                chosen =
+                [
+                    .. chosen
+                        .Where(inside => inside.Type != FieldType.Repeat)
+                        .Select(inside => inside with { OptionsFrom = null }),
+                ];
+                var options = RuleChoices.RuleOf(field.OptionsFrom) is { } rule
+                    ? RuleChoices.Of(Latest(rule))
+                    : field.Options;
+                return
+                [
+                    new(path, field.Label, group),
+                    .. options.Select(option => Asked($"{path}-{option.Id}", field.Label, option.Label, group)),
+                    .. OfForm($"{path}.", chosen, group)
+                        .Select(inside => inside with { Label = Within(field.Label, inside.Label) }),
+                ];
         }
     }
 
@@ -84,30 +172,88 @@ public sealed class PaperFields
         return
         [
             new($"{path}.{Scores.Sum}", Within(field.Label, new("tổng điểm", "sum")), group),
-            .. (Latest(field.Scores!.Criteria)?.Content as CriteriaRule)?.InOrder.Select(part => new PaperField($"{path}.{Scores.Group}.{part.Id}", Within(field.Label, new(part.Vi, part.En)), group)) ?? [],
-            new($"{path}.{Scores.Band}", Within(field.Label, new("mức theo điểm", "grade by points")), group), new($"{path}.{Scores.Ceiling}", Within(field.Label, new("mức cao nhất được xếp", "best grade open")), group),
-            new($"{path}.{Scores.Grade}", Within(field.Label, grade), group), new($"{path}.{Scores.Differs}", Within(field.Label, new("khác lần chấm trước", "other than the time before")), group) { IsAsked = true },
-            new($"{path}.{Scores.Blocked}", Within(field.Label, new("các mức không được xếp", "grades not open")), group) { Columns = [new(Scores.Grade, grade, group), new("why", new("Lý do", "Reason"), group)] },
-            .. field.Scores.Bands is { } bands && Latest(bands)?.Content is BandsRule rule ? rule.Bands.Select(band => new PaperField($"{path}.{Scores.Shut}.{band.Id}", Within(field.Label, new($"không được xếp {band.Vi}", $"not open: {band.En}")), group) { IsAsked = true }) : [],
+            .. (Latest(field.Scores!.Criteria)?.Content as CriteriaRule)?.InOrder.Select(part => new PaperField(
+                $"{path}.{Scores.Group}.{part.Id}",
+                Within(field.Label, new(part.Vi, part.En)),
+                group
+            ))
+                ?? [],
+            new($"{path}.{Scores.Band}", Within(field.Label, new("mức theo điểm", "grade by points")), group),
+            new(
+                $"{path}.{Scores.Ceiling}",
+                Within(field.Label, new("mức cao nhất được xếp", "best grade open")),
+                group
+            ),
+            new($"{path}.{Scores.Grade}", Within(field.Label, grade), group),
+            new(
+                $"{path}.{Scores.Differs}",
+                Within(field.Label, new("khác lần chấm trước", "other than the time before")),
+                group
+            )
+            {
+                IsAsked = true,
+            },
+            new(
+                $"{path}.{Scores.Blocked}",
+                Within(field.Label, new("các mức không được xếp", "grades not open")),
+                group
+            )
+            {
+                Columns = [new(Scores.Grade, grade, group), new("why", new("Lý do", "Reason"), group)],
+            },
+            .. field.Scores.Bands is { } bands && Latest(bands)?.Content is BandsRule rule
+                ? rule.Bands.Select(band => new PaperField(
+                    $"{path}.{Scores.Shut}.{band.Id}",
+                    Within(field.Label, new($"không được xếp {band.Vi}", $"not open: {band.En}")),
+                    group
+                )
+                {
+                    IsAsked = true,
+                })
+                : [],
         ];
     }
 
     /// <summary>How the step ended, and what its kind says of the result.</summary>
-    private static IEnumerable<PaperField> OfStep(string at, HumanStep? step, Text group) => step is null ? [] :
-    [
-        .. step.PaperWords.Where(word => !word.Path.Contains('*', StringComparison.Ordinal)).Select(word => new PaperField(at + word.Path, word.Label, group)
-        {
-            IsAsked = word.Type == RecordPath.YesNo, Columns = [.. word.Columns.Select(column => new PaperField(column.Path, column.Label, group))],
-        }),
-        new(at + "comment", new("Ý kiến ghi kèm kết quả", "Remark beside the outcome"), group), new(at + "outcome", new("Kết quả của bước", "How the step ended"), group), new(at + "eventDate", new("Ngày thực hiện bước", "Day of the step"), group), new(at + "times", new("Số lần thực hiện bước", "Times the step was done"), group),
-        .. step.Outcomes.Select(outcome => Asked($"{at}outcome-{outcome.Id}", new("Kết quả của bước", "How the step ended"), outcome.Label, group)),
-    ];
+    private static IEnumerable<PaperField> OfStep(string at, HumanStep? step, Text group) =>
+        step is null
+            ? []
+            :
+            [
+                .. step
+                    .PaperWords.Where(word => !word.Path.Contains('*', StringComparison.Ordinal))
+                    .Select(word => new PaperField(at + word.Path, word.Label, group)
+                    {
+                        IsAsked = word.Type == RecordPath.YesNo,
+                        Columns = [.. word.Columns.Select(column => new PaperField(column.Path, column.Label, group))],
+                    }),
+                new(at + "comment", new("Ý kiến ghi kèm kết quả", "Remark beside the outcome"), group),
+                new(at + "outcome", new("Kết quả của bước", "How the step ended"), group),
+                new(at + "eventDate", new("Ngày thực hiện bước", "Day of the step"), group),
+                new(at + "times", new("Số lần thực hiện bước", "Times the step was done"), group),
+                .. step.Outcomes.Select(outcome =>
+                    Asked(
+                        $"{at}outcome-{outcome.Id}",
+                        new("Kết quả của bước", "How the step ended"),
+                        outcome.Label,
+                        group
+                    )
+                ),
+            ];
 
     private RuleValue? Latest(string rule) => rules?.All.LastOrDefault(value => value.Id == rule);
 
-    private static Text Within(Text field, Text part) => new($"{field.Vi}: {Inside(part.Vi)}", $"{field.En}: {Inside(part.En)}");
+    private static Text Within(Text field, Text part) =>
+        new($"{field.Vi}: {Inside(part.Vi)}", $"{field.En}: {Inside(part.En)}");
 
-    private static PaperField Asked(string path, Text what, Text answer, Text group) => new(path, new($"Khi {Inside(what.Vi)} là “{answer.Vi}”", $"If {Inside(what.En)} is “{answer.En}”"), group) { IsAsked = true };
+    private static PaperField Asked(string path, Text what, Text answer, Text group) =>
+        new(path, new($"Khi {Inside(what.Vi)} là “{answer.Vi}”", $"If {Inside(what.En)} is “{answer.En}”"), group)
+        {
+            IsAsked = true,
+        };
 
-    private static string Inside(string label) => label.Length > 1 && char.IsUpper(label[0]) && !char.IsUpper(label[1]) ? char.ToLowerInvariant(label[0]) + label[1..] : label;
+    private static string Inside(string label) =>
+        label.Length > 1 && char.IsUpper(label[0]) && !char.IsUpper(label[1])
+            ? char.ToLowerInvariant(label[0]) + label[1..]
+            : label;
 }

@@ -7,7 +7,14 @@ namespace Procedures.Papers;
 /// <summary>A number as its book has it.</summary>
 /// <param name="State">one of <see cref="PaperStates"/></param>
 /// <param name="Of">the paper in words; null: only a circle may know what it is, and its date</param>
-public sealed record BookedNumber(string Number, int Serial, string State, DateOnly Date, Text? Of, DateOnly? HeldUntil = null)
+public sealed record BookedNumber(
+    string Number,
+    int Serial,
+    string State,
+    DateOnly Date,
+    Text? Of,
+    DateOnly? HeldUntil = null
+)
 {
     /// <summary>Whether a paper stands there that was written on its day.</summary>
     internal bool IsDated => State is PaperStates.Issued or PaperStates.Outside or PaperStates.Lapsed;
@@ -24,25 +31,39 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     /// <summary>Whoever writes down a number so far ahead has mistyped it, as a rule.</summary>
     private const int FarAhead = 20;
 
-    private readonly ImmutableArray<BookedNumber> ordered = [.. numbers.OrderBy(one => one.Serial).ThenBy(one => one.Number, StringComparer.Ordinal)];
+    private readonly ImmutableArray<BookedNumber> ordered =
+    [
+        .. numbers.OrderBy(one => one.Serial).ThenBy(one => one.Number, StringComparer.Ordinal),
+    ];
 
     public PaperBook Book => book;
     public int Before => before;
     public DateOnly? ClosedOn => closedOn;
+
     /// <summary>Why nothing can be written into it; null: it can.</summary>
-    public Refusal? Shut => closedOn is null ? null
-        : new("book-closed", $"Sổ này đã khóa ngày {closedOn:dd/MM/yyyy}, không ghi thêm được.", $"This book was closed on {closedOn:dd/MM/yyyy}; nothing more is written into it.");
+    public Refusal? Shut =>
+        closedOn is null
+            ? null
+            : new(
+                "book-closed",
+                $"Sổ này đã khóa ngày {closedOn:dd/MM/yyyy}, không ghi thêm được.",
+                $"This book was closed on {closedOn:dd/MM/yyyy}; nothing more is written into it."
+            );
     public int Last => Math.Max(before, ordered is [.., var last] ? last.Serial : 0);
     public int Next => Last + 1;
 
     /// <summary>Numbers of which nobody knows what became of them: never written down, or held longer than they may be.</summary>
     public ImmutableArray<NumberRange> Gaps(DateOnly today)
     {
-        var known = ordered.Where(one => one.State != PaperStates.Held || one.HeldUntil >= today).Select(one => one.Serial).ToHashSet();
+        var known = ordered
+            .Where(one => one.State != PaperStates.Held || one.HeldUntil >= today)
+            .Select(one => one.Serial)
+            .ToHashSet();
         return NumberRange.Of(Enumerable.Range(before + 1, Last - before).Where(serial => !known.Contains(serial)));
     }
 
-    public BookedNumber? Find(BookNumber number) => ordered.FirstOrDefault(one => PaperNumbers.AreSame(one.Number, number.In(book.Series), book.Series));
+    public BookedNumber? Find(BookNumber number) =>
+        ordered.FirstOrDefault(one => PaperNumbers.AreSame(one.Number, number.In(book.Series), book.Series));
 
     /// <summary>The line that has a number as it stands in the book.</summary>
     public BookedNumber? Line(string number) => ordered.FirstOrDefault(one => one.Number == number);
@@ -53,72 +74,158 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     public Refusal? Notes(ImmutableArray<BookNumber> wanted, string state, bool isSure)
     {
         const string Path = "numbers";
-        if (Shut is { } shut) return shut;
-        if (wanted.IsDefaultOrEmpty) return Refusal.At(Path, "invalid", new("Đề nghị ghi số, ví dụ 30 hoặc 19–21.", "Give a number, e.g. 30 or 19–21."));
+        if (Shut is { } shut)
+            return shut;
+        if (wanted.IsDefaultOrEmpty)
+            return Refusal.At(
+                Path,
+                "invalid",
+                new("Đề nghị ghi số, ví dụ 30 hoặc 19–21.", "Give a number, e.g. 30 or 19–21.")
+            );
         foreach (var number in wanted)
         {
-            if (Find(number) is { } there && there.State != PaperStates.Held) return Taken(there);
+            if (Find(number) is { } there && there.State != PaperStates.Held)
+                return Taken(there);
             if (number.Serial <= before)
-                return Refusal.At(Path, "invalid", new($"Đến số {before:00} đã ghi ở sổ trước khi dùng chương trình.", $"The numbers up to {before:00} stand in the book of before the program."));
+                return Refusal.At(
+                    Path,
+                    "invalid",
+                    new(
+                        $"Đến số {before:00} đã ghi ở sổ trước khi dùng chương trình.",
+                        $"The numbers up to {before:00} stand in the book of before the program."
+                    )
+                );
             if (state == PaperStates.Unused && number.Serial > Last)
-                return Refusal.At(Path, "invalid", new($"Chưa đến số {number.Serial:00}: số tiếp theo là {Next:00}.", $"{number.Serial:00} has not come yet: the next number is {Next:00}."));
+                return Refusal.At(
+                    Path,
+                    "invalid",
+                    new(
+                        $"Chưa đến số {number.Serial:00}: số tiếp theo là {Next:00}.",
+                        $"{number.Serial:00} has not come yet: the next number is {Next:00}."
+                    )
+                );
         }
         var highest = wanted.Max(number => number.Serial);
         var jump = wanted.Min(number => number.Serial) - Next;
         return jump > FarAhead && !isSure
-            ? Refusal.At(Path, "far-ahead", new($"Số {highest:00} cách số tiếp theo ({Next:00}) {jump} số. Nếu đúng, đề nghị đánh dấu “Đúng số này”.", $"{highest:00} is {jump} numbers ahead of the next one ({Next:00}). If it is right, tick “This is the number”."))
+            ? Refusal.At(
+                Path,
+                "far-ahead",
+                new(
+                    $"Số {highest:00} cách số tiếp theo ({Next:00}) {jump} số. Nếu đúng, đề nghị đánh dấu “Đúng số này”.",
+                    $"{highest:00} is {jump} numbers ahead of the next one ({Next:00}). If it is right, tick “This is the number”."
+                )
+            )
             : null;
     }
 
     /// <summary>Whether numbers can be said to be of before the program: the first ones of the book, without any that is known.</summary>
-    public Refusal? BeginsAfter(int last) => Shut is { } shut ? shut
+    public Refusal? BeginsAfter(int last) =>
+        Shut is { } shut ? shut
         : last <= before || ordered.FirstOrDefault(one => one.Serial <= last) is not null
-            ? Refusal.At("numbers", "invalid", new("Chỉ các số đầu sổ, trước số đầu tiên đã ghi, mới dùng trước khi có chương trình.", "Only the first numbers of a book, before the first one that is known, are of before the program."))
-            : null;
+            ? Refusal.At(
+                "numbers",
+                "invalid",
+                new(
+                    "Chỉ các số đầu sổ, trước số đầu tiên đã ghi, mới dùng trước khi có chương trình.",
+                    "Only the first numbers of a book, before the first one that is known, are of before the program."
+                )
+            )
+        : null;
 
     /// <summary>Whether it may be closed.</summary>
     /// <param name="isOpen">papers of today go into it</param>
     public Refusal? Closes(DateOnly today, bool isOpen)
     {
-        if (Shut is { } shut) return shut;
-        if (isOpen) return new Refusal("book-in-use", "Văn bản mới đang lấy số ở sổ này. Khóa được khi sổ của nhiệm kỳ mới đã mở.", "New papers are numbered in this book. It can be closed when that of the next term is open.");
+        if (Shut is { } shut)
+            return shut;
+        if (isOpen)
+            return new Refusal(
+                "book-in-use",
+                "Văn bản mới đang lấy số ở sổ này. Khóa được khi sổ của nhiệm kỳ mới đã mở.",
+                "New papers are numbered in this book. It can be closed when that of the next term is open."
+            );
         if (Gaps(today) is { IsEmpty: false } gaps)
-            return new Refusal("book-has-gaps", $"Còn số chưa rõ: {NumberRange.Written(gaps)}. Đề nghị ghi rõ từng số rồi khóa sổ.", $"Numbers without a word: {NumberRange.Written(gaps)}. Say what became of them, then close the book.");
-        return ordered.Where(one => one.State == PaperStates.Held).Select(one => one.Serial).ToArray() is { Length: > 0 } held
-            ? new Refusal("book-has-gaps", $"Còn số đang giữ chỗ: {NumberRange.Written(NumberRange.Of(held))}.", $"Numbers that are held: {NumberRange.Written(NumberRange.Of(held))}.")
+            return new Refusal(
+                "book-has-gaps",
+                $"Còn số chưa rõ: {NumberRange.Written(gaps)}. Đề nghị ghi rõ từng số rồi khóa sổ.",
+                $"Numbers without a word: {NumberRange.Written(gaps)}. Say what became of them, then close the book."
+            );
+        return
+            ordered.Where(one => one.State == PaperStates.Held).Select(one => one.Serial).ToArray()
+                is { Length: > 0 } held
+            ? new Refusal(
+                "book-has-gaps",
+                $"Còn số đang giữ chỗ: {NumberRange.Written(NumberRange.Of(held))}.",
+                $"Numbers that are held: {NumberRange.Written(NumberRange.Of(held))}."
+            )
             : null;
     }
 
     /// <summary>What its last page says: "Sổ này có 37 số, từ 01 đến 37; hủy 2 số: 14, 19".</summary>
     public Text InAll()
     {
-        if (Last == before) return new("Sổ này chưa có số nào.", "There is no number in this book.");
+        if (Last == before)
+            return new("Sổ này chưa có số nào.", "There is no number in this book.");
         var (count, first) = (Last - before, before + 1);
-        var (vi, en) = ($"Sổ này có {count} số, từ {first:00} đến {Last:00}", $"There are {count} numbers in this book, from {first:00} to {Last:00}");
-        foreach (var (state, does, did) in new[] { (PaperStates.Cancelled, "hủy", "cancelled"), (PaperStates.Unused, "không dùng", "not used") })
-            if (NumberRange.Of(ordered.Where(one => one.State == state).Select(one => one.Serial)) is { IsEmpty: false } some)
-                (vi, en) = ($"{vi}; {does} {some.Sum(range => range.Count)} số: {NumberRange.Written(some)}", $"{en}; {did}: {NumberRange.Written(some)}");
+        var (vi, en) = (
+            $"Sổ này có {count} số, từ {first:00} đến {Last:00}",
+            $"There are {count} numbers in this book, from {first:00} to {Last:00}"
+        );
+        foreach (
+            var (state, does, did) in new[]
+            {
+                (PaperStates.Cancelled, "hủy", "cancelled"),
+                (PaperStates.Unused, "không dùng", "not used"),
+            }
+        )
+            if (
+                NumberRange.Of(ordered.Where(one => one.State == state).Select(one => one.Serial)) is
+                { IsEmpty: false } some
+            )
+                (vi, en) = (
+                    $"{vi}; {does} {some.Sum(range => range.Count)} số: {NumberRange.Written(some)}",
+                    $"{en}; {did}: {NumberRange.Written(some)}"
+                );
         return new(vi + ".", en + ".");
     }
 
     /// <summary>What is odd about the day of a number and is refused to nobody; null: nothing.</summary>
     public Text? OutOfOrder(BookedNumber one)
     {
-        var earlier = ordered.LastOrDefault(other => other.Serial < one.Serial && other is { IsDated: true, Of: not null });
+        var earlier = ordered.LastOrDefault(other =>
+            other.Serial < one.Serial && other is { IsDated: true, Of: not null }
+        );
         return one is { IsDated: true, Of: not null } && earlier is not null && earlier.Date > one.Date
-            ? new($"Số {one.Serial:00} ghi ngày {Day(one.Date)}, trước số {earlier.Serial:00} ({Day(earlier.Date)}).", $"Number {one.Serial:00} is dated {Day(one.Date)}, before number {earlier.Serial:00} ({Day(earlier.Date)}).")
+            ? new(
+                $"Số {one.Serial:00} ghi ngày {Day(one.Date)}, trước số {earlier.Serial:00} ({Day(earlier.Date)}).",
+                $"Number {one.Serial:00} is dated {Day(one.Date)}, before number {earlier.Serial:00} ({Day(earlier.Date)})."
+            )
             : null;
     }
 
     private Refusal Taken(BookedNumber there)
     {
         var number = PaperNumbers.InFull(there.Number, book.Series);
-        return Refusal.At("numbers", "number-taken", there switch
-        {
-            { Of: null } => new($"Số {number} đã cấp cho văn bản khác.", $"Number {number} is given to another paper."),
-            { State: PaperStates.Cancelled or PaperStates.Unused } => new($"Số {number} đã ghi là {PaperStates.NameOf(there.State).Vi.ToLowerInvariant()}.", $"Number {number} is written down as {PaperStates.NameOf(there.State).En.ToLowerInvariant()}."),
-            _ => new($"Số {number} đã cấp cho {there.Of.Vi} ngày {there.Date:dd/MM/yyyy}.", $"Number {number} was given to {there.Of.En} on {there.Date:dd/MM/yyyy}."),
-        });
+        return Refusal.At(
+            "numbers",
+            "number-taken",
+            there switch
+            {
+                { Of: null } => new(
+                    $"Số {number} đã cấp cho văn bản khác.",
+                    $"Number {number} is given to another paper."
+                ),
+                { State: PaperStates.Cancelled or PaperStates.Unused } => new(
+                    $"Số {number} đã ghi là {PaperStates.NameOf(there.State).Vi.ToLowerInvariant()}.",
+                    $"Number {number} is written down as {PaperStates.NameOf(there.State).En.ToLowerInvariant()}."
+                ),
+                _ => new(
+                    $"Số {number} đã cấp cho {there.Of.Vi} ngày {there.Date:dd/MM/yyyy}.",
+                    $"Number {number} was given to {there.Of.En} on {there.Date:dd/MM/yyyy}."
+                ),
+            }
+        );
     }
 
     private static string Day(DateOnly day) => day.ToString("d-M", CultureInfo.InvariantCulture);

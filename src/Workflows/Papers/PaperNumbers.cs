@@ -14,19 +14,25 @@ public static class PaperNumbers
     }
 
     /// <summary>As it is printed: "05-QĐ/ĐU".</summary>
-    public static string Written(int serial, string series) => series.Length > 0 ? $"{serial:00}-{series}" : $"{serial:00}";
+    public static string Written(int serial, string series) =>
+        series.Length > 0 ? $"{serial:00}-{series}" : $"{serial:00}";
 
     /// <summary>The same with its series, where only the figures were typed.</summary>
-    public static string InFull(string number, string series) => number.Trim() is var typed && typed.Length > 0 && typed.All(char.IsAsciiDigit) ? Written(SerialOf(typed), series) : typed;
+    public static string InFull(string number, string series) =>
+        number.Trim() is var typed && typed.Length > 0 && typed.All(char.IsAsciiDigit)
+            ? Written(SerialOf(typed), series)
+            : typed;
 
     /// <summary>Letters and figures in capitals, without the series and noughts before it.</summary>
     internal static string Plain(string number, string series)
     {
         var plain = Letters(number);
         var name = Letters(series);
-        if (name.Length > 0 && plain.EndsWith(name, StringComparison.Ordinal)) plain = plain[..^name.Length];
+        if (name.Length > 0 && plain.EndsWith(name, StringComparison.Ordinal))
+            plain = plain[..^name.Length];
         return plain.TrimStart('0');
     }
 
-    private static string Letters(string text) => string.Concat(Spelling.Of(text).Where(char.IsLetterOrDigit)).ToUpperInvariant();
+    private static string Letters(string text) =>
+        string.Concat(Spelling.Of(text).Where(char.IsLetterOrDigit)).ToUpperInvariant();
 }

@@ -4,6 +4,7 @@ namespace Procedures.Papers;
 public enum NumberStanding
 {
     Free,
+
     /// <summary>Kept for a paper that is to come: this one, where somebody types the number.</summary>
     Held,
     Taken,
@@ -14,27 +15,33 @@ public static class PaperStates
 {
     /// <summary>A case has issued the paper.</summary>
     public const string Issued = "issued";
+
     /// <summary>Issued without this program, and noted.</summary>
     public const string Outside = "outside";
+
     /// <summary>Kept for a paper that is to come.</summary>
     public const string Held = "held";
+
     /// <summary>Given, and taken back before the paper went out. Never given again.</summary>
     public const string Cancelled = "cancelled";
+
     /// <summary>Never given to a paper.</summary>
     public const string Unused = "unused";
+
     /// <summary>The paper has lost its force.</summary>
     public const string Lapsed = "lapsed";
 
     public static IReadOnlyList<string> All { get; } = [Issued, Outside, Held, Cancelled, Lapsed, Unused];
 
-    public static Text NameOf(string state) => state switch
-    {
-        Issued => new("Đã cấp", "Issued"),
-        Outside => new("Ngoài hệ thống", "Outside the system"),
-        Held => new("Giữ chỗ", "Held"),
-        Cancelled => new("Đã hủy", "Cancelled"),
-        Unused => new("Không dùng", "Not used"),
-        Lapsed => new("Hết hiệu lực", "No longer in force"),
-        _ => new(state),
-    };
+    public static Text NameOf(string state) =>
+        state switch
+        {
+            Issued => new("Đã cấp", "Issued"),
+            Outside => new("Ngoài hệ thống", "Outside the system"),
+            Held => new("Giữ chỗ", "Held"),
+            Cancelled => new("Đã hủy", "Cancelled"),
+            Unused => new("Không dùng", "Not used"),
+            Lapsed => new("Hết hiệu lực", "No longer in force"),
+            _ => new(state),
+        };
 }

@@ -6,24 +6,45 @@ namespace Procedures.Papers;
 
 /// <summary>What a register says of a paper, read from the paper itself: its templates mark the name of its type, what it is about, who gets it and who signs.</summary>
 /// <param name="KeptAt">where the signed one stays: the last line of those who get it</param>
-public sealed partial record PaperSummary(string? Kind, string? About, string? Signer, string? Recipients, string? KeptAt)
+public sealed partial record PaperSummary(
+    string? Kind,
+    string? About,
+    string? Signer,
+    string? Recipients,
+    string? KeptAt
+)
 {
     private const string Keeps = "Lưu";
 
     public static PaperSummary Of(string html)
     {
-        ImmutableArray<string> to = [.. Recipient().Matches(List().Match(html).Value).Select(line => Plain(line.Groups["words"].Value).TrimStart('-', ' ').TrimEnd(';', '.', ' ')).Where(line => line.Length > 0 && !line.EndsWith(':'))];
+        ImmutableArray<string> to =
+        [
+            .. Recipient()
+                .Matches(List().Match(html).Value)
+                .Select(line => Plain(line.Groups["words"].Value).TrimStart('-', ' ').TrimEnd(';', '.', ' '))
+                .Where(line => line.Length > 0 && !line.EndsWith(':')),
+        ];
         var kept = to.LastOrDefault(line => line.StartsWith(Keeps, StringComparison.OrdinalIgnoreCase));
-        return new(Said(Title().Match(html)), Said(Subject().Match(html)), Said(Signature().Matches(html).LastOrDefault()), Blank(string.Join("; ", to.Where(line => line != kept))), Blank(kept?[Keeps.Length..].Trim()));
+        return new(
+            Said(Title().Match(html)),
+            Said(Subject().Match(html)),
+            Said(Signature().Matches(html).LastOrDefault()),
+            Blank(string.Join("; ", to.Where(line => line != kept))),
+            Blank(kept?[Keeps.Length..].Trim())
+        );
     }
 
-    private static string? Said(Match? found) => found is { Success: true } ? Blank(Plain(found.Groups["words"].Value)) : null;
+    private static string? Said(Match? found) =>
+        found is { Success: true } ? Blank(Plain(found.Groups["words"].Value)) : null;
 
-    private static string Plain(string html) => Spaces().Replace(WebUtility.HtmlDecode(Tag().Replace(html, " ")), " ").Trim();
+    private static string Plain(string html) =>
+        Spaces().Replace(WebUtility.HtmlDecode(Tag().Replace(html, " ")), " ").Trim();
 
     private static string? Blank(string? words) => string.IsNullOrWhiteSpace(words) ? null : words;
 
-    private const RegexOptions Options = RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture | RegexOptions.Singleline;
+    private const RegexOptions Options =
+        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture | RegexOptions.Singleline;
 
     [GeneratedRegex("<h1[^>]*>(?<words>.*?)</h1>", Options)]
     private static partial Regex Title();

@@ -28,7 +28,11 @@ public sealed record TemplateFault(int Line, string Vi, string En)
 /// <param name="Places">every path it names, in order</param>
 /// <param name="Parts">templates that it takes in</param>
 /// <param name="Faults">what cannot be read in it</param>
-public sealed partial record PaperTemplate(ImmutableArray<TemplatePlace> Places, ImmutableArray<TemplatePart> Parts, ImmutableArray<TemplateFault> Faults)
+public sealed partial record PaperTemplate(
+    ImmutableArray<TemplatePlace> Places,
+    ImmutableArray<TemplatePart> Parts,
+    ImmutableArray<TemplateFault> Faults
+)
 {
     public static PaperTemplate Read(string text)
     {
@@ -43,13 +47,24 @@ public sealed partial record PaperTemplate(ImmutableArray<TemplatePlace> Places,
             Between(behind, mark.Index);
             behind = mark.Index + mark.Length;
             var line = lines.At(mark.Index);
-            var (sign, word, path) = (mark.Groups["sign"].Value, mark.Groups["word"].Value, Plain(mark.Groups["path"].Value));
+            var (sign, word, path) = (
+                mark.Groups["sign"].Value,
+                mark.Groups["word"].Value,
+                Plain(mark.Groups["path"].Value)
+            );
             switch (sign, word, path)
             {
                 case ("!", _, _):
                     break;
                 case ("", "else", ""):
-                    if (open.Count == 0) faults.Add(new(line, "{{else}} không nằm trong chỗ nào đã mở. Bỏ đi.", "{{else}} stands in nothing that is open. Take it out."));
+                    if (open.Count == 0)
+                        faults.Add(
+                            new(
+                                line,
+                                "{{else}} không nằm trong chỗ nào đã mở. Bỏ đi.",
+                                "{{else}} stands in nothing that is open. Take it out."
+                            )
+                        );
                     break;
                 case ("", { Length: > 0 }, ""):
                     Name(Plain(word), line);
@@ -65,46 +80,91 @@ public sealed partial record PaperTemplate(ImmutableArray<TemplatePlace> Places,
                     open.Pop();
                     break;
                 case ("/", _, _):
-                    faults.Add(open.TryPeek(out var other) ? new(line, $"{mark.Value} đóng nhầm chỗ: {other.Mark} ở dòng {other.Line} phải đóng trước bằng {{{{/{other.Block}}}}}.", $"{mark.Value} closes the wrong place: {other.Mark} of line {other.Line} has to be closed first, by {{{{/{other.Block}}}}}.")
-                        : new(line, $"{mark.Value} không đóng chỗ nào. Bỏ đi.", $"{mark.Value} closes nothing. Take it out."));
+                    faults.Add(
+                        open.TryPeek(out var other)
+                            ? new(
+                                line,
+                                $"{mark.Value} đóng nhầm chỗ: {other.Mark} ở dòng {other.Line} phải đóng trước bằng {{{{/{other.Block}}}}}.",
+                                $"{mark.Value} closes the wrong place: {other.Mark} of line {other.Line} has to be closed first, by {{{{/{other.Block}}}}}."
+                            )
+                            : new(
+                                line,
+                                $"{mark.Value} không đóng chỗ nào. Bỏ đi.",
+                                $"{mark.Value} closes nothing. Take it out."
+                            )
+                    );
                     break;
                 default:
-                    faults.Add(mark.Value.StartsWith("{{{", StringComparison.Ordinal) || sign == "" && mark.Value.Contains('&', StringComparison.Ordinal)
-                        ? new(line, $"{mark.Value} in chữ như mã của trang. Viết bằng hai dấu ngoặc: {{{{…}}}}.", $"{mark.Value} would print words as code of the page. Write it with two braces: {{{{…}}}}.")
-                        : new(line, $"{mark.Value} không đọc được. Chọn lại trường trong danh sách.", $"{mark.Value} cannot be read. Choose the field from the list."));
+                    faults.Add(
+                        mark.Value.StartsWith("{{{", StringComparison.Ordinal)
+                        || sign == "" && mark.Value.Contains('&', StringComparison.Ordinal)
+                            ? new(
+                                line,
+                                $"{mark.Value} in chữ như mã của trang. Viết bằng hai dấu ngoặc: {{{{…}}}}.",
+                                $"{mark.Value} would print words as code of the page. Write it with two braces: {{{{…}}}}."
+                            )
+                            : new(
+                                line,
+                                $"{mark.Value} không đọc được. Chọn lại trường trong danh sách.",
+                                $"{mark.Value} cannot be read. Choose the field from the list."
+                            )
+                    );
                     break;
             }
         }
         Between(behind, text.Length);
-        faults.AddRange(open.Select(block => new TemplateFault(block.Line, $"{block.Mark} chưa đóng. Thêm {{{{/{block.Block}}}}} ở chỗ hết.", $"{block.Mark} is never closed. Add {{{{/{block.Block}}}}} where it ends.")));
+        faults.AddRange(
+            open.Select(block => new TemplateFault(
+                block.Line,
+                $"{block.Mark} chưa đóng. Thêm {{{{/{block.Block}}}}} ở chỗ hết.",
+                $"{block.Mark} is never closed. Add {{{{/{block.Block}}}}} where it ends."
+            ))
+        );
         return new PaperTemplate(places.ToImmutable(), parts.ToImmutable(), [.. faults.OrderBy(fault => fault.Line)]);
 
-        void Name(string path, int line, bool each = false) => places.Add(new TemplatePlace(path, [.. open.Select(block => block.Rows).OfType<string>().Reverse()], each, line));
+        void Name(string path, int line, bool each = false) =>
+            places.Add(
+                new TemplatePlace(path, [.. open.Select(block => block.Rows).OfType<string>().Reverse()], each, line)
+            );
 
         // braces that are no mark: one of them was forgotten
         void Between(int from, int to)
         {
             var at = text.AsSpan(from, to - from).IndexOf("{{");
-            if (at < 0) at = text.AsSpan(from, to - from).IndexOf("}}");
-            if (at >= 0) faults.Add(new(lines.At(from + at), "thiếu một dấu ngoặc nhọn. Trường viết là {{…}}.", "a brace is missing. A field is written {{…}}."));
+            if (at < 0)
+                at = text.AsSpan(from, to - from).IndexOf("}}");
+            if (at >= 0)
+                faults.Add(
+                    new(
+                        lines.At(from + at),
+                        "thiếu một dấu ngoặc nhọn. Trường viết là {{…}}.",
+                        "a brace is missing. A field is written {{…}}."
+                    )
+                );
         }
     }
 
     /// <summary>Handlebars writes names with other letters in brackets: <c>document.[6-KNĐ].number</c>.</summary>
-    private static string Plain(string path) => path.Replace("[", "", StringComparison.Ordinal).Replace("]", "", StringComparison.Ordinal);
+    private static string Plain(string path) =>
+        path.Replace("[", "", StringComparison.Ordinal).Replace("]", "", StringComparison.Ordinal);
 
-    [GeneratedRegex(@"\{\{(?:(?<sign>!)[^}]*|(?<sign>[#/>]?)\s*(?<word>[^\s{}#/>!&^~]+)(?:\s+(?<path>[^\s{}]+))?\s*|[^}]*)\}\}\}?", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"\{\{(?:(?<sign>!)[^}]*|(?<sign>[#/>]?)\s*(?<word>[^\s{}#/>!&^~]+)(?:\s+(?<path>[^\s{}]+))?\s*|[^}]*)\}\}\}?",
+        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Mark();
 }
 
 /// <summary>On which line a place of a text stands. Asked in order, it goes through the text once.</summary>
 internal sealed class LineCount(string text)
 {
-    private int line = 1, read;
+    private int line = 1,
+        read;
 
     public int At(int index)
     {
-        if (index < read) (line, read) = (1, 0);
+        if (index < read)
+            (line, read) = (1, 0);
         line += text.AsSpan(read, index - read).Count('\n');
         read = index;
         return line;

@@ -21,45 +21,80 @@ public static class PaperWords
     /// <summary>Behind a repeat that names members: its rows in the order of their names, as lists and ballots have them.</summary>
     public const string ByName = "-byName";
 
-    private static readonly ImmutableArray<Field> Barred = [new(Scores.Grade, FieldType.Text, new("Mức", "Grade")), new("why", FieldType.Text, new("Lý do", "Reason"))];
+    private static readonly ImmutableArray<Field> Barred =
+    [
+        new(Scores.Grade, FieldType.Text, new("Mức", "Grade")),
+        new("why", FieldType.Text, new("Lý do", "Reason")),
+    ];
     private static readonly FrozenSet<string> OfStep = ["outcome", "eventDate", "comment", "times"];
     private static readonly FrozenSet<string> OfExcluded = ["name", "reason"];
-    private static readonly FrozenSet<string> OfListed = ["no", "name", "cell", "grade"], OfTotals = ["grade", "count", "share"], OfMissing = ["name", "reason"];
+    private static readonly FrozenSet<string> OfListed = ["no", "name", "cell", "grade"],
+        OfTotals = ["grade", "count", "share"],
+        OfMissing = ["name", "reason"];
 
     /// <summary>Whether the template of this paper may name the path there.</summary>
     public static bool Knows(Definition definition, PrintedPaper paper, TemplatePlace place)
     {
         var rows = place.Rows;
         var path = place.Path;
-        if (path.StartsWith("@root.", StringComparison.Ordinal)) (path, rows) = (path[6..], []);
-        if (path is "this" or "@index" or "@first" or "@last") return !rows.IsEmpty;
-        return paper.Of.All(of => Knows(definition, paper, of, path, rows) && (!place.Each || IsList(definition, paper, of, path, rows)));
+        if (path.StartsWith("@root.", StringComparison.Ordinal))
+            (path, rows) = (path[6..], []);
+        if (path is "this" or "@index" or "@first" or "@last")
+            return !rows.IsEmpty;
+        return paper.Of.All(of =>
+            Knows(definition, paper, of, path, rows) && (!place.Each || IsList(definition, paper, of, path, rows))
+        );
     }
 
-    private static bool IsList(Definition definition, PrintedPaper paper, string of, string path, ImmutableArray<string> rows) =>
-        path is "grounds" or "fields" or "list" or "totals" or "missing" or "quotas" || path.EndsWith(".vote.excluded", StringComparison.Ordinal) || !RowsAt(definition, paper, of, rows.Add(path)).IsEmpty;
+    private static bool IsList(
+        Definition definition,
+        PrintedPaper paper,
+        string of,
+        string path,
+        ImmutableArray<string> rows
+    ) =>
+        path is "grounds" or "fields" or "list" or "totals" or "missing" or "quotas"
+        || path.EndsWith(".vote.excluded", StringComparison.Ordinal)
+        || !RowsAt(definition, paper, of, rows.Add(path)).IsEmpty;
 
-    private static bool Knows(Definition definition, PrintedPaper paper, string of, string path, ImmutableArray<string> rows)
+    private static bool Knows(
+        Definition definition,
+        PrintedPaper paper,
+        string of,
+        string path,
+        ImmutableArray<string> rows
+    )
     {
-        if (rows is ["totals"]) return OfTotals.Contains(path);
-        if (rows is ["missing"]) return OfMissing.Contains(path);
-        if (rows is ["list", ..]) return rows.Length == 1 && OfListed.Contains(path) || Knows(definition, paper, of, path, rows[1..]);
+        if (rows is ["totals"])
+            return OfTotals.Contains(path);
+        if (rows is ["missing"])
+            return OfMissing.Contains(path);
+        if (rows is ["list", ..])
+            return rows.Length == 1 && OfListed.Contains(path) || Knows(definition, paper, of, path, rows[1..]);
         if (!rows.IsEmpty)
         {
-            if (rows[^1] is "grounds" or "quotas") return false;
-            if (rows[^1] is "fields") return path is "label" or "words";
-            if (rows[^1].EndsWith(".vote.excluded", StringComparison.Ordinal)) return OfExcluded.Contains(path);
+            if (rows[^1] is "grounds" or "quotas")
+                return false;
+            if (rows[^1] is "fields")
+                return path is "label" or "words";
+            if (rows[^1].EndsWith(".vote.excluded", StringComparison.Ordinal))
+                return OfExcluded.Contains(path);
             return RowsAt(definition, paper, of, rows) is { IsEmpty: false } inside && InRow(definition, inside, path);
         }
-        if (path is "grounds" or "fields") return true;
-        if (path is "list" or "totals" or "missing" or "quotas") return paper.List;
+        if (path is "grounds" or "fields")
+            return true;
+        if (path is "list" or "totals" or "missing" or "quotas")
+            return paper.List;
         var (head, rest) = Cut(path);
-        if (rest.Length == 0) return false;
+        if (rest.Length == 0)
+            return false;
         return head switch
         {
             "from" => definition.Nodes.GetValueOrDefault(rest) is HumanStep,
             "step" => Of(definition, paper, of, rest),
-            "row" => paper.Rows is { } own && FieldsOf(definition, of).FirstOrDefault(field => field.Id == own) is { } repeat && InRow(definition, repeat.Fields, rest),
+            "row" => paper.Rows is { } own
+                && FieldsOf(definition, of).FirstOrDefault(field => field.Id == own) is { } repeat
+                && InRow(definition, repeat.Fields, rest),
             "paper" or "case" or "subject" => Common.Contains(path),
             _ => Of(definition, paper, head, rest),
         };
@@ -69,40 +104,89 @@ public static class PaperWords
     {
         var node = definition.Nodes.GetValueOrDefault(step) as HumanStep;
         // what only its circle may see is printed on papers of that circle alone
-        if (node?.Class.IsNeedToKnow() == true && !definition.Class.IsNeedToKnow() && !paper.Of.All(of => definition.Nodes.GetValueOrDefault(of) is HumanStep printed && printed.Class.IsNeedToKnow())) return false;
-        if (InRow(definition, FieldsOf(definition, step), rest)) return true;
-        if (node is null) return definition.Interrupts.Any(interrupt => interrupt.Id == step) && rest is "eventDate" or "times";
+        if (
+            node?.Class.IsNeedToKnow() == true
+            && !definition.Class.IsNeedToKnow()
+            && !paper.Of.All(of =>
+                definition.Nodes.GetValueOrDefault(of) is HumanStep printed && printed.Class.IsNeedToKnow()
+            )
+        )
+            return false;
+        if (InRow(definition, FieldsOf(definition, step), rest))
+            return true;
+        if (node is null)
+            return definition.Interrupts.Any(interrupt => interrupt.Id == step) && rest is "eventDate" or "times";
         // beneath the rows of a form nothing else can stand
-        return node.PaperWords.Any(word => word.Path == rest && node.Field(Cut(rest).Head)?.Type != FieldType.Repeat) || OfStep.Contains(rest) || node.Outcomes.Any(outcome => rest == $"outcome-{outcome.Id}");
+        return node.PaperWords.Any(word => word.Path == rest && node.Field(Cut(rest).Head)?.Type != FieldType.Repeat)
+            || OfStep.Contains(rest)
+            || node.Outcomes.Any(outcome => rest == $"outcome-{outcome.Id}");
     }
 
     private static ImmutableArray<Field> FieldsOf(Definition definition, string step) =>
-        definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields
-        : [.. definition.Interrupts.Where(interrupt => interrupt.Id == step).SelectMany(interrupt => Mentions.FieldsOf(interrupt))];
+        definition.Nodes.GetValueOrDefault(step) is HumanStep human
+            ? human.Fields
+            :
+            [
+                .. definition
+                    .Interrupts.Where(interrupt => interrupt.Id == step)
+                    .SelectMany(interrupt => Mentions.FieldsOf(interrupt)),
+            ];
 
     /// <summary>The fields of the rows in which a place stands; empty where there are none.</summary>
-    private static ImmutableArray<Field> RowsAt(Definition definition, PrintedPaper paper, string of, ImmutableArray<string> rows)
+    private static ImmutableArray<Field> RowsAt(
+        Definition definition,
+        PrintedPaper paper,
+        string of,
+        ImmutableArray<string> rows
+    )
     {
-        var (head, rest) = Cut(rows[^1].EndsWith(ByName, StringComparison.Ordinal) ? rows[^1][..^ByName.Length] : rows[^1]);
+        var (head, rest) = Cut(
+            rows[^1].EndsWith(ByName, StringComparison.Ordinal) ? rows[^1][..^ByName.Length] : rows[^1]
+        );
         var fields = rows.Length > 1 ? RowsAt(definition, paper, of, rows[..^1]) : [];
-        if (fields.FirstOrDefault(field => field.Id == rows[^1]) is { Type: FieldType.Repeat } nested) return nested.Fields;
+        if (fields.FirstOrDefault(field => field.Id == rows[^1]) is { Type: FieldType.Repeat } nested)
+            return nested.Fields;
         var step = head == "step" ? of : head;
         // the grades that points leave out, each with its reason
-        if (Cut(rest) is var (points, held) && held == Scores.Blocked && FieldsOf(definition, step).Any(field => field.Id == points && field.Scores is not null)) return Barred;
-        if (definition.Nodes.GetValueOrDefault(step) is HumanStep node && node.Paths.FirstOrDefault(path => path.Path == rest) is { Columns.IsEmpty: false } found)
-            return Of(definition, paper, step, rest) ? [.. found.Columns.Select(column => new Field(column.Path, FieldType.Text, column.Label))] : [];
-        return Of(definition, paper, step, rest) && FieldsOf(definition, step).FirstOrDefault(field => field.Id == rest) is { Type: FieldType.Repeat } repeat ? repeat.Fields : [];
+        if (
+            Cut(rest) is var (points, held)
+            && held == Scores.Blocked
+            && FieldsOf(definition, step).Any(field => field.Id == points && field.Scores is not null)
+        )
+            return Barred;
+        if (
+            definition.Nodes.GetValueOrDefault(step) is HumanStep node
+            && node.Paths.FirstOrDefault(path => path.Path == rest) is { Columns.IsEmpty: false } found
+        )
+            return Of(definition, paper, step, rest)
+                ? [.. found.Columns.Select(column => new Field(column.Path, FieldType.Text, column.Label))]
+                : [];
+        return
+            Of(definition, paper, step, rest)
+            && FieldsOf(definition, step).FirstOrDefault(field => field.Id == rest) is { Type: FieldType.Repeat } repeat
+            ? repeat.Fields
+            : [];
     }
 
-    private static bool InRow(Definition definition, ImmutableArray<Field> fields, string path) => fields.Any(field =>
-        field.Scores is not null ? Cut(path) is var (of, held) && of == field.Id && Scores.Holds(held)
-        : path == field.Id
-        || RuleChoices.RuleOf(field.OptionsFrom) is not null && path.StartsWith($"{field.Id}-", StringComparison.Ordinal)
-        || field.Type == FieldType.YesNo && path == $"{field.Id}-yes"
-        || field.Type == FieldType.Repeat && path == field.Id + ByName && field.Fields.Any(column => column.Type == FieldType.Member)
-        || field.Options.Any(option => path == $"{field.Id}-{option.Id}")
-        || field.OptionsFrom is { } from && Cut(path) is var (head, rest) && head == field.Id && Cut(from) is var (step, repeat)
-            && FieldsOf(definition, step).FirstOrDefault(other => other.Id == repeat) is { } rows && InRow(definition, rows.Fields, rest));
+    private static bool InRow(Definition definition, ImmutableArray<Field> fields, string path) =>
+        fields.Any(field =>
+            field.Scores is not null
+                ? Cut(path) is var (of, held) && of == field.Id && Scores.Holds(held)
+                : path == field.Id
+                    || RuleChoices.RuleOf(field.OptionsFrom) is not null
+                        && path.StartsWith($"{field.Id}-", StringComparison.Ordinal)
+                    || field.Type == FieldType.YesNo && path == $"{field.Id}-yes"
+                    || field.Type == FieldType.Repeat
+                        && path == field.Id + ByName
+                        && field.Fields.Any(column => column.Type == FieldType.Member)
+                    || field.Options.Any(option => path == $"{field.Id}-{option.Id}")
+                    || field.OptionsFrom is { } from
+                        && Cut(path) is var (head, rest)
+                        && head == field.Id
+                        && Cut(from) is var (step, repeat)
+                        && FieldsOf(definition, step).FirstOrDefault(other => other.Id == repeat) is { } rows
+                        && InRow(definition, rows.Fields, rest)
+        );
 
     private static (string Head, string Tail) Cut(string path) =>
         path.IndexOf('.', StringComparison.Ordinal) is > 0 and var dot ? (path[..dot], path[(dot + 1)..]) : (path, "");

@@ -13,12 +13,41 @@ internal static partial class TemplateHtml
     /// <summary>More than any paper needs.</summary>
     private const int Longest = 100_000;
 
-    private static readonly FrozenSet<string> Known = FrozenSet.Create("header", "h1", "h2", "h3", "p", "div", "span", "strong", "b", "em", "i", "u", "small", "sub", "sup", "ul", "ol", "li", "table", "thead", "tbody", "tfoot", "tr", "th", "td", "br", "hr");
+    private static readonly FrozenSet<string> Known = FrozenSet.Create(
+        "header",
+        "h1",
+        "h2",
+        "h3",
+        "p",
+        "div",
+        "span",
+        "strong",
+        "b",
+        "em",
+        "i",
+        "u",
+        "small",
+        "sub",
+        "sup",
+        "ul",
+        "ol",
+        "li",
+        "table",
+        "thead",
+        "tbody",
+        "tfoot",
+        "tr",
+        "th",
+        "td",
+        "br",
+        "hr"
+    );
     private static readonly FrozenSet<string> Alone = FrozenSet.Create("br", "hr");
 
     public static ImmutableArray<TemplateFault> Faults(string text)
     {
-        if (text.Length > Longest) return [new(1, "mẫu quá dài. Bớt lại.", "the template is too long. Shorten it.")];
+        if (text.Length > Longest)
+            return [new(1, "mẫu quá dài. Bớt lại.", "the template is too long. Shorten it.")];
         var faults = ImmutableArray.CreateBuilder<TemplateFault>();
         var open = new Stack<(string Name, int Line)>();
         var foreign = new HashSet<string>();
@@ -35,32 +64,68 @@ internal static partial class TemplateHtml
             if (!Known.Contains(name))
             {
                 // the end of what was told is not told again
-                if (tag.Groups["end"].Length == 0) foreign.Add(name);
-                else if (foreign.Contains(name)) continue;
-                faults.Add(new(line, $"mẫu không dùng <{name}>. Bỏ thẻ này, giữ lại chữ.", $"a template has no <{name}>. Take the tag out and keep the words."));
+                if (tag.Groups["end"].Length == 0)
+                    foreign.Add(name);
+                else if (foreign.Contains(name))
+                    continue;
+                faults.Add(
+                    new(
+                        line,
+                        $"mẫu không dùng <{name}>. Bỏ thẻ này, giữ lại chữ.",
+                        $"a template has no <{name}>. Take the tag out and keep the words."
+                    )
+                );
                 continue;
             }
             if (tag.Groups["rest"].Value is { Length: > 0 } rest && !Attributes().IsMatch(rest))
-                faults.Add(new(line, $"<{name}> chỉ được có class, scope, colspan, rowspan. Bỏ phần còn lại.", $"<{name}> may have class, scope, colspan and rowspan alone. Take out the rest."));
-            if (Alone.Contains(name)) continue;
-            if (tag.Groups["end"].Length == 0) open.Push((name, line));
-            else if (open.TryPeek(out var last) && last.Name == name) open.Pop();
+                faults.Add(
+                    new(
+                        line,
+                        $"<{name}> chỉ được có class, scope, colspan, rowspan. Bỏ phần còn lại.",
+                        $"<{name}> may have class, scope, colspan and rowspan alone. Take out the rest."
+                    )
+                );
+            if (Alone.Contains(name))
+                continue;
+            if (tag.Groups["end"].Length == 0)
+                open.Push((name, line));
+            else if (open.TryPeek(out var last) && last.Name == name)
+                open.Pop();
             else
             {
-                faults.Add(open.Any(one => one.Name == name) ? new(last.Line, $"<{last.Name}> chưa đóng. Thêm </{last.Name}> trước </{name}> ở dòng {line}.", $"<{last.Name}> is not closed. Add </{last.Name}> before </{name}> of line {line}.")
-                    : new(line, $"</{name}> không đóng thẻ nào. Bỏ đi.", $"</{name}> closes nothing. Take it out."));
+                faults.Add(
+                    open.Any(one => one.Name == name)
+                        ? new(
+                            last.Line,
+                            $"<{last.Name}> chưa đóng. Thêm </{last.Name}> trước </{name}> ở dòng {line}.",
+                            $"<{last.Name}> is not closed. Add </{last.Name}> before </{name}> of line {line}."
+                        )
+                        : new(line, $"</{name}> không đóng thẻ nào. Bỏ đi.", $"</{name}> closes nothing. Take it out.")
+                );
                 // what is told once is not told again of everything around it
                 while (open.Any(one => one.Name == name) && open.Pop().Name != name) { }
             }
         }
-        faults.AddRange(open.Select(one => new TemplateFault(one.Line, $"<{one.Name}> chưa đóng. Thêm </{one.Name}>.", $"<{one.Name}> is not closed. Add </{one.Name}>.")));
+        faults.AddRange(
+            open.Select(one => new TemplateFault(
+                one.Line,
+                $"<{one.Name}> chưa đóng. Thêm </{one.Name}>.",
+                $"<{one.Name}> is not closed. Add </{one.Name}>."
+            ))
+        );
         return [.. faults.OrderBy(fault => fault.Line)];
     }
 
     /// <summary>Comments are no part of a paper: <c>{{! note}}</c> leaves nothing in the page.</summary>
-    [GeneratedRegex("""<(?<end>/?)(?<name>[A-Za-z][A-Za-z0-9]*)(?<rest>[^<>]*)>|<""", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        """<(?<end>/?)(?<name>[A-Za-z][A-Za-z0-9]*)(?<rest>[^<>]*)>|<""",
+        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Tag();
 
-    [GeneratedRegex("""^(\s+(class|scope|colspan|rowspan)="[A-Za-z0-9 _-]*")*\s*/?$""", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        """^(\s+(class|scope|colspan|rowspan)="[A-Za-z0-9 _-]*")*\s*/?$""",
+        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Attributes();
 }

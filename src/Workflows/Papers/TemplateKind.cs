@@ -13,7 +13,8 @@ namespace Procedures.Papers;
 /// <summary>The templates of printed papers and the parts that they share: <c>{ "html": text, "vi": name, "en"? }</c>. A paper is printed by the template of its own day.</summary>
 public sealed partial class TemplateKind : OwnKind
 {
-    public const string Kind = "template", Html = "html";
+    public const string Kind = "template",
+        Html = "html";
 
     /// <summary>Parts that several templates take in are called so.</summary>
     public const char Part = '_';
@@ -26,7 +27,17 @@ public sealed partial class TemplateKind : OwnKind
     public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files)
     {
         var names = NamesIn(files);
-        return files.Templates.ToDictionary(template => template.Key, template => ImmutableArray.Create(new Stretch(null, null, Content(template.Value, names.GetValueOrDefault(template.Key) ?? new(template.Key)))));
+        return files.Templates.ToDictionary(
+            template => template.Key,
+            template =>
+                ImmutableArray.Create(
+                    new Stretch(
+                        null,
+                        null,
+                        Content(template.Value, names.GetValueOrDefault(template.Key) ?? new(template.Key))
+                    )
+                )
+        );
     }
 
     /// <summary>What the delivered templates are called, in one file beside them.</summary>
@@ -35,7 +46,8 @@ public sealed partial class TemplateKind : OwnKind
         var names = new Dictionary<string, Text>();
         foreach (var (_, json) in files.In("templates", ".json"))
             using (var file = JsonDocument.Parse(json))
-                foreach (var name in file.RootElement.EnumerateObject()) names[name.Name] = Named(name.Value)!;
+                foreach (var name in file.RootElement.EnumerateObject())
+                    names[name.Name] = Named(name.Value)!;
         return names;
     }
 
@@ -51,15 +63,30 @@ public sealed partial class TemplateKind : OwnKind
     public override string LongText(JsonElement content) => TextOf(content);
 
     public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look) =>
-    [
-        .. now is null ? [new Field("vi", FieldType.Text, new("Tên mẫu", "Name")) { Required = true, Help = new("Người vẽ quy trình chọn mẫu theo tên này. Tên bắt đầu bằng “Phần chung” thì các mẫu khác chèn được.", "Who draws a procedure chooses it by this name. Other templates can take in one whose name begins with “Phần chung”.") }] : Array.Empty<Field>(),
-        new(Html, FieldType.LongText, new("Nội dung mẫu", "Text")) { Required = true },
-    ];
+        [
+            .. now is null
+                ?
+                [
+                    new Field("vi", FieldType.Text, new("Tên mẫu", "Name"))
+                    {
+                        Required = true,
+                        Help = new(
+                            "Người vẽ quy trình chọn mẫu theo tên này. Tên bắt đầu bằng “Phần chung” thì các mẫu khác chèn được.",
+                            "Who draws a procedure chooses it by this name. Other templates can take in one whose name begins with “Phần chung”."
+                        ),
+                    },
+                ]
+                : Array.Empty<Field>(),
+            new(Html, FieldType.LongText, new("Nội dung mẫu", "Text")) { Required = true },
+        ];
 
     public override JsonObject Fill(string key, JsonElement now, OwnLook look) => new() { [Html] = TextOf(now) };
 
     /// <summary>What begins as a shared part does is one: other templates can take it in.</summary>
-    public override string KeyOf(JsonElement typed) => Slug.Of(Value.At(typed, "vi").Print(), []) is var id && id.StartsWith(SharedPart, StringComparison.Ordinal) ? Part + id[SharedPart.Length..] : id;
+    public override string KeyOf(JsonElement typed) =>
+        Slug.Of(Value.At(typed, "vi").Print(), []) is var id && id.StartsWith(SharedPart, StringComparison.Ordinal)
+            ? Part + id[SharedPart.Length..]
+            : id;
 
     private const string SharedPart = "phan-chung-";
 
@@ -67,64 +94,108 @@ public sealed partial class TemplateKind : OwnKind
     {
         var text = Lines(Value.At(typed, Html).Print());
         var faults = Faults(key, text, look);
-        if (!faults.IsEmpty) return new(null, [.. faults.Take(MostTold).Select(fault => new FieldError(Html, fault.Sentence))]);
-        return OwnContent.Of(JsonNode.Parse(Content(text, (now is { } known ? Named(known) : null) ?? new(Value.At(typed, "vi").Print())).GetRawText())!);
+        if (!faults.IsEmpty)
+            return new(null, [.. faults.Take(MostTold).Select(fault => new FieldError(Html, fault.Sentence))]);
+        return OwnContent.Of(
+            JsonNode.Parse(
+                Content(text, (now is { } known ? Named(known) : null) ?? new(Value.At(typed, "vi").Print()))
+                    .GetRawText()
+            )!
+        );
     }
 
     /// <summary>More than these are told when they are mended.</summary>
     private const int MostTold = 10;
 
-    public override Text? Fault(string key, JsonElement content, OwnLook look) => Faults(key, TextOf(content), look) is [var first, ..] ? first.Sentence : null;
+    public override Text? Fault(string key, JsonElement content, OwnLook look) =>
+        Faults(key, TextOf(content), look) is [var first, ..] ? first.Sentence : null;
 
     /// <summary>Everything wrong with a text that shall stand for the template: its marks, its parts, what its papers do not know, and what belongs in no paper.</summary>
     public static ImmutableArray<TemplateFault> Faults(string key, string text, OwnLook look)
     {
-        if (string.IsNullOrWhiteSpace(text)) return [new(1, "mẫu chưa có nội dung.", "the template is empty.")];
+        if (string.IsNullOrWhiteSpace(text))
+            return [new(1, "mẫu chưa có nội dung.", "the template is empty.")];
         var texts = TemplateTexts.On(look.Shipped, look.Layer, look.Today).With(key, text);
         var template = PaperTemplate.Read(text);
         return
         [
-            .. template.Faults.Concat(TemplateHtml.Faults(text)).Concat(template.Faults.IsEmpty && texts.Fault(key) is { } fault ? [fault] : []).Concat(Unknown(key, template, texts, look))
-                .DistinctBy(fault => fault.Vi).OrderBy(fault => fault.Line),
+            .. template
+                .Faults.Concat(TemplateHtml.Faults(text))
+                .Concat(template.Faults.IsEmpty && texts.Fault(key) is { } fault ? [fault] : [])
+                .Concat(Unknown(key, template, texts, look))
+                .DistinctBy(fault => fault.Vi)
+                .OrderBy(fault => fault.Line),
         ];
     }
 
     /// <summary>Fields that a paper printed by it does not have.</summary>
-    private static IEnumerable<TemplateFault> Unknown(string key, PaperTemplate template, TemplateTexts texts, OwnLook look) =>
+    private static IEnumerable<TemplateFault> Unknown(
+        string key,
+        PaperTemplate template,
+        TemplateTexts texts,
+        OwnLook look
+    ) =>
         from use in UsesOf(key, texts, look.Drawn)
         from place in template.Places
         where !PaperWords.Knows(use.Definition, use.Paper, place)
-        select new TemplateFault(place.Line, $"văn bản “{use.Paper.Name.Vi}” ({use.Definition.Name.Vi}) không có trường {{{{{place.Path}}}}}. Chọn trường khác trong danh sách.",
-            $"the paper “{use.Paper.Name.En}” ({use.Definition.Name.En}) has no field {{{{{place.Path}}}}}. Choose another from the list.");
+        select new TemplateFault(
+            place.Line,
+            $"văn bản “{use.Paper.Name.Vi}” ({use.Definition.Name.Vi}) không có trường {{{{{place.Path}}}}}. Chọn trường khác trong danh sách.",
+            $"the paper “{use.Paper.Name.En}” ({use.Definition.Name.En}) has no field {{{{{place.Path}}}}}. Choose another from the list."
+        );
 
     /// <summary>The papers of drawings that are printed by a template, or take it in.</summary>
-    public static IEnumerable<(Definition Definition, PrintedPaper Paper)> UsesOf(string key, TemplateTexts texts, IEnumerable<Definition> drawn)
+    public static IEnumerable<(Definition Definition, PrintedPaper Paper)> UsesOf(
+        string key,
+        TemplateTexts texts,
+        IEnumerable<Definition> drawn
+    )
     {
         var by = new Dictionary<string, bool> { [key] = true };
-        return drawn.SelectMany(definition => definition.Papers.Where(paper => Takes(paper.Template ?? TemplateTexts.Plain)).Select(paper => (definition, paper)));
+        return drawn.SelectMany(definition =>
+            definition
+                .Papers.Where(paper => Takes(paper.Template ?? TemplateTexts.Plain))
+                .Select(paper => (definition, paper))
+        );
 
         bool Takes(string template)
         {
-            if (by.TryGetValue(template, out var known)) return known;
+            if (by.TryGetValue(template, out var known))
+                return known;
             by[template] = false;
             return by[template] = texts.Read(template)?.Parts.Any(part => Takes(part.Name)) == true;
         }
     }
 
-    public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) => drawing.Papers.Where(one => one.Paper.Template == key).Select(one => new UsedAt(one.Node, one.Paper.Name));
+    public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) =>
+        drawing.Papers.Where(one => one.Paper.Template == key).Select(one => new UsedAt(one.Node, one.Paper.Name));
 
     public override IReadOnlyDictionary<string, ImmutableArray<Stretch>>? ReadFile(string name, string text) =>
-        name.EndsWith(".html", StringComparison.OrdinalIgnoreCase) && Path.GetFileNameWithoutExtension(name) is { Length: > 0 } key
-            ? new Dictionary<string, ImmutableArray<Stretch>> { [key] = [new(null, null, JsonSerializer.SerializeToElement(new JsonObject { [Html] = Lines(text) }))] } : null;
+        name.EndsWith(".html", StringComparison.OrdinalIgnoreCase)
+        && Path.GetFileNameWithoutExtension(name) is { Length: > 0 } key
+            ? new Dictionary<string, ImmutableArray<Stretch>>
+            {
+                [key] = [new(null, null, JsonSerializer.SerializeToElement(new JsonObject { [Html] = Lines(text) }))],
+            }
+            : null;
 
-    public static string TextOf(JsonElement content) => content.ValueKind == JsonValueKind.Object && content.TryGetProperty(Html, out var text) && text.ValueKind == JsonValueKind.String ? text.GetString()! : "";
+    public static string TextOf(JsonElement content) =>
+        content.ValueKind == JsonValueKind.Object
+        && content.TryGetProperty(Html, out var text)
+        && text.ValueKind == JsonValueKind.String
+            ? text.GetString()!
+            : "";
 
-    private static Text? Named(JsonElement content) => Value.At(content, "vi").Print() is { Length: > 0 } vi ? new(vi, Value.At(content, "en").Print() is { Length: > 0 } en ? en : null) : null;
+    private static Text? Named(JsonElement content) =>
+        Value.At(content, "vi").Print() is { Length: > 0 } vi
+            ? new(vi, Value.At(content, "en").Print() is { Length: > 0 } en ? en : null)
+            : null;
 
     private static JsonElement Content(string text, Text name)
     {
         var content = new JsonObject { [Html] = text, ["vi"] = name.Vi };
-        if (name.English is { } english) content["en"] = english;
+        if (name.English is { } english)
+            content["en"] = english;
         return JsonSerializer.SerializeToElement(content);
     }
 

@@ -13,8 +13,15 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
     /// <summary>What was read of a text, for as long as the text is held.</summary>
     private static readonly ConditionalWeakTable<string, PaperTemplate> Known = [];
 
-    public static TemplateTexts On(Shipped shipped, OwnLayer layer, DateOnly day) => new(shipped.Templates,
-        layer.Keys(TemplateKind.Kind).Select(key => (Key: key, layer.At(TemplateKind.Kind, key, day)?.Content)).Where(own => own.Content is not null).ToImmutableDictionary(own => own.Key, own => TemplateKind.TextOf(own.Content!.Value)));
+    public static TemplateTexts On(Shipped shipped, OwnLayer layer, DateOnly day) =>
+        new(
+            shipped.Templates,
+            layer
+                .Keys(TemplateKind.Kind)
+                .Select(key => (Key: key, layer.At(TemplateKind.Kind, key, day)?.Content))
+                .Where(own => own.Content is not null)
+                .ToImmutableDictionary(own => own.Key, own => TemplateKind.TextOf(own.Content!.Value))
+        );
 
     public IEnumerable<string> Names => shipped.Keys.Union(own.Keys);
 
@@ -24,7 +31,8 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
     public PaperTemplate? Read(string name) => this[name] is { } text ? Known.GetValue(text, PaperTemplate.Read) : null;
 
     /// <summary>All of them, as the checks of a drawing look at them.</summary>
-    public IReadOnlyDictionary<string, PaperTemplate> ReadAll() => Names.ToDictionary(name => name, name => Read(name)!);
+    public IReadOnlyDictionary<string, PaperTemplate> ReadAll() =>
+        Names.ToDictionary(name => name, name => Read(name)!);
 
     /// <summary>The same with one text in place of the one that stands there.</summary>
     public TemplateTexts With(string name, string text) => new(shipped, own.SetItem(name, text));
@@ -34,13 +42,30 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
 
     private TemplateFault? Fault(string name, ImmutableHashSet<string> around)
     {
-        if (Read(name) is not { } template) return new(1, $"không có mẫu “{name}”.", $"there is no template “{name}”.");
-        if (template.Faults is [var first, ..]) return first;
+        if (Read(name) is not { } template)
+            return new(1, $"không có mẫu “{name}”.", $"there is no template “{name}”.");
+        if (template.Faults is [var first, ..])
+            return first;
         foreach (var part in template.Parts)
         {
-            if (this[part.Name] is null) return new(part.Line, $"không có phần chung “{part.Name}”. Chọn phần khác trong danh sách.", $"there is no part “{part.Name}”. Choose another from the list.");
-            if (part.Name == name || around.Contains(part.Name)) return new(part.Line, $"phần chung “{part.Name}” nằm trong chính nó. Bỏ {{{{> {part.Name}}}}}.", $"the part “{part.Name}” stands within itself. Take out {{{{> {part.Name}}}}}.");
-            if (Fault(part.Name, around.Add(name)) is { } inside) return new(part.Line, $"phần chung “{part.Name}” có lỗi ({inside.Sentence.Vi.TrimEnd('.')}).", $"the part “{part.Name}” has a mistake ({inside.Sentence.En.TrimEnd('.')}).");
+            if (this[part.Name] is null)
+                return new(
+                    part.Line,
+                    $"không có phần chung “{part.Name}”. Chọn phần khác trong danh sách.",
+                    $"there is no part “{part.Name}”. Choose another from the list."
+                );
+            if (part.Name == name || around.Contains(part.Name))
+                return new(
+                    part.Line,
+                    $"phần chung “{part.Name}” nằm trong chính nó. Bỏ {{{{> {part.Name}}}}}.",
+                    $"the part “{part.Name}” stands within itself. Take out {{{{> {part.Name}}}}}."
+                );
+            if (Fault(part.Name, around.Add(name)) is { } inside)
+                return new(
+                    part.Line,
+                    $"phần chung “{part.Name}” có lỗi ({inside.Sentence.Vi.TrimEnd('.')}).",
+                    $"the part “{part.Name}” has a mistake ({inside.Sentence.En.TrimEnd('.')})."
+                );
         }
         return null;
     }

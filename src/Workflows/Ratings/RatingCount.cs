@@ -9,23 +9,57 @@ public sealed record RatingCount(OrganisationId Place, string Object, string Gra
 
 /// <summary>Ratings of a year beside those of the year before, in one row of a table.</summary>
 /// <param name="Key">an organisation, a kind, an area or a level; empty: all together</param>
-public sealed record RatingRow(string Key, ImmutableSortedDictionary<string, int> Grades, ImmutableSortedDictionary<string, int> Before, int UnderReview)
+public sealed record RatingRow(
+    string Key,
+    ImmutableSortedDictionary<string, int> Grades,
+    ImmutableSortedDictionary<string, int> Before,
+    int UnderReview
+)
 {
-    public static readonly RatingRow Nobody = new("", ImmutableSortedDictionary<string, int>.Empty, ImmutableSortedDictionary<string, int>.Empty, 0);
+    public static readonly RatingRow Nobody = new(
+        "",
+        ImmutableSortedDictionary<string, int>.Empty,
+        ImmutableSortedDictionary<string, int>.Empty,
+        0
+    );
 
     /// <summary>Those who have a grade, of those named.</summary>
-    public static int Rated(ImmutableSortedDictionary<string, int> counts, IEnumerable<string> grades) => grades.Sum(grade => counts.GetValueOrDefault(grade));
+    public static int Rated(ImmutableSortedDictionary<string, int> counts, IEnumerable<string> grades) =>
+        grades.Sum(grade => counts.GetValueOrDefault(grade));
 }
 
 /// <summary>Adds ratings up by what a table is to compare.</summary>
 public static class RatingTable
 {
     /// <param name="keyOf">null: it stands in no row</param>
-    public static ImmutableArray<RatingRow> Of(IEnumerable<RatingCount> year, IEnumerable<RatingCount> before, Func<OrganisationId, string?> keyOf)
+    public static ImmutableArray<RatingRow> Of(
+        IEnumerable<RatingCount> year,
+        IEnumerable<RatingCount> before,
+        Func<OrganisationId, string?> keyOf
+    )
     {
         var (now, then) = (year.ToLookup(count => keyOf(count.Place)), before.ToLookup(count => keyOf(count.Place)));
-        return [.. now.Select(group => group.Key).Concat(then.Select(group => group.Key)).OfType<string>().Distinct(StringComparer.Ordinal).Select(key => new RatingRow(key, Sum(now[key]), Sum(then[key]), now[key].Sum(count => count.UnderReview)))];
+        return
+        [
+            .. now.Select(group => group.Key)
+                .Concat(then.Select(group => group.Key))
+                .OfType<string>()
+                .Distinct(StringComparer.Ordinal)
+                .Select(key => new RatingRow(
+                    key,
+                    Sum(now[key]),
+                    Sum(then[key]),
+                    now[key].Sum(count => count.UnderReview)
+                )),
+        ];
     }
 
-    private static ImmutableSortedDictionary<string, int> Sum(IEnumerable<RatingCount> counts) => counts.GroupBy(count => count.Grade).ToImmutableSortedDictionary(same => same.Key, same => same.Sum(count => count.Count), StringComparer.Ordinal);
+    private static ImmutableSortedDictionary<string, int> Sum(IEnumerable<RatingCount> counts) =>
+        counts
+            .GroupBy(count => count.Grade)
+            .ToImmutableSortedDictionary(
+                same => same.Key,
+                same => same.Sum(count => count.Count),
+                StringComparer.Ordinal
+            );
 }

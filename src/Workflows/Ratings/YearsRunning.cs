@@ -12,8 +12,10 @@ public enum AwardStanding
     /// <summary>A grade below the best, or a year that an earlier award has used, comes before there are enough.</summary>
     No,
     Due,
+
     /// <summary>One of the ratings is being looked at again: until then nobody proposes him.</summary>
     Waits,
+
     /// <summary>He may be due: the register has no rating of a year in between.</summary>
     Incomplete,
 }
@@ -31,15 +33,30 @@ public sealed record YearsRunning(AwardStanding Standing, int Years, int? Missin
     {
         var years = ratings.GroupBy(rated => rated.Year).ToDictionary(same => same.Key, same => same.Last());
         var run = RunFrom(year);
-        if (run >= needed) return new(Enumerable.Range(year - run + 1, run).Any(one => years[one].IsUnderReview) ? AwardStanding.Waits : AwardStanding.Due, run);
+        if (run >= needed)
+            return new(
+                Enumerable.Range(year - run + 1, run).Any(one => years[one].IsUnderReview)
+                    ? AwardStanding.Waits
+                    : AwardStanding.Due,
+                run
+            );
         // one more row would do, if it is as good as the others
         var gap = year - run;
-        return !years.ContainsKey(gap) && !(gap <= lastAward) && run + 1 + RunFrom(gap - 1) >= needed && years.Keys.Any(before => before < gap) ? new(AwardStanding.Incomplete, run, gap) : new(AwardStanding.No, run);
+        return
+            !years.ContainsKey(gap)
+            && !(gap <= lastAward)
+            && run + 1 + RunFrom(gap - 1) >= needed
+            && years.Keys.Any(before => before < gap)
+            ? new(AwardStanding.Incomplete, run, gap)
+            : new(AwardStanding.No, run);
 
         int RunFrom(int last)
         {
             var count = 0;
-            while (years.TryGetValue(last - count, out var rated) && rated.Grade == Best && !(last - count <= lastAward)) count++;
+            while (
+                years.TryGetValue(last - count, out var rated) && rated.Grade == Best && !(last - count <= lastAward)
+            )
+                count++;
             return count;
         }
     }

@@ -20,5 +20,6 @@ internal sealed class ConditionAsData : JsonConverter<Condition>
         }
     }
 
-    public override void Write(Utf8JsonWriter writer, Condition value, JsonSerializerOptions options) => value.ToJson().WriteTo(writer, options);
+    public override void Write(Utf8JsonWriter writer, Condition value, JsonSerializerOptions options) =>
+        value.ToJson().WriteTo(writer, options);
 }

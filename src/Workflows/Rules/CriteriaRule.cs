@@ -7,22 +7,38 @@ using Procedures.Rules.Forms;
 namespace Procedures.Rules;
 
 /// <summary>By what points are given.</summary>
-public sealed record CriteriaRule(ImmutableArray<Criterion> Criteria, ImmutableArray<CriteriaGroup> Groups = default) : RuleContent
+public sealed record CriteriaRule(ImmutableArray<Criterion> Criteria, ImmutableArray<CriteriaGroup> Groups = default)
+    : RuleContent
 {
     public ImmutableArray<Criterion> Criteria { get; init; } = Distinct(Criteria, criterion => criterion.Id);
+
     /// <summary>The words of the groups; one without words is called by its id.</summary>
     public ImmutableArray<CriteriaGroup> Groups { get; init; } = Groups.IsDefault ? [] : Groups;
 
     internal override RuleForm Form => RuleForms.Criteria;
-    internal override IEnumerable<Reference> Looks => Criteria.SelectMany(criterion => (IEnumerable<Reference>)[.. criterion.When?.References ?? [], .. criterion.Of is { } of ? [Reference.Path(of)] : Array.Empty<Reference>()]);
+    internal override IEnumerable<Reference> Looks =>
+        Criteria.SelectMany(criterion =>
+            (IEnumerable<Reference>)
+                [
+                    .. criterion.When?.References ?? [],
+                    .. criterion.Of is { } of ? [Reference.Path(of)] : Array.Empty<Reference>(),
+                ]
+        );
 
     /// <summary>The groups in the order of their criteria, with their words.</summary>
-    [JsonIgnore] public IEnumerable<CriteriaGroup> InOrder => Criteria.Select(criterion => criterion.Group).OfType<string>().Distinct().Select(id => Groups.FirstOrDefault(group => group.Id == id) ?? new(id, id, id));
+    [JsonIgnore]
+    public IEnumerable<CriteriaGroup> InOrder =>
+        Criteria
+            .Select(criterion => criterion.Group)
+            .OfType<string>()
+            .Distinct()
+            .Select(id => Groups.FirstOrDefault(group => group.Id == id) ?? new(id, id, id));
 }
 
 public sealed record CriteriaGroup(string Id, string Vi, string En)
 {
-    [JsonIgnore] public Text Name => new(Vi, En);
+    [JsonIgnore]
+    public Text Name => new(Vi, En);
 }
 
 /// <summary>One criterion.</summary>
@@ -32,24 +48,42 @@ public sealed record CriteriaGroup(string Id, string Vi, string En)
 /// <param name="Worth">what that value is worth; none: it is a share of <paramref name="Max"/></param>
 /// <param name="When">asked for only while it holds; else the others are scaled up to the whole</param>
 public sealed record Criterion(
-    string Id, string Vi, string En, decimal Max, decimal Step = 0, string? Group = null, CriterionKind By = CriterionKind.Points, string? Of = null, ImmutableArray<Worth> Worth = default,
-    [property: JsonConverter(typeof(ConditionAsData))] Condition? When = null)
+    string Id,
+    string Vi,
+    string En,
+    decimal Max,
+    decimal Step = 0,
+    string? Group = null,
+    CriterionKind By = CriterionKind.Points,
+    string? Of = null,
+    ImmutableArray<Worth> Worth = default,
+    [property: JsonConverter(typeof(ConditionAsData))] Condition? When = null
+)
 {
     public decimal Max { get; init; } = Max > 0 ? Max : throw new FormatException($"the criterion {Id} has no points");
-    public string? Of { get; init; } = By != CriterionKind.Computed || Of is not null ? Of : throw new FormatException($"the criterion {Id} is computed of nothing");
+    public string? Of { get; init; } =
+        By != CriterionKind.Computed || Of is not null
+            ? Of
+            : throw new FormatException($"the criterion {Id} is computed of nothing");
     public ImmutableArray<Worth> Worth { get; init; } = Worth.IsDefault ? [] : Worth;
 
-    [JsonIgnore] public Text Name => new(Vi, En);
+    [JsonIgnore]
+    public Text Name => new(Vi, En);
 }
 
 [JsonConverter(typeof(NamesOnly<CriterionKind>))]
 public enum CriterionKind
 {
-    [JsonStringEnumMemberName("points")] Points,
+    [JsonStringEnumMemberName("points")]
+    Points,
+
     /// <summary>All of the points, or none.</summary>
-    [JsonStringEnumMemberName("met")] Met,
+    [JsonStringEnumMemberName("met")]
+    Met,
+
     /// <summary>Nobody types it.</summary>
-    [JsonStringEnumMemberName("computed")] Computed,
+    [JsonStringEnumMemberName("computed")]
+    Computed,
 }
 
 /// <summary>What a value is worth, written <c>[from or option, per cent]</c>: a number counts from there upwards, an answer as it is.</summary>
@@ -61,8 +95,13 @@ public sealed record Worth(Value Of, decimal PerCent)
         public override Worth Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
         {
             using var document = JsonDocument.ParseValue(ref reader);
-            return document.RootElement is { ValueKind: JsonValueKind.Array } pair && pair.GetArrayLength() == 2 && Value.From(pair[0]) is { IsEmpty: false } of && pair[1].ValueKind == JsonValueKind.Number
-                ? new(of, pair[1].GetDecimal()) : throw new JsonException("what a value is worth is [from or option, per cent]");
+            return
+                document.RootElement is { ValueKind: JsonValueKind.Array } pair
+                && pair.GetArrayLength() == 2
+                && Value.From(pair[0]) is { IsEmpty: false } of
+                && pair[1].ValueKind == JsonValueKind.Number
+                ? new(of, pair[1].GetDecimal())
+                : throw new JsonException("what a value is worth is [from or option, per cent]");
         }
 
         public override void Write(Utf8JsonWriter writer, Worth value, JsonSerializerOptions options)

@@ -11,13 +11,21 @@ public sealed record GatesRule(ImmutableArray<Gate> Gates) : RuleContent
     public ImmutableArray<Gate> Gates { get; init; } = Distinct(Gates, gate => gate.Id);
 
     internal override RuleForm Form => RuleForms.Gates;
-    internal override IEnumerable<Reference> Looks => Gates.SelectMany(gate => gate.Unless.References.Concat(Merge.References(gate.Words)));
+    internal override IEnumerable<Reference> Looks =>
+        Gates.SelectMany(gate => gate.Unless.References.Concat(Merge.References(gate.Words)));
 }
 
 /// <summary>Grades that are not open unless something holds.</summary>
 /// <param name="Unless">reads <c>terms.*</c>, which the procedure defines</param>
 /// <param name="Vi">why, to stand after "vì"; may name values in braces</param>
-public sealed record Gate(string Id, ImmutableArray<string> Blocks, [property: JsonConverter(typeof(ConditionAsData))] Condition Unless, string Vi, string En)
+public sealed record Gate(
+    string Id,
+    ImmutableArray<string> Blocks,
+    [property: JsonConverter(typeof(ConditionAsData))] Condition Unless,
+    string Vi,
+    string En
+)
 {
-    [JsonIgnore] public Text Words => new(Vi, En);
+    [JsonIgnore]
+    public Text Words => new(Vi, En);
 }

@@ -7,46 +7,73 @@ namespace Procedures.Rules;
 /// <summary>What a body may give in one ballot, in the order in which votes are added up: best first, or heaviest first.</summary>
 /// <param name="Vi">how a result is called in a sentence: "xếp loại"; null: it is named alone</param>
 /// <param name="OneVi">what one of them is called: "hình thức"; null: "mức"</param>
-public sealed record GradesRule(ImmutableArray<Grade> Grades, string? Vi = null, string? En = null, string? OneVi = null, string? OneEn = null) : RuleContent
+public sealed record GradesRule(
+    ImmutableArray<Grade> Grades,
+    string? Vi = null,
+    string? En = null,
+    string? OneVi = null,
+    string? OneEn = null
+) : RuleContent
 {
     public ImmutableArray<Grade> Grades { get; init; } = Distinct(Grades, grade => grade.Id);
 
     internal override RuleForm Form => RuleForms.Grades;
     internal override IEnumerable<string> Names => Grades.Select(grade => grade.ToPropose).OfType<string>();
 
-    [JsonIgnore] public Text? Called => Vi is null ? null : new(Vi, En);
-    [JsonIgnore] public Text? One => OneVi is null ? null : new(OneVi, OneEn);
+    [JsonIgnore]
+    public Text? Called => Vi is null ? null : new(Vi, En);
+
+    [JsonIgnore]
+    public Text? One => OneVi is null ? null : new(OneVi, OneEn);
+
     public Grade? Find(string? id) => Grades.FirstOrDefault(grade => grade.Id == id);
 }
 
 /// <summary>A grade, or a form of discipline.</summary>
 /// <param name="ToPropose">rule of the share that a body needs which may only propose it; null: as to decide</param>
 /// <param name="ShortVi">head of a column: "Xuất sắc"</param>
-public sealed record Grade(string Id, string Vi, string En, Accumulates Accumulates, string? ToPropose = null, string? ShortVi = null, string? ShortEn = null)
+public sealed record Grade(
+    string Id,
+    string Vi,
+    string En,
+    Accumulates Accumulates,
+    string? ToPropose = null,
+    string? ShortVi = null,
+    string? ShortEn = null
+)
 {
     /// <summary>"Không áp dụng": the last grade of a ballot that has it.</summary>
     public const string None = "none";
 
-    [JsonIgnore] public Text Name => new(Vi, En);
-    [JsonIgnore] public Text Short => new(ShortVi ?? Vi, ShortEn ?? En);
+    [JsonIgnore]
+    public Text Name => new(Vi, En);
+
+    [JsonIgnore]
+    public Text Short => new(ShortVi ?? Vi, ShortEn ?? En);
 }
 
 /// <summary>Whether votes that are added up may end at a grade.</summary>
 [JsonConverter(typeof(NamesOnly<Accumulates>))]
 public enum Accumulates
 {
-    [JsonStringEnumMemberName("always")] Always,
+    [JsonStringEnumMemberName("always")]
+    Always,
+
     /// <summary>Only where the body may decide it.</summary>
-    [JsonStringEnumMemberName("deciding")] Deciding,
+    [JsonStringEnumMemberName("deciding")]
+    Deciding,
+
     /// <summary>Its votes are added to the next grade.</summary>
-    [JsonStringEnumMemberName("never")] Never,
+    [JsonStringEnumMemberName("never")]
+    Never,
 }
 
 /// <summary>Grades by points.</summary>
 public sealed record BandsRule(ImmutableArray<Band> Bands) : RuleContent
 {
     /// <summary>The best first, whatever their order in the file.</summary>
-    public ImmutableArray<Band> Bands { get; init; } = [.. Distinct(Bands, band => band.Id).OrderByDescending(band => band.From)];
+    public ImmutableArray<Band> Bands { get; init; } =
+    [.. Distinct(Bands, band => band.Id).OrderByDescending(band => band.From)];
 
     internal override RuleForm Form => RuleForms.Bands;
 
@@ -56,5 +83,6 @@ public sealed record BandsRule(ImmutableArray<Band> Bands) : RuleContent
 /// <param name="From">the fewest points that reach it</param>
 public sealed record Band(string Id, string Vi, string En, decimal From)
 {
-    [JsonIgnore] public Text Name => new(Vi, En);
+    [JsonIgnore]
+    public Text Name => new(Vi, En);
 }

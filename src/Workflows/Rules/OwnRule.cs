@@ -7,17 +7,23 @@ namespace Procedures.Rules;
 
 /// <summary>A rule value as the office's own layer keeps it: when it holds, on which document and how sure it is stand beside it, for all kinds alike.</summary>
 internal sealed record OwnRule(
-    RuleContent Content, string Vi, string En,
+    RuleContent Content,
+    string Vi,
+    string En,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Note = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? ShortVi = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? ShortEn = null)
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? ShortEn = null
+)
 {
     public const string Kind = "rule";
 
     /// <summary>A province's own value of a country's rule is a thing of its own: "vote.admission@17".</summary>
     public static string Key(string id, string scope) => scope == RuleValue.Country ? id : $"{id}@{scope}";
 
-    public static (string Id, string Scope) IdOf(string key) => key.IndexOf('@', StringComparison.Ordinal) is > 0 and var at ? (key[..at], key[(at + 1)..]) : (key, RuleValue.Country);
+    public static (string Id, string Scope) IdOf(string key) =>
+        key.IndexOf('@', StringComparison.Ordinal) is > 0 and var at
+            ? (key[..at], key[(at + 1)..])
+            : (key, RuleValue.Country);
 
     /// <summary>What tells the values of one rule apart.</summary>
     private static string Version(OwnEntry entry) => string.Create(CultureInfo.InvariantCulture, $"own.{entry.Number}");
@@ -29,7 +35,8 @@ internal sealed record OwnRule(
     {
         try
         {
-            return content.Deserialize<OwnRule>(RuleJson.Strict) ?? throw new FormatException("a rule value says something");
+            return content.Deserialize<OwnRule>(RuleJson.Strict)
+                ?? throw new FormatException("a rule value says something");
         }
         catch (Exception wrong) when (wrong is JsonException or ArgumentException)
         {
@@ -41,10 +48,25 @@ internal sealed record OwnRule(
     {
         var (id, scope) = IdOf(entry.Key);
         var says = Read(entry.Content!.Value);
-        return new(id, Version(entry), says.Content, entry.Basis, entry.From, entry.To, scope, entry.State, says.Vi, says.En, says.Note, says.ShortVi, says.ShortEn);
+        return new(
+            id,
+            Version(entry),
+            says.Content,
+            entry.Basis,
+            entry.From,
+            entry.To,
+            scope,
+            entry.State,
+            says.Vi,
+            says.En,
+            says.Note,
+            says.ShortVi,
+            says.ShortEn
+        );
     }
 
-    public static OwnRule Of(RuleValue value) => new(value.Content, value.Vi, value.En, value.Note, value.ShortVi, value.ShortEn);
+    public static OwnRule Of(RuleValue value) =>
+        new(value.Content, value.Vi, value.En, value.Note, value.ShortVi, value.ShortEn);
 
     public JsonElement ToJson() => JsonSerializer.SerializeToElement(this, RuleJson.Strict);
 }

@@ -19,16 +19,31 @@ public sealed class RuleBook
     {
         All = InOrder(all);
         values = All.GroupBy(value => (value.Id, value.Scope))
-            .ToFrozenDictionary(group => group.Key, group => group.OrderByDescending(value => value.From).ToImmutableArray());
-        foreach (var group in values.Values) RefuseOverlaps(group);
-        (own, recorded) = (OwnLayer.Empty, All.DistinctBy(value => value.Recorded).ToFrozenDictionary(value => value.Recorded));
+            .ToFrozenDictionary(
+                group => group.Key,
+                group => group.OrderByDescending(value => value.From).ToImmutableArray()
+            );
+        foreach (var group in values.Values)
+            RefuseOverlaps(group);
+        (own, recorded) = (
+            OwnLayer.Empty,
+            All.DistinctBy(value => value.Recorded).ToFrozenDictionary(value => value.Recorded)
+        );
     }
 
     private RuleBook(RuleBook shipped, OwnLayer own)
     {
         (values, this.own) = (shipped.values, own);
-        var entered = own.Entries.Where(entry => entry is { Kind: OwnRule.Kind, Content: not null }).ToDictionary(entry => entry.Number, OwnRule.Value);
-        All = InOrder([.. shipped.All, .. own.Keys(OwnRule.Kind).SelectMany(key => own.Standing(OwnRule.Kind, key)).Where(entry => entry.Content is not null).Select(entry => entered[entry.Number])]);
+        var entered = own
+            .Entries.Where(entry => entry is { Kind: OwnRule.Kind, Content: not null })
+            .ToDictionary(entry => entry.Number, OwnRule.Value);
+        All = InOrder([
+            .. shipped.All,
+            .. own.Keys(OwnRule.Kind)
+                .SelectMany(key => own.Standing(OwnRule.Kind, key))
+                .Where(entry => entry.Content is not null)
+                .Select(entry => entered[entry.Number]),
+        ]);
         recorded = shipped.recorded.Values.Concat(entered.Values).ToFrozenDictionary(value => value.Recorded);
     }
 
@@ -62,30 +77,45 @@ public sealed class RuleBook
     }
 
     /// <summary>Whether the id is known at all, on any day. For the checks of a definition.</summary>
-    public bool Knows(string id) => values.Keys.Any(key => key.Id == id) || own.Keys(OwnRule.Kind).Any(key => OwnRule.IdOf(key).Id == id);
+    public bool Knows(string id) =>
+        values.Keys.Any(key => key.Id == id) || own.Keys(OwnRule.Kind).Any(key => OwnRule.IdOf(key).Id == id);
 
     private RuleValue? InScope(string id, string scope, DateOnly on)
     {
-        if (own.At(OwnRule.Kind, OwnRule.Key(id, scope), on) is { } entry) return recorded[OwnRule.Recorded(entry)];
-        if (!values.TryGetValue((id, scope), out var group)) return null;
+        if (own.At(OwnRule.Kind, OwnRule.Key(id, scope), on) is { } entry)
+            return recorded[OwnRule.Recorded(entry)];
+        if (!values.TryGetValue((id, scope), out var group))
+            return null;
         foreach (var value in group)
-            if (value.From <= on) return value.CoversDay(on) ? value : null;
+            if (value.From <= on)
+                return value.CoversDay(on) ? value : null;
         return null;
     }
 
-    private static ImmutableArray<RuleValue> InOrder(IEnumerable<RuleValue> all) => [.. all.OrderBy(value => value.Id, StringComparer.Ordinal).ThenBy(value => value.Scope, StringComparer.Ordinal).ThenBy(value => value.From)];
+    private static ImmutableArray<RuleValue> InOrder(IEnumerable<RuleValue> all) =>
+        [
+            .. all.OrderBy(value => value.Id, StringComparer.Ordinal)
+                .ThenBy(value => value.Scope, StringComparer.Ordinal)
+                .ThenBy(value => value.From),
+        ];
 
     private static void RefuseOverlaps(ImmutableArray<RuleValue> newestFirst)
     {
         for (var i = 0; i < newestFirst.Length; i++)
         {
             var value = newestFirst[i];
-            if (value.To < value.From) throw new FormatException($"rule {value} ends before it begins");
+            if (value.To < value.From)
+                throw new FormatException($"rule {value} ends before it begins");
             if (newestFirst.Take(i).Any(other => other.Version == value.Version))
                 throw new FormatException($"rule {value.Id} has two values of version {value.Version}");
             // An open end gives way to a newer value; a written one that reaches into it is a contradiction in the files.
             if (i > 0 && (newestFirst[i - 1].From == value.From || value.To >= newestFirst[i - 1].From))
-                throw new FormatException(string.Create(CultureInfo.InvariantCulture, $"rule {value.Id}: {value.Version} and {newestFirst[i - 1].Version} both hold on {newestFirst[i - 1].From:yyyy-MM-dd}"));
+                throw new FormatException(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"rule {value.Id}: {value.Version} and {newestFirst[i - 1].Version} both hold on {newestFirst[i - 1].From:yyyy-MM-dd}"
+                    )
+                );
         }
     }
 
@@ -98,8 +128,10 @@ public sealed class RuleBook
             using var document = JsonDocument.Parse(json);
             if (document.RootElement.ValueKind == JsonValueKind.Object)
             {
-                if (document.RootElement.TryGetProperty("rules", out var rules)) return rules.Deserialize<ImmutableArray<RuleValue>>(RuleJson.Strict);
-                if (document.RootElement.TryGetProperty("rows", out _)) return []; // the competence table lies beside the rules
+                if (document.RootElement.TryGetProperty("rules", out var rules))
+                    return rules.Deserialize<ImmutableArray<RuleValue>>(RuleJson.Strict);
+                if (document.RootElement.TryGetProperty("rows", out _))
+                    return []; // the competence table lies beside the rules
             }
         }
         catch (Exception wrong) when (wrong is JsonException or ArgumentException)

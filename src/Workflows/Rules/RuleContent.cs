@@ -38,7 +38,8 @@ public abstract record RuleContent
     /// <summary>What a list names, once each. Refuses a list of nothing, and one that names something twice.</summary>
     private protected static ImmutableArray<T> Distinct<T>(ImmutableArray<T> items, Func<T, string> id) =>
         items.IsDefaultOrEmpty ? throw new FormatException($"{typeof(T).Name}: the list is empty")
-        : items.GroupBy(id).FirstOrDefault(same => same.Count() > 1) is { } twice ? throw new FormatException($"{typeof(T).Name} {twice.Key} stands twice in a list")
+        : items.GroupBy(id).FirstOrDefault(same => same.Count() > 1) is { } twice
+            ? throw new FormatException($"{typeof(T).Name} {twice.Key} stands twice in a list")
         : items;
 }
 
@@ -108,7 +109,8 @@ public sealed record CapRule(int Part, int Whole, int AtLeast = 0, string? Of = 
     internal override RuleForm Form => RuleForms.Cap;
 
     /// <summary>Whole people only, cut off: 3/10 of 7 is 2. Of others: the greatest x with x ≤ part × (count − x) / whole.</summary>
-    public int Allowed(int count) => Math.Max(AtLeast, (int)((long)Part * Math.Max(0, count) / (Of == Others ? Whole + Part : Whole)));
+    public int Allowed(int count) =>
+        Math.Max(AtLeast, (int)((long)Part * Math.Max(0, count) / (Of == Others ? Whole + Part : Whole)));
 
     /// <summary>Which groups are counted together, by their places in the list.</summary>
     public ImmutableArray<ImmutableArray<int>> Together(IReadOnlyList<int> sizes)
@@ -118,12 +120,15 @@ public sealed record CapRule(int Part, int Whole, int AtLeast = 0, string? Of = 
         for (var at = 0; at < sizes.Count; at++)
         {
             open = open.Add(at);
-            if (open.Sum(one => sizes[one]) < JoinBelow) continue;
+            if (open.Sum(one => sizes[one]) < JoinBelow)
+                continue;
             joined.Add(open);
             open = [];
         }
-        if (open.IsEmpty) return [.. joined];
-        if (joined.Count == 0) return [open];
+        if (open.IsEmpty)
+            return [.. joined];
+        if (joined.Count == 0)
+            return [open];
         joined[^1] = joined[^1].AddRange(open);
         return [.. joined];
     }

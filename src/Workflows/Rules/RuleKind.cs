@@ -11,23 +11,48 @@ namespace Procedures.Rules;
 /// <summary>Rule values: numbers with units, shares, lists, grades, criteria, gates, ladders, each by its own <see cref="RuleForm"/>.</summary>
 internal sealed class RuleKind : OwnKind
 {
-    private const string Vi = "sentence", En = "sentenceEn", Brief = "short", Note = "note";
+    private const string Vi = "sentence",
+        En = "sentenceEn",
+        Brief = "short",
+        Note = "note";
 
     public override string Id => OwnRule.Kind;
     public override Text Name => new("Giá trị quy định", "Rule values");
     public override Text? New => new("Thêm quy định", "Add a rule");
-    public override ImmutableArray<FieldOption> Variants => [.. RuleForms.ForNew.Select(one => new FieldOption(one.Id, one.Form.Name))];
+    public override ImmutableArray<FieldOption> Variants =>
+        [.. RuleForms.ForNew.Select(one => new FieldOption(one.Id, one.Form.Name))];
 
-    public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files) => Stretches(files.Rules.All);
+    public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files) =>
+        Stretches(files.Rules.All);
 
-    private static Dictionary<string, ImmutableArray<Stretch>> Stretches(IEnumerable<RuleValue> values) => values.GroupBy(value => OwnRule.Key(value.Id, value.Scope)).ToDictionary(
-        group => group.Key,
-        group => group.OrderBy(value => value.From).Select(value => new Stretch(value.From, value.To, OwnRule.Of(value).ToJson()) { Basis = value.Basis, State = value.State }).ToImmutableArray());
+    private static Dictionary<string, ImmutableArray<Stretch>> Stretches(IEnumerable<RuleValue> values) =>
+        values
+            .GroupBy(value => OwnRule.Key(value.Id, value.Scope))
+            .ToDictionary(
+                group => group.Key,
+                group =>
+                    group
+                        .OrderBy(value => value.From)
+                        .Select(value => new Stretch(value.From, value.To, OwnRule.Of(value).ToJson())
+                        {
+                            Basis = value.Basis,
+                            State = value.State,
+                        })
+                        .ToImmutableArray()
+            );
 
-    public override Text NameOf(string key, JsonElement content) => OwnRule.Read(content) is var rule ? new(rule.Vi, rule.En) : null!;
+    public override Text NameOf(string key, JsonElement content) =>
+        OwnRule.Read(content) is var rule ? new(rule.Vi, rule.En) : null!;
+
     public override Text Words(string key, JsonElement content, OwnLook look) => NameOf(key, content);
-    public override Text? Short(string key, JsonElement content) => OwnRule.Read(content) is { ShortVi: { } own } rule ? new(own, rule.ShortEn) : RuleValue.InShort(OwnRule.Read(content).Content);
+
+    public override Text? Short(string key, JsonElement content) =>
+        OwnRule.Read(content) is { ShortVi: { } own } rule
+            ? new(own, rule.ShortEn)
+            : RuleValue.InShort(OwnRule.Read(content).Content);
+
     public override bool TellsRows => true;
+
     public override string? NoteOf(JsonElement content) => OwnRule.Read(content).Note;
 
     public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look)
@@ -39,10 +64,25 @@ internal sealed class RuleKind : OwnKind
             .. form.Fields(rule?.Content, new(look.Rules, look.Today, look.Known.Roles)),
             new(Vi, FieldType.LongText, new("Quy định này nói gì", "What the rule says"))
             {
-                Required = true, Help = rule is null ? new("Một câu, như trong văn bản.", "One sentence, as the document has it.") : new("Để nguyên thì con số trong câu tự đổi theo giá trị mới.", "Leave it as it is and its number follows the new value."),
+                Required = true,
+                Help = rule is null
+                    ? new("Một câu, như trong văn bản.", "One sentence, as the document has it.")
+                    : new(
+                        "Để nguyên thì con số trong câu tự đổi theo giá trị mới.",
+                        "Leave it as it is and its number follows the new value."
+                    ),
             },
-            .. rule?.ShortVi is null ? [] : new[] { new Field(Brief, FieldType.Text, new("Viết ngắn, đứng trong câu", "Short, inside sentences")) { Required = true } },
-            new(Note, FieldType.LongText, new("Điều còn chưa chắc chắn", "What is not certain yet")), new(En, FieldType.LongText, new("Câu tiếng Anh", "The sentence in English")),
+            .. rule?.ShortVi is null
+                ? []
+                : new[]
+                {
+                    new Field(Brief, FieldType.Text, new("Viết ngắn, đứng trong câu", "Short, inside sentences"))
+                    {
+                        Required = true,
+                    },
+                },
+            new(Note, FieldType.LongText, new("Điều còn chưa chắc chắn", "What is not certain yet")),
+            new(En, FieldType.LongText, new("Câu tiếng Anh", "The sentence in English")),
         ];
     }
 
@@ -68,23 +108,39 @@ internal sealed class RuleKind : OwnKind
             return new(null, [wrong.Error]);
         }
         var (vi, brief) = (Followed(Vi, before?.Vi), Followed(Brief, before?.ShortVi));
-        if (errors.Count > 0) return new(null, errors.ToImmutable());
+        if (errors.Count > 0)
+            return new(null, errors.ToImmutable());
         // English that nobody rewrote follows, or gives way to the sentence that is right
-        var en = read.Word(En) is { } english && english != before?.En ? english : before is not null && read.Word(Vi) == before.Vi ? RuleSentence.Follow(before.En, before.Content, holds, english: true) ?? vi! : vi!;
-        var briefEn = before?.ShortEn is { } shortEn && read.Word(Brief) == before.ShortVi ? RuleSentence.Follow(shortEn, before.Content, holds, english: true) : null;
+        var en =
+            read.Word(En) is { } english && english != before?.En ? english
+            : before is not null && read.Word(Vi) == before.Vi
+                ? RuleSentence.Follow(before.En, before.Content, holds, english: true) ?? vi!
+            : vi!;
+        var briefEn =
+            before?.ShortEn is { } shortEn && read.Word(Brief) == before.ShortVi
+                ? RuleSentence.Follow(shortEn, before.Content, holds, english: true)
+                : null;
         return new(new OwnRule(holds, vi!, en, read.Word(Note), brief, briefEn).ToJson(), []);
 
         // words that nobody rewrote say the new value, or are asked for
         string? Followed(string field, string? words)
         {
-            if (before is null || words is null || read.Word(field) != words) return read.Word(field);
-            if (RuleSentence.Follow(words, before.Content, holds, english: false) is { } followed) return followed;
-            errors.Add(new(field, new("Đề nghị viết lại cho khớp giá trị mới.", "Write it anew, so that it says the new value.")));
+            if (before is null || words is null || read.Word(field) != words)
+                return read.Word(field);
+            if (RuleSentence.Follow(words, before.Content, holds, english: false) is { } followed)
+                return followed;
+            errors.Add(
+                new(
+                    field,
+                    new("Đề nghị viết lại cho khớp giá trị mới.", "Write it anew, so that it says the new value.")
+                )
+            );
             return null;
         }
     }
 
-    private static RuleForm FormOf(string variant) => RuleForms.ForNew.FirstOrDefault(one => one.Id == variant).Form ?? RuleForms.Duration;
+    private static RuleForm FormOf(string variant) =>
+        RuleForms.ForNew.FirstOrDefault(one => one.Id == variant).Form ?? RuleForms.Duration;
 
     public override string KeyOf(JsonElement typed) => $"own.{Slug.Of(new Typed(typed).Word(Vi) ?? "", [])}";
 
@@ -94,8 +150,14 @@ internal sealed class RuleKind : OwnKind
         {
             var rule = OwnRule.Read(content);
             // drawings ask a rule for what it holds: a share never becomes a number of days
-            return look.Rules.All.FirstOrDefault(value => value.Id == OwnRule.IdOf(key).Id) is { } known && known.Content.GetType() != rule.Content.GetType()
-                ? new($"Quy định này là “{known.Content.Form.Name.Vi}”, không phải “{rule.Content.Form.Name.Vi}”.", $"This rule is “{known.Content.Form.Name.En}”, not “{rule.Content.Form.Name.En}”.") : null;
+            return
+                look.Rules.All.FirstOrDefault(value => value.Id == OwnRule.IdOf(key).Id) is { } known
+                && known.Content.GetType() != rule.Content.GetType()
+                ? new(
+                    $"Quy định này là “{known.Content.Form.Name.Vi}”, không phải “{rule.Content.Form.Name.Vi}”.",
+                    $"This rule is “{known.Content.Form.Name.En}”, not “{rule.Content.Form.Name.En}”."
+                )
+                : null;
         }
         catch (FormatException wrong)
         {
@@ -108,9 +170,18 @@ internal sealed class RuleKind : OwnKind
     {
         var named = Behind(OwnRule.IdOf(key).Id, drawing.Facts.Rules);
         foreach (var use in Checks.UnknownRule.Named(drawing).Where(use => named.Contains(use.Rule)))
-            yield return new(use.Node, use.Path.EndsWith(".grounds", StringComparison.Ordinal) ? drawing.Papers.FirstOrDefault(one => one.Node == use.Node && use.Path == $"{one.Path}.grounds").Paper?.Name : null);
-        if (drawing.Facts.Competence?.RulesOf(drawing.Definition.Matter).Any(named.Contains) != true) yield break;
-        foreach (var (node, _) in drawing.Uses.Where(one => one.Use is MatterUse)) yield return new(node.Id);
+            yield return new(
+                use.Node,
+                use.Path.EndsWith(".grounds", StringComparison.Ordinal)
+                    ? drawing
+                        .Papers.FirstOrDefault(one => one.Node == use.Node && use.Path == $"{one.Path}.grounds")
+                        .Paper?.Name
+                    : null
+            );
+        if (drawing.Facts.Competence?.RulesOf(drawing.Definition.Matter).Any(named.Contains) != true)
+            yield break;
+        foreach (var (node, _) in drawing.Uses.Where(one => one.Use is MatterUse))
+            yield return new(node.Id);
     }
 
     public override string? CountsBy(string key) => OwnRule.IdOf(key).Id;
@@ -118,10 +189,22 @@ internal sealed class RuleKind : OwnKind
     private static HashSet<string> Behind(string id, RuleBook? rules)
     {
         HashSet<string> named = [id];
-        while (rules?.All.Where(value => !named.Contains(value.Id) && value.Content.Names.Any(named.Contains)).Select(value => value.Id).Distinct().ToArray() is { Length: > 0 } more) named.UnionWith(more);
+        while (
+            rules
+                ?.All.Where(value => !named.Contains(value.Id) && value.Content.Names.Any(named.Contains))
+                .Select(value => value.Id)
+                .Distinct()
+                .ToArray()
+                is { Length: > 0 } more
+        )
+            named.UnionWith(more);
         return named;
     }
 
     public override IReadOnlyDictionary<string, ImmutableArray<Stretch>>? ReadFile(string name, string text) =>
-        name.EndsWith(".json", StringComparison.OrdinalIgnoreCase) && JsonElement.Parse(text) is { ValueKind: JsonValueKind.Object } file && file.TryGetProperty("rules", out _) ? Stretches(RuleBook.Read(text)) : null;
+        name.EndsWith(".json", StringComparison.OrdinalIgnoreCase)
+        && JsonElement.Parse(text) is { ValueKind: JsonValueKind.Object } file
+        && file.TryGetProperty("rules", out _)
+            ? Stretches(RuleBook.Read(text))
+            : null;
 }

@@ -9,24 +9,34 @@ internal static class RuleSentence
     /// <summary>The sentence with the new value in place of the old one; null: it must be written anew.</summary>
     public static string? Follow(string sentence, RuleContent before, RuleContent now, bool english)
     {
-        if (before.Equals(now) || !SaysItself(now)) return sentence;
+        if (before.Equals(now) || !SaysItself(now))
+            return sentence;
         foreach (var (old, fresh) in Pairs(before, now, english))
         {
-            var found = Regex.Matches(sentence, $@"(?<![\p{{L}}\p{{N}}/]){Regex.Escape(old)}(?![\p{{L}}\p{{N}}/])", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
-            if (found is not [var only]) continue;
-            var put = char.IsUpper(sentence[only.Index]) ? char.ToUpper(fresh[0], CultureInfo.InvariantCulture) + fresh[1..] : fresh;
+            var found = Regex.Matches(
+                sentence,
+                $@"(?<![\p{{L}}\p{{N}}/]){Regex.Escape(old)}(?![\p{{L}}\p{{N}}/])",
+                RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+            );
+            if (found is not [var only])
+                continue;
+            var put = char.IsUpper(sentence[only.Index])
+                ? char.ToUpper(fresh[0], CultureInfo.InvariantCulture) + fresh[1..]
+                : fresh;
             return string.Concat(sentence.AsSpan(0, only.Index), put, sentence.AsSpan(only.Index + only.Length));
         }
         return null;
     }
 
     /// <summary>Its value is one word or number of the sentence; a list, grades or criteria stand beside theirs.</summary>
-    private static bool SaysItself(RuleContent content) => content is ThresholdRule or DurationRule or CountRule or FlagRule or ExtensionRule or CapRule;
+    private static bool SaysItself(RuleContent content) =>
+        content is ThresholdRule or DurationRule or CountRule or FlagRule or ExtensionRule or CapRule;
 
     /// <summary>How the values may stand in it, the longest first.</summary>
     private static IEnumerable<(string Old, string New)> Pairs(RuleContent before, RuleContent now, bool english)
     {
-        if (before is not FlagRule && RuleValue.InShort(before) is { } old && RuleValue.InShort(now) is { } fresh) yield return english ? (old.En, fresh.En) : (old.Vi, fresh.Vi);
+        if (before is not FlagRule && RuleValue.InShort(before) is { } old && RuleValue.InShort(now) is { } fresh)
+            yield return english ? (old.En, fresh.En) : (old.Vi, fresh.Vi);
         switch (before, now)
         {
             case (ThresholdRule { Threshold: var a }, ThresholdRule { Threshold: var b }) when a.Strict == b.Strict:
@@ -38,8 +48,12 @@ internal static class RuleSentence
             case (ExtensionRule a, ExtensionRule b) when (a.Times, a.By) == (b.Times, b.By):
                 yield return english ? (a.AtMost.En, b.AtMost.En) : (a.AtMost.Vi, b.AtMost.Vi);
                 break;
-            case (DurationRule { Duration: var a }, DurationRule { Duration: var b }) when a.Unit == b.Unit && a.Amount < 0 == b.Amount < 0:
-                yield return (Math.Abs(a.Amount).ToString(CultureInfo.InvariantCulture), Math.Abs(b.Amount).ToString(CultureInfo.InvariantCulture));
+            case (DurationRule { Duration: var a }, DurationRule { Duration: var b })
+                when a.Unit == b.Unit && a.Amount < 0 == b.Amount < 0:
+                yield return (
+                    Math.Abs(a.Amount).ToString(CultureInfo.InvariantCulture),
+                    Math.Abs(b.Amount).ToString(CultureInfo.InvariantCulture)
+                );
                 break;
         }
     }

@@ -18,28 +18,65 @@ namespace Procedures.Rules;
 /// <param name="Vi">what the value says, in words</param>
 /// <param name="ShortVi">what sentences say for it where the content itself does not read well: "18 tuổi" for 216 months</param>
 public sealed record RuleValue(
-    string Id, string Version, RuleContent Content, LegalBasis? Basis, DateOnly From, DateOnly? To, string Scope, Confidence State, string Vi, string En,
-    string? Note = null, string? ShortVi = null, string? ShortEn = null)
+    string Id,
+    string Version,
+    RuleContent Content,
+    LegalBasis? Basis,
+    DateOnly From,
+    DateOnly? To,
+    string Scope,
+    Confidence State,
+    string Vi,
+    string En,
+    string? Note = null,
+    string? ShortVi = null,
+    string? ShortEn = null
+)
 {
     public const string Country = "country";
 
-    [JsonIgnore] public ThresholdRule Threshold => Is<ThresholdRule>();
-    [JsonIgnore] public DurationRule Duration => Is<DurationRule>();
-    [JsonIgnore] public int Count => Is<CountRule>().Count;
-    [JsonIgnore] public bool On => Is<FlagRule>().On;
-    [JsonIgnore] public ImmutableArray<string> Items => Is<ListRule>().Items;
-    [JsonIgnore] public string Date => Is<DateRule>().Date;
-    [JsonIgnore] public ExtensionRule Extension => Is<ExtensionRule>();
-    [JsonIgnore] public Ladder Ladder => Is<LadderRule>().Ladder;
+    [JsonIgnore]
+    public ThresholdRule Threshold => Is<ThresholdRule>();
 
-    [JsonIgnore] public CapRule Cap => Is<CapRule>();
-    [JsonIgnore] public GradesRule Grades => Is<GradesRule>();
-    [JsonIgnore] public BandsRule Bands => Is<BandsRule>();
-    [JsonIgnore] public GatesRule Gates => Is<GatesRule>();
-    [JsonIgnore] public CriteriaRule Criteria => Is<CriteriaRule>();
+    [JsonIgnore]
+    public DurationRule Duration => Is<DurationRule>();
+
+    [JsonIgnore]
+    public int Count => Is<CountRule>().Count;
+
+    [JsonIgnore]
+    public bool On => Is<FlagRule>().On;
+
+    [JsonIgnore]
+    public ImmutableArray<string> Items => Is<ListRule>().Items;
+
+    [JsonIgnore]
+    public string Date => Is<DateRule>().Date;
+
+    [JsonIgnore]
+    public ExtensionRule Extension => Is<ExtensionRule>();
+
+    [JsonIgnore]
+    public Ladder Ladder => Is<LadderRule>().Ladder;
+
+    [JsonIgnore]
+    public CapRule Cap => Is<CapRule>();
+
+    [JsonIgnore]
+    public GradesRule Grades => Is<GradesRule>();
+
+    [JsonIgnore]
+    public BandsRule Bands => Is<BandsRule>();
+
+    [JsonIgnore]
+    public GatesRule Gates => Is<GatesRule>();
+
+    [JsonIgnore]
+    public CriteriaRule Criteria => Is<CriteriaRule>();
 
     /// <summary>For papers and mails: the source where there is one; that a value is only assumed is said to who prepares the paper, never on it.</summary>
-    [JsonIgnore] public Text Cited => Basis is null ? new(Vi, En) : new(ViWithSource, EnWithSource);
+    [JsonIgnore]
+    public Text Cited => Basis is null ? new(Vi, En) : new(ViWithSource, EnWithSource);
 
     /// <summary>The words and the source, as screens show them: "ít nhất 2/3 … – 208-QĐ/TW, 26-7-2026"; an assumed value says that it is assumed.</summary>
     [JsonIgnore]
@@ -53,29 +90,35 @@ public sealed record RuleValue(
     public Text? Short => ShortVi is not null ? new(ShortVi, ShortEn) : InShort(Content);
 
     /// <summary>What a content says by itself.</summary>
-    internal static Text? InShort(RuleContent content) => content switch
-    {
-        DurationRule { Duration: var duration } => new(duration.Vi, duration.En),
-        ExtensionRule { AtMost: var most } => new($"đến {most.Vi}", $"up to {most.En}"),
-        ThresholdRule { Threshold: var threshold } => new(threshold.Vi, threshold.En),
-        CountRule { Count: var count } => new($"{count}", $"{count}"),
-        FlagRule { On: var on } => on ? new("có", "yes") : new("không", "no"),
-        CapRule { Part: var part, Whole: var whole } => new($"nhiều nhất {part}/{whole}", $"at most {part}/{whole}"),
-        ListRule { Items.Length: var length } => new($"{length} mục", $"{length} items"),
-        GradesRule { Grades.Length: var length } => new($"{length} mức", $"{length} grades"),
-        BandsRule { Bands.Length: var length } => new($"{length} mức điểm", $"{length} bands"),
-        GatesRule { Gates.Length: var length } => new($"{length} điều kiện", $"{length} gates"),
-        CriteriaRule { Criteria.Length: var length } => new($"{length} tiêu chí", $"{length} criteria"),
-        _ => null,
-    };
+    internal static Text? InShort(RuleContent content) =>
+        content switch
+        {
+            DurationRule { Duration: var duration } => new(duration.Vi, duration.En),
+            ExtensionRule { AtMost: var most } => new($"đến {most.Vi}", $"up to {most.En}"),
+            ThresholdRule { Threshold: var threshold } => new(threshold.Vi, threshold.En),
+            CountRule { Count: var count } => new($"{count}", $"{count}"),
+            FlagRule { On: var on } => on ? new("có", "yes") : new("không", "no"),
+            CapRule { Part: var part, Whole: var whole } => new(
+                $"nhiều nhất {part}/{whole}",
+                $"at most {part}/{whole}"
+            ),
+            ListRule { Items.Length: var length } => new($"{length} mục", $"{length} items"),
+            GradesRule { Grades.Length: var length } => new($"{length} mức", $"{length} grades"),
+            BandsRule { Bands.Length: var length } => new($"{length} mức điểm", $"{length} bands"),
+            GatesRule { Gates.Length: var length } => new($"{length} điều kiện", $"{length} gates"),
+            CriteriaRule { Criteria.Length: var length } => new($"{length} tiêu chí", $"{length} criteria"),
+            _ => null,
+        };
 
     /// <summary>Whether the day lies within from and to.</summary>
     public bool CoversDay(DateOnly day) => From <= day && (To is null || day <= To);
 
     /// <summary>What a case notes of a value that it used.</summary>
-    [JsonIgnore] public string Recorded => $"{Id}@{Version}";
+    [JsonIgnore]
+    public string Recorded => $"{Id}@{Version}";
 
-    private T Is<T>() where T : RuleContent => Content as T ?? throw new UnfitRule(Id, Content.GetType().Name, typeof(T).Name);
+    private T Is<T>()
+        where T : RuleContent => Content as T ?? throw new UnfitRule(Id, Content.GetType().Name, typeof(T).Name);
 
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Id} {Version}");
 }

@@ -73,33 +73,57 @@ public abstract record CaseEvent
 
 /// <summary>One accepted command: what happened in one step, at one instant, by one person. A row of the store; its number is the case's version.</summary>
 /// <param name="On">The event date: when it happened on paper.</param>
-public sealed record CaseEntry(int Number, Instant At, PersonId? Person, string PersonName, string? Role, OrganisationId? Organisation, DateOnly On, ImmutableArray<CaseEvent> Events)
+public sealed record CaseEntry(
+    int Number,
+    Instant At,
+    PersonId? Person,
+    string PersonName,
+    string? Role,
+    OrganisationId? Organisation,
+    DateOnly On,
+    ImmutableArray<CaseEvent> Events
+)
 {
     /// <summary>The state after this entry; <paramref name="case"/> is null for the first.</summary>
     public CaseState ApplyTo(CaseState? @case)
     {
         var state = @case!;
-        foreach (var @event in Events) state = @event is CaseOpened opened ? opened.Open() : @event.ApplyTo(state);
+        foreach (var @event in Events)
+            state = @event is CaseOpened opened ? opened.Open() : @event.ApplyTo(state);
         return Close(state, Number, Person, Events);
     }
 
     /// <summary>What every entry does to the state besides its events: the number, forgotten scopes, and whether the last act can still be taken back.</summary>
     internal static CaseState Close(CaseState state, int number, PersonId? person, ImmutableArray<CaseEvent> events)
     {
-        var last = state.Last is { } act && act.Event != number && events.Any(@event => @event is not (Reminded or CommentAdded or CircleChanged)) ? null : state.Last;
-        var migration = state.Migration is { } carried && carried.Entry != number && events.Any(@event => @event is not (Reminded or CommentAdded or CircleChanged)) ? null : state.Migration;
+        var last =
+            state.Last is { } act
+            && act.Event != number
+            && events.Any(@event => @event is not (Reminded or CommentAdded or CircleChanged))
+                ? null
+                : state.Last;
+        var migration =
+            state.Migration is { } carried
+            && carried.Entry != number
+            && events.Any(@event => @event is not (Reminded or CommentAdded or CircleChanged))
+                ? null
+                : state.Migration;
         return state with { Version = number, Last = last, Migration = migration, Scopes = Live(state) };
     }
 
     private static ImmutableSortedDictionary<int, Scope> Live(CaseState state)
     {
-        if (state.Scopes.IsEmpty) return state.Scopes;
+        if (state.Scopes.IsEmpty)
+            return state.Scopes;
         var live = new HashSet<int>();
         foreach (var token in state.Tokens.Values)
             for (var scope = token.Scope; scope != 0 && live.Add(scope); scope = state.Scopes[scope].Parent) { }
-        return live.Count == state.Scopes.Count ? state.Scopes : state.Scopes.RemoveRange(state.Scopes.Keys.Where(id => !live.Contains(id)));
+        return live.Count == state.Scopes.Count
+            ? state.Scopes
+            : state.Scopes.RemoveRange(state.Scopes.Keys.Where(id => !live.Contains(id)));
     }
 
     /// <summary>Replays a case. The result equals the stored state.</summary>
-    public static CaseState Fold(IEnumerable<CaseEntry> entries) => entries.Aggregate((CaseState?)null, (state, entry) => entry.ApplyTo(state))!;
+    public static CaseState Fold(IEnumerable<CaseEntry> entries) =>
+        entries.Aggregate((CaseState?)null, (state, entry) => entry.ApplyTo(state))!;
 }

@@ -8,25 +8,54 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-public sealed record CaseOpened(CaseId Id, string Procedure, string DefinitionVersion, string Number, OrganisationId Organisation, Subject Subject, Confidentiality Class, Instant At, ImmutableArray<string> Dossier) : CaseEvent
+public sealed record CaseOpened(
+    CaseId Id,
+    string Procedure,
+    string DefinitionVersion,
+    string Number,
+    OrganisationId Organisation,
+    Subject Subject,
+    Confidentiality Class,
+    Instant At,
+    ImmutableArray<string> Dossier
+) : CaseEvent
 {
-    private static readonly Recent<ImmutableArray<string>, ImmutableSortedDictionary<string, DossierState>> Untouched = new(
-        128, codes => codes.ToImmutableSortedDictionary(code => code, _ => new DossierState(DossierState.None)),
-        EqualityComparer<ImmutableArray<string>>.Create((one, other) => one.SequenceEqual(other), codes => codes.Aggregate(0, HashCode.Combine)));
+    private static readonly Recent<ImmutableArray<string>, ImmutableSortedDictionary<string, DossierState>> Untouched =
+        new(
+            128,
+            codes => codes.ToImmutableSortedDictionary(code => code, _ => new DossierState(DossierState.None)),
+            EqualityComparer<ImmutableArray<string>>.Create(
+                (one, other) => one.SequenceEqual(other),
+                codes => codes.Aggregate(0, HashCode.Combine)
+            )
+        );
 
     /// <summary>For what it is opened once.</summary>
     public Occasion? Occasion { get; init; }
+
     /// <summary>The step of another case that opened it.</summary>
     public Campaigns.ParentCase? Parent { get; init; }
+
     /// <summary>Only a drawn circle may know of it.</summary>
     public bool HasCircle { get; init; }
 
-    internal CaseState Open() => new()
-    {
-        Occasion = Occasion,
-        Id = Id, Procedure = Procedure, DefinitionVersion = DefinitionVersion, Number = Number, Organisation = Organisation, Subject = Subject, Class = Class,
-        OpenedAt = At, EventDate = At.Day, Parent = Parent, Circle = HasCircle ? CircleChanged.NoCircle : null, Dossier = Untouched.Of(Dossier),
-    };
+    internal CaseState Open() =>
+        new()
+        {
+            Occasion = Occasion,
+            Id = Id,
+            Procedure = Procedure,
+            DefinitionVersion = DefinitionVersion,
+            Number = Number,
+            Organisation = Organisation,
+            Subject = Subject,
+            Class = Class,
+            OpenedAt = At,
+            EventDate = At.Day,
+            Parent = Parent,
+            Circle = HasCircle ? CircleChanged.NoCircle : null,
+            Dossier = Untouched.Of(Dossier),
+        };
 
     public override CaseState ApplyTo(CaseState @case) => throw new InvalidOperationException("A case is opened once.");
 }
@@ -34,7 +63,12 @@ public sealed record CaseOpened(CaseId Id, string Procedure, string DefinitionVe
 /// <summary>A token is made, or moved when the id is known.</summary>
 public sealed record TokenPlaced(Token Token) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with { Tokens = @case.Tokens.SetItem(Token.Id, Token), LastId = Math.Max(@case.LastId, Token.Id) };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            Tokens = @case.Tokens.SetItem(Token.Id, Token),
+            LastId = Math.Max(@case.LastId, Token.Id),
+        };
 }
 
 public sealed record TokenConsumed(int Token) : CaseEvent
@@ -45,7 +79,12 @@ public sealed record TokenConsumed(int Token) : CaseEvent
 /// <summary>A fork opened; scopes without tokens are forgotten when the case settles.</summary>
 public sealed record ScopeOpened(Scope Scope) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with { Scopes = @case.Scopes.SetItem(Scope.Id, Scope), LastId = Math.Max(@case.LastId, Scope.Id) };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            Scopes = @case.Scopes.SetItem(Scope.Id, Scope),
+            LastId = Math.Max(@case.LastId, Scope.Id),
+        };
 }
 
 /// <summary>A decision or switch took a way; kept for the drawing and for statistics.</summary>
@@ -56,44 +95,80 @@ public sealed record RouteTaken(string Node, string Port) : CaseEvent
 
 public sealed record WorkItemOpened(WorkItem Item) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with
-    {
-        WorkItems = @case.WorkItems.SetItem(Item.Id, Item), LastId = Math.Max(@case.LastId, Item.Id),
-        // what is done anew is secret anew
-        Disclosed = @case.Disclosed?.Contains(Item.Step) == true ? @case.Disclosed.Remove(Item.Step) : @case.Disclosed,
-    };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            WorkItems = @case.WorkItems.SetItem(Item.Id, Item),
+            LastId = Math.Max(@case.LastId, Item.Id),
+            // what is done anew is secret anew
+            Disclosed =
+                @case.Disclosed?.Contains(Item.Step) == true ? @case.Disclosed.Remove(Item.Step) : @case.Disclosed,
+        };
 }
 
 /// <summary>A step was done.</summary>
 /// <param name="On">The step's event date.</param>
 /// <param name="How">Through which right: holder, substitute, deputy, on-behalf, person, administrator.</param>
-public sealed record WorkItemCompleted(int WorkItem, string Step, string Outcome, JsonElement Data, DateOnly On, Instant At, PersonId By, string How, string? From, string? Comment, string? ReturnTo, VoteRecord? Vote) : CaseEvent
+public sealed record WorkItemCompleted(
+    int WorkItem,
+    string Step,
+    string Outcome,
+    JsonElement Data,
+    DateOnly On,
+    Instant At,
+    PersonId By,
+    string How,
+    string? From,
+    string? Comment,
+    string? ReturnTo,
+    VoteRecord? Vote
+) : CaseEvent
 {
     /// <summary>It was written as a row of a shared sheet.</summary>
     public bool OnSheet { get; init; }
+
     /// <summary>The part of the step that is due now: then the outcome is the id of the part that was finished. Null: the step is done.</summary>
     public string? Next { get; init; }
+
     /// <summary>What any kind but a vote found.</summary>
     public JsonElement? Record { get; init; }
     public Text? Words { get; init; }
     public Seat? Seat { get; init; }
+
     /// <summary>The organisation whose post did it; null: the case's own.</summary>
     public OrganisationId? Handler { get; init; }
 
     /// <summary>The result with its arithmetic; null: the outcome says all.</summary>
-    [JsonIgnore] public Text? Explanation => Vote is { } vote ? new(vote.Vi, vote.En) : Words;
+    [JsonIgnore]
+    public Text? Explanation => Vote is { } vote ? new(vote.Vi, vote.En) : Words;
+
     /// <summary>The body that acted; null: a person did.</summary>
-    [JsonIgnore] public Seat? Body => Vote?.Seat ?? Seat;
+    [JsonIgnore]
+    public Seat? Body => Vote?.Seat ?? Seat;
 
     public override CaseState ApplyTo(CaseState @case)
     {
         var done = @case with
         {
-            WorkItems = @case.WorkItems.Remove(WorkItem), EventDate = On > @case.EventDate || @case.Visits.IsEmpty ? On : @case.EventDate,
+            WorkItems = @case.WorkItems.Remove(WorkItem),
+            EventDate = On > @case.EventDate || @case.Visits.IsEmpty ? On : @case.EventDate,
             Last = new LastCompletion(@case.Version + 1, WorkItem, Step, By),
         };
         return Next is { } next
-            ? done.With(Step, new PartsDone([.. @case.PartsOf(Step), new FinishedPart(Outcome, On, At, By, @case.Version + 1, Data) { Record = Record, Words = Words }], next))
+            ? done.With(
+                Step,
+                new PartsDone(
+                    [
+                        .. @case.PartsOf(Step),
+                        new FinishedPart(Outcome, On, At, By, @case.Version + 1, Data)
+                        {
+                            Record = Record,
+                            Words = Words,
+                        },
+                    ],
+                    next
+                )
+            )
             : (done with { Visits = @case.Visits.SetItem(Step, Visited(@case)) }).With(Step, null);
     }
 
@@ -103,8 +178,15 @@ public sealed record WorkItemCompleted(int WorkItem, string Step, string Outcome
         var outcomes = before?.Outcomes ?? ImmutableSortedDictionary<string, int>.Empty;
         return new Visit((before?.Count ?? 0) + 1, Outcome, On, At, By, PartsDone.Together(@case.PartsOf(Step), Data))
         {
-            From = From, Vote = Vote, Record = Record, Words = Words, Seat = Seat, Handler = Handler, Outcomes = outcomes.SetItem(Outcome, outcomes.GetValueOrDefault(Outcome) + 1),
-            Number = @case.Version + 1, OpenedOn = @case.WorkItems.GetValueOrDefault(WorkItem)?.OpenedOn,
+            From = From,
+            Vote = Vote,
+            Record = Record,
+            Words = Words,
+            Seat = Seat,
+            Handler = Handler,
+            Outcomes = outcomes.SetItem(Outcome, outcomes.GetValueOrDefault(Outcome) + 1),
+            Number = @case.Version + 1,
+            OpenedOn = @case.WorkItems.GetValueOrDefault(WorkItem)?.OpenedOn,
         };
     }
 }
@@ -114,44 +196,111 @@ public sealed record WorkItemCompleted(int WorkItem, string Step, string Outcome
 /// <param name="Entry">the entry that had finished it</param>
 public sealed record PartVoided(int WorkItem, string Step, string Part, int Entry, string Reason) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => (@case with { WorkItems = @case.WorkItems.Remove(WorkItem), Last = null })
-        .With(Step, new PartsDone([.. @case.PartsOf(Step).Select(part => part.Number >= Entry && part.Voided is null ? part with { Voided = Reason } : part)], Part));
+    public override CaseState ApplyTo(CaseState @case) =>
+        (@case with { WorkItems = @case.WorkItems.Remove(WorkItem), Last = null }).With(
+            Step,
+            new PartsDone(
+                [
+                    .. @case
+                        .PartsOf(Step)
+                        .Select(part =>
+                            part.Number >= Entry && part.Voided is null ? part with { Voided = Reason } : part
+                        ),
+                ],
+                Part
+            )
+        );
 }
 
 /// <summary>A work item ended without being done: another branch won, the case was returned, moved or closed. What was finished in parts of its step is given up with it.</summary>
 public sealed record WorkItemClosed(int WorkItem, string Step, string Reason) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => (@case with { WorkItems = @case.WorkItems.Remove(WorkItem) }).With(Step, null);
+    public override CaseState ApplyTo(CaseState @case) =>
+        (@case with { WorkItems = @case.WorkItems.Remove(WorkItem) }).With(Step, null);
 }
 
 /// <summary>Who has it now: claimed, released, delegated, reassigned or routed again.</summary>
 /// <param name="Act">claimed, released, delegated, reassigned, rerouted.</param>
-public sealed record WorkItemAssigned(int WorkItem, string Act, ImmutableArray<Assignee> Assignees, PersonId? ClaimedBy, PersonId? DelegatedBy, string? Reason) : CaseEvent
+public sealed record WorkItemAssigned(
+    int WorkItem,
+    string Act,
+    ImmutableArray<Assignee> Assignees,
+    PersonId? ClaimedBy,
+    PersonId? DelegatedBy,
+    string? Reason
+) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case)
     {
         var item = @case.WorkItems[WorkItem];
-        return @case with { WorkItems = @case.WorkItems.SetItem(WorkItem, item with { Assignees = Assignees, ClaimedBy = ClaimedBy, DelegatedBy = DelegatedBy, Version = item.Version + 1 }) };
+        return @case with
+        {
+            WorkItems = @case.WorkItems.SetItem(
+                WorkItem,
+                item with
+                {
+                    Assignees = Assignees,
+                    ClaimedBy = ClaimedBy,
+                    DelegatedBy = DelegatedBy,
+                    Version = item.Version + 1,
+                }
+            ),
+        };
     }
 }
 
 /// <summary>The first person entered a sheet; a second one has to confirm it.</summary>
-public sealed record SheetEntered(int WorkItem, [property: JsonPropertyName("vote")] PendingSheet Sheet, ImmutableArray<Assignee> Second) : CaseEvent
+public sealed record SheetEntered(
+    int WorkItem,
+    [property: JsonPropertyName("vote")] PendingSheet Sheet,
+    ImmutableArray<Assignee> Second
+) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case)
     {
         var item = @case.WorkItems[WorkItem];
-        return @case with { WorkItems = @case.WorkItems.SetItem(WorkItem, item with { Pending = Sheet, Assignees = Second, ClaimedBy = null, Version = item.Version + 1 }) };
+        return @case with
+        {
+            WorkItems = @case.WorkItems.SetItem(
+                WorkItem,
+                item with
+                {
+                    Pending = Sheet,
+                    Assignees = Second,
+                    ClaimedBy = null,
+                    Version = item.Version + 1,
+                }
+            ),
+        };
     }
 }
 
 /// <summary>The second person found other figures: the sheet goes back to the first.</summary>
-public sealed record SheetDisputed(int WorkItem, PersonId By, string Reason, ImmutableArray<Assignee> First, Returned Returned) : CaseEvent
+public sealed record SheetDisputed(
+    int WorkItem,
+    PersonId By,
+    string Reason,
+    ImmutableArray<Assignee> First,
+    Returned Returned
+) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case)
     {
         var item = @case.WorkItems[WorkItem];
-        return @case with { WorkItems = @case.WorkItems.SetItem(WorkItem, item with { Pending = null, Assignees = First, ClaimedBy = null, Returned = Returned, Version = item.Version + 1 }) };
+        return @case with
+        {
+            WorkItems = @case.WorkItems.SetItem(
+                WorkItem,
+                item with
+                {
+                    Pending = null,
+                    Assignees = First,
+                    ClaimedBy = null,
+                    Returned = Returned,
+                    Version = item.Version + 1,
+                }
+            ),
+        };
     }
 }
 
@@ -167,11 +316,21 @@ public sealed record Lapsed(ImmutableArray<string> Codes, ImmutableArray<string>
     {
         var dossier = @case.Dossier;
         foreach (var code in Codes)
-            if (dossier.TryGetValue(code, out var line) && line.State != DossierState.None) dossier = dossier.SetItem(code, line with { State = DossierState.LapsedState });
+            if (dossier.TryGetValue(code, out var line) && line.State != DossierState.None)
+                dossier = dossier.SetItem(code, line with { State = DossierState.LapsedState });
         var visits = @case.Visits;
         foreach (var step in Steps)
-            if (visits.TryGetValue(step, out var visit)) visits = visits.SetItem(step, visit with { Lapsed = true });
-        return @case with { Dossier = dossier, Visits = visits, Papers = [.. @case.Papers.Select(paper => Codes.Contains(paper.Code) ? paper with { Lapsed = true } : paper)] };
+            if (visits.TryGetValue(step, out var visit))
+                visits = visits.SetItem(step, visit with { Lapsed = true });
+        return @case with
+        {
+            Dossier = dossier,
+            Visits = visits,
+            Papers =
+            [
+                .. @case.Papers.Select(paper => Codes.Contains(paper.Code) ? paper with { Lapsed = true } : paper),
+            ],
+        };
     }
 }
 
@@ -179,45 +338,80 @@ public sealed record PaperIssued(IssuedPaper Paper, string Series, int Year) : C
 {
     /// <summary>The term in whose book its number stands (<see cref="PaperBook.Begins"/>); 0: in the book of its year.</summary>
     public int Term { get; init; }
+
     /// <summary>Another case of the same list has taken the number.</summary>
     public bool Again { get; init; }
+
     /// <summary>The register had kept the number for it.</summary>
     public bool Held { get; init; }
 
-    public override CaseState ApplyTo(CaseState @case) => @case with
-    {
-        Papers = @case.Papers.Add(Paper), Last = null,
-        Dossier = @case.Dossier.ContainsKey(Paper.Code) ? @case.Dossier.SetItem(Paper.Code, new DossierState(DossierState.Checked, Paper.Date)) : @case.Dossier,
-    };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            Papers = @case.Papers.Add(Paper),
+            Last = null,
+            Dossier = @case.Dossier.ContainsKey(Paper.Code)
+                ? @case.Dossier.SetItem(Paper.Code, new DossierState(DossierState.Checked, Paper.Date))
+                : @case.Dossier,
+        };
 }
 
 /// <summary>A deadline was started, rested, resumed, extended, restarted or counted again.</summary>
 /// <param name="Change">started, rested, resumed, extended, restarted, recounted, moved.</param>
 public sealed record DeadlineChanged(Deadline Deadline, string Change, string? Reason) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with { Deadlines = @case.Deadlines.SetItem(Deadline.Id, Deadline), LastId = Math.Max(@case.LastId, Deadline.Id) };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            Deadlines = @case.Deadlines.SetItem(Deadline.Id, Deadline),
+            LastId = Math.Max(@case.LastId, Deadline.Id),
+        };
 }
 
 /// <summary>The deadline is that of a work item.</summary>
 public sealed record DeadlineAttached(int WorkItem, int Deadline) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with { WorkItems = @case.WorkItems.SetItem(WorkItem, @case.WorkItems[WorkItem] with { Deadline = Deadline }) };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            WorkItems = @case.WorkItems.SetItem(WorkItem, @case.WorkItems[WorkItem] with { Deadline = Deadline }),
+        };
 }
 
 /// <param name="LateDays">Working days late by the event date; 0 when kept.</param>
-public sealed record DeadlineEnded(int Deadline, string Of, DateOnly? On, int LateDays, string? BreachReason) : CaseEvent
+public sealed record DeadlineEnded(int Deadline, string Of, DateOnly? On, int LateDays, string? BreachReason)
+    : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) => @case with { Deadlines = @case.Deadlines.Remove(Deadline) };
 }
 
 /// <summary>A rung of the ladder: a mail to these persons about this deadline. Sent once per rung.</summary>
 /// <param name="Rung">The rung it speaks of, by its place in the ladder; those before it count as sent too.</param>
-public sealed record Reminded(int Deadline, string Of, int Rung, DateOnly On, DateOnly Due, int DaysLeft, ImmutableArray<Recipient> To, Instant? Next) : CaseEvent
+public sealed record Reminded(
+    int Deadline,
+    string Of,
+    int Rung,
+    DateOnly On,
+    DateOnly Due,
+    int DaysLeft,
+    ImmutableArray<Recipient> To,
+    Instant? Next
+) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case)
     {
         var deadline = @case.Deadlines[Deadline];
-        return @case with { Deadlines = @case.Deadlines.SetItem(Deadline, deadline with { Sent = deadline.Sent.Union(Enumerable.Range(0, Rung + 1)), Next = Next }) };
+        return @case with
+        {
+            Deadlines = @case.Deadlines.SetItem(
+                Deadline,
+                deadline with
+                {
+                    Sent = deadline.Sent.Union(Enumerable.Range(0, Rung + 1)),
+                    Next = Next,
+                }
+            ),
+        };
     }
 }
 
@@ -238,7 +432,11 @@ public sealed record RegisterChanged(string Step, ImmutableArray<RegisterEffect>
 /// <summary>What the register says of the subject now.</summary>
 public sealed record SubjectLookedUp(string Name, SubjectFacts Facts) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with { Subject = @case.Subject with { Name = Name, Facts = Facts } };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            Subject = @case.Subject with { Name = Name, Facts = Facts },
+        };
 }
 
 /// <summary>The field that names the case was filled in, or corrected.</summary>
@@ -256,31 +454,62 @@ public sealed record RulesApplied(ImmutableArray<string> Rules) : CaseEvent
 /// <summary>Something the definition did not foresee: the token is parked for an administrator, the others go on.</summary>
 public sealed record TokenFaulted(int Token, string Reason) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with { Tokens = @case.Tokens.SetItem(Token, @case.Tokens[Token] with { Fault = Reason }) };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            Tokens = @case.Tokens.SetItem(Token, @case.Tokens[Token] with { Fault = Reason }),
+        };
 }
 
 public sealed record TokenRepaired(int Token, RepairAct Act, string? To, string Reason) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with { Tokens = @case.Tokens.SetItem(Token, @case.Tokens[Token] with { Fault = null }) };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            Tokens = @case.Tokens.SetItem(Token, @case.Tokens[Token] with { Fault = null }),
+        };
 }
 
 /// <summary>The competence table named another body on the event date: the work goes to it.</summary>
 public sealed record Rerouted(int WorkItem, string Step, string To, DateOnly On, Text Reason) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with { EventDate = On > @case.EventDate ? On : @case.EventDate };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            EventDate = On > @case.EventDate ? On : @case.EventDate,
+        };
 }
 
 /// <summary>Something came in between: withdrawal, a move, a named event. Counts as a step in paths.</summary>
-public sealed record InterruptRaised(string Interrupt, Text Name, string Reason, DateOnly On, string? GoTo, string? Document, JsonElement Data, Instant At, PersonId By) : CaseEvent
+public sealed record InterruptRaised(
+    string Interrupt,
+    Text Name,
+    string Reason,
+    DateOnly On,
+    string? GoTo,
+    string? Document,
+    JsonElement Data,
+    Instant At,
+    PersonId By
+) : CaseEvent
 {
     /// <summary>The organisation whose post raised it; null: the case's own.</summary>
     public OrganisationId? Handler { get; init; }
 
-    public override CaseState ApplyTo(CaseState @case) => @case with
-    {
-        EventDate = On > @case.EventDate ? On : @case.EventDate, Last = null,
-        Visits = @case.Visits.SetItem(Interrupt, new Visit((@case.Visits.GetValueOrDefault(Interrupt)?.Count ?? 0) + 1, Interrupt, On, At, By, Data) { Number = @case.Version + 1, Handler = Handler }),
-    };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            EventDate = On > @case.EventDate ? On : @case.EventDate,
+            Last = null,
+            Visits = @case.Visits.SetItem(
+                Interrupt,
+                new Visit((@case.Visits.GetValueOrDefault(Interrupt)?.Count ?? 0) + 1, Interrupt, On, At, By, Data)
+                {
+                    Number = @case.Version + 1,
+                    Handler = Handler,
+                }
+            ),
+        };
 }
 
 public sealed record CaseMoved(OrganisationId From, OrganisationId To, string Reason, DateOnly On) : CaseEvent
@@ -290,26 +519,40 @@ public sealed record CaseMoved(OrganisationId From, OrganisationId To, string Re
 
 public sealed record CaseSuspended(Suspension Suspension) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with { Status = CaseStatus.Suspended, Suspension = Suspension };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            Status = CaseStatus.Suspended,
+            Suspension = Suspension,
+        };
 }
 
 public sealed record CaseResumed(DateOnly On, string Reason) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with
-    {
-        Status = CaseStatus.Running, Suspension = null, Rests = @case.Suspension?.EndingOn(On) is { } rest ? (@case.Rests ?? []).Add(rest) : @case.Rests,
-    };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            Status = CaseStatus.Running,
+            Suspension = null,
+            Rests = @case.Suspension?.EndingOn(On) is { } rest ? (@case.Rests ?? []).Add(rest) : @case.Rests,
+        };
 }
 
 /// <summary>The case is closed: by a finish node, by withdrawal, or because no token was left.</summary>
 public sealed record CaseFinished(string Outcome, bool Withdrawn, Instant At) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with
-    {
-        Status = Withdrawn ? CaseStatus.Withdrawn : CaseStatus.Finished, Outcome = Outcome, ClosedAt = At,
-        Tokens = @case.Tokens.Clear(), Scopes = @case.Scopes.Clear(), Suspension = null, Last = null,
-        Missed = Outcome == PeriodEnds.NoEntry && @case.Occasion is not null ? @case.Version + 1 : null,
-    };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            Status = Withdrawn ? CaseStatus.Withdrawn : CaseStatus.Finished,
+            Outcome = Outcome,
+            ClosedAt = At,
+            Tokens = @case.Tokens.Clear(),
+            Scopes = @case.Scopes.Clear(),
+            Suspension = null,
+            Last = null,
+            Missed = Outcome == PeriodEnds.NoEntry && @case.Occasion is not null ? @case.Version + 1 : null,
+        };
 }
 
 /// <summary>What had not been entered in time is entered later: the case stands as before it ended by itself.</summary>
@@ -328,17 +571,38 @@ public sealed record CommentAdded(string Text) : CaseEvent
 /// <param name="Mapping">steps and forks that the new version no longer has, each with the one that took its place</param>
 /// <param name="Asked">dossier lines that are new</param>
 /// <param name="Dropped">dossier lines that are asked for no longer and of which nothing had come</param>
-public sealed record CaseMigrated(string From, string To, int ToVersion, string Reason, ImmutableSortedDictionary<string, string> Mapping, Confidentiality Class, ImmutableArray<string> Asked, ImmutableArray<string> Dropped) : CaseEvent
+public sealed record CaseMigrated(
+    string From,
+    string To,
+    int ToVersion,
+    string Reason,
+    ImmutableSortedDictionary<string, string> Mapping,
+    Confidentiality Class,
+    ImmutableArray<string> Asked,
+    ImmutableArray<string> Dropped
+) : CaseEvent
 {
     /// <summary>The new version draws a circle around it.</summary>
     public bool HasCircle { get; init; }
 
-    public override CaseState ApplyTo(CaseState @case) => @case with
-    {
-        DefinitionVersion = To, RanOn = (@case.RanOn ?? []).Add(From), Class = Class, Circle = HasCircle ? @case.Circle ?? CircleChanged.NoCircle : @case.Circle, Last = null, Migration = new Migration(@case.Version + 1, From),
-        Scopes = @case.Scopes.SetItems(@case.Scopes.Where(pair => Mapping.ContainsKey(pair.Value.Fork)).Select(pair => KeyValuePair.Create(pair.Key, pair.Value with { Fork = Mapping[pair.Value.Fork] }))),
-        Dossier = @case.Dossier.RemoveRange(Dropped).SetItems(Asked.Select(code => KeyValuePair.Create(code, new DossierState(DossierState.None)))),
-    };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            DefinitionVersion = To,
+            RanOn = (@case.RanOn ?? []).Add(From),
+            Class = Class,
+            Circle = HasCircle ? @case.Circle ?? CircleChanged.NoCircle : @case.Circle,
+            Last = null,
+            Migration = new Migration(@case.Version + 1, From),
+            Scopes = @case.Scopes.SetItems(
+                @case
+                    .Scopes.Where(pair => Mapping.ContainsKey(pair.Value.Fork))
+                    .Select(pair => KeyValuePair.Create(pair.Key, pair.Value with { Fork = Mapping[pair.Value.Fork] }))
+            ),
+            Dossier = @case
+                .Dossier.RemoveRange(Dropped)
+                .SetItems(Asked.Select(code => KeyValuePair.Create(code, new DossierState(DossierState.None)))),
+        };
 }
 
 /// <summary>A work item goes on under the drawing of another version: the same piece of work, its step perhaps under another id, its assignees found again.</summary>
@@ -348,7 +612,9 @@ public sealed record WorkItemRedrawn(WorkItem Item, string From) : CaseEvent
     public override CaseState ApplyTo(CaseState @case)
     {
         var redrawn = @case with { WorkItems = @case.WorkItems.SetItem(Item.Id, Item) };
-        return From != Item.Step && @case.Parts?.GetValueOrDefault(From) is { } begun ? redrawn.With(From, null).With(Item.Step, begun) : redrawn;
+        return From != Item.Step && @case.Parts?.GetValueOrDefault(From) is { } begun
+            ? redrawn.With(From, null).With(Item.Step, begun)
+            : redrawn;
     }
 }
 
@@ -363,12 +629,31 @@ public sealed record TakenBack(string Step, CaseState Before) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) => Restore(Before, @case);
 
-    internal static CaseState Restore(CaseState before, CaseState @case) => before with
-    {
-        Version = @case.Version, LastId = @case.LastId, RulesUsed = @case.RulesUsed,
-        // who knew the case in between is not made to have known it never
-        Circle = @case.Circle ?? before.Circle,
-        Deadlines = before.Deadlines.SetItems(before.Deadlines.Values.Where(deadline => @case.Deadlines.GetValueOrDefault(deadline.Id) is { } since && since.Due == deadline.Due && since.Sent.Count > deadline.Sent.Count)
-            .Select(deadline => KeyValuePair.Create(deadline.Id, deadline with { Sent = @case.Deadlines[deadline.Id].Sent, Next = @case.Deadlines[deadline.Id].Next }))),
-    };
+    internal static CaseState Restore(CaseState before, CaseState @case) =>
+        before with
+        {
+            Version = @case.Version,
+            LastId = @case.LastId,
+            RulesUsed = @case.RulesUsed,
+            // who knew the case in between is not made to have known it never
+            Circle = @case.Circle ?? before.Circle,
+            Deadlines = before.Deadlines.SetItems(
+                before
+                    .Deadlines.Values.Where(deadline =>
+                        @case.Deadlines.GetValueOrDefault(deadline.Id) is { } since
+                        && since.Due == deadline.Due
+                        && since.Sent.Count > deadline.Sent.Count
+                    )
+                    .Select(deadline =>
+                        KeyValuePair.Create(
+                            deadline.Id,
+                            deadline with
+                            {
+                                Sent = @case.Deadlines[deadline.Id].Sent,
+                                Next = @case.Deadlines[deadline.Id].Next,
+                            }
+                        )
+                    )
+            ),
+        };
 }

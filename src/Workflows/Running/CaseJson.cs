@@ -19,15 +19,24 @@ public static class CaseJson
     };
 
     private const int LongestKept = 64 * 1024;
-    private static readonly Recent<CaseEvent, byte[]> Common = new(4_096, @event => JsonSerializer.SerializeToUtf8Bytes(@event, Options));
-    [ThreadStatic] private static (ArrayBufferWriter<byte> Text, Utf8JsonWriter Json)? writing;
+    private static readonly Recent<CaseEvent, byte[]> Common = new(4_096, @event =>
+        JsonSerializer.SerializeToUtf8Bytes(@event, Options)
+    );
+
+    [ThreadStatic]
+    private static (ArrayBufferWriter<byte> Text, Utf8JsonWriter Json)? writing;
 
     public static string Write(CaseState state) => JsonSerializer.Serialize(state, Options);
+
     /// <summary>The same text as UTF-8.</summary>
     public static byte[] WriteUtf8(CaseState state) => JsonSerializer.SerializeToUtf8Bytes(state, Options);
+
     public static CaseState ReadState(string json) => JsonSerializer.Deserialize<CaseState>(json, Options)!;
+
     public static CaseState ReadState(ReadOnlySpan<byte> utf8) => JsonSerializer.Deserialize<CaseState>(utf8, Options)!;
+
     public static string Write(ImmutableArray<CaseEvent> events) => JsonSerializer.Serialize(events, Options);
+
     /// <summary>The same text as UTF-8.</summary>
     public static byte[] WriteUtf8(ImmutableArray<CaseEvent> events) => Lend(events).ToArray();
 
@@ -39,26 +48,42 @@ public static class CaseJson
         json.Reset();
         json.WriteStartArray();
         foreach (var @event in events)
-            if (IsCommon(@event)) json.WriteRawValue(Common.Of(@event), skipInputValidation: true);
-            else JsonSerializer.Serialize(json, @event, Options);
+            if (IsCommon(@event))
+                json.WriteRawValue(Common.Of(@event), skipInputValidation: true);
+            else
+                JsonSerializer.Serialize(json, @event, Options);
         json.WriteEndArray();
         json.Flush();
-        if (text.Capacity > LongestKept) writing = null;
+        if (text.Capacity > LongestKept)
+            writing = null;
         return text.WrittenSpan;
     }
 
-    public static ImmutableArray<CaseEvent> ReadEvents(string json) => JsonSerializer.Deserialize<ImmutableArray<CaseEvent>>(json, Options);
-    public static ImmutableArray<CaseEvent> ReadEvents(ReadOnlySpan<byte> utf8) => JsonSerializer.Deserialize<ImmutableArray<CaseEvent>>(utf8, Options);
+    public static ImmutableArray<CaseEvent> ReadEvents(string json) =>
+        JsonSerializer.Deserialize<ImmutableArray<CaseEvent>>(json, Options);
+
+    public static ImmutableArray<CaseEvent> ReadEvents(ReadOnlySpan<byte> utf8) =>
+        JsonSerializer.Deserialize<ImmutableArray<CaseEvent>>(utf8, Options);
 
     public static JsonElement Empty { get; } = JsonSerializer.SerializeToElement(new { });
 
     /// <summary>How tokens move and which days are due is most of what happens, and the same in many cases of a drawing. None of it names anybody.</summary>
     private static bool IsCommon(CaseEvent @event) =>
-        @event is TokenPlaced or TokenConsumed or ScopeOpened or RouteTaken or DeadlineAttached or DeadlineChanged { Reason: null } or ProgressChanged { Progress.Shown: null };
+        @event
+            is TokenPlaced
+                or TokenConsumed
+                or ScopeOpened
+                or RouteTaken
+                or DeadlineAttached
+                or DeadlineChanged { Reason: null }
+                or ProgressChanged { Progress.Shown: null };
 
     private static (ArrayBufferWriter<byte>, Utf8JsonWriter) NewWriter()
     {
         var text = new ArrayBufferWriter<byte>();
-        return (text, new Utf8JsonWriter(text, new JsonWriterOptions { Encoder = Options.Encoder, SkipValidation = true }));
+        return (
+            text,
+            new Utf8JsonWriter(text, new JsonWriterOptions { Encoder = Options.Encoder, SkipValidation = true })
+        );
     }
 }

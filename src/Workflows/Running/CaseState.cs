@@ -18,94 +18,154 @@ public sealed record CaseState
     public required CaseId Id { get; init; }
     public required string Procedure { get; init; }
     public required string DefinitionVersion { get; init; }
+
     /// <summary>KN 2026/0147.</summary>
     public required string Number { get; init; }
     public required OrganisationId Organisation { get; init; }
     public required Subject Subject { get; init; }
+
     /// <summary>For what it was opened once; null of a case that anybody opens as often as he likes.</summary>
     public Occasion? Occasion { get; init; }
+
     /// <summary>The entry that ended it because nothing had been entered in time: it may be opened again.</summary>
     public int? Missed { get; init; }
+
     /// <summary>It was opened again after its time, to be entered later.</summary>
     public bool EnteredLater { get; init; }
+
     /// <summary>What the drawing names the case by, once it was typed.</summary>
     public string? Title { get; init; }
+
     // A is the default of the type and would be left out, and then read as B.
-    [JsonIgnore(Condition = JsonIgnoreCondition.Never)] public Confidentiality Class { get; init; } = Confidentiality.B;
+    [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
+    public Confidentiality Class { get; init; } = Confidentiality.B;
     public CaseStatus Status { get; init; } = CaseStatus.Running;
+
     /// <summary>The result of the finish node, e.g. "admitted"; null while running.</summary>
     public string? Outcome { get; init; }
     public required Instant OpenedAt { get; init; }
     public Instant? ClosedAt { get; init; }
+
     /// <summary>The latest event date of a completed step: the day on which competence is looked up.</summary>
     public required DateOnly EventDate { get; init; }
+
     /// <summary>Number of the last event folded in.</summary>
     public int Version { get; init; }
+
     /// <summary>Counter for tokens, scopes, work items and deadlines: ids are small numbers, unique in the case.</summary>
     public int LastId { get; init; }
 
     public ImmutableSortedDictionary<int, Token> Tokens { get; init; } = ImmutableSortedDictionary<int, Token>.Empty;
     public ImmutableSortedDictionary<int, Scope> Scopes { get; init; } = ImmutableSortedDictionary<int, Scope>.Empty;
+
     /// <summary>Open work items only; what is done lives in the events.</summary>
-    public ImmutableSortedDictionary<int, WorkItem> WorkItems { get; init; } = ImmutableSortedDictionary<int, WorkItem>.Empty;
-    public ImmutableSortedDictionary<int, Deadline> Deadlines { get; init; } = ImmutableSortedDictionary<int, Deadline>.Empty;
+    public ImmutableSortedDictionary<int, WorkItem> WorkItems { get; init; } =
+        ImmutableSortedDictionary<int, WorkItem>.Empty;
+    public ImmutableSortedDictionary<int, Deadline> Deadlines { get; init; } =
+        ImmutableSortedDictionary<int, Deadline>.Empty;
+
     /// <summary>Latest completed visit of each step.</summary>
-    public ImmutableSortedDictionary<string, Visit> Visits { get; init; } = ImmutableSortedDictionary<string, Visit>.Empty;
+    public ImmutableSortedDictionary<string, Visit> Visits { get; init; } =
+        ImmutableSortedDictionary<string, Visit>.Empty;
+
     /// <summary>What is finished of steps that are done in parts and not yet done; null: there are none.</summary>
     public ImmutableSortedDictionary<string, PartsDone>? Parts { get; init; }
+
     /// <summary>Steps that were secret for a time and are so no more; null: none.</summary>
     public ImmutableSortedSet<string>? Disclosed { get; init; }
+
     /// <summary>Who may know the case now, or later; null: nobody has drawn a circle around it.</summary>
     public ImmutableSortedDictionary<int, Knower>? Circle { get; init; }
-    public ImmutableSortedDictionary<string, DossierState> Dossier { get; init; } = ImmutableSortedDictionary<string, DossierState>.Empty;
+    public ImmutableSortedDictionary<string, DossierState> Dossier { get; init; } =
+        ImmutableSortedDictionary<string, DossierState>.Empty;
 
     /// <summary>The day that stands in a field of this id, of the steps that have one the one done last; null: none has.</summary>
-    public DateOnly? LatestDay(string field) => Visits.Values.OrderByDescending(visit => visit.At.Milliseconds)
-        .Select(visit => visit.Data.ValueKind == JsonValueKind.Object && visit.Data.TryGetProperty(field, out var value) ? Value.From(value).Day : null).FirstOrDefault(day => day is not null);
+    public DateOnly? LatestDay(string field) =>
+        Visits
+            .Values.OrderByDescending(visit => visit.At.Milliseconds)
+            .Select(visit =>
+                visit.Data.ValueKind == JsonValueKind.Object && visit.Data.TryGetProperty(field, out var value)
+                    ? Value.From(value).Day
+                    : null
+            )
+            .FirstOrDefault(day => day is not null);
 
     /// <summary>Issued papers by code, latest last.</summary>
     public ImmutableList<IssuedPaper> Papers { get; init; } = [];
+
     /// <summary>Rule values the case has used, by "id@version".</summary>
     public ImmutableSortedSet<string> RulesUsed { get; init; } = [];
     public Suspension? Suspension { get; init; }
+
     /// <summary>The times in which the case rested as drawn (a deferral, a criminal procedure); null: there were none.</summary>
     public ImmutableList<Rest>? Rests { get; init; }
+
     /// <summary>The completion that its author may still take back: until somebody else has acted.</summary>
     public LastCompletion? Last { get; init; }
+
     /// <summary>Versions on which it ran before it was carried over; null: none. What one of them made secret stays so.</summary>
     public ImmutableSortedSet<string>? RanOn { get; init; }
+
     /// <summary>The step of another case that opened this one; null: nobody's.</summary>
     public Campaigns.ParentCase? Parent { get; init; }
+
     /// <summary>Cases that get the answer of this one; null: none.</summary>
     public ImmutableSortedSet<CaseId>? Joined { get; init; }
+
     /// <summary>The version from which the case was carried over: until somebody has acted since.</summary>
     public Migration? Migration { get; init; }
 
     /// <summary>What lists, mails and papers call it, beside its number.</summary>
-    [JsonIgnore] public string Name => Title ?? (Occasion?.Period is { } period ? $"{Subject.Name}, {period.Name.Vi}" : Subject.Name);
-    [JsonIgnore] public bool IsClosed => Status is CaseStatus.Finished or CaseStatus.Withdrawn;
-    [JsonIgnore] public IEnumerable<Token> Faults => Tokens.Values.Where(token => token.Fault is not null);
+    [JsonIgnore]
+    public string Name =>
+        Title ?? (Occasion?.Period is { } period ? $"{Subject.Name}, {period.Name.Vi}" : Subject.Name);
+
+    [JsonIgnore]
+    public bool IsClosed => Status is CaseStatus.Finished or CaseStatus.Withdrawn;
+
+    [JsonIgnore]
+    public IEnumerable<Token> Faults => Tokens.Values.Where(token => token.Fault is not null);
+
     public bool Waits(int workItem) => WorkItems.ContainsKey(workItem);
 
     /// <summary>What was written at each step: the last visit, or what is finished of one that is under way.</summary>
-    [JsonIgnore] public ImmutableSortedDictionary<string, Visit> Written => Parts is null ? Visits
-        : Visits.SetItems(Parts.Where(part => part.Value.SoFar is not null).Select(part => KeyValuePair.Create(part.Key, part.Value.SoFar!)));
+    [JsonIgnore]
+    public ImmutableSortedDictionary<string, Visit> Written =>
+        Parts is null
+            ? Visits
+            : Visits.SetItems(
+                Parts
+                    .Where(part => part.Value.SoFar is not null)
+                    .Select(part => KeyValuePair.Create(part.Key, part.Value.SoFar!))
+            );
 
     /// <summary>What was finished of a step that is not done yet, the voided parts too.</summary>
     internal ImmutableArray<FinishedPart> PartsOf(string step) => Parts?.GetValueOrDefault(step)?.Finished ?? [];
 
     internal CaseState With(string step, PartsDone? done) =>
-        done is not null ? this with { Parts = (Parts ?? ImmutableSortedDictionary<string, PartsDone>.Empty).SetItem(step, done) }
+        done is not null
+            ? this with
+            {
+                Parts = (Parts ?? ImmutableSortedDictionary<string, PartsDone>.Empty).SetItem(step, done),
+            }
         : Parts?.ContainsKey(step) != true ? this
         : this with { Parts = Parts.Count == 1 ? null : Parts.Remove(step) };
 }
 
-public enum CaseStatus { Running, Suspended, Finished, Withdrawn }
+public enum CaseStatus
+{
+    Running,
+    Suspended,
+    Finished,
+    Withdrawn,
+}
 
 /// <summary>Whom or what the case is about. <c>Person</c> stays the person's when he becomes a member.</summary>
 public sealed record Subject(string Kind, PersonId? Person, OrganisationId? Organisation, string Name)
 {
-    public const string Applicant = "applicant", Member = "member", OrganisationKind = "organisation";
+    public const string Applicant = "applicant",
+        Member = "member",
+        OrganisationKind = "organisation";
 
     /// <summary>Dates and states of the register that decided: what conditions read as subject.*.</summary>
     public SubjectFacts Facts { get; init; } = new();
@@ -126,15 +186,27 @@ public sealed record SubjectFacts
     public PersonId? Helper { get; init; }
 
     /// <summary>The date of birth as far as the register knows it.</summary>
-    [JsonIgnore] public KnownDay? Born => BirthDate is { } first ? new KnownDay(first, BirthKnown) : null;
-    [JsonIgnore] public KnownDay? Joined => JoinDate is { } first ? new KnownDay(first, JoinKnown) : null;
+    [JsonIgnore]
+    public KnownDay? Born => BirthDate is { } first ? new KnownDay(first, BirthKnown) : null;
+
+    [JsonIgnore]
+    public KnownDay? Joined => JoinDate is { } first ? new KnownDay(first, JoinKnown) : null;
 
     /// <summary>What the register says of a person.</summary>
-    public static SubjectFacts Of(MemberRecord record) => new()
-    {
-        State = record.State, BirthDate = record.BirthDate, BirthKnown = record.BirthKnown, JoinDate = record.JoinDate, JoinKnown = record.JoinKnown, ProbationEnd = record.ProbationEnd,
-        OfficialDate = record.OfficialDate, DecisionDate = record.DecisionDate, Cell = record.Cell, Helper = record.Helper,
-    };
+    public static SubjectFacts Of(MemberRecord record) =>
+        new()
+        {
+            State = record.State,
+            BirthDate = record.BirthDate,
+            BirthKnown = record.BirthKnown,
+            JoinDate = record.JoinDate,
+            JoinKnown = record.JoinKnown,
+            ProbationEnd = record.ProbationEnd,
+            OfficialDate = record.OfficialDate,
+            DecisionDate = record.DecisionDate,
+            Cell = record.Cell,
+            Helper = record.Helper,
+        };
 }
 
 /// <summary>A place in the flowchart where the case is. <c>Scope</c> 0 is the case itself.</summary>
@@ -156,26 +228,35 @@ public sealed record WorkItem
     public required int Id { get; init; }
     public required string Step { get; init; }
     public required int Token { get; init; }
+
     /// <summary>Grows with every change of this work item; the form posts it back.</summary>
     public int Version { get; init; } = 1;
     public required ImmutableArray<Assignee> Assignees { get; init; }
     public PersonId? ClaimedBy { get; init; }
+
     /// <summary>Who lent it out, when it was delegated; it goes back to him.</summary>
     public PersonId? DelegatedBy { get; init; }
     public required Instant OpenedAt { get; init; }
+
     /// <summary>The day the step opened, as the case's own time has it.</summary>
     public required DateOnly OpenedOn { get; init; }
     public int? Deadline { get; init; }
+
     /// <summary>The part of the step that it is about; null: the step is done in one go, or this is its first part.</summary>
     public string? Part { get; init; }
+
     /// <summary>What was given at the opening, for the first form.</summary>
     public JsonElement? Prefill { get; init; }
+
     /// <summary>Given when the step came back: who sent it back, to what step, why.</summary>
     public Returned? Returned { get; init; }
+
     /// <summary>What the first person entered (a vote's counts), waiting for the second.</summary>
     public PendingSheet? Pending { get; init; }
+
     /// <summary>Where it stands on a shared sheet; null: it has a page of its own.</summary>
     public SheetRow? Together { get; init; }
+
     /// <summary>The bodies as the competence table named them when the item opened.</summary>
     public CompetentBodies? Bodies { get; init; }
 }
@@ -185,12 +266,29 @@ public sealed record WorkItem
 public sealed record Assignee(PersonId Person, string Name, string Role, OrganisationId Organisation, string How);
 
 public sealed record Returned(string From, string By, string Reason, Instant At);
-public sealed record PendingSheet(PersonId EnteredBy, string EnteredByName, PersonId Second, string Data, string? Comment, ImmutableArray<Assignee> First)
+
+public sealed record PendingSheet(
+    PersonId EnteredBy,
+    string EnteredByName,
+    PersonId Second,
+    string Data,
+    string? Comment,
+    ImmutableArray<Assignee> First
+)
 {
     /// <summary>The outcome that he chose; null: the step finds it.</summary>
     public string? Outcome { get; init; }
 }
-public sealed record CompetentBodies(string Case, OrganisationId? Proposer, string? ProposerBody, OrganisationId Decider, string DeciderBody, string DeciderRule, string? ProposerRule);
+
+public sealed record CompetentBodies(
+    string Case,
+    OrganisationId? Proposer,
+    string? ProposerBody,
+    OrganisationId Decider,
+    string DeciderBody,
+    string DeciderRule,
+    string? ProposerRule
+);
 
 /// <summary>The latest completion of a step.</summary>
 /// <param name="Count">How often it was completed.</param>
@@ -198,58 +296,116 @@ public sealed record Visit(int Count, string Outcome, DateOnly EventDate, Instan
 {
     /// <summary>The human step from which the token came into this one.</summary>
     public string? From { get; init; }
+
     /// <summary>Outcomes so far, for rounds and loops: outcome → times.</summary>
-    public ImmutableSortedDictionary<string, int> Outcomes { get; init; } = ImmutableSortedDictionary<string, int>.Empty;
+    public ImmutableSortedDictionary<string, int> Outcomes { get; init; } =
+        ImmutableSortedDictionary<string, int>.Empty;
+
     /// <summary>What a vote found, for the page and the history.</summary>
     public VoteRecord? Vote { get; init; }
+
     /// <summary>What any other kind found: see the Paths of the step.</summary>
     public JsonElement? Record { get; init; }
+
     /// <summary>What the step found, by the paths of its kind.</summary>
-    [JsonIgnore] public JsonElement? Found => Record ?? (Vote is { } vote ? JsonSerializer.SerializeToElement(new { vote.Base, vote.Needed, vote.PresentNeeded }, CaseJson.Options) : null);
+    [JsonIgnore]
+    public JsonElement? Found =>
+        Record
+        ?? (
+            Vote is { } vote
+                ? JsonSerializer.SerializeToElement(
+                    new
+                    {
+                        vote.Base,
+                        vote.Needed,
+                        vote.PresentNeeded,
+                    },
+                    CaseJson.Options
+                )
+                : null
+        );
+
     /// <summary>The same in words, with its arithmetic.</summary>
     public Text? Words { get; init; }
     public Seat? Seat { get; init; }
 
     /// <summary>The body that acted; null: a person did.</summary>
-    [JsonIgnore] public Seat? Body => Vote?.Seat ?? Seat;
+    [JsonIgnore]
+    public Seat? Body => Vote?.Seat ?? Seat;
+
     /// <summary>The organisation whose post did it; null: the case's own.</summary>
     public OrganisationId? Handler { get; init; }
+
     /// <summary>Number of the entry that completed it: which of two values was given last.</summary>
     public int Number { get; init; }
+
     /// <summary>The day it was opened.</summary>
     public DateOnly? OpenedOn { get; init; }
+
     /// <summary>What it stood on has lapsed: a later round replaces it.</summary>
     public bool Lapsed { get; init; }
 }
 
-public sealed record VoteRecord(int Base, int PresentNeeded, int Needed, int For, string Rule, string Quorum, ImmutableArray<PersonId> Counted, ImmutableArray<ExcludedVoter> Excluded, string Vi, string En)
+public sealed record VoteRecord(
+    int Base,
+    int PresentNeeded,
+    int Needed,
+    int For,
+    string Rule,
+    string Quorum,
+    ImmutableArray<PersonId> Counted,
+    ImmutableArray<ExcludedVoter> Excluded,
+    string Vi,
+    string En
+)
 {
     /// <summary>The body that voted: its organisation and which body of it.</summary>
     public OrganisationId? Organisation { get; init; }
     public string? Body { get; init; }
 
-    [JsonIgnore] public Seat? Seat => Organisation is { } at && Body is { } body ? new Seat(at, body) : null;
+    [JsonIgnore]
+    public Seat? Seat => Organisation is { } at && Body is { } body ? new Seat(at, body) : null;
 }
 
 public sealed record ExcludedVoter(PersonId Person, string Reason);
 
 /// <summary>A line of the dossier checklist.</summary>
 /// <param name="State">none, have, checked, expired or lapsed.</param>
-public sealed record DossierState(string State, DateOnly? PaperDate = null, DateOnly? ValidUntil = null, string? KeptAt = null, PersonId? CheckedBy = null, string? Scan = null)
+public sealed record DossierState(
+    string State,
+    DateOnly? PaperDate = null,
+    DateOnly? ValidUntil = null,
+    string? KeptAt = null,
+    PersonId? CheckedBy = null,
+    string? Scan = null
+)
 {
-    public const string None = "none", Have = "have", Checked = "checked", Expired = "expired", LapsedState = "lapsed";
+    public const string None = "none",
+        Have = "have",
+        Checked = "checked",
+        Expired = "expired",
+        LapsedState = "lapsed";
 }
 
 /// <summary>A paper issued by the case. A lapsed one keeps its number, which is never used again.</summary>
-public sealed record IssuedPaper(string Code, string Number, DateOnly Date, OrganisationId Issuer, string Step, bool Lapsed = false);
+public sealed record IssuedPaper(
+    string Code,
+    string Number,
+    DateOnly Date,
+    OrganisationId Issuer,
+    string Step,
+    bool Lapsed = false
+);
 
 /// <summary>A deadline of a step or of a span.</summary>
 public sealed record Deadline
 {
     public required int Id { get; init; }
+
     /// <summary>Step id, or span id.</summary>
     public required string Of { get; init; }
     public bool IsSpan { get; init; }
+
     /// <summary>A wait's day: reaching it completes the step; it is never late.</summary>
     public bool IsWait { get; init; }
     public int? WorkItem { get; init; }
@@ -257,38 +413,53 @@ public sealed record Deadline
     public bool Statutory { get; init; }
     public string? Rule { get; init; }
     public string? Ladder { get; init; }
+
     /// <summary>In place of a ladder: the days that the drawing itself names, as <see cref="StepDeadline.Remind"/>.</summary>
     public ImmutableArray<int>? Remind { get; init; }
     public required DateOnly Start { get; init; }
     public required DateOnly Due { get; init; }
     public DateOnly OriginalDue { get; init; }
+
     /// <summary>What is counted from the start; null for a fixed day.</summary>
     public Duration? Length { get; init; }
     public int Extensions { get; init; }
+
     /// <summary>Working days added by extensions.</summary>
     public int ExtendedBy { get; init; }
+
     /// <summary>Set while it rests: working days that were left; below nothing when it was late.</summary>
     public int? RestingWith { get; init; }
+
     /// <summary>Working days of rests that are over; they do not count.</summary>
     public int RestedFor { get; init; }
+
     /// <summary>Rests only until the token is back from a supplement.</summary>
     public bool AwaitsSupplement { get; init; }
+
     /// <summary>Rungs already sent, by their place in the ladder: a reminder is sent once.</summary>
     public ImmutableSortedSet<int> Sent { get; init; } = [];
+
     /// <summary>
     /// Set when this is no deadline but a mail to come on the day of <see cref="Due"/>: "id:row" of a drawn reminder about a row without an answer,
     /// <see cref="Review"/> of a suspended case, or <see cref="ByItself"/> when the work is then done as it stands. Pages leave these out.
     /// </summary>
     public string? Reminder { get; init; }
-    public const string Review = "review", ByItself = "by-itself";
+    public const string Review = "review",
+        ByItself = "by-itself";
+
     /// <summary>The last day on which a case of a period may be entered.</summary>
     public const string Closing = "closing";
+
     /// <summary>The last day of a sanction of the person concerned.</summary>
     public const string Lapse = "lapse";
+
     /// <summary>Its day comes while the case is suspended too.</summary>
-    [JsonIgnore] public bool ComesInRest => Reminder is Review or Closing or Lapse;
+    [JsonIgnore]
+    public bool ComesInRest => Reminder is Review or Closing or Lapse;
+
     /// <summary>The overdue road was opened, or lateness recorded.</summary>
     public bool Passed { get; init; }
+
     /// <summary>When the engine wants to look at it next; null while it rests or nothing is left to do.</summary>
     public Instant? Next { get; init; }
     public required Text Explanation { get; init; }
@@ -298,18 +469,22 @@ public sealed record Suspension(Instant At, DateOnly On, string Reason, PersonId
 {
     /// <summary>The day on which its handlers look at it again.</summary>
     public DateOnly? Until { get; init; }
+
     /// <summary>An outcome or event of the drawing laid it to rest, not somebody by hand.</summary>
     public bool Drawn { get; init; }
 
     /// <summary>The time that it has rested by a day: at most to the day until which it was to rest. Null: nobody counts it.</summary>
-    internal Rest? EndingOn(DateOnly day) => !Drawn ? null : new(On, (Until < day ? Until.Value : day) is var last && last > On ? last : On);
+    internal Rest? EndingOn(DateOnly day) =>
+        !Drawn ? null : new(On, (Until < day ? Until.Value : day) is var last && last > On ? last : On);
 }
 
 /// <summary>A time in which a case rested.</summary>
 /// <param name="To">the day from which it goes on</param>
 public sealed record Rest(DateOnly From, DateOnly To)
 {
-    [JsonIgnore] public int Days => To.DayNumber - From.DayNumber;
+    [JsonIgnore]
+    public int Days => To.DayNumber - From.DayNumber;
+
     public bool Covers(DateOnly day) => From <= day && day < To;
 }
 

@@ -10,18 +10,40 @@ namespace Procedures.Running;
 /// <param name="step">The step (or interrupt) being completed, and what is given in it.</param>
 /// <param name="outcome">The outcome being chosen.</param>
 /// <param name="member">somebody of the register who is looked at: <c>subject.*</c> and <c>records.*</c> are his</param>
-internal sealed class CaseValues(Run run, string? step, JsonElement? data, DateOnly on, ImmutableStack<ObjectValue> rows, string? outcome = null, MemberRecord? member = null) : IValues
+internal sealed class CaseValues(
+    Run run,
+    string? step,
+    JsonElement? data,
+    DateOnly on,
+    ImmutableStack<ObjectValue> rows,
+    string? outcome = null,
+    MemberRecord? member = null
+) : IValues
 {
     private CaseState State => run.State;
 
     public IValues InRow(ObjectValue row) => new CaseValues(run, step, data, on, rows.Push(row), outcome, member);
 
     public IEnumerable<IValues> MembersOf(Value? organisations) =>
-        run.MembersIn(organisations is null ? [State.Organisation] : [.. organisations.Items.Select(item => item.Number).OfType<decimal>().Select(id => new OrganisationId((int)id))], on)
+        run.MembersIn(
+                organisations is null
+                    ? [State.Organisation]
+                    :
+                    [
+                        .. organisations
+                            .Items.Select(item => item.Number)
+                            .OfType<decimal>()
+                            .Select(id => new OrganisationId((int)id)),
+                    ],
+                on
+            )
             .Select(one => new CaseValues(run, step, data, on, rows, outcome, one));
 
     public bool IsWithin(int organisation, int other) =>
-        run.Facts.Organisations is var tree && tree.Find(new(organisation)) is { } one && tree.Find(new(other)) is { } above && tree.IsWithin(one.Id, above.Id, run.Today);
+        run.Facts.Organisations is var tree
+        && tree.Find(new(organisation)) is { } one
+        && tree.Find(new(other)) is { } above
+        && tree.IsWithin(one.Id, above.Id, run.Today);
 
     public CaseTally? Tally(string procedure, DateOnly since) => run.Tally(procedure, since);
 
@@ -32,28 +54,45 @@ internal sealed class CaseValues(Run run, string? step, JsonElement? data, DateO
     public Value Rule(string id) => Of(run.Rule(id, on));
 
     /// <summary>What a rule value is inside a term.</summary>
-    internal static Value Of(Rules.RuleValue rule) => rule.Content switch
-    {
-        Rules.CountRule count => Value.Of(count.Count),
-        Rules.DurationRule duration => Value.Of(duration.Duration.Amount),
-        Rules.FlagRule flag => Value.Of(flag.On),
-        Rules.ListRule list => Value.Of([.. list.Items.Select(Value.Of)]),
-        Rules.ExtensionRule extension => Value.Of(extension.AtMost.Amount),
-        Rules.CapRule cap => new ObjectValue(JsonSerializer.SerializeToElement(cap, JsonSerializerOptions.Web)),
-        Rules.ThresholdRule share => new ObjectValue(JsonSerializer.SerializeToElement(share, JsonSerializerOptions.Web)),
-        _ => Value.Of(rule.Vi),
-    };
+    internal static Value Of(Rules.RuleValue rule) =>
+        rule.Content switch
+        {
+            Rules.CountRule count => Value.Of(count.Count),
+            Rules.DurationRule duration => Value.Of(duration.Duration.Amount),
+            Rules.FlagRule flag => Value.Of(flag.On),
+            Rules.ListRule list => Value.Of([.. list.Items.Select(Value.Of)]),
+            Rules.ExtensionRule extension => Value.Of(extension.AtMost.Amount),
+            Rules.CapRule cap => new ObjectValue(JsonSerializer.SerializeToElement(cap, JsonSerializerOptions.Web)),
+            Rules.ThresholdRule share => new ObjectValue(
+                JsonSerializer.SerializeToElement(share, JsonSerializerOptions.Web)
+            ),
+            _ => Value.Of(rule.Vi),
+        };
 
-    public Text RuleInWords(string id) => run.Rule(id, on) is var rule && rule.Short is { } few ? few : new(rule.Vi, rule.En);
+    public Text RuleInWords(string id) =>
+        run.Rule(id, on) is var rule && rule.Short is { } few ? few : new(rule.Vi, rule.En);
 
     public Text? NameOf(string path)
     {
         using var lookup = run.Lookups.Begin(path);
-        if (SystemPaths.Find(path, run.Facts.Organisations.Roles) is { } system) return DayNames.Within(system.Label);
-        if (path.Split('.', 2) is not [var head, var rest]) return null;
-        if (head == "terms") return run.Definition.Terms.TryGetValue(rest, out var term) ? DayNames.Of(term, this, []) : null;
-        if (head == "dossier" && rest.Split('.') is [var code, "paperDate"] && run.Definition.DossierLine(code) is { } line) return new($"ngày của giấy “{line.Name.Vi}”", $"the date of “{line.Name.En}”");
-        if (!run.Definition.Nodes.TryGetValue(head, out var node) || node is not HumanStep other || other.Field(rest) is not { } field) return null;
+        if (SystemPaths.Find(path, run.Facts.Organisations.Roles) is { } system)
+            return DayNames.Within(system.Label);
+        if (path.Split('.', 2) is not [var head, var rest])
+            return null;
+        if (head == "terms")
+            return run.Definition.Terms.TryGetValue(rest, out var term) ? DayNames.Of(term, this, []) : null;
+        if (
+            head == "dossier"
+            && rest.Split('.') is [var code, "paperDate"]
+            && run.Definition.DossierLine(code) is { } line
+        )
+            return new($"ngày của giấy “{line.Name.Vi}”", $"the date of “{line.Name.En}”");
+        if (
+            !run.Definition.Nodes.TryGetValue(head, out var node)
+            || node is not HumanStep other
+            || other.Field(rest) is not { } field
+        )
+            return null;
         var label = DayNames.Within(field.Label);
         return head == step ? label : new($"{label.Vi} ở bước “{other.Label.Vi}”", $"{label.En} at “{other.Label.En}”");
     }
@@ -61,7 +100,12 @@ internal sealed class CaseValues(Run run, string? step, JsonElement? data, DateO
     public Value At(string path)
     {
         using var lookup = run.Lookups.Begin(path);
-        if (!rows.IsEmpty && Value.At(rows.Peek().Json, path.StartsWith("row.", StringComparison.Ordinal) ? path[4..] : path) is { IsEmpty: false } inRow) return inRow;
+        if (
+            !rows.IsEmpty
+            && Value.At(rows.Peek().Json, path.StartsWith("row.", StringComparison.Ordinal) ? path[4..] : path)
+                is { IsEmpty: false } inRow
+        )
+            return inRow;
         var dot = path.IndexOf('.', StringComparison.Ordinal);
         if (dot < 0)
             return path switch
@@ -78,23 +122,38 @@ internal sealed class CaseValues(Run run, string? step, JsonElement? data, DateO
             "visits" => Visits(rest),
             "opened" => Value.Of(Opened(rest)),
             "deadline" => Due(rest),
-            "register" => rest switch { "nextNumber" => Value.Of(run.NextNumber(step)), "founded" => Organisation(run.Founded), _ => Value.Empty },
+            "register" => rest switch
+            {
+                "nextNumber" => Value.Of(run.NextNumber(step)),
+                "founded" => Organisation(run.Founded),
+                _ => Value.Empty,
+            },
             "move" => rest == "sameCommune" && run.MovesTo is { } to ? Value.Of(run.SameCommune(to)) : Value.Empty,
             "from" => From(rest),
             "competence" => Competence(rest),
-            "place" => rest.EndsWith(NameOfPlace, StringComparison.Ordinal) ? NameAt(rest[..^NameOfPlace.Length]) : Organisation(run.PlaceOf(rest)),
+            "place" => rest.EndsWith(NameOfPlace, StringComparison.Ordinal)
+                ? NameAt(rest[..^NameOfPlace.Length])
+                : Organisation(run.PlaceOf(rest)),
             "roll" => rest == "official" ? Value.Of(run.CellBase(on).Size) : Value.Empty,
             "dossier" => Dossier(rest),
             "document" => Paper(rest),
             "case" => Case(rest),
             "period" => Period(rest),
             // in a row that names an organisation, that one
-            "organisation" => run.OfOrganisation(rest, on, rows.IsEmpty ? null : Value.At(rows.Peek().Json, "organisation").Whole is { } named ? new OrganisationId(named) : null),
+            "organisation" => run.OfOrganisation(
+                rest,
+                on,
+                rows.IsEmpty ? null
+                    : Value.At(rows.Peek().Json, "organisation").Whole is { } named ? new OrganisationId(named)
+                    : null
+            ),
             "records" => run.Noted(rest, member?.Id),
             "previous" => run.Previous(rest),
             "campaign" => Campaign(rest),
             "related" => run.OfRelated(rest),
-            _ => run.Definition.Nodes.ContainsKey(head) ? Step(head, rest) : Step(head, rest) is { IsEmpty: false } value ? value : Given(path),
+            _ => run.Definition.Nodes.ContainsKey(head) ? Step(head, rest)
+            : Step(head, rest) is { IsEmpty: false } value ? value
+            : Given(path),
         };
     }
 
@@ -103,24 +162,43 @@ internal sealed class CaseValues(Run run, string? step, JsonElement? data, DateO
 
     private Value Step(string id, string rest)
     {
-        if (id == step && data is { } form && rest is not ("outcome" or "eventDate" or "handler")) return Filled(form, rest);
-        if (State.Parts?.GetValueOrDefault(id) is { } begun && rest is not ("outcome" or "eventDate" or "handler") && begun.At(rest) is { IsEmpty: false } typed) return typed;
-        if (State.Visits.GetValueOrDefault(id) is not { } visit) return Value.Empty;
+        if (id == step && data is { } form && rest is not ("outcome" or "eventDate" or "handler"))
+            return Filled(form, rest);
+        if (
+            State.Parts?.GetValueOrDefault(id) is { } begun
+            && rest is not ("outcome" or "eventDate" or "handler")
+            && begun.At(rest) is { IsEmpty: false } typed
+        )
+            return typed;
+        if (State.Visits.GetValueOrDefault(id) is not { } visit)
+            return Value.Empty;
         return rest switch
         {
             "outcome" => Value.Of(visit.Outcome),
             "eventDate" => Value.Of(visit.EventDate),
             "handler" => Organisation(visit.Handler ?? State.Organisation),
-            _ => Value.At(visit.Data, rest) is { IsEmpty: false } given ? given : visit.Found is { } found ? Value.At(found, rest) : Value.Empty,
+            _ => Value.At(visit.Data, rest) is { IsEmpty: false } given ? given
+            : visit.Found is { } found ? Value.At(found, rest)
+            : Value.Empty,
         };
     }
 
     /// <summary>What stands in the form being completed, or was typed in an earlier part of its step.</summary>
     private Value Filled(JsonElement form, string path) =>
-        Value.At(form, path) is { IsEmpty: false } value || step is null || State.Parts?.GetValueOrDefault(step) is not { } begun ? Value.At(form, path) : begun.At(path);
+        Value.At(form, path) is { IsEmpty: false } value
+        || step is null
+        || State.Parts?.GetValueOrDefault(step) is not { } begun
+            ? Value.At(form, path)
+            : begun.At(path);
 
     public Value Latest(ImmutableArray<string> paths) =>
-        paths.Select(path => (Given: GivenAt(path), Value: At(path))).Where(found => !found.Value.IsEmpty).OrderByDescending(found => found.Given).Select(found => found.Value).FirstOrDefault() ?? Value.Empty;
+        paths
+            .Select(path => (Given: GivenAt(path), Value: At(path)))
+            .Where(found => !found.Value.IsEmpty)
+            .OrderByDescending(found => found.Given)
+            .Select(found => found.Value)
+            .FirstOrDefault()
+        ?? Value.Empty;
 
     /// <summary>The entry in which a step's value was given; what is being given now is later than all.</summary>
     private int GivenAt(string path)
@@ -133,19 +211,31 @@ internal sealed class CaseValues(Run run, string? step, JsonElement? data, DateO
     {
         var dot = rest.IndexOf('.', StringComparison.Ordinal);
         var visit = State.Visits.GetValueOrDefault(dot < 0 ? rest : rest[..dot]);
-        return Value.Of(visit is null ? 0 : dot < 0 ? visit.Count : visit.Outcomes.GetValueOrDefault(rest[(dot + 1)..]));
+        return Value.Of(
+            visit is null ? 0
+            : dot < 0 ? visit.Count
+            : visit.Outcomes.GetValueOrDefault(rest[(dot + 1)..])
+        );
     }
 
     private DateOnly? Opened(string id) =>
-        State.WorkItems.Values.LastOrDefault(item => item.Step == id)?.OpenedOn ?? State.Visits.GetValueOrDefault(id)?.OpenedOn;
+        State.WorkItems.Values.LastOrDefault(item => item.Step == id)?.OpenedOn
+        ?? State.Visits.GetValueOrDefault(id)?.OpenedOn;
 
-    private Value Due(string rest) => rest.EndsWith(".due", StringComparison.Ordinal)
-        ? Value.Of(State.Deadlines.Values.LastOrDefault(deadline => deadline.Of == rest[..^4] && deadline.Reminder is null)?.Due)
-        : Value.Empty;
+    private Value Due(string rest) =>
+        rest.EndsWith(".due", StringComparison.Ordinal)
+            ? Value.Of(
+                State
+                    .Deadlines.Values.LastOrDefault(deadline => deadline.Of == rest[..^4] && deadline.Reminder is null)
+                    ?.Due
+            )
+            : Value.Empty;
 
     private Value Subject(string name)
     {
-        var (facts, person) = member is null ? (State.Subject.Facts, State.Subject.Person) : (SubjectFacts.Of(member), member.Id);
+        var (facts, person) = member is null
+            ? (State.Subject.Facts, State.Subject.Person)
+            : (SubjectFacts.Of(member), member.Id);
         return name switch
         {
             "name" => Value.Of(member?.Name ?? State.Subject.Name),
@@ -161,9 +251,13 @@ internal sealed class CaseValues(Run run, string? step, JsonElement? data, DateO
             "cell" => Organisation(facts.Cell ?? State.Organisation),
             "target" => Value.Of(run.TargetOn(on)),
             "inCommittee" => person is { } one ? Value.Of(run.IsInCommittee(one, on)) : Value.Empty,
-            "posts" => person is { } holder ? Value.Of([.. run.Facts.Organisations.PostsOf(holder, on).Select(post => Value.Of(post.Role))]) : Value.Empty,
+            "posts" => person is { } holder
+                ? Value.Of([.. run.Facts.Organisations.PostsOf(holder, on).Select(post => Value.Of(post.Role))])
+                : Value.Empty,
             "committees" => person is { } sitting ? run.CommitteesOf(sitting, on) : Value.Empty,
-            "marks" => person is { } marked && (member ?? run.Facts.Member(marked, on)) is { } record ? Value.Of([.. record.Marks.Select(Value.Of)]) : Value.Empty,
+            "marks" => person is { } marked && (member ?? run.Facts.Member(marked, on)) is { } record
+                ? Value.Of([.. record.Marks.Select(Value.Of)])
+                : Value.Empty,
             _ => Value.Empty,
         };
     }
@@ -171,13 +265,20 @@ internal sealed class CaseValues(Run run, string? step, JsonElement? data, DateO
     private Value From(string id)
     {
         // the next committee above whoever had the case before: none at the province
-        if (id == Places.Above) return State.Visits.GetValueOrDefault(step is null ? "" : ComingFrom(step) ?? "") is { } before ? Organisation(run.AboveOf(before.Handler ?? State.Organisation)) : Value.Empty;
+        if (id == Places.Above)
+            return State.Visits.GetValueOrDefault(step is null ? "" : ComingFrom(step) ?? "") is { } before
+                ? Organisation(run.AboveOf(before.Handler ?? State.Organisation))
+                : Value.Empty;
         // A word that is no step is a field of the step from which the token came into this one.
-        if (!run.Definition.Nodes.ContainsKey(id)) return step is not null && ComingFrom(step) is { } asker ? Step(asker, id) : Value.Empty;
+        if (!run.Definition.Nodes.ContainsKey(id))
+            return step is not null && ComingFrom(step) is { } asker ? Step(asker, id) : Value.Empty;
         return Value.Of(ComingFrom(id));
     }
 
-    private string? ComingFrom(string id) => State.Tokens.Values.LastOrDefault(token => token.Node == id) is { } here ? here.From : State.Visits.GetValueOrDefault(id)?.From;
+    private string? ComingFrom(string id) =>
+        State.Tokens.Values.LastOrDefault(token => token.Node == id) is { } here
+            ? here.From
+            : State.Visits.GetValueOrDefault(id)?.From;
 
     private Value Competence(string name)
     {
@@ -196,7 +297,8 @@ internal sealed class CaseValues(Run run, string? step, JsonElement? data, DateO
     private Value Dossier(string rest)
     {
         var dot = rest.LastIndexOf('.');
-        if (dot < 0 || !State.Dossier.TryGetValue(rest[..dot], out var line)) return Value.Empty;
+        if (dot < 0 || !State.Dossier.TryGetValue(rest[..dot], out var line))
+            return Value.Empty;
         return rest[(dot + 1)..] switch
         {
             "state" => Value.Of(line.State),
@@ -210,49 +312,68 @@ internal sealed class CaseValues(Run run, string? step, JsonElement? data, DateO
     {
         var dot = rest.LastIndexOf('.');
         var paper = dot < 0 ? null : State.Papers.LastOrDefault(one => one.Code == rest[..dot] && !one.Lapsed);
-        return paper is null ? Value.Empty : rest[(dot + 1)..] switch
-        {
-            "number" => Value.Of(paper.Number),
-            "date" => Value.Of(paper.Date),
-            _ => Value.Empty,
-        };
+        return paper is null
+            ? Value.Empty
+            : rest[(dot + 1)..] switch
+            {
+                "number" => Value.Of(paper.Number),
+                "date" => Value.Of(paper.Date),
+                _ => Value.Empty,
+            };
     }
 
-    private Value Case(string name) => name switch
-    {
-        "organisation" => Organisation(State.Organisation),
-        "organisationName" => Value.Of(run.Facts.Organisations.NameOf(State.Organisation)),
-        "today" => Value.Of(run.Today),
-        "openedOn" => Value.Of(State.OpenedAt.Day),
-        "number" => Value.Of(State.Number),
-        "others" => Value.Of([.. run.Beside().Select(other => Value.Of(other.Number))]),
-        "alike" => Value.Of([.. run.Alike(step).Select(other => Value.Of(other.Number))]),
-        "daysSuspended" => Value.Of((State.Rests ?? []).Sum(rest => rest.Days) + (State.Suspension is { } now ? now.EndingOn(now.Until ?? run.Today)?.Days ?? 0 : 0)),
-        _ => Value.Empty,
-    };
+    private Value Case(string name) =>
+        name switch
+        {
+            "organisation" => Organisation(State.Organisation),
+            "organisationName" => Value.Of(run.Facts.Organisations.NameOf(State.Organisation)),
+            "today" => Value.Of(run.Today),
+            "openedOn" => Value.Of(State.OpenedAt.Day),
+            "number" => Value.Of(State.Number),
+            "others" => Value.Of([.. run.Beside().Select(other => Value.Of(other.Number))]),
+            "alike" => Value.Of([.. run.Alike(step).Select(other => Value.Of(other.Number))]),
+            "daysSuspended" => Value.Of(
+                (State.Rests ?? []).Sum(rest => rest.Days)
+                    + (State.Suspension is { } now ? now.EndingOn(now.Until ?? run.Today)?.Days ?? 0 : 0)
+            ),
+            _ => Value.Empty,
+        };
 
-    private Value Period(string name) => State.Occasion is not { } occasion ? Value.Empty : name switch
-    {
-        "id" => Value.Of(occasion.Period?.Id),
-        "name" => Value.Of(occasion.Period?.Name.Vi),
-        "year" => occasion.Period is { End.Year: var year } ? Value.Of(year) : Value.Empty,
-        "start" => Value.Of(occasion.Period?.Start),
-        "end" => Value.Of(occasion.Period?.End),
-        "planned" => Value.Of(occasion.Planned),
-        "closes" => Value.Of(occasion.Closes),
-        _ => Value.Empty,
-    };
+    private Value Period(string name) =>
+        State.Occasion is not { } occasion
+            ? Value.Empty
+            : name switch
+            {
+                "id" => Value.Of(occasion.Period?.Id),
+                "name" => Value.Of(occasion.Period?.Name.Vi),
+                "year" => occasion.Period is { End.Year: var year } ? Value.Of(year) : Value.Empty,
+                "start" => Value.Of(occasion.Period?.Start),
+                "end" => Value.Of(occasion.Period?.End),
+                "planned" => Value.Of(occasion.Planned),
+                "closes" => Value.Of(occasion.Closes),
+                _ => Value.Empty,
+            };
 
     /// <summary>Of the campaign to which the case belongs: its name, and by when a milestone has to be reached.</summary>
-    private Value Campaign(string name) => State.Parent is not { } parent ? Value.Empty
+    private Value Campaign(string name) =>
+        State.Parent is not { } parent ? Value.Empty
         : name == "name" ? Value.Of(parent.Name)
-        : run.CampaignOf(parent)?.Milestones.Select((milestone, at) => (milestone, at)).FirstOrDefault(one => one.milestone.Id == name) is { milestone: not null } found ? Value.Of(parent.Progress?.Milestones.ElementAtOrDefault(found.at).Due ?? (found.milestone.Due is PathTerm { Path: var path } ? Given(path).Day : null))
+        : run.CampaignOf(parent)
+            ?.Milestones.Select((milestone, at) => (milestone, at))
+            .FirstOrDefault(one => one.milestone.Id == name)
+            is { milestone: not null } found
+            ? Value.Of(
+                parent.Progress?.Milestones.ElementAtOrDefault(found.at).Due
+                    ?? (found.milestone.Due is PathTerm { Path: var path } ? Given(path).Day : null)
+            )
         : Value.Empty;
 
     /// <summary>Behind a place: its name, for sentences.</summary>
     internal const string NameOfPlace = ".name";
 
-    private Value NameAt(string place) => run.PlaceOf(place) is { } organisation ? Value.Of(run.Facts.Organisations.NameOf(organisation)) : Value.Empty;
+    private Value NameAt(string place) =>
+        run.PlaceOf(place) is { } organisation ? Value.Of(run.Facts.Organisations.NameOf(organisation)) : Value.Empty;
 
-    private static Value Organisation(OrganisationId? id) => id is { } organisation ? Value.Of(organisation.Value) : Value.Empty;
+    private static Value Organisation(OrganisationId? id) =>
+        id is { } organisation ? Value.Of(organisation.Value) : Value.Empty;
 }

@@ -5,7 +5,13 @@ using Procedures.Definitions;
 namespace Procedures.Running;
 
 /// <summary>Who gives a command: a person through a post; null person for the clock.</summary>
-public sealed record Actor(PersonId? Person, string Name, string? Role = null, OrganisationId? Organisation = null, bool Administrator = false)
+public sealed record Actor(
+    PersonId? Person,
+    string Name,
+    string? Role = null,
+    OrganisationId? Organisation = null,
+    bool Administrator = false
+)
 {
     /// <summary>Quartz or the daily job.</summary>
     public static readonly Actor Clock = new(null, "Hệ thống");
@@ -15,6 +21,7 @@ public sealed record Actor(PersonId? Person, string Name, string? Role = null, O
 public abstract record Command
 {
     private protected Command() { }
+
     /// <summary>Who asks.</summary>
     public required Actor By { get; init; }
 
@@ -29,6 +36,7 @@ public abstract record Command
 public abstract record CaseCommand : Command
 {
     private protected CaseCommand() { }
+
     public sealed override bool FitsIn(CaseState seen) => true;
 }
 
@@ -43,15 +51,25 @@ public sealed record OpenCase(CaseId Id, OrganisationId Organisation, Subject Su
 {
     /// <summary>Id of the period of which it is to be; null: the running one.</summary>
     public string? Period { get; init; }
+
     /// <summary>What the morning's job has found due.</summary>
     public Occasion? Occasion { get; init; }
+
     /// <summary>The step of another case that opens it.</summary>
     public Campaigns.ParentCase? Parent { get; init; }
 }
 
 /// <param name="Version">The work item's version that the person saw; null skips the check (robots of ours never do).</param>
 /// <param name="Outcome">Null for a vote: it is computed. "confirm" or "dispute" on the second person's item.</param>
-public sealed record CompleteWorkItem(int WorkItem, int? Version, string? Outcome, JsonElement Data, ImmutableSortedDictionary<string, DossierTick> Dossier, string? Comment, string? ReturnTo) : WorkItemCommand(WorkItem)
+public sealed record CompleteWorkItem(
+    int WorkItem,
+    int? Version,
+    string? Outcome,
+    JsonElement Data,
+    ImmutableSortedDictionary<string, DossierTick> Dossier,
+    string? Comment,
+    string? ReturnTo
+) : WorkItemCommand(WorkItem)
 {
     /// <summary>It comes as a row of a shared sheet.</summary>
     public bool OnSheet { get; init; }
@@ -64,76 +82,117 @@ public sealed record DossierTick(string State, DateOnly? PaperDate, DateOnly? Va
 /// <summary>Puts one row of a shared sheet off to another day; the others go on.</summary>
 /// <param name="Version">of the work item as the person saw it; null skips the check</param>
 public sealed record PutOff(int WorkItem, int? Version, string Reason, DateOnly NewDate) : WorkItemCommand(WorkItem);
+
 public sealed record Claim(int WorkItem) : WorkItemCommand(WorkItem);
+
 public sealed record Release(int WorkItem) : WorkItemCommand(WorkItem);
+
 /// <summary>Lends a work item to a colleague; it comes back with <see cref="Release"/> or is done by him.</summary>
 public sealed record Delegate(int WorkItem, PersonId To, string Reason) : WorkItemCommand(WorkItem);
+
 public sealed record Reassign(int WorkItem, PersonId To, string Reason) : WorkItemCommand(WorkItem);
+
 /// <summary>A part of the step that was finished does not count any more, nor does what followed it: it is due again, with what stood in it.</summary>
 /// <param name="Entry">the entry that finished it</param>
 public sealed record VoidPart(int WorkItem, int Entry, string Reason) : WorkItemCommand(WorkItem);
+
 /// <summary>Undoes one's own last completion while nobody has acted since. Whoever completed it knows of it.</summary>
 public sealed record TakeBack(int WorkItem) : CaseCommand;
+
 public sealed record TickDossier(string Code, DossierTick Tick) : Command
 {
     public override bool FitsIn(CaseState seen) => seen.Dossier.ContainsKey(Code);
 }
+
 /// <summary>Several lines of the dossier at once: one entry. Errors are addressed "dossier.{code}"; while one line is wrong none is ticked.</summary>
 public sealed record TickPapers(ImmutableSortedDictionary<string, DossierTick> Lines) : Command
 {
     public override bool FitsIn(CaseState seen) => Lines.Keys.All(seen.Dossier.ContainsKey);
 }
+
 public sealed record AddComment(string Text) : CaseCommand;
+
 /// <summary>Who heads the body that handles a need-to-know case, or may take it over, asks to be let into its circle.</summary>
 public sealed record AskToKnow(string? Reason) : CaseCommand;
+
 /// <summary>One of the definition's interrupts: withdraw, move or a named event.</summary>
 public abstract record InterruptCommand(string Reason, DateOnly On) : CaseCommand
 {
     /// <summary>The interrupt's further fields.</summary>
     public JsonElement? Data { get; init; }
 }
+
 public sealed record Withdraw(string Reason, DateOnly On) : InterruptCommand(Reason, On);
+
 public sealed record MoveCase(OrganisationId Organisation, string Reason, DateOnly On) : InterruptCommand(Reason, On);
+
 public sealed record RaiseInterrupt(string Interrupt, string Reason, DateOnly On) : InterruptCommand(Reason, On);
+
 public sealed record Suspend(string Reason, DateOnly On) : CaseCommand;
+
 public sealed record Resume(string Reason, DateOnly On) : CaseCommand;
+
 /// <summary>Opens a case again that ended because nothing had been entered in time.</summary>
 public sealed record Reopen : CaseCommand;
+
 public sealed record ExtendDeadline(int Deadline, int WorkingDays, string Reason) : Command
 {
     public override bool FitsIn(CaseState seen) => seen.Deadlines.ContainsKey(Deadline);
 }
+
 /// <summary>An administrator gets a parked token going: retry, skip (with an outcome; without one the straight way) or move to a step.</summary>
 public sealed record Repair(int Token, RepairAct Act, string? To, string Reason) : Command
 {
     public override bool FitsIn(CaseState seen) => seen.Tokens.ContainsKey(Token);
 }
-public enum RepairAct { Retry, Skip, Move }
+
+public enum RepairAct
+{
+    Retry,
+    Skip,
+    Move,
+}
+
 /// <summary>An administrator carries the case over to another version of its procedure.</summary>
 /// <param name="From">the version on which the case runs: it knows how the steps that vanished were called and how secret they were</param>
 /// <param name="Version">the version to which it comes</param>
 /// <param name="Mapping">steps of the old version that the new one no longer has, each with the step that takes its place</param>
-public sealed record MigrateCase(Definition From, string Version, ImmutableSortedDictionary<string, string> Mapping, string Reason) : CaseCommand;
+public sealed record MigrateCase(
+    Definition From,
+    string Version,
+    ImmutableSortedDictionary<string, string> Mapping,
+    string Reason
+) : CaseCommand;
+
 /// <summary>Takes the case back to the version from which it was carried over, while nobody has acted in it.</summary>
 public sealed record UndoMigration(string Reason) : CaseCommand;
+
 /// <summary>The clock came to the deadline's next instant. May come late or twice: the state decides what there is to do.</summary>
 public sealed record TimePassed(int Deadline) : Command
 {
     public override bool FitsIn(CaseState seen) => seen.Deadlines.ContainsKey(Deadline);
 }
+
 /// <summary>The calendar was changed: every open deadline is counted again.</summary>
 public sealed record RecountDeadlines(string Reason) : CaseCommand;
+
 /// <summary>The store has counted the cases that a step opened: it ends when that is enough, or its last day has come.</summary>
 public sealed record EndCampaign(string Step, Campaigns.CampaignCounts Counts) : CaseCommand;
+
 /// <summary>A milestone of a running campaign gets another day, in all its cases.</summary>
 public sealed record MoveMilestone(string Step, string Milestone, DateOnly To, string Reason) : CaseCommand;
+
 /// <summary>The case's subject is no longer meant by the campaign that opened it.</summary>
 public sealed record LeaveScope(string Reason) : CaseCommand;
+
 /// <summary>The case that has asked here for an answer has gone on without it.</summary>
 /// <param name="Withdrawn">nobody needs the answer any more</param>
 public sealed record EndAsking(bool Withdrawn) : CaseCommand;
+
 /// <summary>The campaign that opened the case is called otherwise, or its milestones have other days.</summary>
-public sealed record ChangeCampaign(string Name, ImmutableSortedDictionary<string, JsonElement> Given, string Reason) : CaseCommand;
+public sealed record ChangeCampaign(string Name, ImmutableSortedDictionary<string, JsonElement> Given, string Reason)
+    : CaseCommand;
+
 /// <summary>Positions changed: work items find their assignees again.</summary>
 public sealed record RerouteWork(string Reason) : CaseCommand
 {

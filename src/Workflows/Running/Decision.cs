@@ -13,11 +13,13 @@ public abstract record Decision
 
 /// <summary>Accepted; the new state is the old one with the events applied. No events: nothing was to do (a timer that came twice).</summary>
 public sealed record Accepted(CaseState State, ImmutableArray<CaseEvent> Events, Answer Answer) : Decision;
+
 public sealed record Refused(Refusal Refusal) : Decision
 {
     /// <summary>Whom nobody may transfer, appoint or honour now: for those who know why, never for the one who asked.</summary>
     public PersonId? Barred { get; init; }
 }
+
 /// <summary>Facts the host loads in the same transaction before it asks again.</summary>
 public sealed record Needs(ImmutableArray<FactKey> Keys) : Decision;
 
@@ -32,34 +34,98 @@ public sealed record Answer(string? Outcome, Text? Explanation, int? ConfirmWork
 /// <summary>An expected "no", with a sentence that says what to do. Codes are stable; refusals do not know HTTP.</summary>
 public sealed record Refusal(string Code, Text Sentence, ImmutableSortedDictionary<string, ImmutableArray<Text>> Errors)
 {
-    public Refusal(string code, string vi, string en) : this(code, new Text(vi, en), ImmutableSortedDictionary<string, ImmutableArray<Text>>.Empty) { }
+    public Refusal(string code, string vi, string en)
+        : this(code, new Text(vi, en), ImmutableSortedDictionary<string, ImmutableArray<Text>>.Empty) { }
 
-    public static readonly Refusal CaseClosed = new("case-closed", "Hồ sơ này đã kết thúc, không xử lý thêm được.", "This case is closed; nothing more can be done in it.");
-    public static readonly Refusal CaseSuspended = new("case-suspended", "Hồ sơ đang tạm dừng. Đề nghị tiếp tục hồ sơ trước khi xử lý.", "The case is suspended. Resume it first.");
-    public static readonly Refusal AlreadyDone = new("already-done", "Việc này đã được người khác làm xong. Đề nghị mở lại hồ sơ để xem bước hiện tại.", "Somebody has already done this. Open the case to see the current step.");
-    public static readonly Refusal StaleVersion = new("stale-version", "Việc này đã thay đổi sau khi đồng chí mở trang. Nội dung đã nhập vẫn còn; đề nghị xem lại rồi gửi lại.", "This has changed since you opened the page. What you typed is kept; look at it again and send it again.");
-    public static readonly Refusal NotYours = new("not-yours", "Đồng chí không được giao việc này.", "This is not assigned to you.");
-    public static readonly Refusal PersonConcerned = new("person-concerned", "Đồng chí là người có liên quan trong hồ sơ này nên không xử lý được.", "You are the person concerned in this case and cannot handle it.");
+    public static readonly Refusal CaseClosed = new(
+        "case-closed",
+        "Hồ sơ này đã kết thúc, không xử lý thêm được.",
+        "This case is closed; nothing more can be done in it."
+    );
+    public static readonly Refusal CaseSuspended = new(
+        "case-suspended",
+        "Hồ sơ đang tạm dừng. Đề nghị tiếp tục hồ sơ trước khi xử lý.",
+        "The case is suspended. Resume it first."
+    );
+    public static readonly Refusal AlreadyDone = new(
+        "already-done",
+        "Việc này đã được người khác làm xong. Đề nghị mở lại hồ sơ để xem bước hiện tại.",
+        "Somebody has already done this. Open the case to see the current step."
+    );
+    public static readonly Refusal StaleVersion = new(
+        "stale-version",
+        "Việc này đã thay đổi sau khi đồng chí mở trang. Nội dung đã nhập vẫn còn; đề nghị xem lại rồi gửi lại.",
+        "This has changed since you opened the page. What you typed is kept; look at it again and send it again."
+    );
+    public static readonly Refusal NotYours = new(
+        "not-yours",
+        "Đồng chí không được giao việc này.",
+        "This is not assigned to you."
+    );
+    public static readonly Refusal PersonConcerned = new(
+        "person-concerned",
+        "Đồng chí là người có liên quan trong hồ sơ này nên không xử lý được.",
+        "You are the person concerned in this case and cannot handle it."
+    );
+
     /// <summary>Said alike of a number that nobody has given and of a case that somebody may not know.</summary>
-    public static readonly Refusal NoSuchCase = new("not-found", "Không tìm thấy hồ sơ.", "Not found: there is no such case.");
-    public static readonly Refusal UnknownOutcome = new("unknown-outcome", "Kết quả này không có ở bước đang làm. Đề nghị chọn một kết quả trong danh sách.", "There is no such outcome at this step. Choose one from the list.");
+    public static readonly Refusal NoSuchCase = new(
+        "not-found",
+        "Không tìm thấy hồ sơ.",
+        "Not found: there is no such case."
+    );
+    public static readonly Refusal UnknownOutcome = new(
+        "unknown-outcome",
+        "Kết quả này không có ở bước đang làm. Đề nghị chọn một kết quả trong danh sách.",
+        "There is no such outcome at this step. Choose one from the list."
+    );
+
     /// <summary>Something about the person or the organisation is open of which the reader may not know: no other word of it stands beside this sentence.</summary>
-    public static readonly Refusal SpeakFirst = new("speak-first", "Cần trao đổi với đảng ủy cơ sở trước khi tiếp tục.", "Speak with the grassroots committee before you go on.");
+    public static readonly Refusal SpeakFirst = new(
+        "speak-first",
+        "Cần trao đổi với đảng ủy cơ sở trước khi tiếp tục.",
+        "Speak with the grassroots committee before you go on."
+    );
     public static readonly Refusal ReasonMissing = new("reason-missing", "Đề nghị ghi rõ lý do.", "Give the reason.");
-    public static readonly Refusal NotAllowed = new("not-allowed", "Đồng chí không có quyền làm việc này.", "You have no right to do this.");
-    public static readonly Refusal NothingToTakeBack = new("nothing-to-take-back", "Không lấy lại được: việc đã được người khác xử lý tiếp, hoặc không phải việc đồng chí vừa làm.", "Cannot be taken back: somebody has acted since, or it was not your last act.");
+    public static readonly Refusal NotAllowed = new(
+        "not-allowed",
+        "Đồng chí không có quyền làm việc này.",
+        "You have no right to do this."
+    );
+    public static readonly Refusal NothingToTakeBack = new(
+        "nothing-to-take-back",
+        "Không lấy lại được: việc đã được người khác xử lý tiếp, hoặc không phải việc đồng chí vừa làm.",
+        "Cannot be taken back: somebody has acted since, or it was not your last act."
+    );
 
     public static Refusal ClaimedByAnother(WorkItem item)
     {
         var name = item.Assignees.FirstOrDefault(one => one.Person == item.ClaimedBy)?.Name ?? "người khác";
-        return new("claimed", $"Việc này đồng chí {name} đã nhận. Đề nghị trao đổi hoặc chờ đồng chí ấy trả lại.", $"{name} has taken this work. Ask for it, or wait until it is given back.");
+        return new(
+            "claimed",
+            $"Việc này đồng chí {name} đã nhận. Đề nghị trao đổi hoặc chờ đồng chí ấy trả lại.",
+            $"{name} has taken this work. Ask for it, or wait until it is given back."
+        );
     }
 
     /// <summary>He gets no work in a case in which he is involved.</summary>
-    public static Refusal Involved(string name) => new("involved", $"Đồng chí {name} có liên quan đến vụ việc nên không được giao việc này.", $"{name} is involved.");
+    public static Refusal Involved(string name) =>
+        new(
+            "involved",
+            $"Đồng chí {name} có liên quan đến vụ việc nên không được giao việc này.",
+            $"{name} is involved."
+        );
 
-    public static Refusal Invalid(ImmutableSortedDictionary<string, ImmutableArray<Text>> errors) => new("invalid",
-        new Text("Có mục chưa đúng. Đề nghị sửa các mục được đánh dấu.", "Some entries are not right. Correct the marked ones."), errors);
+    public static Refusal Invalid(ImmutableSortedDictionary<string, ImmutableArray<Text>> errors) =>
+        new(
+            "invalid",
+            new Text(
+                "Có mục chưa đúng. Đề nghị sửa các mục được đánh dấu.",
+                "Some entries are not right. Correct the marked ones."
+            ),
+            errors
+        );
 
-    public static Refusal At(string path, string code, Text sentence) => new(code, sentence, ImmutableSortedDictionary<string, ImmutableArray<Text>>.Empty.Add(path, [sentence]));
+    public static Refusal At(string path, string code, Text sentence) =>
+        new(code, sentence, ImmutableSortedDictionary<string, ImmutableArray<Text>>.Empty.Add(path, [sentence]));
 }

@@ -42,57 +42,61 @@ public static class Engine
         }
     }
 
-    private static Decision Answer(CaseState? @case, Run run, Command command) => command switch
-    {
-        OpenCase open => run.Open(open),
-        _ when @case is null => throw new InvalidOperationException("Only opening needs no case."),
-        AskToKnow ask => run.Ask(ask),
-        _ when !run.Admits(command) => Decision.Refuse(Refusal.NoSuchCase),
-        // A timer may fire late, twice, or after the step was settled by hand. The state decides; nobody cancels timers.
-        TimePassed passed => run.PassTime(passed),
-        AddComment comment => run.Comment(comment),
-        // what outlives the case (the time to complain) follows the calendar too
-        RecountDeadlines recount => run.Recount(recount),
-        AttemptBarred => run.HearOfAttempt(),
-        // Whatever his post or rights: nobody handles his own case, but for the steps that are drawn for him too.
-        _ when command.By.Person is { } person && person == @case.Subject.Person && !run.IsOwnStep(command) => Decision.Refuse(Refusal.PersonConcerned),
-        CancelPaper cancel => run.CancelPaper(cancel),
-        Reopen => run.Reopen(),
-        // what is signed last is scanned when the case has ended
-        AddScans scans => run.Add(scans),
-        TakeOffScan scan => run.TakeOff(scan),
-        _ when @case is { IsClosed: true, Parent.AnswersClosed: { } on } => Decision.Refuse(Campaigns.CampaignRefusals.SummedUp(on)),
-        _ when @case.IsClosed => Decision.Refuse(Refusal.CaseClosed),
-        Resume resume => run.Resume(resume),
-        RerouteWork reroute => run.RerouteWork(reroute),
-        LeaveScope leave => run.LeaveScope(leave),
-        ChangeCampaign change => run.ChangeCampaign(change),
-        EndAsking end => run.EndAsking(end),
-        Repair repair => run.Repair(repair),
-        MigrateCase migrate => run.Migrate(migrate),
-        UndoMigration undo => run.UndoMigration(undo),
-        Withdraw withdraw => run.Withdraw(withdraw),
-        MoveCase move => run.MoveCase(move),
-        Reassign reassign => run.Reassign(reassign),
-        TickDossier tick => run.Tick(tick),
-        TickPapers papers => run.Tick(papers),
-        TakeOverPapers papers => run.TakeOver(papers),
-        _ when @case.Status == CaseStatus.Suspended => Decision.Refuse(Refusal.CaseSuspended),
-        EndCampaign counted => run.EndCampaign(counted),
-        MoveMilestone move => run.MoveMilestone(move),
-        Suspend suspend => run.Suspend(suspend),
-        TakeBack takeBack => run.TakeBack(takeBack),
-        ExtendDeadline extend => run.Extend(extend),
-        RaiseInterrupt raise => run.Raise(raise),
-        Claim claim => run.Claim(claim),
-        Release release => run.Release(release),
-        Delegate lend => run.Lend(lend),
-        CompleteWorkItem done => run.Complete(done),
-        AnswerAlike alike => run.FollowAnswer(alike),
-        VoidPart @void => run.VoidPart(@void),
-        PutOff put => run.PutOff(put),
-        _ => throw new InvalidOperationException($"Nobody decides {command.GetType().Name}."),
-    };
+    private static Decision Answer(CaseState? @case, Run run, Command command) =>
+        command switch
+        {
+            OpenCase open => run.Open(open),
+            _ when @case is null => throw new InvalidOperationException("Only opening needs no case."),
+            AskToKnow ask => run.Ask(ask),
+            _ when !run.Admits(command) => Decision.Refuse(Refusal.NoSuchCase),
+            // A timer may fire late, twice, or after the step was settled by hand. The state decides; nobody cancels timers.
+            TimePassed passed => run.PassTime(passed),
+            AddComment comment => run.Comment(comment),
+            // what outlives the case (the time to complain) follows the calendar too
+            RecountDeadlines recount => run.Recount(recount),
+            AttemptBarred => run.HearOfAttempt(),
+            // Whatever his post or rights: nobody handles his own case, but for the steps that are drawn for him too.
+            _ when command.By.Person is { } person && person == @case.Subject.Person && !run.IsOwnStep(command) =>
+                Decision.Refuse(Refusal.PersonConcerned),
+            CancelPaper cancel => run.CancelPaper(cancel),
+            Reopen => run.Reopen(),
+            // what is signed last is scanned when the case has ended
+            AddScans scans => run.Add(scans),
+            TakeOffScan scan => run.TakeOff(scan),
+            _ when @case is { IsClosed: true, Parent.AnswersClosed: { } on } => Decision.Refuse(
+                Campaigns.CampaignRefusals.SummedUp(on)
+            ),
+            _ when @case.IsClosed => Decision.Refuse(Refusal.CaseClosed),
+            Resume resume => run.Resume(resume),
+            RerouteWork reroute => run.RerouteWork(reroute),
+            LeaveScope leave => run.LeaveScope(leave),
+            ChangeCampaign change => run.ChangeCampaign(change),
+            EndAsking end => run.EndAsking(end),
+            Repair repair => run.Repair(repair),
+            MigrateCase migrate => run.Migrate(migrate),
+            UndoMigration undo => run.UndoMigration(undo),
+            Withdraw withdraw => run.Withdraw(withdraw),
+            MoveCase move => run.MoveCase(move),
+            Reassign reassign => run.Reassign(reassign),
+            TickDossier tick => run.Tick(tick),
+            TickPapers papers => run.Tick(papers),
+            TakeOverPapers papers => run.TakeOver(papers),
+            _ when @case.Status == CaseStatus.Suspended => Decision.Refuse(Refusal.CaseSuspended),
+            EndCampaign counted => run.EndCampaign(counted),
+            MoveMilestone move => run.MoveMilestone(move),
+            Suspend suspend => run.Suspend(suspend),
+            TakeBack takeBack => run.TakeBack(takeBack),
+            ExtendDeadline extend => run.Extend(extend),
+            RaiseInterrupt raise => run.Raise(raise),
+            Claim claim => run.Claim(claim),
+            Release release => run.Release(release),
+            Delegate lend => run.Lend(lend),
+            CompleteWorkItem done => run.Complete(done),
+            AnswerAlike alike => run.FollowAnswer(alike),
+            VoidPart @void => run.VoidPart(@void),
+            PutOff put => run.PutOff(put),
+            _ => throw new InvalidOperationException($"Nobody decides {command.GetType().Name}."),
+        };
 }
 
 /// <summary>Leaves a decision with an expected "no"; the engine answers it as <see cref="Refused"/>. Never seen outside.</summary>

@@ -64,7 +64,13 @@ public sealed record SharedMeeting(string CaseNumber, System.Text.Json.JsonEleme
 /// <summary>The subject's cases of a procedure before one, the latest first: array of <see cref="EarlierCase"/>, two dozen at most.</summary>
 /// <param name="UnitPath">of an organisation: its way from the province</param>
 /// <param name="Period">only those of periods before this one</param>
-public sealed record EarlierCasesFact(string Procedure, PersonId? Person, string? UnitPath, CaseId Before, string? Period) : FactKey;
+public sealed record EarlierCasesFact(
+    string Procedure,
+    PersonId? Person,
+    string? UnitPath,
+    CaseId Before,
+    string? Period
+) : FactKey;
 
 public sealed record EarlierCase(CaseId Id, string? Period, string? Outcome);
 
@@ -110,7 +116,15 @@ public sealed record OverdueFact(string Within, DateOnly On) : FactKey;
 /// <summary>Other cases, of the same campaign below a place or about the same subject: an array of <see cref="Campaigns.RelatedCase"/>. Need-to-know cases are not among them.</summary>
 /// <param name="Within">the way to the place: "/1/12/"</param>
 /// <param name="WithStates">a condition looks into them</param>
-public sealed record RelatedFact(CaseId Case, CaseId? Campaign, string? Within, PersonId? Person, OrganisationId? Organisation, string Procedure, bool WithStates) : FactKey;
+public sealed record RelatedFact(
+    CaseId Case,
+    CaseId? Campaign,
+    string? Within,
+    PersonId? Person,
+    OrganisationId? Organisation,
+    string Procedure,
+    bool WithStates
+) : FactKey;
 
 /// <summary>The case as it was before an event: the host folds the events up to it. A <see cref="CaseState"/>.</summary>
 public sealed record StateBeforeFact(int Event) : FactKey;
@@ -122,13 +136,25 @@ public sealed record NoticeReadersFact(int Since) : FactKey;
 /// What the engine may look at. The tree, posts, calendars and rules are in memory and as-of capable; everything else is loaded on demand
 /// (<see cref="Needs"/>) by the host within the step's transaction.
 /// </summary>
-public sealed class Facts(OrganisationDirectory organisations, CompetenceTable competence, RuleBook rules, Calendars calendars, string? province = null)
+public sealed class Facts(
+    OrganisationDirectory organisations,
+    CompetenceTable competence,
+    RuleBook rules,
+    Calendars calendars,
+    string? province = null
+)
 {
     private readonly Dictionary<FactKey, object?> loaded = [];
     private readonly HashSet<PersonId> onRolls = [];
 
-    private Facts(Facts before, OrganisationDirectory organisations) : this(organisations, before.Competence, before.Rules, before.Calendars, before.Province) =>
-        (loaded, onRolls, Drawings, LatestDrawing) = (before.loaded, before.onRolls, before.Drawings, before.LatestDrawing);
+    private Facts(Facts before, OrganisationDirectory organisations)
+        : this(organisations, before.Competence, before.Rules, before.Calendars, before.Province) =>
+        (loaded, onRolls, Drawings, LatestDrawing) = (
+            before.loaded,
+            before.onRolls,
+            before.Drawings,
+            before.LatestDrawing
+        );
 
     /// <summary>The same with the tree as a step leaves it.</summary>
     internal Facts With(OrganisationDirectory organisations) => new(this, organisations);
@@ -137,63 +163,109 @@ public sealed class Facts(OrganisationDirectory organisations, CompetenceTable c
     public CompetenceTable Competence => competence;
     public RuleBook Rules => rules;
     public Calendars Calendars => calendars;
+
     /// <summary>Whose rule values beat the country's.</summary>
     public string? Province => province;
+
     /// <summary>Any version of any procedure, by its id: what a campaign counts of its sub-cases is drawn in the case that launched it. Null: nobody asks.</summary>
     public Func<string, Definitions.Definition?>? Drawings { get; init; }
+
     /// <summary>The version with which new cases of a procedure begin.</summary>
     public Func<string, Definitions.Definition?>? LatestDrawing { get; init; }
 
     public void Add(FactKey key, object? value)
     {
         loaded[key] = value;
-        if (value is ImmutableArray<RollMember> roll) onRolls.UnionWith(roll.Select(member => member.Person));
+        if (value is ImmutableArray<RollMember> roll)
+            onRolls.UnionWith(roll.Select(member => member.Person));
     }
 
     internal MemberRecord? Member(PersonId person, DateOnly on) => (MemberRecord?)Get(new MemberFact(person, on));
-    internal OrganisationId? FormerCell(PersonId person, DateOnly on) => (OrganisationId?)Get(new FormerCellFact(person, on));
+
+    internal OrganisationId? FormerCell(PersonId person, DateOnly on) =>
+        (OrganisationId?)Get(new FormerCellFact(person, on));
+
     /// <summary>Whom the cell counts. Somebody who is here for a time only is counted, and votes, where he belongs.</summary>
-    internal ImmutableArray<RollMember> Roll(OrganisationId cell, DateOnly on) => [.. WhoMeets(cell, on).Where(member => !member.TemporaryHere)];
+    internal ImmutableArray<RollMember> Roll(OrganisationId cell, DateOnly on) =>
+        [.. WhoMeets(cell, on).Where(member => !member.TemporaryHere)];
+
     /// <summary>Whoever belongs to the cell's meetings.</summary>
-    internal ImmutableArray<RollMember> WhoMeets(OrganisationId cell, DateOnly on) => (ImmutableArray<RollMember>)Get(new RollFact(cell, on))!;
+    internal ImmutableArray<RollMember> WhoMeets(OrganisationId cell, DateOnly on) =>
+        (ImmutableArray<RollMember>)Get(new RollFact(cell, on))!;
+
     /// <summary>Everybody whom these cells count, with all that the register says of him.</summary>
     internal ImmutableArray<MemberRecord> In(ImmutableArray<OrganisationId> cells, DateOnly on)
     {
-        ImmutableArray<FactKey> missing = [.. cells.Select(cell => new CellFact(cell, on)).Where(key => !loaded.ContainsKey(key))];
-        return missing.IsEmpty ? [.. cells.SelectMany(cell => (ImmutableArray<MemberRecord>)Get(new CellFact(cell, on))!)] : throw new FactMissing(missing);
+        ImmutableArray<FactKey> missing =
+        [
+            .. cells.Select(cell => new CellFact(cell, on)).Where(key => !loaded.ContainsKey(key)),
+        ];
+        return missing.IsEmpty
+            ? [.. cells.SelectMany(cell => (ImmutableArray<MemberRecord>)Get(new CellFact(cell, on))!)]
+            : throw new FactMissing(missing);
     }
 
     /// <summary>Whether one of the rolls that were asked for has him: then nobody need look him up.</summary>
     internal bool IsOnRoll(PersonId person) => onRolls.Contains(person);
+
     internal bool HasAccount(PersonId person) => (bool)Get(new AccountFact(person))!;
+
     internal int NextCaseNumber(string prefix, int year) => (int)Get(new CaseNumberFact(prefix, year))!;
-    internal PaperBook BookOn(OrganisationId issuer, string series, DateOnly on) => new(issuer, series, (int)Get(new PaperBookFact(issuer, series, on, Organisations.Find(issuer)?.Term?.From))!);
-    internal NumberStanding StandingOf(PaperBook book, string number) => (NumberStanding)Get(new PaperNumberFact(book, number))!;
+
+    internal PaperBook BookOn(OrganisationId issuer, string series, DateOnly on) =>
+        new(issuer, series, (int)Get(new PaperBookFact(issuer, series, on, Organisations.Find(issuer)?.Term?.From))!);
+
+    internal NumberStanding StandingOf(PaperBook book, string number) =>
+        (NumberStanding)Get(new PaperNumberFact(book, number))!;
+
     internal bool IsPaper(SamePaperFact paper) => (bool)Get(paper)!;
+
     internal int NextPaperNumber(PaperBook book) => (int)Get(new NextPaperNumberFact(book))!;
+
     internal DateOnly? ClosedOn(PaperBook book) => (DateOnly?)Get(new PaperBookClosedFact(book));
+
     internal bool FileExists(string file) => (bool)Get(new FileFact(file))!;
 
-    internal System.Text.Json.JsonElement? Draft(int workItem) => (System.Text.Json.JsonElement?)Get(new DraftFact(workItem));
-    internal SharedMeeting? Meeting(OrganisationId organisation, string body, DateOnly on) => (SharedMeeting?)Get(new SharedMeetingFact(organisation, body, on));
+    internal System.Text.Json.JsonElement? Draft(int workItem) =>
+        (System.Text.Json.JsonElement?)Get(new DraftFact(workItem));
+
+    internal SharedMeeting? Meeting(OrganisationId organisation, string body, DateOnly on) =>
+        (SharedMeeting?)Get(new SharedMeetingFact(organisation, body, on));
 
     internal ImmutableArray<EarlierCase> EarlierCases(EarlierCasesFact of) => (ImmutableArray<EarlierCase>)Get(of)!;
-    internal ImmutableArray<WaitingCase> Waiting(WaitingFact of) => (ImmutableArray<WaitingCase>)Get(of)!;
-    internal CaseState OtherCase(CaseId @case) => (CaseState)Get(new OtherCaseFact(@case))!;
-    internal ImmutableArray<RegisterRecord> Records(string kind, PersonId? person, OrganisationId? organisation) => (ImmutableArray<RegisterRecord>)Get(new RecordsFact(kind, person, organisation))!;
-    internal bool IsUnderReview(UnderReviewFact fact) => (bool)Get(fact)!;
-    internal bool IsRecordNumberTaken(RecordNumberFact number) => (bool)Get(number)!;
-    internal CampaignLaunched? Launched(CaseId campaign, string step) => (CampaignLaunched?)Get(new LaunchedFact(campaign, step));
-    internal ScopeStanding? InScope(CaseId campaign, string step, long row) => (ScopeStanding?)Get(new ScopeFact(campaign, step, row));
 
-    internal ImmutableArray<Campaigns.RelatedCase> Related(RelatedFact fact) => fact is { Campaign: null, Organisation: null } or { Campaign: not null, Within: null } ? [] : (ImmutableArray<Campaigns.RelatedCase>)Get(fact)!;
+    internal ImmutableArray<WaitingCase> Waiting(WaitingFact of) => (ImmutableArray<WaitingCase>)Get(of)!;
+
+    internal CaseState OtherCase(CaseId @case) => (CaseState)Get(new OtherCaseFact(@case))!;
+
+    internal ImmutableArray<RegisterRecord> Records(string kind, PersonId? person, OrganisationId? organisation) =>
+        (ImmutableArray<RegisterRecord>)Get(new RecordsFact(kind, person, organisation))!;
+
+    internal bool IsUnderReview(UnderReviewFact fact) => (bool)Get(fact)!;
+
+    internal bool IsRecordNumberTaken(RecordNumberFact number) => (bool)Get(number)!;
+
+    internal CampaignLaunched? Launched(CaseId campaign, string step) =>
+        (CampaignLaunched?)Get(new LaunchedFact(campaign, step));
+
+    internal ScopeStanding? InScope(CaseId campaign, string step, long row) =>
+        (ScopeStanding?)Get(new ScopeFact(campaign, step, row));
+
+    internal ImmutableArray<Campaigns.RelatedCase> Related(RelatedFact fact) =>
+        fact is { Campaign: null, Organisation: null } or { Campaign: not null, Within: null }
+            ? []
+            : (ImmutableArray<Campaigns.RelatedCase>)Get(fact)!;
 
     internal CaseTally Tally(CaseTallyFact fact) => (CaseTally)Get(fact)!;
+
     internal int Overdue(OverdueFact fact) => (int)Get(fact)!;
 
     internal bool StaysInside(int entry) => (bool)Get(new StaysInsideFact(entry))!;
+
     internal CaseState StateBefore(int @event) => (CaseState)Get(new StateBeforeFact(@event))!;
-    internal ImmutableHashSet<PersonId> NoticeReaders(int since) => (ImmutableHashSet<PersonId>)Get(new NoticeReadersFact(since))!;
+
+    internal ImmutableHashSet<PersonId> NoticeReaders(int since) =>
+        (ImmutableHashSet<PersonId>)Get(new NoticeReadersFact(since))!;
 
     private object? Get(FactKey key) => loaded.TryGetValue(key, out var value) ? value : throw new FactMissing(key);
 }

@@ -29,7 +29,8 @@ internal sealed class LookupBudget
             lookups = 0;
         }
         lookups++;
-        if (depth >= MostDepth || lookups > MostLookups || !RuntimeHelpers.TryEnsureSufficientExecutionStack()) throw new EndlessValue(outermost);
+        if (depth >= MostDepth || lookups > MostLookups || !RuntimeHelpers.TryEnsureSufficientExecutionStack())
+            throw new EndlessValue(outermost);
         depth++;
         return new Lookup(this);
     }
@@ -41,6 +42,10 @@ internal sealed class LookupBudget
 }
 
 /// <summary>A value that is computed from itself, or from too many others.</summary>
-internal sealed class EndlessValue(string path) : RuleFaultException(new(
-    $"Không tính được giá trị “{path}”: cách tính dựa vào chính nó hoặc quá dài. Đề nghị báo quản trị sửa quy trình.",
-    $"The value “{path}” cannot be computed: it stands on itself or on too many others. Ask an administrator to correct the procedure."));
+internal sealed class EndlessValue(string path)
+    : RuleFaultException(
+        new(
+            $"Không tính được giá trị “{path}”: cách tính dựa vào chính nó hoặc quá dài. Đề nghị báo quản trị sửa quy trình.",
+            $"The value “{path}” cannot be computed: it stands on itself or on too many others. Ask an administrator to correct the procedure."
+        )
+    );

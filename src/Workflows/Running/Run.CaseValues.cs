@@ -12,7 +12,8 @@ internal sealed partial class Run
     internal IValues Values() => new CaseValues(this, null, null, State.EventDate, []);
 
     /// <summary>The values while a form is read: its own fields first, on its own event date.</summary>
-    internal IValues Values(HumanStep step, JsonElement data, string? outcome = null) => new CaseValues(this, step.Id, data, EventDateOf(step, data), [], outcome);
+    internal IValues Values(HumanStep step, JsonElement data, string? outcome = null) =>
+        new CaseValues(this, step.Id, data, EventDateOf(step, data), [], outcome);
 
     /// <summary>Where the case is being moved, while a move is looked at.</summary>
     internal OrganisationId? MovesTo { get; private set; }
@@ -21,13 +22,23 @@ internal sealed partial class Run
     internal bool SameCommune(OrganisationId other) => DirectCommittee(State.Organisation) == DirectCommittee(other);
 
     private OrganisationId DirectCommittee(OrganisationId organisation) =>
-        facts.Organisations.AncestorsAt(organisation, Today).Prepend(organisation).LastOrDefault(one => one != facts.Organisations.Root, organisation);
+        facts
+            .Organisations.AncestorsAt(organisation, Today)
+            .Prepend(organisation)
+            .LastOrDefault(one => one != facts.Organisations.Root, organisation);
 
     /// <summary>The next number of the series of the step's paper, as the clerk would write it.</summary>
     internal string? NextNumber(string? step) =>
-        step is not null && definition.Nodes.GetValueOrDefault(step) is HumanStep { Issues: { } paper } human ? paper.NumberAfter(new Look(this, human), Today) : null;
+        step is not null && definition.Nodes.GetValueOrDefault(step) is HumanStep { Issues: { } paper } human
+            ? paper.NumberAfter(new Look(this, human), Today)
+            : null;
 
     /// <summary>The day the step happened on paper: its event date field, else today.</summary>
     internal DateOnly EventDateOf(HumanStep step, JsonElement data) =>
-        step.EventDate is { } field && data.ValueKind == JsonValueKind.Object && data.TryGetProperty(field, out var value) && Value.From(value).Day is { } day ? day : Today;
+        step.EventDate is { } field
+        && data.ValueKind == JsonValueKind.Object
+        && data.TryGetProperty(field, out var value)
+        && Value.From(value).Day is { } day
+            ? day
+            : Today;
 }

@@ -25,7 +25,8 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
 
     internal void Emit(CaseEvent @event)
     {
-        if (State is { Circle: not null }) @event = WithinCircle(@event);
+        if (State is { Circle: not null })
+            @event = WithinCircle(@event);
         State = @event is CaseOpened opened ? opened.Open() : @event.ApplyTo(State);
         events.Add(@event);
     }
@@ -33,12 +34,14 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
     /// <summary>Lets tokens run until all wait, then hands over what happened.</summary>
     private Accepted Accept(Answer answer)
     {
-        if (events.Count == 0) return new Accepted(State, [], answer);
+        if (events.Count == 0)
+            return new Accepted(State, [], answer);
         NameSubject();
         SayProgress();
         KeepCircle();
         var unseen = rulesUsed.Where(rule => !State.RulesUsed.Contains(rule)).ToImmutableArray();
-        if (!unseen.IsEmpty) Emit(new RulesApplied(unseen));
+        if (!unseen.IsEmpty)
+            Emit(new RulesApplied(unseen));
         var number = (before?.Version ?? 0) + 1;
         var all = events.ToImmutable();
         return new Accepted(CaseEntry.Close(State, number, by.Person, all), all, answer);
@@ -48,13 +51,29 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
 
     private static void RefuseUnless(bool allowed, Refusal refusal)
     {
-        if (!allowed) throw new RefusedException(refusal);
+        if (!allowed)
+            throw new RefusedException(refusal);
     }
 
-    private static void RequireReason(string? reason) => RefuseUnless(!string.IsNullOrWhiteSpace(reason), Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
+    private static void RequireReason(string? reason) =>
+        RefuseUnless(
+            !string.IsNullOrWhiteSpace(reason),
+            Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence)
+        );
 
     /// <summary>A date that somebody typed beside a command: not in the future.</summary>
-    private void RequirePast(DateOnly on) => RefuseUnless(on <= Today, Refusal.At("on", "invalid", new Text($"Ngày {on:dd/MM/yyyy} ở sau hôm nay ({Today:dd/MM/yyyy}).", $"{on:dd/MM/yyyy} is after today ({Today:dd/MM/yyyy}).")));
+    private void RequirePast(DateOnly on) =>
+        RefuseUnless(
+            on <= Today,
+            Refusal.At(
+                "on",
+                "invalid",
+                new Text(
+                    $"Ngày {on:dd/MM/yyyy} ở sau hôm nay ({Today:dd/MM/yyyy}).",
+                    $"{on:dd/MM/yyyy} is after today ({Today:dd/MM/yyyy})."
+                )
+            )
+        );
 
     /// <summary>A rule value of that day; remembered as used by the case.</summary>
     internal RuleValue Rule(string id, DateOnly on)
@@ -69,7 +88,8 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
     /// <summary>The day of the case to which the drawing binds a rule; null: the day of the event decides, as usual.</summary>
     private DateOnly? DayOf(string rule)
     {
-        if (choosing || definition.RulesOn.FirstOrDefault(one => one.Names(rule)) is not { } bound) return null;
+        if (choosing || definition.RulesOn.FirstOrDefault(one => one.Names(rule)) is not { } bound)
+            return null;
         // the day itself may be counted by a rule
         choosing = true;
         try
@@ -93,7 +113,9 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
         get
         {
             ImmutableHashSet<PersonId> concerned = Concerned is { } person ? [person] : [];
-            return State.Circle is null || definition.Circle is not { } circle ? concerned : concerned.Union(circle.Never.SelectMany(PeopleAt));
+            return State.Circle is null || definition.Circle is not { } circle
+                ? concerned
+                : concerned.Union(circle.Never.SelectMany(PeopleAt));
         }
     }
 }

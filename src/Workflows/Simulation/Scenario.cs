@@ -7,9 +7,18 @@ namespace Procedures.Simulation;
 
 /// <summary>A story of a procedure with its dates: run as a test, read as documentation, opened in the simulator. See docs/scenario-format.md.</summary>
 /// <param name="Specification">The row of the specification's table it tells.</param>
-public sealed record Scenario(int Specification, string Name, string Procedure, ImmutableArray<ScenarioCase> Cases, string? En = null)
+public sealed record Scenario(
+    int Specification,
+    string Name,
+    string Procedure,
+    ImmutableArray<ScenarioCase> Cases,
+    string? En = null
+)
 {
-    private static readonly JsonSerializerOptions Strict = new(JsonSerializerDefaults.Web) { UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow };
+    private static readonly JsonSerializerOptions Strict = new(JsonSerializerDefaults.Web)
+    {
+        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+    };
 
     /// <summary>Reads a file. Refuses unknown properties and kinds of step, naming where.</summary>
     /// <exception cref="FormatException">The file is no scenario.</exception>
@@ -17,11 +26,22 @@ public sealed record Scenario(int Specification, string Name, string Procedure, 
     {
         try
         {
-            var scenario = JsonSerializer.Deserialize<Scenario>(json, Strict) ?? throw new FormatException("a scenario file is empty");
-            if (scenario.Cases.IsDefaultOrEmpty || scenario.Cases.Any(one => one?.Given is null || one.Steps.IsDefault)) throw new FormatException("a scenario has cases, each with what is given and steps");
-            foreach (var step in scenario.Cases.SelectMany(one => one.Steps).Where(step => step.Do is not null && !ScenarioStep.Kinds.Contains(step.Do)))
+            var scenario = JsonSerializer.Deserialize<Scenario>(json, Strict)
+                ?? throw new FormatException("a scenario file is empty");
+            if (scenario.Cases.IsDefaultOrEmpty || scenario.Cases.Any(one => one?.Given is null || one.Steps.IsDefault))
+                throw new FormatException("a scenario has cases, each with what is given and steps");
+            foreach (
+                var step in scenario
+                    .Cases.SelectMany(one => one.Steps)
+                    .Where(step => step.Do is not null && !ScenarioStep.Kinds.Contains(step.Do))
+            )
                 throw new FormatException($"a scenario has no step “{step.Do}”");
-            foreach (var word in scenario.Cases.SelectMany(one => one.Steps).SelectMany(step => step.OfKind?.Keys ?? []).Where(word => StepKinds.All.All(kind => kind.ToldAs != word)))
+            foreach (
+                var word in scenario
+                    .Cases.SelectMany(one => one.Steps)
+                    .SelectMany(step => step.OfKind?.Keys ?? [])
+                    .Where(word => StepKinds.All.All(kind => kind.ToldAs != word))
+            )
                 throw new FormatException($"a step of a scenario has no “{word}”");
             return scenario;
         }
@@ -33,15 +53,32 @@ public sealed record Scenario(int Specification, string Name, string Procedure, 
 }
 
 /// <summary>One variant, run on its own from an empty register.</summary>
-public sealed record ScenarioCase(string Name, ScenarioGiven Given, ImmutableArray<ScenarioStep> Steps, string? En = null);
+public sealed record ScenarioCase(
+    string Name,
+    ScenarioGiven Given,
+    ImmutableArray<ScenarioStep> Steps,
+    string? En = null
+);
 
 /// <param name="Clock">The day on which it begins, 08:00.</param>
 /// <param name="Unit">A real cell, by its id, in place of the built-in scene; only a host knows it.</param>
 /// <param name="Records">What the register notes already: ratings of earlier years, sanctions.</param>
-public sealed record ScenarioGiven(DateOnly Clock, ScenarioScene? Scene = null, ScenarioSubject? Subject = null, int? Unit = null, ImmutableArray<ScenarioRecord>? Records = null);
+public sealed record ScenarioGiven(
+    DateOnly Clock,
+    ScenarioScene? Scene = null,
+    ScenarioSubject? Subject = null,
+    int? Unit = null,
+    ImmutableArray<ScenarioRecord>? Records = null
+);
 
 /// <summary>Something that the register notes of somebody ("@official-5", null: the subject) or of an organisation ("@cell").</summary>
-public sealed record ScenarioRecord(string Record, DateOnly From, JsonElement? Values = null, string? Of = null, DateOnly? To = null);
+public sealed record ScenarioRecord(
+    string Record,
+    DateOnly From,
+    JsonElement? Values = null,
+    string? Of = null,
+    DateOnly? To = null
+);
 
 /// <summary>The organisations around the cell, and how many people sit where.</summary>
 /// <param name="Kind">cell, or grassroots-cell.</param>
@@ -50,7 +87,18 @@ public sealed record ScenarioRecord(string Record, DateOnly From, JsonElement? V
 /// <param name="CellCommittee">So many of the cell's official members, from the first, are its committee.</param>
 /// <param name="FormedAt">What kind of place the cell is at, one of <see cref="Organisations.OrganisationKinds"/>.</param>
 public sealed record ScenarioScene(
-    string Kind = "cell", bool Sectional = false, bool Delegated = false, int Officials = 20, int Probationers = 2, int Committee = 15, int Standing = 9, DateOnly? TermUntil = null, int Elsewhere = 0, int CellCommittee = 0, string? FormedAt = null);
+    string Kind = "cell",
+    bool Sectional = false,
+    bool Delegated = false,
+    int Officials = 20,
+    int Probationers = 2,
+    int Committee = 15,
+    int Standing = 9,
+    DateOnly? TermUntil = null,
+    int Elsewhere = 0,
+    int CellCommittee = 0,
+    string? FormedAt = null
+);
 
 /// <summary>The applicant, or the probationary member with his dates; in a real cell a member by his id.</summary>
 /// <param name="Official">The number of an official member of the cell.</param>
@@ -58,26 +106,57 @@ public sealed record ScenarioScene(
 /// <param name="Organisation">Of a procedure about organisations the place whose case it is; null: the cell.</param>
 /// <param name="Expelled">The day from which he is no member any more.</param>
 public sealed record ScenarioSubject(
-    string? Name = null, DateOnly? BirthDate = null, DateOnly? JoinDate = null, DateOnly? ProbationEnd = null, DateOnly? DecisionDate = null, int? Person = null, int? Official = null, string? Post = null, DateOnly? Expelled = null, string? Organisation = null);
+    string? Name = null,
+    DateOnly? BirthDate = null,
+    DateOnly? JoinDate = null,
+    DateOnly? ProbationEnd = null,
+    DateOnly? DecisionDate = null,
+    int? Person = null,
+    int? Official = null,
+    string? Post = null,
+    DateOnly? Expelled = null,
+    string? Organisation = null
+);
 
 /// <summary>One thing that is done, and what must be so afterwards.</summary>
 public sealed record ScenarioStep
 {
     internal static readonly ImmutableArray<string> Kinds =
-        ["open", "complete", "go", "wait", "tick", "extend", "suspend", "resume", "reopen", "withdraw", "move", "event", "take-back", "calendar", "receive"];
+    [
+        "open",
+        "complete",
+        "go",
+        "wait",
+        "tick",
+        "extend",
+        "suspend",
+        "resume",
+        "reopen",
+        "withdraw",
+        "move",
+        "event",
+        "take-back",
+        "calendar",
+        "receive",
+    ];
 
     public DateOnly? At { get; init; }
     public string? Do { get; init; }
     public string? Case { get; init; }
+
     /// <summary>Of the cases that recur, the one of this period; of a case that is opened its period, without one the running one.</summary>
     public string? Period { get; init; }
     public string? Step { get; init; }
     public string? Outcome { get; init; }
     public JsonElement? Data { get; init; }
     public JsonElement? Vote { get; init; }
+
     /// <summary>What is told in short of any other kind, under its own word (<see cref="StepKind.ToldAs"/>).</summary>
-    [JsonExtensionData] public IDictionary<string, JsonElement>? OfKind { get; init; }
-    [JsonIgnore] internal JsonElement? Told => Vote ?? OfKind?.Values.Cast<JsonElement?>().FirstOrDefault();
+    [JsonExtensionData]
+    public IDictionary<string, JsonElement>? OfKind { get; init; }
+
+    [JsonIgnore]
+    internal JsonElement? Told => Vote ?? OfKind?.Values.Cast<JsonElement?>().FirstOrDefault();
     public JsonElement? Dossier { get; init; }
     public string? Comment { get; init; }
     public string? ReturnTo { get; init; }
@@ -139,13 +218,46 @@ public sealed record ScenarioExpectation
 }
 
 public sealed record ExpectedLateness(string Of, int WorkingDays);
-public sealed record ExpectedMail(DateOnly On, string? Of = null, int? Rung = null, ImmutableArray<string>? To = null, string? Subject = null, string? Says = null);
+
+public sealed record ExpectedMail(
+    DateOnly On,
+    string? Of = null,
+    int? Rung = null,
+    ImmutableArray<string>? To = null,
+    string? Subject = null,
+    string? Says = null
+);
+
 public sealed record ExpectedBase(DateOnly On, int Size, bool? Counts = null);
-public sealed record ExpectedCompetence(DateOnly On, string Case, JsonElement? Proposer = null, string? Decider = null, string? Body = null, int? Needed = null);
-public sealed record ExpectedDeadline(string Of, DateOnly? Due = null, bool? Statutory = null, DateOnly? Start = null, string? Explains = null);
+
+public sealed record ExpectedCompetence(
+    DateOnly On,
+    string Case,
+    JsonElement? Proposer = null,
+    string? Decider = null,
+    string? Body = null,
+    int? Needed = null
+);
+
+public sealed record ExpectedDeadline(
+    string Of,
+    DateOnly? Due = null,
+    bool? Statutory = null,
+    DateOnly? Start = null,
+    string? Explains = null
+);
+
 public sealed record ExpectedDocument(string Code, string? Number = null, DateOnly? Date = null, bool Lapsed = false);
+
 /// <summary>The latest row of a kind that the register has of whom the story is about.</summary>
 /// <param name="None">there is no such row</param>
-public sealed record ExpectedRecord(string Record, DateOnly? From = null, DateOnly? To = null, JsonElement? Values = null, bool None = false);
+public sealed record ExpectedRecord(
+    string Record,
+    DateOnly? From = null,
+    DateOnly? To = null,
+    JsonElement? Values = null,
+    bool None = false
+);
+
 /// <summary>A deadline that a change of the calendar moved.</summary>
 public sealed record ExpectedMove(string Of, DateOnly From, DateOnly To);

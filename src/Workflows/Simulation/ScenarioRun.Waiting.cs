@@ -12,11 +12,20 @@ public sealed partial class ScenarioRun
 
     private void Wait(ScenarioStep step)
     {
-        if (step.Until is not { } until) opened.AddRange(Province.AdvanceTo(Province.Calendar.AddWorkingDays(Province.Today, Math.Max(1, step.WorkingDays))).Opened);
-        else if (until is not ("task" or "deadline" or "mail")) throw new InvalidOperationException($"One waits for a task, a deadline or a mail, not for “{until}”.");
-        else if (Province.AdvanceUntil(until, Province.Today.AddYears(MostYears)) is { } run) opened.AddRange(run.Opened);
-        else (waitedInVain, decision) = (true, new Refused(NothingComes(until)));
-        if (opened.LastOrDefault() is { } called) current = called;
+        if (step.Until is not { } until)
+            opened.AddRange(
+                Province
+                    .AdvanceTo(Province.Calendar.AddWorkingDays(Province.Today, Math.Max(1, step.WorkingDays)))
+                    .Opened
+            );
+        else if (until is not ("task" or "deadline" or "mail"))
+            throw new InvalidOperationException($"One waits for a task, a deadline or a mail, not for “{until}”.");
+        else if (Province.AdvanceUntil(until, Province.Today.AddYears(MostYears)) is { } run)
+            opened.AddRange(run.Opened);
+        else
+            (waitedInVain, decision) = (true, new Refused(NothingComes(until)));
+        if (opened.LastOrDefault() is { } called)
+            current = called;
     }
 
     /// <summary>The clock has run through years to find nothing: the story stands where it stood before, and says so.</summary>
@@ -28,10 +37,23 @@ public sealed partial class ScenarioRun
         return stood;
     }
 
-    private static Refusal NothingComes(string until) => until switch
-    {
-        "task" => new("nothing-comes", "Không có việc mới nào đến trong hai năm tới, nên đồng hồ không chạy tiếp.", "No new task comes within two years, so the clock has not gone on."),
-        "mail" => new("nothing-comes", "Không có thư nào gửi đi trong hai năm tới, nên đồng hồ không chạy tiếp.", "No mail goes out within two years, so the clock has not gone on."),
-        _ => new("nothing-comes", "Không có thời hạn nào đến trong hai năm tới, nên đồng hồ không chạy tiếp.", "No deadline comes within two years, so the clock has not gone on."),
-    };
+    private static Refusal NothingComes(string until) =>
+        until switch
+        {
+            "task" => new(
+                "nothing-comes",
+                "Không có việc mới nào đến trong hai năm tới, nên đồng hồ không chạy tiếp.",
+                "No new task comes within two years, so the clock has not gone on."
+            ),
+            "mail" => new(
+                "nothing-comes",
+                "Không có thư nào gửi đi trong hai năm tới, nên đồng hồ không chạy tiếp.",
+                "No mail goes out within two years, so the clock has not gone on."
+            ),
+            _ => new(
+                "nothing-comes",
+                "Không có thời hạn nào đến trong hai năm tới, nên đồng hồ không chạy tiếp.",
+                "No deadline comes within two years, so the clock has not gone on."
+            ),
+        };
 }

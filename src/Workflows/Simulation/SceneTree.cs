@@ -9,7 +9,12 @@ namespace Procedures.Simulation;
 
 /// <summary>The tables that hold in every scene.</summary>
 /// <param name="Known">the kinds of posts and bodies; null: those that the program ships with</param>
-public sealed record SimulationTables(CompetenceTable Competence, RuleBook Rules, WorkingCalendar Calendar, PostBook? Known = null);
+public sealed record SimulationTables(
+    CompetenceTable Competence,
+    RuleBook Rules,
+    WorkingCalendar Calendar,
+    PostBook? Known = null
+);
 
 /// <summary>
 /// A scene from its description: province, commune committee, grassroots organisation, cell, with the types each has on each day, every post held by a
@@ -17,12 +22,29 @@ public sealed record SimulationTables(CompetenceTable Competence, RuleBook Rules
 /// </summary>
 public sealed class SceneTree
 {
-    public static readonly OrganisationId Province = new(1), Commune = new(2), Grassroots = new(3), Sectional = new(4), Cell = new(5), OtherCell = new(6),
-        OtherCommune = new(7), OtherGrassroots = new(8), OtherCommuneCell = new(9), Offices = new(10);
+    public static readonly OrganisationId Province = new(1),
+        Commune = new(2),
+        Grassroots = new(3),
+        Sectional = new(4),
+        Cell = new(5),
+        OtherCell = new(6),
+        OtherCommune = new(7),
+        OtherGrassroots = new(8),
+        OtherCommuneCell = new(9),
+        Offices = new(10);
 
-    private static readonly DateOnly Founded = new(2011, 1, 19), LastOldDay = new(2026, 7, 25), Voting = new(2012, 1, 19);
+    private static readonly DateOnly Founded = new(2011, 1, 19),
+        LastOldDay = new(2026, 7, 25),
+        Voting = new(2012, 1, 19);
     private static readonly string[] CommitteePosts =
-        [Roles.CommitteeSecretary, Roles.StandingDeputySecretary, Roles.OrganisationHead, Roles.OrganisationOfficer, Roles.Clerk, Roles.Teller];
+    [
+        Roles.CommitteeSecretary,
+        Roles.StandingDeputySecretary,
+        Roles.OrganisationHead,
+        Roles.OrganisationOfficer,
+        Roles.Clerk,
+        Roles.Teller,
+    ];
 
     private readonly List<Organisation> organisations = [];
     private readonly List<Position> positions = [];
@@ -44,7 +66,9 @@ public sealed class SceneTree
 
     /// <summary>Official member number n of the cell, from 1: secretary, deputy, teller, helper, the others.</summary>
     public static PersonId Official(int number) => new(number);
+
     public static PersonId Helper(ScenarioScene scene) => new(Math.Min(4, scene.Officials));
+
     public static PersonId Secretary => new(1);
 
     /// <summary>The probationary member the scene's recognition is about.</summary>
@@ -53,17 +77,52 @@ public sealed class SceneTree
     /// <exception cref="FormatException">A kind of cell that the format does not have.</exception>
     public static SimulatedScene Build(ScenarioScene scene, SimulationTables tables, ScenarioSubject? subject = null)
     {
-        if (scene.Kind is not ("cell" or "grassroots-cell")) throw new FormatException($"a scene has no kind “{scene.Kind}”");
+        if (scene.Kind is not ("cell" or "grassroots-cell"))
+            throw new FormatException($"a scene has no kind “{scene.Kind}”");
         var tree = new SceneTree(scene, tables.Known ?? PostBook.Shipped);
-        if (subject?.JoinDate is { } joined) tree.AddProbationer(subject, joined);
-        if (subject is { Official: { } official, Post: { } post }) tree.Give(Official(official), post);
-        if (subject is { Official: { } former, Expelled: { } since }) tree.members.Add(new MemberRow(tree.members.First(row => row.Person == Official(former)).Record with { State = MemberStates.Expelled }, since, null, Instant.StartOf(since), "scene"));
-        return new SimulatedScene(new OrganisationDirectory(1, tree.organisations, tree.positions, [], tree.seats, tree.known), tables.Competence, tables.Rules, tables.Calendar,
-            [.. tree.members], [.. tree.members.Select(row => row.Person).Where(person => person != Subject)])
+        if (subject?.JoinDate is { } joined)
+            tree.AddProbationer(subject, joined);
+        if (subject is { Official: { } official, Post: { } post })
+            tree.Give(Official(official), post);
+        if (subject is { Official: { } former, Expelled: { } since })
+            tree.members.Add(
+                new MemberRow(
+                    tree.members.First(row => row.Person == Official(former)).Record with
+                    {
+                        State = MemberStates.Expelled,
+                    },
+                    since,
+                    null,
+                    Instant.StartOf(since),
+                    "scene"
+                )
+            );
+        return new SimulatedScene(
+            new OrganisationDirectory(1, tree.organisations, tree.positions, [], tree.seats, tree.known),
+            tables.Competence,
+            tables.Rules,
+            tables.Calendar,
+            [.. tree.members],
+            [.. tree.members.Select(row => row.Person).Where(person => person != Subject)]
+        )
         {
             // whose year it is opens by itself, and nobody else's
             Daily = subject?.Official is { } about ? [Official(about)] : null,
-            Records = scene.TermUntil is { } until ? [(Cell, new RegisterRecord(0, RecordKinds.Congress, Founded, null, JsonSerializer.SerializeToElement(new { termUntil = until })))] : [],
+            Records = scene.TermUntil is { } until
+                ?
+                [
+                    (
+                        Cell,
+                        new RegisterRecord(
+                            0,
+                            RecordKinds.Congress,
+                            Founded,
+                            null,
+                            JsonSerializer.SerializeToElement(new { termUntil = until })
+                        )
+                    ),
+                ]
+                : [],
         };
     }
 
@@ -72,67 +131,172 @@ public sealed class SceneTree
     private void AddOrganisations()
     {
         Add(Province, null, "Đảng bộ tỉnh Mẫu", "Mẫu Province", OrganisationTypes.Province);
-        Add(Commune, Province, "Đảng bộ xã Mẫu 01", "Mẫu 01 Commune", OrganisationTypes.DirectSuperior, OrganisationTypes.GrassrootsCommittee);
-        Add(OtherCommune, Province, "Đảng bộ xã Mẫu 02", "Mẫu 02 Commune", OrganisationTypes.DirectSuperior, OrganisationTypes.GrassrootsCommittee);
-        Add(OtherGrassroots, OtherCommune, "Đảng bộ cơ sở Mẫu 02", "Mẫu 02 Grassroots Committee", OrganisationTypes.GrassrootsCommittee, OrganisationTypes.SubGrassrootsCommittee);
+        Add(
+            Commune,
+            Province,
+            "Đảng bộ xã Mẫu 01",
+            "Mẫu 01 Commune",
+            OrganisationTypes.DirectSuperior,
+            OrganisationTypes.GrassrootsCommittee
+        );
+        Add(
+            OtherCommune,
+            Province,
+            "Đảng bộ xã Mẫu 02",
+            "Mẫu 02 Commune",
+            OrganisationTypes.DirectSuperior,
+            OrganisationTypes.GrassrootsCommittee
+        );
+        Add(
+            OtherGrassroots,
+            OtherCommune,
+            "Đảng bộ cơ sở Mẫu 02",
+            "Mẫu 02 Grassroots Committee",
+            OrganisationTypes.GrassrootsCommittee,
+            OrganisationTypes.SubGrassrootsCommittee
+        );
         Add(OtherCommuneCell, OtherGrassroots, "Chi bộ Mẫu 02-1", "Cell 1 of Mẫu 02", OrganisationTypes.Cell);
-        Add(Offices, Commune, "Chi bộ Văn phòng", "Office Cell", OrganisationTypes.GrassrootsCell, OrganisationTypes.Cell);
+        Add(
+            Offices,
+            Commune,
+            "Chi bộ Văn phòng",
+            "Office Cell",
+            OrganisationTypes.GrassrootsCell,
+            OrganisationTypes.Cell
+        );
         if (IsGrassrootsCell)
         {
             Add(Cell, Commune, "Chi bộ Mẫu 01", "Cell 1", OrganisationTypes.GrassrootsCell, OrganisationTypes.Cell);
-            Add(OtherCell, Commune, "Chi bộ Mẫu 01-2", "Cell 2", OrganisationTypes.GrassrootsCell, OrganisationTypes.Cell);
+            Add(
+                OtherCell,
+                Commune,
+                "Chi bộ Mẫu 01-2",
+                "Cell 2",
+                OrganisationTypes.GrassrootsCell,
+                OrganisationTypes.Cell
+            );
             return;
         }
-        Add(Grassroots, Commune, "Đảng bộ cơ sở Mẫu 01", "Grassroots Committee", OrganisationTypes.GrassrootsCommittee, OrganisationTypes.SubGrassrootsCommittee,
-            scene.Delegated ? OrganisationFlags.DelegatedToAdmit : null);
-        if (scene.Sectional) Add(Sectional, Grassroots, "Đảng bộ bộ phận Mẫu 01", "Sectional Committee", OrganisationTypes.SectionalCommittee);
+        Add(
+            Grassroots,
+            Commune,
+            "Đảng bộ cơ sở Mẫu 01",
+            "Grassroots Committee",
+            OrganisationTypes.GrassrootsCommittee,
+            OrganisationTypes.SubGrassrootsCommittee,
+            scene.Delegated ? OrganisationFlags.DelegatedToAdmit : null
+        );
+        if (scene.Sectional)
+            Add(
+                Sectional,
+                Grassroots,
+                "Đảng bộ bộ phận Mẫu 01",
+                "Sectional Committee",
+                OrganisationTypes.SectionalCommittee
+            );
         Add(Cell, scene.Sectional ? Sectional : Grassroots, "Chi bộ Mẫu 01", "Cell 1", OrganisationTypes.Cell);
         Add(OtherCell, Grassroots, "Chi bộ Mẫu 01-2", "Cell 2", OrganisationTypes.Cell);
     }
 
-    private void Add(OrganisationId id, OrganisationId? parent, string name, string english, string before, string? after = null, string? flag = null) =>
-        organisations.Add(new Organisation(id, id.ToString(), name, english, Dated.Since(parent, Founded),
-            after is null ? Dated.Since(before, Founded) : [new(before, Founded, LastOldDay), new(after, LastOldDay.AddDays(1))],
-            flag is null ? [] : [new(flag, Founded, LastOldDay)], "rural", Founded) { Kind = id == Cell ? scene.FormedAt : null });
+    private void Add(
+        OrganisationId id,
+        OrganisationId? parent,
+        string name,
+        string english,
+        string before,
+        string? after = null,
+        string? flag = null
+    ) =>
+        organisations.Add(
+            new Organisation(
+                id,
+                id.ToString(),
+                name,
+                english,
+                Dated.Since(parent, Founded),
+                after is null
+                    ? Dated.Since(before, Founded)
+                    : [new(before, Founded, LastOldDay), new(after, LastOldDay.AddDays(1))],
+                flag is null ? [] : [new(flag, Founded, LastOldDay)],
+                "rural",
+                Founded
+            )
+            {
+                Kind = id == Cell ? scene.FormedAt : null,
+            }
+        );
 
     private void AddCell()
     {
-        for (var number = 1; number <= scene.Officials; number++) AddOfficial(Official(number), Cell, elsewhere: number > scene.Officials - scene.Elsewhere);
+        for (var number = 1; number <= scene.Officials; number++)
+            AddOfficial(Official(number), Cell, elsewhere: number > scene.Officials - scene.Elsewhere);
         for (var number = 1; number <= scene.Probationers; number++)
         {
             // Long-standing probationers of the scene wait for their own cases, far from the days of the story.
             var person = new PersonId(800 + number);
-            members.Add(new MemberRow(Person(person, Cell) with { State = MemberStates.Probationary, JoinDate = new(2040, 1, 2), ProbationEnd = new(2041, 1, 2) }, Founded, null, Instant.StartOf(Founded), "scene"));
+            members.Add(
+                new MemberRow(
+                    Person(person, Cell) with
+                    {
+                        State = MemberStates.Probationary,
+                        JoinDate = new(2040, 1, 2),
+                        ProbationEnd = new(2041, 1, 2),
+                    },
+                    Founded,
+                    null,
+                    Instant.StartOf(Founded),
+                    "scene"
+                )
+            );
         }
         Hold(Official(1), Cell, Roles.CellSecretary);
-        if (scene.Officials >= 2) Hold(Official(2), Cell, Roles.CellDeputy);
-        if (scene.Officials >= 3) Hold(Official(3), Cell, Roles.Teller);
-        if (scene.CellCommittee > 0) Seat(Cell, Bodies.CellCommittee, Enumerable.Range(1, scene.CellCommittee).Select(Official));
-        if (!IsGrassrootsCell) return;
-        foreach (var role in (string[])[Roles.CommitteeSecretary, Roles.OrganisationOfficer, Roles.Clerk]) Hold(Official(1), Cell, role);
+        if (scene.Officials >= 2)
+            Hold(Official(2), Cell, Roles.CellDeputy);
+        if (scene.Officials >= 3)
+            Hold(Official(3), Cell, Roles.Teller);
+        if (scene.CellCommittee > 0)
+            Seat(Cell, Bodies.CellCommittee, Enumerable.Range(1, scene.CellCommittee).Select(Official));
+        if (!IsGrassrootsCell)
+            return;
+        foreach (var role in (string[])[Roles.CommitteeSecretary, Roles.OrganisationOfficer, Roles.Clerk])
+            Hold(Official(1), Cell, role);
     }
 
     private void AddOthers()
     {
         foreach (var (cell, first) in new[] { (OtherCell, 1000), (OtherCommuneCell, 1100) })
         {
-            for (var number = 1; number <= 8; number++) AddOfficial(new PersonId(first + number), cell);
+            for (var number = 1; number <= 8; number++)
+                AddOfficial(new PersonId(first + number), cell);
             Hold(new PersonId(first + 1), cell, Roles.CellSecretary);
             Hold(new PersonId(first + 2), cell, Roles.CellDeputy);
             Hold(new PersonId(first + 3), cell, Roles.Teller);
             if (IsGrassrootsCell && cell == OtherCell)
-                foreach (var role in (string[])[Roles.CommitteeSecretary, Roles.OrganisationOfficer, Roles.Clerk]) Hold(new PersonId(first + 1), cell, role);
+                foreach (var role in (string[])[Roles.CommitteeSecretary, Roles.OrganisationOfficer, Roles.Clerk])
+                    Hold(new PersonId(first + 1), cell, role);
         }
     }
 
     private void AddCommittees()
     {
-        foreach (var organisation in organisations.Where(one => !OrganisationTypes.IsCell(one.Types[0].Value)).ToArray())
+        foreach (
+            var organisation in organisations.Where(one => !OrganisationTypes.IsCell(one.Types[0].Value)).ToArray()
+        )
         {
             var id = organisation.Id;
             var next = 2000 + 100 * id.Value;
             var holders = new List<PersonId>();
-            foreach (var role in id == Province ? [.. CommitteePosts, Roles.ProvincialOrganisationHead, Roles.ProvincialOrganisationOfficer, Roles.Administrator] : CommitteePosts)
+            foreach (
+                var role in id == Province
+                    ?
+                    [
+                        .. CommitteePosts,
+                        Roles.ProvincialOrganisationHead,
+                        Roles.ProvincialOrganisationOfficer,
+                        Roles.Administrator,
+                    ]
+                    : CommitteePosts
+            )
             {
                 var person = new PersonId(++next);
                 AddOfficial(person, Offices);
@@ -149,17 +313,29 @@ public sealed class SceneTree
             }
             Seat(id, Bodies.FullCommittee, holders.Take(id == Grassroots ? scene.Committee : full));
             Seat(id, Bodies.StandingCommittee, holders.Take(standing));
-            if (id == Province) Seat(id, Bodies.PermanentMembers, holders.Take(standing));
+            if (id == Province)
+                Seat(id, Bodies.PermanentMembers, holders.Take(standing));
         }
     }
 
     /// <summary>A commission of nine at every committee from the grass roots up: its head, an officer, and seven others.</summary>
     private void AddInspection()
     {
-        foreach (var id in organisations.Where(one => !OrganisationTypes.IsCell(one.Types[0].Value) && !OrganisationTypes.IsSectional(one.Types[0].Value)).Select(one => one.Id).ToArray())
+        foreach (
+            var id in organisations
+                .Where(one =>
+                    !OrganisationTypes.IsCell(one.Types[0].Value) && !OrganisationTypes.IsSectional(one.Types[0].Value)
+                )
+                .Select(one => one.Id)
+                .ToArray()
+        )
         {
-            PersonId[] commission = [.. Enumerable.Range(2081 + 100 * id.Value, 9).Select(number => new PersonId(number))];
-            foreach (var person in commission) AddOfficial(person, Offices);
+            PersonId[] commission =
+            [
+                .. Enumerable.Range(2081 + 100 * id.Value, 9).Select(number => new PersonId(number)),
+            ];
+            foreach (var person in commission)
+                AddOfficial(person, Offices);
             Hold(commission[0], id, Roles.InspectionHead);
             Hold(commission[1], id, Roles.InspectionOfficer);
             Seat(id, Bodies.InspectionCommission, commission);
@@ -171,12 +347,12 @@ public sealed class SceneTree
     {
         var own = known.Roles.Kinds.Where(kind => !kind.Retired && !Roles.Shipped.IsKnown(kind.Id)).ToArray();
         foreach (var organisation in own.Length == 0 ? [] : organisations.ToArray())
-            foreach (var (index, kind) in own.Index().Where(one => one.Item.At.Contains(organisation.Types[0].Value)))
-            {
-                var person = new PersonId(100_000 + 1000 * organisation.Id.Value + index);
-                AddOfficial(person, Offices);
-                Hold(person, organisation.Id, kind.Id);
-            }
+        foreach (var (index, kind) in own.Index().Where(one => one.Item.At.Contains(organisation.Types[0].Value)))
+        {
+            var person = new PersonId(100_000 + 1000 * organisation.Id.Value + index);
+            AddOfficial(person, Offices);
+            Hold(person, organisation.Id, kind.Id);
+        }
     }
 
     /// <summary>A post, or a seat in a body: "organisation-head@commune", "full-committee@commune".</summary>
@@ -184,11 +360,17 @@ public sealed class SceneTree
     {
         var at = post.Split('@') switch
         {
-            [_, "commune"] => Commune, [_, "cell"] => Cell, [_, "province"] => Province,
-            _ => throw new FormatException($"somebody of the story holds a post @cell, @commune or @province, not “{post}”"),
+            [_, "commune"] => Commune,
+            [_, "cell"] => Cell,
+            [_, "province"] => Province,
+            _ => throw new FormatException(
+                $"somebody of the story holds a post @cell, @commune or @province, not “{post}”"
+            ),
         };
-        if (known.Bodies.IsKnown(post.Split('@')[0])) Seat(at, post.Split('@')[0], [person]);
-        else Hold(person, at, post.Split('@')[0]);
+        if (known.Bodies.IsKnown(post.Split('@')[0]))
+            Seat(at, post.Split('@')[0], [person]);
+        else
+            Hold(person, at, post.Split('@')[0]);
     }
 
     private void AddProbationer(ScenarioSubject subject, DateOnly joined)
@@ -196,8 +378,12 @@ public sealed class SceneTree
         var decided = subject.DecisionDate ?? joined.AddMonths(-1);
         var record = Person(Subject, Cell, subject.Name ?? "Đảng viên dự bị 001") with
         {
-            State = MemberStates.Probationary, BirthDate = subject.BirthDate ?? joined.AddYears(-30), JoinDate = joined, DecisionDate = decided,
-            ProbationEnd = subject.ProbationEnd ?? DeadlineArithmetic.AddMonths(joined, 12), Helper = Helper(scene),
+            State = MemberStates.Probationary,
+            BirthDate = subject.BirthDate ?? joined.AddYears(-30),
+            JoinDate = joined,
+            DecisionDate = decided,
+            ProbationEnd = subject.ProbationEnd ?? DeadlineArithmetic.AddMonths(joined, 12),
+            Helper = Helper(scene),
         };
         members.Add(new MemberRow(record, joined, null, Instant.StartOf(joined), "scene"));
     }
@@ -210,10 +396,30 @@ public sealed class SceneTree
 
     /// <summary>An official member with the right to vote, counted in a cell from a day.</summary>
     public static MemberRow OfficialRow(PersonId person, OrganisationId cell, DateOnly from, Instant recorded) =>
-        new(Person(person, cell) with { State = MemberStates.Official, JoinDate = Founded, OfficialDate = Voting, VotingFrom = Voting }, from, null, recorded, "scene");
+        new(
+            Person(person, cell) with
+            {
+                State = MemberStates.Official,
+                JoinDate = Founded,
+                OfficialDate = Voting,
+                VotingFrom = Voting,
+            },
+            from,
+            null,
+            recorded,
+            "scene"
+        );
 
     private static MemberRecord Person(PersonId person, OrganisationId cell, string? name = null) =>
-        new(person, name ?? string.Create(CultureInfo.InvariantCulture, $"Đảng viên {person.Value:0000}"), new DateOnly(1980, 1, 1), "male", "kinh", MemberStates.Official, cell);
+        new(
+            person,
+            name ?? string.Create(CultureInfo.InvariantCulture, $"Đảng viên {person.Value:0000}"),
+            new DateOnly(1980, 1, 1),
+            "male",
+            "kinh",
+            MemberStates.Official,
+            cell
+        );
 
     private void Hold(PersonId person, OrganisationId organisation, string role) =>
         positions.Add(new Position(positions.Count + 1, person, NameOf(person), organisation, role, Founded));

@@ -25,7 +25,8 @@ public sealed class SimulatedCase
     public WorkItem? WorkItemOf(string step) => State.WorkItems.Values.LastOrDefault(item => item.Step == step);
 
     /// <summary>The open deadline of a step or span; null when there is none.</summary>
-    public Deadline? DeadlineOf(string id) => State.Deadlines.Values.LastOrDefault(deadline => deadline.Of == id && deadline.Reminder is null);
+    public Deadline? DeadlineOf(string id) =>
+        State.Deadlines.Values.LastOrDefault(deadline => deadline.Of == id && deadline.Reminder is null);
 
     internal void Append(CaseEntry entry, CaseState state)
     {
@@ -41,15 +42,19 @@ public sealed class SimulatedCase
     {
         var written = CaseJson.Write(State);
         var read = entries.Select(entry => entry with { Events = CaseJson.ReadEvents(CaseJson.Write(entry.Events)) });
-        if (Difference(CaseJson.Write(CaseEntry.Fold(read)), written) is { } folded) return $"The fold of {State.Number} differs from its state {folded}";
-        return Difference(CaseJson.Write(CaseJson.ReadState(written)), written) is { } reread ? $"The state of {State.Number} is not read as it was written {reread}" : null;
+        if (Difference(CaseJson.Write(CaseEntry.Fold(read)), written) is { } folded)
+            return $"The fold of {State.Number} differs from its state {folded}";
+        return Difference(CaseJson.Write(CaseJson.ReadState(written)), written) is { } reread
+            ? $"The state of {State.Number} is not read as it was written {reread}"
+            : null;
     }
 
     internal CaseState Before(int entry) => CaseEntry.Fold(entries.Where(one => one.Number < entry));
 
     private static string? Difference(string found, string expected)
     {
-        if (found == expected) return null;
+        if (found == expected)
+            return null;
         var at = found.Zip(expected).TakeWhile(pair => pair.First == pair.Second).Count();
         string Around(string text) => text[Math.Max(0, at - 80)..Math.Min(text.Length, at + 80)];
         return $"at {at}: …{Around(found)}… instead of …{Around(expected)}…";

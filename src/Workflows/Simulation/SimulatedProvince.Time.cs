@@ -18,8 +18,10 @@ public sealed partial class SimulatedProvince
     /// <summary>Moves the clock forward and does everything that falls due on the way, in order: deadlines, reminders, waits, daily openings. Refuses to go back.</summary>
     public SimulatedRun AdvanceTo(Instant to)
     {
-        if (to < Now) throw new ArgumentException($"The clock is at {Now} and does not go back to {to}.", nameof(to));
-        if (to.Day > start.Day.AddYears(MostYears)) throw new InvalidOperationException($"A story does not go on for more than {MostYears} years.");
+        if (to < Now)
+            throw new ArgumentException($"The clock is at {Now} and does not go back to {to}.", nameof(to));
+        if (to.Day > start.Day.AddYears(MostYears))
+            throw new InvalidOperationException($"A story does not go on for more than {MostYears} years.");
         var sent = mails.Count;
         var opened = cases.Count;
         var ran = 0;
@@ -30,17 +32,20 @@ public sealed partial class SimulatedProvince
             var opening = Instant.StartOf(lastOpening.AddDays(1)) + OpeningHour;
             if (due is { } next && next.At <= to && next.At <= opening)
             {
-                if (next.At > Now) Now = next.At;
+                if (next.At > Now)
+                    Now = next.At;
                 Pass(next.Case, next.Deadline);
                 ran++;
             }
             else if (opening <= to)
             {
-                if (opening > Now) Now = opening;
+                if (opening > Now)
+                    Now = opening;
                 lastOpening = lastOpening.AddDays(1);
                 OpenDaily();
             }
-            else break;
+            else
+                break;
         }
         Now = to;
         return new SimulatedRun(ran, [.. cases.Skip(opened)], [.. mails.Skip(sent)]);
@@ -57,15 +62,26 @@ public sealed partial class SimulatedProvince
         var ran = 0;
         var items = Items();
         if (what == "deadline")
-            return cases.SelectMany(one => one.State.Deadlines.Values).Where(deadline => deadline is { Reminder: null, RestingWith: null } && deadline.Due > Today).Select(deadline => (DateOnly?)deadline.Due).Min() is { } due && due <= atMost ? AdvanceTo(due) : null;
+            return
+                cases
+                    .SelectMany(one => one.State.Deadlines.Values)
+                    .Where(deadline => deadline is { Reminder: null, RestingWith: null } && deadline.Due > Today)
+                    .Select(deadline => (DateOnly?)deadline.Due)
+                    .Min()
+                    is { } due
+                && due <= atMost
+                ? AdvanceTo(due)
+                : null;
         for (var day = Today.AddDays(1); day <= atMost; day = day.AddDays(1))
         {
             ran += AdvanceTo(day).Deadlines;
-            if (what == "mail" ? mails.Count > sent : Items().Except(items).Any() || cases.Count > opened) return new SimulatedRun(ran, [.. cases.Skip(opened)], [.. mails.Skip(sent)]);
+            if (what == "mail" ? mails.Count > sent : Items().Except(items).Any() || cases.Count > opened)
+                return new SimulatedRun(ran, [.. cases.Skip(opened)], [.. mails.Skip(sent)]);
         }
         return null;
 
-        HashSet<(CaseId, int)> Items() => [.. cases.SelectMany(one => one.State.WorkItems.Keys.Select(item => (one.Id, item)))];
+        HashSet<(CaseId, int)> Items() =>
+            [.. cases.SelectMany(one => one.State.WorkItems.Keys.Select(item => (one.Id, item)))];
     }
 
     /// <summary>To 08:00 of a day.</summary>
@@ -75,9 +91,14 @@ public sealed partial class SimulatedProvince
     {
         (Instant At, SimulatedCase Case, Deadline Deadline)? first = null;
         foreach (var @case in cases)
-            foreach (var deadline in @case.State.Deadlines.Values)
-                if (deadline.Next is { } at && deadline.RestingWith is null && (@case.State.Status != CaseStatus.Suspended || deadline.ComesInRest) && (first is null || at < first.Value.At))
-                    first = (at, @case, deadline);
+        foreach (var deadline in @case.State.Deadlines.Values)
+            if (
+                deadline.Next is { } at
+                && deadline.RestingWith is null
+                && (@case.State.Status != CaseStatus.Suspended || deadline.ComesInRest)
+                && (first is null || at < first.Value.At)
+            )
+                first = (at, @case, deadline);
         return first;
     }
 
@@ -86,37 +107,64 @@ public sealed partial class SimulatedProvince
         Handle(@case, new TimePassed(deadline.Id) { By = Actor.Clock });
         // A deadline that came up and wants the same instant again would hold the clock for ever.
         if (@case.State.Deadlines.GetValueOrDefault(deadline.Id) is { Next: { } again } && again == deadline.Next)
-            throw new InvalidOperationException($"The deadline of {deadline.Of} in {@case.State.Number} does not move on from {again}.");
+            throw new InvalidOperationException(
+                $"The deadline of {deadline.Of} in {@case.State.Number} does not move on from {again}."
+            );
     }
 
     private void OpenDaily()
     {
-        foreach (var definition in definitions.Values.Where(one => !one.Start.Openings.IsEmpty && (Recurring is not { Procedure: var told } || one.Id == told)))
+        foreach (
+            var definition in definitions.Values.Where(one =>
+                !one.Start.Openings.IsEmpty && (Recurring is not { Procedure: var told } || one.Id == told)
+            )
+        )
         {
-            foreach (var one in Organisations.All.Where(one => Recurring is not { Place: var place } || one.Id == place).ToArray()) OpenPeriods(definition, new Subject(Subject.OrganisationKind, null, one.Id, one.Name), one.Id);
+            foreach (
+                var one in Organisations
+                    .All.Where(one => Recurring is not { Place: var place } || one.Id == place)
+                    .ToArray()
+            )
+                OpenPeriods(definition, new Subject(Subject.OrganisationKind, null, one.Id, one.Name), one.Id);
             foreach (var person in Register.Persons.Where(person => scene.Daily?.Contains(person) != false).ToArray())
-                if (Register.Member(person, Today, Now) is { } member) OpenPeriods(definition, new Subject(Subject.Member, member.Id, null, member.Name) { Facts = SubjectFacts.Of(member) }, member.Cell);
+                if (Register.Member(person, Today, Now) is { } member)
+                    OpenPeriods(
+                        definition,
+                        new Subject(Subject.Member, member.Id, null, member.Name) { Facts = SubjectFacts.Of(member) },
+                        member.Cell
+                    );
         }
         foreach (var definition in definitions.Values.Where(one => one.Start.Daily is not null))
-            foreach (var person in Register.Persons.Where(person => scene.Daily?.Contains(person) != false).ToArray())
-                if (Register.Member(person, Today, Now) is { } member) OpenDaily(definition, member);
+        foreach (var person in Register.Persons.Where(person => scene.Daily?.Contains(person) != false).ToArray())
+            if (Register.Member(person, Today, Now) is { } member)
+                OpenDaily(definition, member);
     }
 
     /// <summary>What a procedure would suggest today about somebody, or an organisation.</summary>
     public ImmutableArray<Suggestion> SuggestedAbout(string procedure, Subject subject, OrganisationId organisation) =>
-        Ask(null, facts => new OpeningLook(definitions[procedure], facts, subject, organisation, Now).Suggested(start.Day).ToImmutableArray());
+        Ask(null, facts =>
+            new OpeningLook(definitions[procedure], facts, subject, organisation, Now)
+                .Suggested(start.Day)
+                .ToImmutableArray()
+        );
 
     private void OpenPeriods(Definitions.Definition definition, Subject subject, OrganisationId organisation)
     {
-        foreach (var occasion in Ask(null, facts => new OpeningLook(definition, facts, subject, organisation, Now).Due(start.Day, _ => false).ToArray()))
+        foreach (
+            var occasion in Ask(null, facts =>
+                new OpeningLook(definition, facts, subject, organisation, Now).Due(start.Day, _ => false).ToArray()
+            )
+        )
             Open(definition.Id, organisation, subject, Actor.Clock, occasion: occasion);
     }
 
     private void OpenDaily(Definitions.Definition definition, MemberRecord member)
     {
-        if (Ask(null, facts => DailyOpening.DayFor(definition, facts, member, Now)) is not { } day || day > Today) return;
+        if (Ask(null, facts => DailyOpening.DayFor(definition, facts, member, Now)) is not { } day || day > Today)
+            return;
         var key = Ask(null, facts => DailyOpening.Key(definition, facts, member, Now));
-        if (!openedOnce.Add(key)) return;
+        if (!openedOnce.Add(key))
+            return;
         Open(definition.Id, member.Cell, new Subject(Subject.Member, member.Id, null, member.Name), Actor.Clock);
     }
 }

@@ -13,14 +13,23 @@ namespace Procedures.Simulation;
 
 /// <summary>What a simulation begins with: the tree with its posts, the tables of the province, members and who can sign in.</summary>
 public sealed record SimulatedScene(
-    OrganisationDirectory Organisations, CompetenceTable Competence, RuleBook Rules, WorkingCalendar Calendar, ImmutableArray<MemberRow> Members, ImmutableHashSet<PersonId> Accounts)
+    OrganisationDirectory Organisations,
+    CompetenceTable Competence,
+    RuleBook Rules,
+    WorkingCalendar Calendar,
+    ImmutableArray<MemberRow> Members,
+    ImmutableHashSet<PersonId> Accounts
+)
 {
     /// <summary>Null: everybody is here.</summary>
     public KnownPeople? Known { get; init; }
+
     /// <summary>Whose rule values beat the country's.</summary>
     public string? Province { get; init; }
+
     /// <summary>What the register notes of organisations.</summary>
     public ImmutableArray<(OrganisationId Organisation, RegisterRecord Record)> Records { get; init; } = [];
+
     /// <summary>For whom the daily job opens cases; null: for everybody.</summary>
     public ImmutableHashSet<PersonId>? Daily { get; init; }
 }
@@ -46,7 +55,12 @@ public sealed partial class SimulatedProvince
     private readonly HashSet<PersonId> accounts;
 
     /// <param name="cancel">ends a story that takes too long, between two things that fall due</param>
-    public SimulatedProvince(SimulatedScene scene, IEnumerable<Definition> definitions, Instant start, CancellationToken cancel = default)
+    public SimulatedProvince(
+        SimulatedScene scene,
+        IEnumerable<Definition> definitions,
+        Instant start,
+        CancellationToken cancel = default
+    )
     {
         (this.start, this.cancel) = (start, cancel);
         Organisations = scene.Organisations;
@@ -55,8 +69,10 @@ public sealed partial class SimulatedProvince
         Calendar = scene.Calendar;
         this.scene = scene;
         Register = new SimulatedRegister(scene.Known);
-        foreach (var row in scene.Members) Register.Add(row);
-        foreach (var (organisation, record) in scene.Records) Register.Note(null, organisation, record);
+        foreach (var row in scene.Members)
+            Register.Add(row);
+        foreach (var (organisation, record) in scene.Records)
+            Register.Note(null, organisation, record);
         accounts = [.. scene.Accounts];
         this.definitions = definitions.ToDictionary(definition => definition.Id);
         Now = start;
@@ -83,27 +99,88 @@ public sealed partial class SimulatedProvince
 
     /// <summary>Who is competent for a cell on a day in the matter of a procedure.</summary>
     /// <exception cref="NobodyCompetent">No row of the table fits.</exception>
-    public Competence CompetentIn(string procedure, OrganisationId cell, DateOnly on) => Competence.For(definitions[procedure].Matter, cell, on, Organisations);
+    public Competence CompetentIn(string procedure, OrganisationId cell, DateOnly on) =>
+        Competence.For(definitions[procedure].Matter, cell, on, Organisations);
 
     /// <summary>Opens a case. An applicant without a person becomes a new person of the register, a sympathiser until a step says more.</summary>
     /// <returns>The case, null when it was refused; and the decision.</returns>
-    public (SimulatedCase? Case, Decision Decision) Open(string procedure, OrganisationId organisation, Subject subject, Actor by, JsonElement? data = null, Occasion? occasion = null, string? period = null)
+    public (SimulatedCase? Case, Decision Decision) Open(
+        string procedure,
+        OrganisationId organisation,
+        Subject subject,
+        Actor by,
+        JsonElement? data = null,
+        Occasion? occasion = null,
+        string? period = null
+    )
     {
         var definition = definitions[procedure];
         var known = subject.Person;
-        if (subject is { Kind: Subject.Applicant, Person: null }) subject = subject with { Person = Register.NewPerson() };
-        if (subject is { Kind: Subject.OrganisationKind, Organisation: null }) subject = subject with { Organisation = organisation };
-        if (definition.Start is { Single: true, Openings.IsEmpty: true, Every: null } && cases.FirstOrDefault(other => other.State.Procedure == procedure && !other.State.IsClosed && IsSame(other.State.Subject, subject)) is { } open)
+        if (subject is { Kind: Subject.Applicant, Person: null })
+            subject = subject with { Person = Register.NewPerson() };
+        if (subject is { Kind: Subject.OrganisationKind, Organisation: null })
+            subject = subject with { Organisation = organisation };
+        if (
+            definition.Start is { Single: true, Openings.IsEmpty: true, Every: null }
+            && cases.FirstOrDefault(other =>
+                other.State.Procedure == procedure && !other.State.IsClosed && IsSame(other.State.Subject, subject)
+            )
+                is { } open
+        )
             return (null, Decision.Refuse(AlreadyOpen(open)));
-        var command = new OpenCase(new CaseId(new Guid(cases.Count + 1, 0, 0, new byte[8])), organisation, subject, data ?? CaseJson.Empty) { By = by, Occasion = occasion, Period = period };
+        var command = new OpenCase(
+            new CaseId(new Guid(cases.Count + 1, 0, 0, new byte[8])),
+            organisation,
+            subject,
+            data ?? CaseJson.Empty
+        )
+        {
+            By = by,
+            Occasion = occasion,
+            Period = period,
+        };
         var decision = Ask(null, facts => Engine.Decide(null, definition, facts, command, Now));
-        if (decision is not Accepted accepted) return (null, decision);
-        if (accepted.State.Occasion is { } once && cases.FirstOrDefault(other => other.State.Procedure == procedure && other.State.Occasion?.Key == once.Key && IsSame(other.State.Subject, accepted.State.Subject)) is { } before)
-            return (null, Decision.Refuse(once.Period is { Name: var had }
-                ? new Refusal("already-open", $"Kỳ {had.Vi} của {accepted.State.Subject.Name} đã có hồ sơ {before.State.Number}.", $"{accepted.State.Subject.Name} has the case {before.State.Number} for {had.En} already.")
-                : AlreadyOpen(before)));
+        if (decision is not Accepted accepted)
+            return (null, decision);
+        if (
+            accepted.State.Occasion is { } once
+            && cases.FirstOrDefault(other =>
+                other.State.Procedure == procedure
+                && other.State.Occasion?.Key == once.Key
+                && IsSame(other.State.Subject, accepted.State.Subject)
+            )
+                is { } before
+        )
+            return (
+                null,
+                Decision.Refuse(
+                    once.Period is { Name: var had }
+                        ? new Refusal(
+                            "already-open",
+                            $"Kỳ {had.Vi} của {accepted.State.Subject.Name} đã có hồ sơ {before.State.Number}.",
+                            $"{accepted.State.Subject.Name} has the case {before.State.Number} for {had.En} already."
+                        )
+                        : AlreadyOpen(before)
+                )
+            );
         if (known is null && subject is { Kind: Subject.Applicant, Person: { } person })
-            Register.Add(new MemberRow(new MemberRecord(person, subject.Name, subject.Facts.BirthDate, "", "", MemberStates.Sympathiser, organisation), Today, null, Now, "opened"));
+            Register.Add(
+                new MemberRow(
+                    new MemberRecord(
+                        person,
+                        subject.Name,
+                        subject.Facts.BirthDate,
+                        "",
+                        "",
+                        MemberStates.Sympathiser,
+                        organisation
+                    ),
+                    Today,
+                    null,
+                    Now,
+                    "opened"
+                )
+            );
         var opened = new SimulatedCase(definition, accepted.State);
         cases.Add(opened);
         caseNumbers[(definition.Prefix, Today.Year)] = NextCaseNumber(definition.Prefix, Today.Year);
@@ -115,69 +192,108 @@ public sealed partial class SimulatedProvince
     public Decision Handle(SimulatedCase @case, Command command)
     {
         var decision = Ask(@case, facts => Engine.Decide(@case.State, @case.Definition, facts, command, Now));
-        if (decision is not Accepted accepted) return decision;
-        if (Taken(@case, accepted) is { } other) return Decision.Refuse(AlreadyOpen(other));
+        if (decision is not Accepted accepted)
+            return decision;
+        if (Taken(@case, accepted) is { } other)
+            return Decision.Refuse(AlreadyOpen(other));
         Write(@case, command, accepted);
-        foreach (var (joined, alike) in AnswerAlike.After(accepted, @case.Definition, command.By)) Handle(cases.Single(one => one.Id == joined), alike);
+        foreach (var (joined, alike) in AnswerAlike.After(accepted, @case.Definition, command.By))
+            Handle(cases.Single(one => one.Id == joined), alike);
         return decision;
     }
 
     /// <summary>What a work item offers now.</summary>
     public Offer Look(SimulatedCase @case, int workItem, Actor by, JsonElement? typed = null) =>
-        Ask(@case, facts => OfferWork.Look(@case.State, @case.Definition, facts, workItem, by, Now, typed)) is Offered offered ? offered.Offer : throw new InvalidOperationException("An offer was not answered.");
+        Ask(@case, facts => OfferWork.Look(@case.State, @case.Definition, facts, workItem, by, Now, typed))
+            is Offered offered
+            ? offered.Offer
+            : throw new InvalidOperationException("An offer was not answered.");
 
     /// <param name="then">the case as it stood when the paper was made</param>
     public Competence? CompetenceOfPaper(SimulatedCase @case, CaseState then, DateOnly on) =>
-        ((OfferedCompetence)Ask(@case, facts => OfferWork.LookAtCompetence(then, @case.Definition, facts, on, Now))).Row;
+        (
+            (OfferedCompetence)Ask(@case, facts => OfferWork.LookAtCompetence(then, @case.Definition, facts, on, Now))
+        ).Row;
 
     /// <summary>Saves a form unfinished.</summary>
-    public void SaveDraft(SimulatedCase @case, int workItem, JsonElement data) => drafts[(@case.Id, workItem)] = data.Clone();
+    public void SaveDraft(SimulatedCase @case, int workItem, JsonElement data) =>
+        drafts[(@case.Id, workItem)] = data.Clone();
 
     /// <summary>Writes a row of the register outside a case (an import, a transfer).</summary>
-    public void Record(MemberRecord record, DateOnly from, string cause = "import") => Register.Add(new MemberRow(record, from, null, Now, cause));
+    public void Record(MemberRecord record, DateOnly from, string cause = "import") =>
+        Register.Add(new MemberRow(record, from, null, Now, cause));
 
     /// <summary>Changes who can sign in.</summary>
     public void SetAccount(PersonId person, bool has)
     {
-        if (has) accounts.Add(person);
-        else accounts.Remove(person);
+        if (has)
+            accounts.Add(person);
+        else
+            accounts.Remove(person);
     }
 
     /// <summary>Posts, seats or the tree changed: open work finds its people again.</summary>
     public void Reorganise(OrganisationDirectory organisations, string reason)
     {
         Organisations = organisations;
-        foreach (var @case in cases.Where(one => !one.State.IsClosed)) Handle(@case, new RerouteWork(reason) { By = Actor.Clock });
+        foreach (var @case in cases.Where(one => !one.State.IsClosed))
+            Handle(@case, new RerouteWork(reason) { By = Actor.Clock });
     }
 
     /// <summary>Which open deadlines another calendar would move; changes nothing.</summary>
     public ImmutableArray<MovedDeadline> Preview(WorkingCalendar calendar) =>
-    [
-        .. from @case in cases
-           where !@case.State.IsClosed
-           let decision = Ask(@case, facts => Engine.Decide(@case.State, @case.Definition, facts, new RecountDeadlines("") { By = Actor.Clock }, Now), calendar)
-           from changed in (decision as Accepted)?.Events.OfType<DeadlineChanged>() ?? []
-           let before = @case.State.Deadlines[changed.Deadline.Id]
-           where before.Due != changed.Deadline.Due
-           select new MovedDeadline(@case, before.Of, before.Due, changed.Deadline.Due),
-    ];
+        [
+            .. from @case in cases
+            where !@case.State.IsClosed
+            let decision = Ask(
+                @case,
+                facts =>
+                    Engine.Decide(
+                        @case.State,
+                        @case.Definition,
+                        facts,
+                        new RecountDeadlines("") { By = Actor.Clock },
+                        Now
+                    ),
+                calendar
+            )
+            from changed in (decision as Accepted)?.Events.OfType<DeadlineChanged>() ?? []
+            let before = @case.State.Deadlines[changed.Deadline.Id]
+            where before.Due != changed.Deadline.Due
+            select new MovedDeadline(@case, before.Of, before.Due, changed.Deadline.Due),
+        ];
 
     /// <summary>Another calendar: every open deadline is counted again, with a line in its case.</summary>
     public void Recount(WorkingCalendar calendar, string reason)
     {
         Calendar = calendar;
-        foreach (var @case in cases.Where(one => !one.State.IsClosed)) Handle(@case, new RecountDeadlines(reason) { By = Actor.Clock });
+        foreach (var @case in cases.Where(one => !one.State.IsClosed))
+            Handle(@case, new RecountDeadlines(reason) { By = Actor.Clock });
     }
 
     private void Write(SimulatedCase @case, Command command, Accepted accepted)
     {
-        if (accepted.Events.IsEmpty) return;
-        var on = accepted.Events.OfType<WorkItemCompleted>().FirstOrDefault()?.On ?? accepted.Events.OfType<InterruptRaised>().FirstOrDefault()?.On ?? Today;
+        if (accepted.Events.IsEmpty)
+            return;
+        var on = accepted.Events.OfType<WorkItemCompleted>().FirstOrDefault()?.On
+            ?? accepted.Events.OfType<InterruptRaised>().FirstOrDefault()?.On
+            ?? Today;
         var before = @case.State;
-        var entry = new CaseEntry(accepted.State.Version, Now, command.By.Person, command.By.Name, command.By.Role, command.By.Organisation, on, accepted.Events);
+        var entry = new CaseEntry(
+            accepted.State.Version,
+            Now,
+            command.By.Person,
+            command.By.Name,
+            command.By.Role,
+            command.By.Organisation,
+            on,
+            accepted.Events
+        );
         @case.Append(entry, accepted.State);
-        foreach (var @event in accepted.Events) Carry(@case, before, entry, @event);
-        if (ChecksReplay && @case.Replay() is { } wrong) throw new InvalidOperationException($"After {command.GetType().Name}: {wrong}");
+        foreach (var @event in accepted.Events)
+            Carry(@case, before, entry, @event);
+        if (ChecksReplay && @case.Replay() is { } wrong)
+            throw new InvalidOperationException($"After {command.GetType().Name}: {wrong}");
         Follow(@case, accepted.Events.OfType<RegisterChanged>().SelectMany(changed => changed.Effects));
     }
 
@@ -185,11 +301,30 @@ public sealed partial class SimulatedProvince
     private void Follow(SimulatedCase @case, IEnumerable<RegisterEffect> effects)
     {
         var done = effects.ToArray();
-        var moved = done.OfType<MemberEffect>().Where(effect => effect is MovedToCell or MovedIn).Select(effect => effect.Of ?? @case.State.Subject.Person).ToHashSet();
+        var moved = done.OfType<MemberEffect>()
+            .Where(effect => effect is MovedToCell or MovedIn)
+            .Select(effect => effect.Of ?? @case.State.Subject.Person)
+            .ToHashSet();
         var ended = done.OfType<OrganisationDissolved>().Select(effect => effect.Organisation).ToHashSet();
-        if (moved.Count + ended.Count == 0) return;
-        foreach (var other in cases.Where(one => one != @case && !one.State.IsClosed && (moved.Contains(one.State.Subject.Person) || ended.Contains(one.State.Organisation))).ToArray())
-            Handle(other, new RerouteWork("Hồ sơ theo đảng viên về chi bộ mới.") { By = Actor.Clock, Moved = moved.Contains(other.State.Subject.Person) });
+        if (moved.Count + ended.Count == 0)
+            return;
+        foreach (
+            var other in cases
+                .Where(one =>
+                    one != @case
+                    && !one.State.IsClosed
+                    && (moved.Contains(one.State.Subject.Person) || ended.Contains(one.State.Organisation))
+                )
+                .ToArray()
+        )
+            Handle(
+                other,
+                new RerouteWork("Hồ sơ theo đảng viên về chi bộ mới.")
+                {
+                    By = Actor.Clock,
+                    Moved = moved.Contains(other.State.Subject.Person),
+                }
+            );
     }
 
     /// <summary>What an event does outside its case.</summary>
@@ -198,55 +333,123 @@ public sealed partial class SimulatedProvince
         switch (@event)
         {
             case RegisterChanged changed:
-                foreach (var effect in changed.Effects) Carry(@case, effect, string.Create(CultureInfo.InvariantCulture, $"{@case.State.Number}#{entry.Number}"));
+                foreach (var effect in changed.Effects)
+                    Carry(
+                        @case,
+                        effect,
+                        string.Create(CultureInfo.InvariantCulture, $"{@case.State.Number}#{entry.Number}")
+                    );
                 break;
             case PaperIssued issued:
                 paperNumbers.Add((new PaperBook(issued.Paper.Issuer, issued.Series, issued.Year), issued.Paper.Number));
                 break;
             case Reminded reminded:
-                mails.Add(new SimulatedMail(@case, Today, reminded.Of, RungOf(@case, before, reminded), reminded.Due, reminded.To, null) { Event = reminded, State = @case.State });
+                mails.Add(
+                    new SimulatedMail(
+                        @case,
+                        Today,
+                        reminded.Of,
+                        RungOf(@case, before, reminded),
+                        reminded.Due,
+                        reminded.To,
+                        null
+                    )
+                    {
+                        Event = reminded,
+                        State = @case.State,
+                    }
+                );
                 break;
             case NoticeSent notice:
-                mails.Add(new SimulatedMail(@case, Today, notice.Step, null, null, notice.To, notice.Subject) { Event = notice, State = @case.State });
+                mails.Add(
+                    new SimulatedMail(@case, Today, notice.Step, null, null, notice.To, notice.Subject)
+                    {
+                        Event = notice,
+                        State = @case.State,
+                    }
+                );
                 break;
             case MeetingCalled called:
-                mails.Add(new SimulatedMail(@case, Today, called.Step, null, null, called.To, called.Words) { Event = called, State = @case.State });
+                mails.Add(
+                    new SimulatedMail(@case, Today, called.Step, null, null, called.To, called.Words)
+                    {
+                        Event = called,
+                        State = @case.State,
+                    }
+                );
                 break;
             case PapersHandedOver handed:
-                Handle(cases.Single(one => one.Id == handed.To), TakeOverPapers.Of(@case.State, handed, new Actor(entry.Person, entry.PersonName, entry.Role, entry.Organisation)));
+                Handle(
+                    cases.Single(one => one.Id == handed.To),
+                    TakeOverPapers.Of(
+                        @case.State,
+                        handed,
+                        new Actor(entry.Person, entry.PersonName, entry.Role, entry.Organisation)
+                    )
+                );
                 break;
             case OtherOpened other when definitions.ContainsKey(other.Procedure):
                 Open(other.Procedure, other.Organisation, other.Subject, Actor.Clock, other.Data);
                 break;
             case WorkItemCompleted completed:
                 drafts.Remove((@case.Id, completed.WorkItem));
-                foreach (var value in IdentitiesIn(@case, completed)) identities[(@case.State.Procedure, value)] = @case;
+                foreach (var value in IdentitiesIn(@case, completed))
+                    identities[(@case.State.Procedure, value)] = @case;
                 break;
         }
     }
 
     private void Carry(SimulatedCase @case, RegisterEffect effect, string cause)
     {
-        if (effect is MemberEffect member && (member.Of ?? @case.State.Subject.Person) is { } person) Register.Apply(person, member, Now, cause);
-        else if (effect is RecordEffect record) Register.Note(record.Organisation is null ? record.Of : null, record.Organisation, record.Row, record.Replaced);
-        else if (effect is TreeEffect tree) Organisations = Organisations.With(tree.Change(TreeLook.Of(Organisations, Now)));
+        if (effect is MemberEffect member && (member.Of ?? @case.State.Subject.Person) is { } person)
+            Register.Apply(person, member, Now, cause);
+        else if (effect is RecordEffect record)
+            Register.Note(
+                record.Organisation is null ? record.Of : null,
+                record.Organisation,
+                record.Row,
+                record.Replaced
+            );
+        else if (effect is TreeEffect tree)
+            Organisations = Organisations.With(tree.Change(TreeLook.Of(Organisations, Now)));
     }
 
     private int? RungOf(SimulatedCase @case, CaseState before, Reminded reminded)
     {
-        var deadline = before.Deadlines.GetValueOrDefault(reminded.Deadline) ?? @case.State.Deadlines.GetValueOrDefault(reminded.Deadline);
-        if (deadline?.Remind is { } days) return days[reminded.Rung];
-        return deadline?.Ladder is { } ladder && Rules.TryAt(ladder, deadline.Start, out var rule) ? rule.Ladder.Rungs[reminded.Rung].Offset : null;
+        var deadline = before.Deadlines.GetValueOrDefault(reminded.Deadline)
+            ?? @case.State.Deadlines.GetValueOrDefault(reminded.Deadline);
+        if (deadline?.Remind is { } days)
+            return days[reminded.Rung];
+        return deadline?.Ladder is { } ladder && Rules.TryAt(ladder, deadline.Start, out var rule)
+            ? rule.Ladder.Rungs[reminded.Rung].Offset
+            : null;
     }
 
     /// <summary>Another open case in which the same identity number stands.</summary>
-    private SimulatedCase? Taken(SimulatedCase @case, Accepted accepted) => accepted.Events.OfType<WorkItemCompleted>().SelectMany(completed => IdentitiesIn(@case, completed))
-        .Select(value => identities.GetValueOrDefault((@case.State.Procedure, value))).FirstOrDefault(other => other is not null && other != @case && !other.State.IsClosed);
+    private SimulatedCase? Taken(SimulatedCase @case, Accepted accepted) =>
+        accepted
+            .Events.OfType<WorkItemCompleted>()
+            .SelectMany(completed => IdentitiesIn(@case, completed))
+            .Select(value => identities.GetValueOrDefault((@case.State.Procedure, value)))
+            .FirstOrDefault(other => other is not null && other != @case && !other.State.IsClosed);
 
-    private static IEnumerable<string> IdentitiesIn(SimulatedCase @case, WorkItemCompleted completed) => @case.Definition.Step(completed.Step).Fields
-        .Where(field => field.Identity).Select(field => Value.At(completed.Data, field.Id)).Where(value => !value.IsEmpty).Select(value => value.Print());
+    private static IEnumerable<string> IdentitiesIn(SimulatedCase @case, WorkItemCompleted completed) =>
+        @case
+            .Definition.Step(completed.Step)
+            .Fields.Where(field => field.Identity)
+            .Select(field => Value.At(completed.Data, field.Id))
+            .Where(value => !value.IsEmpty)
+            .Select(value => value.Print());
 
-    private static bool IsSame(Subject one, Subject other) => one.Person is { } person ? person == other.Person : one.Organisation is { } organisation && organisation == other.Organisation;
+    private static bool IsSame(Subject one, Subject other) =>
+        one.Person is { } person
+            ? person == other.Person
+            : one.Organisation is { } organisation && organisation == other.Organisation;
 
-    private static Refusal AlreadyOpen(SimulatedCase other) => new("already-open", $"{other.State.Subject.Name} đang có hồ sơ {other.State.Number} chưa kết thúc.", $"{other.State.Subject.Name} has the case {other.State.Number} open.");
+    private static Refusal AlreadyOpen(SimulatedCase other) =>
+        new(
+            "already-open",
+            $"{other.State.Subject.Name} đang có hồ sơ {other.State.Number} chưa kết thúc.",
+            $"{other.State.Subject.Name} has the case {other.State.Number} open."
+        );
 }

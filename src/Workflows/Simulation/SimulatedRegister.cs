@@ -21,59 +21,92 @@ public sealed class SimulatedRegister
     /// <summary>The history of one person in the order in which it was written; empty when nothing is known.</summary>
     public IReadOnlyList<MemberRow> History(PersonId person)
     {
-        if (rows.TryGetValue(person, out var history)) return history;
-        return known is null || known.Persons.Contains(person) || person.Value >= FirstNew ? [] : throw new MissingPeopleException { Person = person };
+        if (rows.TryGetValue(person, out var history))
+            return history;
+        return known is null || known.Persons.Contains(person) || person.Value >= FirstNew
+            ? []
+            : throw new MissingPeopleException { Person = person };
     }
 
     public void Add(MemberRow row)
     {
-        if (!rows.TryGetValue(row.Person, out var history)) rows[row.Person] = history = [];
+        if (!rows.TryGetValue(row.Person, out var history))
+            rows[row.Person] = history = [];
         history.Add(row);
     }
 
     /// <summary>What is true of a person on a day, as far as it is known at a moment; null when nothing is.</summary>
-    public MemberRecord? Member(PersonId person, DateOnly on, Instant known) => MemberHistory.AsOf(History(person), on, known);
+    public MemberRecord? Member(PersonId person, DateOnly on, Instant known) =>
+        MemberHistory.AsOf(History(person), on, known);
 
     /// <summary>The members of a cell on a day, by id, those here for a time too.</summary>
     public ImmutableArray<RollMember> Roll(OrganisationId cell, DateOnly on, Instant known)
     {
-        if (this.known is { } loaded && !loaded.Cells.Contains(cell)) throw new MissingPeopleException { Cell = cell };
+        if (this.known is { } loaded && !loaded.Cells.Contains(cell))
+            throw new MissingPeopleException { Cell = cell };
         return [.. RecordsOf(cell, on, known).Select(record => RollMember.Of(record) with { HasMail = true })];
     }
 
     /// <summary>Everybody whom the cell counts on a day, with all that the register says of him.</summary>
     internal ImmutableArray<MemberRecord> In(OrganisationId cell, DateOnly on, Instant known)
     {
-        if (this.known is { } loaded && !loaded.Cells.Contains(cell)) throw new MissingPeopleException { Cell = cell };
+        if (this.known is { } loaded && !loaded.Cells.Contains(cell))
+            throw new MissingPeopleException { Cell = cell };
         return [.. RecordsOf(cell, on, known).Where(record => !record.TemporaryHere)];
     }
 
     private IEnumerable<MemberRecord> RecordsOf(OrganisationId cell, DateOnly on, Instant known) =>
-        rows.Keys.Select(person => Member(person, on, known)).OfType<MemberRecord>().Where(record => record.IsMember && record.Cell == cell);
+        rows
+            .Keys.Select(person => Member(person, on, known))
+            .OfType<MemberRecord>()
+            .Where(record => record.IsMember && record.Cell == cell);
 
     /// <summary>Far above the numbers of a real register.</summary>
     private const int FirstNew = 2_000_000_000;
 
     /// <summary>A person nobody has written about yet.</summary>
-    public PersonId NewPerson() => new(Math.Max(known is null ? 1 : FirstNew, rows.Count == 0 ? 1 : rows.Keys.Last().Value + 1));
+    public PersonId NewPerson() =>
+        new(Math.Max(known is null ? 1 : FirstNew, rows.Count == 0 ? 1 : rows.Keys.Last().Value + 1));
 
-    private readonly List<(PersonId? Person, OrganisationId? Organisation, long? Replaces, RegisterRecord Record)> records = [];
+    private readonly List<(
+        PersonId? Person,
+        OrganisationId? Organisation,
+        long? Replaces,
+        RegisterRecord Record
+    )> records = [];
 
     /// <summary>What is noted of somebody or of an organisation, the latest last.</summary>
     public ImmutableArray<RegisterRecord> Records(string kind, PersonId? person, OrganisationId? organisation) =>
-    [
-        .. records.Where(one => one.Person == person && one.Organisation == organisation && one.Record.Kind == kind && one.Record.Counts && records.All(other => other.Replaces != one.Record.Id))
-            .Select(one => one.Record).OrderBy(one => one.From).ThenBy(one => one.Id),
-    ];
+        [
+            .. records
+                .Where(one =>
+                    one.Person == person
+                    && one.Organisation == organisation
+                    && one.Record.Kind == kind
+                    && one.Record.Counts
+                    && records.All(other => other.Replaces != one.Record.Id)
+                )
+                .Select(one => one.Record)
+                .OrderBy(one => one.From)
+                .ThenBy(one => one.Id),
+        ];
 
-    internal bool IsTaken(RecordNumberFact number) => records.Any(one => one.Record.Kind == number.Kind && one.Record.Counts && one.Person != number.Except && Definitions.Value.At(one.Record.Data, number.Value).Print() == number.Number);
+    internal bool IsTaken(RecordNumberFact number) =>
+        records.Any(one =>
+            one.Record.Kind == number.Kind
+            && one.Record.Counts
+            && one.Person != number.Except
+            && Definitions.Value.At(one.Record.Data, number.Value).Print() == number.Number
+        );
 
     /// <summary>Notes something of a person or an organisation.</summary>
-    public void Note(PersonId? person, OrganisationId? organisation, RegisterRecord record, long? replaces = null) => records.Add((person, organisation, replaces, record with { Id = records.Count + 1 }));
+    public void Note(PersonId? person, OrganisationId? organisation, RegisterRecord record, long? replaces = null) =>
+        records.Add((person, organisation, replaces, record with { Id = records.Count + 1 }));
 
     internal void Apply(PersonId person, MemberEffect effect, Instant at, string cause)
     {
-        foreach (var row in MemberHistory.Change(History(person), effect, at, cause)) Add(row);
+        foreach (var row in MemberHistory.Change(History(person), effect, at, cause))
+            Add(row);
     }
 }
 
@@ -83,9 +116,14 @@ public sealed record KnownPeople(ImmutableHashSet<OrganisationId> Cells, Immutab
 /// <summary>The story needs somebody who was not loaded: the host loads him, or the cell, and tells it again.</summary>
 public sealed class MissingPeopleException : Exception
 {
-    public MissingPeopleException() : base("a person of the story is not loaded yet") { }
-    public MissingPeopleException(string message) : base(message) { }
-    public MissingPeopleException(string message, Exception innerException) : base(message, innerException) { }
+    public MissingPeopleException()
+        : base("a person of the story is not loaded yet") { }
+
+    public MissingPeopleException(string message)
+        : base(message) { }
+
+    public MissingPeopleException(string message, Exception innerException)
+        : base(message, innerException) { }
 
     public PersonId? Person { get; init; }
     public OrganisationId? Cell { get; init; }

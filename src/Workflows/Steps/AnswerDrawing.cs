@@ -12,13 +12,23 @@ public sealed record ProcedureHead(string Id, string VersionId, int Version, str
     /// <summary>Between a procedure and the step that draws one within it; no id of a procedure has it.</summary>
     public const char Within = '~';
 
-    public ProcedureHead Of(string step) => new($"{Id}{Within}{step}", $"{VersionId}{Within}{step}", Version, $"{Prefix}{Within}", Class);
+    public ProcedureHead Of(string step) =>
+        new($"{Id}{Within}{step}", $"{VersionId}{Within}{step}", Version, $"{Prefix}{Within}", Class);
 }
 
 /// <summary>What is drawn of an answer that a step asks for.</summary>
 /// <param name="Who">who answers: a list of posts and persons as JSON; null: the person asked, or who leads the unit</param>
 /// <param name="Receipts">how somebody is reached who was not there, as options; null: one answer speaks for all</param>
-public sealed record AskedAnswer(Text Name, JsonNode? Who, JsonArray Fields, JsonArray Answers, JsonNode? Together, string? Ladder, Text? Instructions, JsonArray? Receipts);
+public sealed record AskedAnswer(
+    Text Name,
+    JsonNode? Who,
+    JsonArray Fields,
+    JsonArray Answers,
+    JsonNode? Together,
+    string? Ladder,
+    Text? Instructions,
+    JsonArray? Receipts
+);
 
 /// <summary>
 /// The small procedure of an answer, in the format of every other: somebody answers, may correct it until the last day, and it ends as he answered. With receipts who was
@@ -26,15 +36,27 @@ public sealed record AskedAnswer(Text Name, JsonNode? Who, JsonArray Fields, Jso
 /// </summary>
 internal static class AnswerDrawing
 {
-    public const string Answer = "answer", Silent = "silent", Told = "told";
+    public const string Answer = "answer",
+        Silent = "silent",
+        Told = "told";
+
     /// <summary>Given by the case that asks: the last day for an answer, and its number.</summary>
-    public const string Until = "asked.until", Number = "asked.number";
+    public const string Until = "asked.until",
+        Number = "asked.number";
+
     /// <summary>The milestone of an answer, and the terms of receipts.</summary>
-    public const string Answered = "answered", Reached = "reached", Expected = "expected";
-    private const string Absentees = "absentees", Kept = "kept", Which = "which", AnyLeft = "any-left", Correct = "correct";
+    public const string Answered = "answered",
+        Reached = "reached",
+        Expected = "expected";
+    private const string Absentees = "absentees",
+        Kept = "kept",
+        Which = "which",
+        AnyLeft = "any-left",
+        Correct = "correct";
 
     /// <summary>Whoever did not hear it: states of the roll, as a meeting writes them.</summary>
-    private const string Away = """{ "field": "state", "op": "in", "value": ["excused", "absent", "elsewhere", "suspended"] }""";
+    private const string Away =
+        """{ "field": "state", "op": "in", "value": ["excused", "absent", "elsewhere", "suspended"] }""";
 
     private const string Anybody = """
         [ { "person": "subject.person", "own": true, "orElse": { "role": "cell-secretary", "of": "cell" }, "when": { "field": "subject.person", "op": "is-not-empty" } },
@@ -49,31 +71,62 @@ internal static class AnswerDrawing
               { "id": "exempt", "vi": "Được miễn sinh hoạt", "en": "Exempt" }, { "id": "elsewhere", "vi": "Ở nơi khác", "en": "Elsewhere" }, { "id": "suspended", "vi": "Đình chỉ sinh hoạt", "en": "Suspended" } ], "example": { "value": "excused" } } ] }
         """;
 
-    public static Definition Read(AskedAnswer asked, ProcedureHead head) => WorkflowDocument.Parse(Json(asked, head).ToJsonString()).ToDefinition();
+    public static Definition Read(AskedAnswer asked, ProcedureHead head) =>
+        WorkflowDocument.Parse(Json(asked, head).ToJsonString()).ToDefinition();
 
-    private static JsonObject Json(AskedAnswer asked, ProcedureHead head) => new()
-    {
-        ["id"] = head.VersionId, ["definitionId"] = head.Id, ["name"] = asked.Name.Vi, ["version"] = head.Version,
-        ["customProperties"] = new JsonObject { ["procedure"] = Procedure(asked, head) },
-        ["root"] = new JsonObject { ["id"] = "root", ["type"] = "Elsa.Flowchart", ["activities"] = Activities(asked), ["connections"] = Lines(asked) },
-    };
+    private static JsonObject Json(AskedAnswer asked, ProcedureHead head) =>
+        new()
+        {
+            ["id"] = head.VersionId,
+            ["definitionId"] = head.Id,
+            ["name"] = asked.Name.Vi,
+            ["version"] = head.Version,
+            ["customProperties"] = new JsonObject { ["procedure"] = Procedure(asked, head) },
+            ["root"] = new JsonObject
+            {
+                ["id"] = "root",
+                ["type"] = "Elsa.Flowchart",
+                ["activities"] = Activities(asked),
+                ["connections"] = Lines(asked),
+            },
+        };
 
     private static JsonObject Procedure(AskedAnswer asked, ProcedureHead head)
     {
-        var procedure = new JsonObject { ["en"] = new JsonObject { ["name"] = asked.Name.En }, ["prefix"] = head.Prefix, ["subject"] = "organisation", ["start"] = new JsonObject { ["single"] = false } };
-        if (head.Class is { } secrecy) procedure["class"] = secrecy;
+        var procedure = new JsonObject
+        {
+            ["en"] = new JsonObject { ["name"] = asked.Name.En },
+            ["prefix"] = head.Prefix,
+            ["subject"] = "organisation",
+            ["start"] = new JsonObject { ["single"] = false },
+        };
+        if (head.Class is { } secrecy)
+            procedure["class"] = secrecy;
         if (asked.Receipts is not null)
-            procedure["terms"] = Parse($$"""
+            procedure["terms"] = Parse(
+                $$"""
                 { "{{Expected}}": { "sum": ["organisation.members", { "minus": { "count": "{{Answer}}.roll", "that": { "field": "state", "op": "is", "value": "exempt" } } }] },
                   "left": { "first": [ { "when": { "field": "visits.{{Absentees}}", "op": "at-least", "value": 1 }, "is": { "count": "{{Absentees}}.members", "that": { "field": "how", "op": "is-empty" } } }, { "is": { "count": "{{Answer}}.roll", "that": {{Away}} } } ] },
                   "{{Reached}}": { "first": [ { "when": { "field": "visits.{{Answer}}", "op": "at-least", "value": 1 }, "is": { "sum": ["terms.{{Expected}}", { "minus": "terms.left" }] } }, { "is": { "value": 0 } } ] } }
-                """);
+                """
+            );
         else
-            procedure["interrupts"] = new JsonArray(new JsonObject
-            {
-                ["id"] = Correct, ["command"] = "event", ["vi"] = "Sửa ý kiến", ["en"] = "Correct the answer", ["consequence"] = Parse("""{ "vi": "Ý kiến cũ vẫn được giữ trong lịch sử.", "en": "The first answer stays in the history." }"""),
-                ["who"] = Who(asked), ["after"] = Answer, ["before"] = null, ["goTo"] = Answer,
-            });
+            procedure["interrupts"] = new JsonArray(
+                new JsonObject
+                {
+                    ["id"] = Correct,
+                    ["command"] = "event",
+                    ["vi"] = "Sửa ý kiến",
+                    ["en"] = "Correct the answer",
+                    ["consequence"] = Parse(
+                        """{ "vi": "Ý kiến cũ vẫn được giữ trong lịch sử.", "en": "The first answer stays in the history." }"""
+                    ),
+                    ["who"] = Who(asked),
+                    ["after"] = Answer,
+                    ["before"] = null,
+                    ["goTo"] = Answer,
+                }
+            );
         return procedure;
     }
 
@@ -84,16 +137,70 @@ internal static class AnswerDrawing
         var activities = new JsonArray(Node("start", "Elsa.Start", new("Bắt đầu", "Start"), 0), AnswerStep(asked));
         if (asked.Receipts is not null)
         {
-            activities.Add((JsonNode)Node(AnyLeft, "Elsa.FlowDecision", new("Còn người chưa được nghe?", "Is anybody left?"), 2, ("condition", Parse($$"""{ "typeName": "Boolean", "expression": { "type": "Condition", "value": { "field": "terms.left", "op": "at-least", "value": 1 } } }"""))));
+            activities.Add(
+                (JsonNode)Node(
+                    AnyLeft,
+                    "Elsa.FlowDecision",
+                    new("Còn người chưa được nghe?", "Is anybody left?"),
+                    2,
+                    (
+                        "condition",
+                        Parse(
+                            $$"""{ "typeName": "Boolean", "expression": { "type": "Condition", "value": { "field": "terms.left", "op": "at-least", "value": 1 } } }"""
+                        )
+                    )
+                )
+            );
             activities.Add((JsonNode)AbsenteesStep(asked));
-            activities.Add((JsonNode)Node(Reached, "Elsa.Finish", new("Đã đến từng đảng viên", "Everybody is reached"), 4, ("result", Reached)));
+            activities.Add(
+                (JsonNode)Node(
+                    Reached,
+                    "Elsa.Finish",
+                    new("Đã đến từng đảng viên", "Everybody is reached"),
+                    4,
+                    ("result", Reached)
+                )
+            );
             return activities;
         }
-        activities.Add((JsonNode)Node(Kept, "Procedures.Wait", new("Chờ tổng hợp", "Until it is summed up"), 2, ("until", Parse($$"""{ "addDays": ["campaign.{{Answered}}", { "value": 1 }] }"""))));
-        activities.Add((JsonNode)Node(Which, "Elsa.FlowSwitch", new("Trả lời thế nào?", "Which answer?"), 3,
-            ("cases", new JsonArray([.. Ids(asked).Select(id => Parse($$"""{ "label": "{{id}}", "condition": { "type": "Condition", "value": { "field": "{{Answer}}.outcome", "op": "is", "value": "{{id}}" } } }"""))]))));
+        activities.Add(
+            (JsonNode)Node(
+                Kept,
+                "Procedures.Wait",
+                new("Chờ tổng hợp", "Until it is summed up"),
+                2,
+                ("until", Parse($$"""{ "addDays": ["campaign.{{Answered}}", { "value": 1 }] }"""))
+            )
+        );
+        activities.Add(
+            (JsonNode)Node(
+                Which,
+                "Elsa.FlowSwitch",
+                new("Trả lời thế nào?", "Which answer?"),
+                3,
+                (
+                    "cases",
+                    new JsonArray([
+                        .. Ids(asked)
+                            .Select(id =>
+                                Parse(
+                                    $$"""{ "label": "{{id}}", "condition": { "type": "Condition", "value": { "field": "{{Answer}}.outcome", "op": "is", "value": "{{id}}" } } }"""
+                                )
+                            ),
+                    ])
+                )
+            )
+        );
         foreach (var answer in asked.Answers.OfType<JsonObject>())
-            activities.Add((JsonNode)Node($"is-{Id(answer)}", "Elsa.Finish", new(Text(answer, "vi") ?? Id(answer), Text(answer, "en")), 4, ("result", Id(answer))));
+            activities.Add(
+                (JsonNode)Node(
+                    $"is-{Id(answer)}",
+                    "Elsa.Finish",
+                    new(Text(answer, "vi") ?? Id(answer), Text(answer, "en")),
+                    4,
+                    ("result", Id(answer))
+                )
+            );
         activities.Add((JsonNode)Node(Silent, "Elsa.Finish", new("Im lặng", "Silent"), 4, ("result", Silent)));
         return activities;
     }
@@ -103,56 +210,179 @@ internal static class AnswerDrawing
         var fields = (JsonArray)asked.Fields.DeepClone();
         if (asked.Receipts is not null)
         {
-            fields.Add(Parse("""{ "id": "toldOn", "type": "date", "vi": "Ngày phổ biến", "en": "Told on", "required": true, "prefill": "today" }"""));
+            fields.Add(
+                Parse(
+                    """{ "id": "toldOn", "type": "date", "vi": "Ngày phổ biến", "en": "Told on", "required": true, "prefill": "today" }"""
+                )
+            );
             fields.Add(Parse(Roll));
         }
-        var step = Node(Answer, "Procedures.Task", asked.Name, 1, ("who", Who(asked)), ("fields", fields), ("outcomes", asked.Receipts is null ? asked.Answers.DeepClone() : Parse($$"""[{ "id": "{{Told}}", "vi": "Đã phổ biến", "en": "Told" }]""")),
-            ("deadline", new JsonObject { ["due"] = $"campaign.{Answered}", ["statutory"] = false, ["ladder"] = asked.Ladder }));
-        if (asked.Receipts is not null) step["eventDate"] = "toldOn";
-        if (asked.Together is not null) step["together"] = asked.Together.DeepClone();
+        var step = Node(
+            Answer,
+            "Procedures.Task",
+            asked.Name,
+            1,
+            ("who", Who(asked)),
+            ("fields", fields),
+            (
+                "outcomes",
+                asked.Receipts is null
+                    ? asked.Answers.DeepClone()
+                    : Parse($$"""[{ "id": "{{Told}}", "vi": "Đã phổ biến", "en": "Told" }]""")
+            ),
+            (
+                "deadline",
+                new JsonObject
+                {
+                    ["due"] = $"campaign.{Answered}",
+                    ["statutory"] = false,
+                    ["ladder"] = asked.Ladder,
+                }
+            )
+        );
+        if (asked.Receipts is not null)
+            step["eventDate"] = "toldOn";
+        if (asked.Together is not null)
+            step["together"] = asked.Together.DeepClone();
         if (asked.Instructions is { } words)
         {
             step["instructions"] = words.Vi;
             step["en"]!["instructions"] = words.En;
         }
         // who agrees with changes says which
-        if (asked.Receipts is null && Ids(asked).Contains(Consultation.Changes) && fields.OfType<JsonObject>().FirstOrDefault(field => Text(field, "type") == "longText" && field["readOnly"]?.GetValue<bool>() != true) is { } remark)
-            step["checks"] = Parse($$"""[{ "id": "which-changes", "outcomes": ["{{Consultation.Changes}}"], "path": "{{Id(remark)}}", "that": { "field": "{{Id(remark)}}", "op": "is-not-empty" }, "vi": "Đồng chí ghi rõ điều cần sửa.", "en": "Say what should be changed." }]""");
+        if (
+            asked.Receipts is null
+            && Ids(asked).Contains(Consultation.Changes)
+            && fields
+                .OfType<JsonObject>()
+                .FirstOrDefault(field =>
+                    Text(field, "type") == "longText" && field["readOnly"]?.GetValue<bool>() != true
+                )
+                is { } remark
+        )
+            step["checks"] = Parse(
+                $$"""[{ "id": "which-changes", "outcomes": ["{{Consultation.Changes}}"], "path": "{{Id(remark)}}", "that": { "field": "{{Id(remark)}}", "op": "is-not-empty" }, "vi": "Đồng chí ghi rõ điều cần sửa.", "en": "Say what should be changed." }]"""
+            );
         return step;
     }
 
     /// <summary>One tap for each: how he was reached. Who is left stays a name.</summary>
-    private static JsonObject AbsenteesStep(AskedAnswer asked) => Node(Absentees, "Procedures.Task", new("Phổ biến cho đồng chí vắng", "Tell who was absent"), 3, ("who", Who(asked)),
-        ("fields", new JsonArray(new JsonObject
-        {
-            ["id"] = "members", ["type"] = "repeat", ["vi"] = "Đồng chí chưa được nghe", ["en"] = "Who has not heard it", ["required"] = true, ["prefill"] = Parse($$"""{ "values": "{{Answer}}.roll", "that": {{Away}} }"""),
-            ["fields"] = new JsonArray(Parse("""{ "id": "member", "type": "member", "vi": "Họ và tên", "en": "Name", "required": true, "optionsFrom": "cell-members" }"""),
-                new JsonObject { ["id"] = "how", ["type"] = "choice", ["vi"] = "Đã phổ biến", ["en"] = "Reached", ["options"] = asked.Receipts!.DeepClone() }),
-        })),
-        ("checks", Parse("""[{ "id": "all-reached", "outcomes": ["done"], "path": "members[].how", "that": { "each": "members", "that": { "field": "how", "op": "is-not-empty" } }, "vi": "Đồng chí này chưa được nghe; chọn cách đã phổ biến, hoặc bấm “Còn người chưa đến”.", "en": "This member has not heard it; say how he was reached, or choose “Somebody is left”." }]""")),
-        ("outcomes", Parse($$"""[{ "id": "done", "vi": "Đã đến từng đồng chí", "en": "Everybody is reached" }, { "id": "left", "vi": "Còn người chưa đến", "en": "Somebody is left", "returnsTo": ["{{Absentees}}"], "consequence": { "vi": "Ghi lại những đồng chí đã đến; việc ở lại đây.", "en": "Who was reached is noted; the work stays here." } }]""")),
-        ("deadline", new JsonObject { ["due"] = $"campaign.{Answered}", ["statutory"] = false, ["ladder"] = asked.Ladder }));
+    private static JsonObject AbsenteesStep(AskedAnswer asked) =>
+        Node(
+            Absentees,
+            "Procedures.Task",
+            new("Phổ biến cho đồng chí vắng", "Tell who was absent"),
+            3,
+            ("who", Who(asked)),
+            (
+                "fields",
+                new JsonArray(
+                    new JsonObject
+                    {
+                        ["id"] = "members",
+                        ["type"] = "repeat",
+                        ["vi"] = "Đồng chí chưa được nghe",
+                        ["en"] = "Who has not heard it",
+                        ["required"] = true,
+                        ["prefill"] = Parse($$"""{ "values": "{{Answer}}.roll", "that": {{Away}} }"""),
+                        ["fields"] = new JsonArray(
+                            Parse(
+                                """{ "id": "member", "type": "member", "vi": "Họ và tên", "en": "Name", "required": true, "optionsFrom": "cell-members" }"""
+                            ),
+                            new JsonObject
+                            {
+                                ["id"] = "how",
+                                ["type"] = "choice",
+                                ["vi"] = "Đã phổ biến",
+                                ["en"] = "Reached",
+                                ["options"] = asked.Receipts!.DeepClone(),
+                            }
+                        ),
+                    }
+                )
+            ),
+            (
+                "checks",
+                Parse(
+                    """[{ "id": "all-reached", "outcomes": ["done"], "path": "members[].how", "that": { "each": "members", "that": { "field": "how", "op": "is-not-empty" } }, "vi": "Đồng chí này chưa được nghe; chọn cách đã phổ biến, hoặc bấm “Còn người chưa đến”.", "en": "This member has not heard it; say how he was reached, or choose “Somebody is left”." }]"""
+                )
+            ),
+            (
+                "outcomes",
+                Parse(
+                    $$"""[{ "id": "done", "vi": "Đã đến từng đồng chí", "en": "Everybody is reached" }, { "id": "left", "vi": "Còn người chưa đến", "en": "Somebody is left", "returnsTo": ["{{Absentees}}"], "consequence": { "vi": "Ghi lại những đồng chí đã đến; việc ở lại đây.", "en": "Who was reached is noted; the work stays here." } }]"""
+                )
+            ),
+            (
+                "deadline",
+                new JsonObject
+                {
+                    ["due"] = $"campaign.{Answered}",
+                    ["statutory"] = false,
+                    ["ladder"] = asked.Ladder,
+                }
+            )
+        );
 
-    private static JsonArray Lines(AskedAnswer asked) => asked.Receipts is not null
-        ? [Line("start", "Done", Answer), Line(Answer, Told, AnyLeft), Line(AnyLeft, "True", Absentees), Line(AnyLeft, "False", Reached), Line(Absentees, "done", Reached)]
-        : [Line("start", "Done", Answer), .. Ids(asked).Select(id => (JsonNode)Line(Answer, id, Kept)), Line(Kept, "due", Which), .. Ids(asked).Select(id => (JsonNode)Line(Which, id, $"is-{id}")), Line(Which, "Default", Silent)];
+    private static JsonArray Lines(AskedAnswer asked) =>
+        asked.Receipts is not null
+            ?
+            [
+                Line("start", "Done", Answer),
+                Line(Answer, Told, AnyLeft),
+                Line(AnyLeft, "True", Absentees),
+                Line(AnyLeft, "False", Reached),
+                Line(Absentees, "done", Reached),
+            ]
+            :
+            [
+                Line("start", "Done", Answer),
+                .. Ids(asked).Select(id => (JsonNode)Line(Answer, id, Kept)),
+                Line(Kept, "due", Which),
+                .. Ids(asked).Select(id => (JsonNode)Line(Which, id, $"is-{id}")),
+                Line(Which, "Default", Silent),
+            ];
 
     private static IEnumerable<string> Ids(AskedAnswer asked) => asked.Answers.OfType<JsonObject>().Select(Id);
+
     private static string Id(JsonObject named) => Text(named, "id") ?? "";
-    private static string? Text(JsonObject named, string property) => named[property] is JsonValue value && value.TryGetValue<string>(out var text) ? text : null;
+
+    private static string? Text(JsonObject named, string property) =>
+        named[property] is JsonValue value && value.TryGetValue<string>(out var text) ? text : null;
+
     private static JsonNode Parse(string json) => JsonNode.Parse(json)!;
 
     private static JsonObject Line(string from, string port, string to) =>
-        new() { ["source"] = new JsonObject { ["activity"] = from, ["port"] = port }, ["target"] = new JsonObject { ["activity"] = to, ["port"] = "In" } };
+        new()
+        {
+            ["source"] = new JsonObject { ["activity"] = from, ["port"] = port },
+            ["target"] = new JsonObject { ["activity"] = to, ["port"] = "In" },
+        };
 
-    private static JsonObject Node(string id, string type, Text label, int row, params IEnumerable<(string Name, JsonNode? Value)> properties)
+    private static JsonObject Node(
+        string id,
+        string type,
+        Text label,
+        int row,
+        params IEnumerable<(string Name, JsonNode? Value)> properties
+    )
     {
         var node = new JsonObject
         {
-            ["id"] = id, ["type"] = type, ["en"] = new JsonObject { ["displayText"] = label.En },
-            ["metadata"] = new JsonObject { ["displayText"] = label.Vi, ["designer"] = new JsonObject { ["position"] = new JsonObject { ["x"] = 0, ["y"] = row * 170 } } },
+            ["id"] = id,
+            ["type"] = type,
+            ["en"] = new JsonObject { ["displayText"] = label.En },
+            ["metadata"] = new JsonObject
+            {
+                ["displayText"] = label.Vi,
+                ["designer"] = new JsonObject
+                {
+                    ["position"] = new JsonObject { ["x"] = 0, ["y"] = row * 170 },
+                },
+            },
         };
-        foreach (var (name, value) in properties) node[name] = value;
+        foreach (var (name, value) in properties)
+            node[name] = value;
         return node;
     }
 }

@@ -2,23 +2,43 @@ using Procedures.Definitions;
 
 namespace Procedures.Steps;
 
-public sealed record Approval(string Id, Text Label) : HumanStep(Id, Label) 
+public sealed record Approval(string Id, Text Label) : HumanStep(Id, Label)
 {
     public override string Kind => "approval";
     public override bool Decides => true;
+
     /// <summary>Shown beside the list; it refuses nothing here unless the drawing says so.</summary>
     public Quota? Quota { get; init; }
     public override IEnumerable<Use> Uses => Quota?.Uses(Fields) ?? [];
-    internal override OfferedSheet? Offer(Look look) => Quota is null ? null : new() { Quota = Look.Try(() => QuotaOf(look), out var trouble), Trouble = trouble };
+
+    internal override OfferedSheet? Offer(Look look) =>
+        Quota is null ? null : new() { Quota = Look.Try(() => QuotaOf(look), out var trouble), Trouble = trouble };
 
     /// <summary>The grade is the one that stands beside the points.</summary>
-    internal override OfferedQuota? QuotaOf(Look look) => Quota?.Offer(look, Fields.Select(field => field.Scores?.Chosen).OfType<string>().Select(choice => Value.TextAt(look.Typed, choice)).FirstOrDefault(grade => grade is not null), refuses: false);
+    internal override OfferedQuota? QuotaOf(Look look) =>
+        Quota?.Offer(
+            look,
+            Fields
+                .Select(field => field.Scores?.Chosen)
+                .OfType<string>()
+                .Select(choice => Value.TextAt(look.Typed, choice))
+                .FirstOrDefault(grade => grade is not null),
+            refuses: false
+        );
 }
 
 internal static class ApprovalKind
 {
-    public static readonly StepKind Kind = new("Procedures.Approval", new("Phê duyệt", "Approval"), new("Người có thẩm quyền quyết định; có thể trả lại một bước trước, nêu rõ lý do.", "A post decides; it may return the case to an earlier step with reasons."),
-        (activity, id, label) => StepReader.Human(activity, new Approval(id, label) { Quota = Quota.Read(activity["quota"].Input) }, Kind!))
+    public static readonly StepKind Kind = new(
+        "Procedures.Approval",
+        new("Phê duyệt", "Approval"),
+        new(
+            "Người có thẩm quyền quyết định; có thể trả lại một bước trước, nêu rõ lý do.",
+            "A post decides; it may return the case to an earlier step with reasons."
+        ),
+        (activity, id, label) =>
+            StepReader.Human(activity, new Approval(id, label) { Quota = Quota.Read(activity["quota"].Input) }, Kind!)
+    )
     {
         Icon = "stamp",
         IsHuman = true,

@@ -14,6 +14,7 @@ public sealed record DocumentStep(string Id, Text Label) : HumanStep(Id, Label)
 
     public override string Kind => "document";
     public required IssuedDocument Document { get; init; }
+
     /// <summary>Refuses a date on which the competence table names another decider, or takes the case there (<see cref="HumanStep.Reroute"/>).</summary>
     public bool Competent { get; init; }
 
@@ -26,30 +27,43 @@ public sealed record DocumentStep(string Id, Text Label) : HumanStep(Id, Label)
     public override IEnumerable<Use> Uses => [.. Use.Step("reroute", Reroute), .. Use.Decision("competent", Competent)];
 
     internal override IEnumerable<RecordPath> PaperWords =>
-        [new("paper.number", RecordPath.Text, new($"Số {Document.Name.Vi}", $"Number of {Document.Name.En}")), new("paper.date", RecordPath.Date, new($"Ngày {Document.Name.Vi}", $"Date of {Document.Name.En}"))];
+        [
+            new("paper.number", RecordPath.Text, new($"Số {Document.Name.Vi}", $"Number of {Document.Name.En}")),
+            new("paper.date", RecordPath.Date, new($"Ngày {Document.Name.Vi}", $"Date of {Document.Name.En}")),
+        ];
 
     internal override JsonElement Fill(Look look) => look.Chosen?.Id == Issued ? Document.Numbered(look) : look.Typed;
 
     internal override Settled? Settle(Look look, JsonElement data, Errors errors)
     {
-        if (look.Chosen is not { } chosen) return null;
+        if (look.Chosen is not { } chosen)
+            return null;
         Document.Check(look, data, errors);
-        if (Competent) CheckCompetence(look, errors);
-        return new Settled(chosen.Id) { Brings = errors.IsEmpty && chosen.Id == Issued ? Document.Issue(look, data) : [] };
+        if (Competent)
+            CheckCompetence(look, errors);
+        return new Settled(chosen.Id)
+        {
+            Brings = errors.IsEmpty && chosen.Id == Issued ? Document.Issue(look, data) : [],
+        };
     }
 
     /// <summary>Only the competent body signs: refused on a date on which the table names another one than the body that decided.</summary>
     private void CheckCompetence(Look look, Errors errors)
     {
         var (decided, signs) = (look.CompetenceBefore, look.Competence);
-        if ((decided.Decider, decided.DeciderBody) != (signs.Decider, signs.DeciderBody)) errors.Add(Document.DateField ?? "", signs.InWords(look.On, look.Facts.Organisations));
+        if ((decided.Decider, decided.DeciderBody) != (signs.Decider, signs.DeciderBody))
+            errors.Add(Document.DateField ?? "", signs.InWords(look.On, look.Facts.Organisations));
     }
 }
 
 internal static class DocumentKind
 {
-    public static readonly StepKind Kind = new("Procedures.Document", new("Ban hành văn bản", "Document"), new("Lập văn bản theo mẫu, lấy số từ sổ, ký.", "Fills a template, takes a number of the register, is signed."),
-        Read)
+    public static readonly StepKind Kind = new(
+        "Procedures.Document",
+        new("Ban hành văn bản", "Document"),
+        new("Lập văn bản theo mẫu, lấy số từ sổ, ký.", "Fills a template, takes a number of the register, is signed."),
+        Read
+    )
     {
         Icon = "file-badge",
         IsHuman = true,
@@ -58,23 +72,65 @@ internal static class DocumentKind
         Ports = StepKind.Overdue,
         Inputs =
         [
-            StepInput.Json("Document", InputEditor.Document, "Văn bản", "Document", "{\"code\": …, \"series\": …, \"issuer\": …, \"numberField\": …, \"dateField\": …}", "The paper that is issued"),
-            StepInput.YesNo("Competent", "Đúng thẩm quyền", "Competent", "Không nhận ngày mà bảng thẩm quyền chỉ tập thể khác", "Refuses a date on which another body decides"),
-            StepInput.Text("Reroute", InputEditor.Step, "Chuyển khi đổi thẩm quyền", "Reroute", "Bước tiếp theo khi ngày ký thuộc thẩm quyền tập thể khác", "The step to go to when another body is competent on the date of the paper"),
-            .. StepKind.Human, StepKind.DrawnOutcomes,
+            StepInput.Json(
+                "Document",
+                InputEditor.Document,
+                "Văn bản",
+                "Document",
+                "{\"code\": …, \"series\": …, \"issuer\": …, \"numberField\": …, \"dateField\": …}",
+                "The paper that is issued"
+            ),
+            StepInput.YesNo(
+                "Competent",
+                "Đúng thẩm quyền",
+                "Competent",
+                "Không nhận ngày mà bảng thẩm quyền chỉ tập thể khác",
+                "Refuses a date on which another body decides"
+            ),
+            StepInput.Text(
+                "Reroute",
+                InputEditor.Step,
+                "Chuyển khi đổi thẩm quyền",
+                "Reroute",
+                "Bước tiếp theo khi ngày ký thuộc thẩm quyền tập thể khác",
+                "The step to go to when another body is competent on the date of the paper"
+            ),
+            .. StepKind.Human,
+            StepKind.DrawnOutcomes,
         ],
     };
 
     private static DocumentStep Read(Source activity, string id, Text label)
     {
         var source = activity["document"].Input;
-        if (!source.IsObject) source.Error("Thiếu văn bản sẽ ban hành.", "The document to be issued is missing.");
+        if (!source.IsObject)
+            source.Error("Thiếu văn bản sẽ ban hành.", "The document to be issued is missing.");
         var code = source.IsObject ? source["code"].RequiredText("code") : "";
-        var document = new IssuedDocument(code, source.Label(code), source["series"].Text ?? "", source["issuer"].Text ?? "",
-            source["numberField"].Text, source["dateField"].Text, source["template"].Text, source["rows"].Text) { Signs = source["signs"].Text, Grounds = source["grounds"].Texts, List = source["list"].Flag };
-        return StepReader.Human(activity, new DocumentStep(id, label)
+        var document = new IssuedDocument(
+            code,
+            source.Label(code),
+            source["series"].Text ?? "",
+            source["issuer"].Text ?? "",
+            source["numberField"].Text,
+            source["dateField"].Text,
+            source["template"].Text,
+            source["rows"].Text
+        )
         {
-            Document = document, Competent = activity["competent"].Input.Flag, Reroute = activity["reroute"].Input.Text, EventDate = document.Rows is null ? document.DateField : null,
-        }, Kind);
+            Signs = source["signs"].Text,
+            Grounds = source["grounds"].Texts,
+            List = source["list"].Flag,
+        };
+        return StepReader.Human(
+            activity,
+            new DocumentStep(id, label)
+            {
+                Document = document,
+                Competent = activity["competent"].Input.Flag,
+                Reroute = activity["reroute"].Input.Text,
+                EventDate = document.Rows is null ? document.DateField : null,
+            },
+            Kind
+        );
     }
 }

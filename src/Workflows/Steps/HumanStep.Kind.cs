@@ -11,7 +11,8 @@ namespace Procedures.Steps;
 public abstract partial record HumanStep
 {
     /// <summary>Fields that the kind itself adds to the form, in front of the drawn ones; a drawn field of the same id adds its properties.</summary>
-    internal virtual ImmutableArray<Field> OwnFields => [.. OwnParts.SelectMany(part => part.Fields).DistinctBy(own => own.Id)];
+    internal virtual ImmutableArray<Field> OwnFields =>
+        [.. OwnParts.SelectMany(part => part.Fields).DistinctBy(own => own.Id)];
 
     /// <summary>The parts in which the kind is done, in their usual order, each with the kind's own fields. None: in one go.</summary>
     internal virtual ImmutableArray<Part> OwnParts => [];
@@ -20,10 +21,12 @@ public abstract partial record HumanStep
     internal virtual Part? First(Look look) => Parts.FirstOrDefault();
 
     /// <summary>The day on which what is due now is done by itself, as it stands; null: it waits for somebody.</summary>
-    internal virtual DateOnly? DoneByItselfOn(Look look) => Outcomes.Select(outcome => outcome.ByItself?.Of(Untouched(look)).Day).Min();
+    internal virtual DateOnly? DoneByItselfOn(Look look) =>
+        Outcomes.Select(outcome => outcome.ByItself?.Of(Untouched(look)).Day).Min();
 
     /// <summary>The case as it stands while nobody has typed anything: what was given with the opening is in the form.</summary>
-    internal static Definitions.IValues Untouched(Look look) => look.Item?.Prefill is { } given ? (look with { Typed = given }).Values : look.Standing;
+    internal static Definitions.IValues Untouched(Look look) =>
+        look.Item?.Prefill is { } given ? (look with { Typed = given }).Values : look.Standing;
 
     /// <summary>The fields as they are asked now: those of the part now due.</summary>
     internal virtual ImmutableArray<Field> Sheet(Look look) => look.Step.Fields;
@@ -48,7 +51,8 @@ public abstract partial record HumanStep
     /// Asked once every field is right by itself, again when a second person confirms, and by pages that only try: it changes nothing.
     /// </summary>
     /// <param name="data">the form, each value by its type; fields that are not asked for are left out</param>
-    internal virtual Settled? Settle(Look look, JsonElement data, Errors errors) => look.Chosen is { } chosen ? new Settled(chosen.Id) : null;
+    internal virtual Settled? Settle(Look look, JsonElement data, Errors errors) =>
+        look.Chosen is { } chosen ? new Settled(chosen.Id) : null;
 
     /// <summary>What the form lacks as a whole, said while single fields are still wrong: nobody corrects a form twice.</summary>
     /// <param name="data">as far as it could be read</param>
@@ -120,13 +124,15 @@ public abstract partial record HumanStep
     /// <summary>Lays the short form in which a scenario tells the step ("vote": {"for": 14, "of": 20}) over an example that passes.</summary>
     internal virtual void Lay(JsonObject example, JsonObject told)
     {
-        foreach (var (name, value) in told) example[name] = value?.DeepClone();
+        foreach (var (name, value) in told)
+            example[name] = value?.DeepClone();
     }
 
     /// <summary>Fills its form with what another case of the same meeting has typed.</summary>
     internal virtual void TakeOver(JsonObject start, JsonElement meeting)
     {
-        foreach (var field in meeting.EnumerateObject().Where(field => field.Name != MeetingFields.Roll)) start[field.Name] = JsonNode.Parse(field.Value.GetRawText());
+        foreach (var field in meeting.EnumerateObject().Where(field => field.Name != MeetingFields.Roll))
+            start[field.Name] = JsonNode.Parse(field.Value.GetRawText());
     }
 
     /// <summary>What the system does here after people have done theirs: told in a scenario as the step's completion. Null: somebody completes it.</summary>
@@ -140,24 +146,48 @@ public abstract partial record HumanStep
     /// <param name="nodes">all steps of the drawing; null: nobody had the case before</param>
     internal HumanStep Returning(ImmutableArray<Line> lines, IReadOnlyDictionary<string, Node>? nodes = null)
     {
-        if (!Outcomes.Any(outcome => StaysHere(outcome) || outcome.GoesBack || outcome.Optional)) return this;
+        if (!Outcomes.Any(outcome => StaysHere(outcome) || outcome.GoesBack || outcome.Optional))
+            return this;
         // where a case begins nobody had it before who could bring what is missing: it waits there
         bool StaysHere(Outcome outcome) => outcome.ReturnsToItself || Opens && outcome.Supplement;
-        bool IsDrawn(Outcome outcome) => !outcome.ReturnsTo.IsEmpty || lines.Any(line => (line.From, line.Port) == (Id, outcome.Id));
+        bool IsDrawn(Outcome outcome) =>
+            !outcome.ReturnsTo.IsEmpty || lines.Any(line => (line.From, line.Port) == (Id, outcome.Id));
         var one = Outcomes.Any(outcome => outcome.Optional && IsDrawn(outcome));
-        return this with { Outcomes = [.. Outcomes.Where(outcome => !outcome.Optional || !one || IsDrawn(outcome))
-            .Select(outcome => IsDrawn(outcome) ? outcome : StaysHere(outcome) ? outcome with { ReturnsTo = [Id], Supplement = false }
-                : outcome.GoesBack && nodes is not null ? outcome with { ReturnsTo = StepsBefore(lines, nodes) } : outcome)] };
+        return this with
+        {
+            Outcomes =
+            [
+                .. Outcomes
+                    .Where(outcome => !outcome.Optional || !one || IsDrawn(outcome))
+                    .Select(outcome =>
+                        IsDrawn(outcome) ? outcome
+                        : StaysHere(outcome) ? outcome with { ReturnsTo = [Id], Supplement = false }
+                        : outcome.GoesBack && nodes is not null ? outcome with { ReturnsTo = StepsBefore(lines, nodes) }
+                        : outcome
+                    ),
+            ],
+        };
     }
 
     /// <summary>Who had the case last on each way to here. Behind a join that is several at once: none of them.</summary>
     private ImmutableArray<string> StepsBefore(ImmutableArray<Line> lines, IReadOnlyDictionary<string, Node> nodes)
     {
-        var (before, seen, from) = (ImmutableArray.CreateBuilder<string>(), new HashSet<string> { Id }, new Queue<string>([Id]));
+        var (before, seen, from) = (
+            ImmutableArray.CreateBuilder<string>(),
+            new HashSet<string> { Id },
+            new Queue<string>([Id])
+        );
         while (from.TryDequeue(out var at))
-            foreach (var id in lines.Where(line => line.To == at && line.Port != Overdue).Select(line => line.From).Where(seen.Add))
-                if (nodes[id] is HumanStep) before.Add(id);
-                else if (nodes[id] is not FlowJoin) from.Enqueue(id);
+            foreach (
+                var id in lines
+                    .Where(line => line.To == at && line.Port != Overdue)
+                    .Select(line => line.From)
+                    .Where(seen.Add)
+            )
+                if (nodes[id] is HumanStep)
+                    before.Add(id);
+                else if (nodes[id] is not FlowJoin)
+                    from.Enqueue(id);
         return before.ToImmutable();
     }
 
@@ -168,5 +198,6 @@ public abstract partial record HumanStep
     internal Part? Part(string? id) => Parts.FirstOrDefault(part => part.Id == id) ?? Parts.FirstOrDefault();
 
     /// <summary>The step as one of its parts asks it.</summary>
-    internal HumanStep In(Part? part) => part is null ? this : this with { Fields = part.Fields, EventDate = part.EventDate };
+    internal HumanStep In(Part? part) =>
+        part is null ? this : this with { Fields = part.Fields, EventDate = part.EventDate };
 }

@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Steps;
 
-public sealed record Intake(string Id, Text Label) : HumanStep(Id, Label) 
+public sealed record Intake(string Id, Text Label) : HumanStep(Id, Label)
 {
     public override string Kind => "intake";
     public override bool Opens => true;
@@ -10,8 +10,15 @@ public sealed record Intake(string Id, Text Label) : HumanStep(Id, Label)
 
 internal static class IntakeKind
 {
-    public static readonly StepKind Kind = new("Procedures.Intake", new("Tiếp nhận hồ sơ", "Intake"), new("Mở hồ sơ: biểu mẫu đầu tiên, người hoặc tổ chức được xét, danh mục giấy tờ.", "Opens the case: first form, its subject, the dossier checklist."),
-        (activity, id, label) => StepReader.Human(activity, new Intake(id, label), Kind!))
+    public static readonly StepKind Kind = new(
+        "Procedures.Intake",
+        new("Tiếp nhận hồ sơ", "Intake"),
+        new(
+            "Mở hồ sơ: biểu mẫu đầu tiên, người hoặc tổ chức được xét, danh mục giấy tờ.",
+            "Opens the case: first form, its subject, the dossier checklist."
+        ),
+        (activity, id, label) => StepReader.Human(activity, new Intake(id, label), Kind!)
+    )
     {
         Icon = "inbox",
         IsHuman = true,
@@ -19,7 +26,12 @@ internal static class IntakeKind
         Outcomes =
         [
             new("accept", new("Tiếp nhận", "Accept")),
-            new("supplement", new("Yêu cầu bổ sung", "Ask for more papers")) { Supplement = true, CommentRequired = true, ReturnsToItself = true },
+            new("supplement", new("Yêu cầu bổ sung", "Ask for more papers"))
+            {
+                Supplement = true,
+                CommentRequired = true,
+                ReturnsToItself = true,
+            },
             new("refuse", new("Từ chối", "Refuse")) { CommentRequired = true },
         ],
         Ports = StepKind.Overdue,

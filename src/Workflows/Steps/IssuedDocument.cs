@@ -12,28 +12,61 @@ namespace Procedures.Steps;
 /// <param name="NumberField">Null: the next number of the register is taken.</param>
 /// <param name="DateField">Null: the day it was entered.</param>
 /// <param name="Rows">A repeat of the step: one paper for each row, whose fields number and date are.</param>
-public sealed record IssuedDocument(string Code, Text Name, string Series, string Issuer, string? NumberField, string? DateField, string? Template, string? Rows = null)
+public sealed record IssuedDocument(
+    string Code,
+    Text Name,
+    string Series,
+    string Issuer,
+    string? NumberField,
+    string? DateField,
+    string? Template,
+    string? Rows = null
+)
 {
     public const string Handler = "handler";
 
     /// <summary>The post that signs by order (T/L); null: the secretary, for the body.</summary>
     public string? Signs { get; init; }
+
     /// <summary>One paper for many cases (a report with its list): each of them names the same number and day, and the first takes the number of the register.</summary>
     public bool List { get; init; }
+
     /// <summary>Rule ids whose legal basis the paper cites, or "competence".</summary>
     public ImmutableArray<string> Grounds { get; init; } = [];
 
     internal PrintedPaper PrintedAt(string step) =>
-        new(Code, Name, [step], Template) { Outcomes = [DocumentStep.Issued], Issuer = Issuer, Series = Series, DateField = DateField, Rows = Rows, Signs = Signs, Grounds = Grounds, List = List };
+        new(Code, Name, [step], Template)
+        {
+            Outcomes = [DocumentStep.Issued],
+            Issuer = Issuer,
+            Series = Series,
+            DateField = DateField,
+            Rows = Rows,
+            Signs = Signs,
+            Grounds = Grounds,
+            List = List,
+        };
 
     /// <summary>The number and the date, where the form asks for them. Those of rows are drawn.</summary>
-    internal ImmutableArray<Field> Fields => Rows is not null ? [] :
-    [
-        .. NumberField is { } number ? [new Field(number, FieldType.Text, new("Số văn bản", "Document number")) { Required = true }] : Array.Empty<Field>(),
-        .. DateField is { } date ? [new Field(date, FieldType.Date, new("Ngày ban hành", "Date of issue")) { Required = true }] : Array.Empty<Field>(),
-    ];
+    internal ImmutableArray<Field> Fields =>
+        Rows is not null
+            ? []
+            :
+            [
+                .. NumberField is { } number
+                    ? [new Field(number, FieldType.Text, new("Số văn bản", "Document number")) { Required = true }]
+                    : Array.Empty<Field>(),
+                .. DateField is { } date
+                    ? [new Field(date, FieldType.Date, new("Ngày ban hành", "Date of issue")) { Required = true }]
+                    : Array.Empty<Field>(),
+            ];
 
-    private PaperBook BookOf(Look look, DateOnly on) => look.Facts.BookOn((Issuer == Handler ? look.By.Organisation : look.Place(Issuer)) ?? look.Case.Organisation, Series, on);
+    private PaperBook BookOf(Look look, DateOnly on) =>
+        look.Facts.BookOn(
+            (Issuer == Handler ? look.By.Organisation : look.Place(Issuer)) ?? look.Case.Organisation,
+            Series,
+            on
+        );
 
     /// <summary>The next number of the paper's book as it is written: 05-QĐ/ĐU.</summary>
     internal string NumberAfter(Look look, DateOnly on)
@@ -46,24 +79,36 @@ public sealed record IssuedDocument(string Code, Text Name, string Series, strin
     internal JsonElement Numbered(Look look)
     {
         var data = look.Typed;
-        if (NumberField is not { } field || data.ValueKind != JsonValueKind.Object) return data;
-        if (Rows is not { } rows) return HasNumber(data) ? data : With(data, field, JsonValue.Create(NumberAfter(look, look.On)));
-        if (!data.TryGetProperty(rows, out var list) || list.ValueKind != JsonValueKind.Array || list.EnumerateArray().All(HasNumber)) return data;
+        if (NumberField is not { } field || data.ValueKind != JsonValueKind.Object)
+            return data;
+        if (Rows is not { } rows)
+            return HasNumber(data) ? data : With(data, field, JsonValue.Create(NumberAfter(look, look.On)));
+        if (
+            !data.TryGetProperty(rows, out var list)
+            || list.ValueKind != JsonValueKind.Array
+            || list.EnumerateArray().All(HasNumber)
+        )
+            return data;
         var last = new Dictionary<PaperBook, int>();
         var numbered = new JsonArray();
         foreach (var row in list.EnumerateArray())
         {
             var book = BookOf(look, DateOf(row) ?? look.On);
             var before = last.TryGetValue(book, out var given) ? given : look.Facts.NextPaperNumber(book) - 1;
-            var paper = HasNumber(row) ? row : With(row, field, JsonValue.Create(PaperNumbers.Written(before + 1, book.Series)));
+            var paper = HasNumber(row)
+                ? row
+                : With(row, field, JsonValue.Create(PaperNumbers.Written(before + 1, book.Series)));
             last[book] = Math.Max(before, Value.TextAt(paper, field) is { } number ? PaperNumbers.SerialOf(number) : 0);
             numbered.Add(JsonNode.Parse(paper.GetRawText()));
         }
         return With(data, rows, numbered);
 
         // what is no text is for the form's own checks
-        bool HasNumber(JsonElement paper) => paper.ValueKind != JsonValueKind.Object
-            || paper.TryGetProperty(field, out var number) && number.ValueKind != JsonValueKind.Null && (number.ValueKind != JsonValueKind.String || !string.IsNullOrWhiteSpace(number.GetString()));
+        bool HasNumber(JsonElement paper) =>
+            paper.ValueKind != JsonValueKind.Object
+            || paper.TryGetProperty(field, out var number)
+                && number.ValueKind != JsonValueKind.Null
+                && (number.ValueKind != JsonValueKind.String || !string.IsNullOrWhiteSpace(number.GetString()));
     }
 
     /// <summary>Numbers that are already given, in the register or higher up in the form.</summary>
@@ -73,26 +118,62 @@ public sealed record IssuedDocument(string Code, Text Name, string Series, strin
         foreach (var ((path, number, date), at) in papers.Select((paper, at) => (paper, at)))
         {
             var book = BookOf(look, date ?? look.On);
-            if ((date ?? look.On) < look.Today && book != BookOf(look, look.Today) && look.Facts.ClosedOn(book) is { } closed)
-                errors.Add(path, new($"Sổ {book.Series} của ngày đó đã khóa ngày {closed:dd/MM/yyyy}.", $"The book {book.Series} of that day was closed on {closed:dd/MM/yyyy}."));
-            else if (papers[..at].Any(before => BookOf(look, before.Date ?? look.On) == book && PaperNumbers.AreSame(before.Number, number, book.Series)))
-                errors.Add(path, new($"Số {number} đã ghi cho một văn bản ở trên.", $"Number {number} is already given to a paper above."));
-            else if (Stands(look, book, number, NumberStanding.Taken) && !IsSamePaper(look, book, number, date ?? look.On))
+            if (
+                (date ?? look.On) < look.Today
+                && book != BookOf(look, look.Today)
+                && look.Facts.ClosedOn(book) is { } closed
+            )
+                errors.Add(
+                    path,
+                    new(
+                        $"Sổ {book.Series} của ngày đó đã khóa ngày {closed:dd/MM/yyyy}.",
+                        $"The book {book.Series} of that day was closed on {closed:dd/MM/yyyy}."
+                    )
+                );
+            else if (
+                papers[..at]
+                    .Any(before =>
+                        BookOf(look, before.Date ?? look.On) == book
+                        && PaperNumbers.AreSame(before.Number, number, book.Series)
+                    )
+            )
+                errors.Add(
+                    path,
+                    new(
+                        $"Số {number} đã ghi cho một văn bản ở trên.",
+                        $"Number {number} is already given to a paper above."
+                    )
+                );
+            else if (
+                Stands(look, book, number, NumberStanding.Taken) && !IsSamePaper(look, book, number, date ?? look.On)
+            )
             {
                 var next = PaperNumbers.Written(look.Facts.NextPaperNumber(book), book.Series);
-                errors.Add(path, new($"Số {number} đã cấp cho văn bản khác. Số kế tiếp là {next}.", $"Number {number} is already used by another paper. The next one is {next}."));
+                errors.Add(
+                    path,
+                    new(
+                        $"Số {number} đã cấp cho văn bản khác. Số kế tiếp là {next}.",
+                        $"Number {number} is already used by another paper. The next one is {next}."
+                    )
+                );
             }
         }
     }
 
-    internal ImmutableArray<CaseEvent> Issue(Look look, JsonElement data) => NumberField is null
-        ? [Issue(look, NumberAfter(look, look.On), look.On)]
-        : [.. PapersIn(data).Select(paper => Issue(look, paper.Number, paper.Date ?? look.On))];
+    internal ImmutableArray<CaseEvent> Issue(Look look, JsonElement data) =>
+        NumberField is null
+            ? [Issue(look, NumberAfter(look, look.On), look.On)]
+            : [.. PapersIn(data).Select(paper => Issue(look, paper.Number, paper.Date ?? look.On))];
 
     private PaperIssued Issue(Look look, string number, DateOnly on)
     {
         var book = BookOf(look, on);
-        return new PaperIssued(new IssuedPaper(Code, number, on, book.Issuer, look.Step.Id), book.Series, on.Year) { Term = book.IsOfTerm ? book.Begins : 0, Again = IsSamePaper(look, book, number, on), Held = NumberField is not null && Stands(look, book, number, NumberStanding.Held) };
+        return new PaperIssued(new IssuedPaper(Code, number, on, book.Issuer, look.Step.Id), book.Series, on.Year)
+        {
+            Term = book.IsOfTerm ? book.Begins : 0,
+            Again = IsSamePaper(look, book, number, on),
+            Held = NumberField is not null && Stands(look, book, number, NumberStanding.Held),
+        };
     }
 
     /// <summary>
@@ -100,31 +181,41 @@ public sealed record IssuedDocument(string Code, Text Name, string Series, strin
     /// then the store finds two papers with one number, and the step is decided again.
     /// </summary>
     private static bool Stands(Look look, PaperBook book, string number, NumberStanding standing) =>
-        look.Facts.StandingOf(book, number) == standing && PaperNumbers.SerialOf(number) < look.Facts.NextPaperNumber(book);
+        look.Facts.StandingOf(book, number) == standing
+        && PaperNumbers.SerialOf(number) < look.Facts.NextPaperNumber(book);
 
     /// <summary>Whether another case of the list has issued this very paper already.</summary>
-    private bool IsSamePaper(Look look, PaperBook book, string number, DateOnly on) => List && look.Facts.IsPaper(new(book, number, Code, on));
+    private bool IsSamePaper(Look look, PaperBook book, string number, DateOnly on) =>
+        List && look.Facts.IsPaper(new(book, number, Code, on));
 
     /// <summary>The papers a form stands for: one, or one for each row.</summary>
     private IEnumerable<(string Path, string Number, DateOnly? Date)> PapersIn(JsonElement data)
     {
-        if (NumberField is not { } field) yield break;
+        if (NumberField is not { } field)
+            yield break;
         if (Rows is not { } rows)
         {
-            if (Value.TextAt(data, field) is { } number) yield return (field, number, null);
+            if (Value.TextAt(data, field) is { } number)
+                yield return (field, number, null);
             yield break;
         }
-        if (!data.TryGetProperty(rows, out var items) || items.ValueKind != JsonValueKind.Array) yield break;
+        if (!data.TryGetProperty(rows, out var items) || items.ValueKind != JsonValueKind.Array)
+            yield break;
         foreach (var (index, row) in items.EnumerateArray().Index())
-            if (Value.TextAt(row, field) is { } number) yield return ($"{rows}[{index}].{field}", number, DateOf(row));
+            if (Value.TextAt(row, field) is { } number)
+                yield return ($"{rows}[{index}].{field}", number, DateOf(row));
     }
 
-    private DateOnly? DateOf(JsonElement row) => DateField is { } date && row.ValueKind == JsonValueKind.Object && row.TryGetProperty(date, out var day) ? Value.From(day).Day : null;
+    private DateOnly? DateOf(JsonElement row) =>
+        DateField is { } date && row.ValueKind == JsonValueKind.Object && row.TryGetProperty(date, out var day)
+            ? Value.From(day).Day
+            : null;
 
     private static JsonElement With(JsonElement data, string field, JsonNode? value)
     {
         var copy = new JsonObject();
-        foreach (var property in data.EnumerateObject()) copy[property.Name] = JsonNode.Parse(property.Value.GetRawText());
+        foreach (var property in data.EnumerateObject())
+            copy[property.Name] = JsonNode.Parse(property.Value.GetRawText());
         copy[field] = value;
         return JsonSerializer.SerializeToElement(copy);
     }

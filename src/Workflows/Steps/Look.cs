@@ -27,30 +27,43 @@ internal sealed record Look
 
     /// <summary>The step as it asks now: of one that is done in parts, the fields and the event date of the part now due.</summary>
     public HumanStep Step { get; }
+
     /// <summary>The part now due; null: the step is done in one go.</summary>
     public Part? Part { get; }
+
     /// <summary>The open work; null when the step is asked about while nobody handles it.</summary>
     public WorkItem? Item { get; }
+
     /// <summary>What stands in the form: a draft, what is being sent, or what it starts with.</summary>
     public JsonElement Typed { get; init; } = CaseJson.Empty;
+
     /// <summary>The outcome that somebody chose; null: none, or the step finds it.</summary>
     public Outcome? Chosen { get; init; }
+
     /// <summary>The day on which it happens on paper: the event date as typed, else today. Rules and the register are those of this day.</summary>
-    public DateOnly On { get => on ?? run.EventDateOf(Step, Typed); init => on = value; }
+    public DateOnly On
+    {
+        get => on ?? run.EventDateOf(Step, Typed);
+        init => on = value;
+    }
 
     public CaseState Case => run.State;
     public Definition Definition => run.Definition;
     public Actor By => run.By;
     public DateOnly Today => run.Today;
+
     /// <summary>The organisations, the register and the meetings of other cases.</summary>
     public Facts Facts => run.Facts;
+
     /// <summary>Whom the case is about: he counts in no base and handles nothing.</summary>
     public PersonId? Concerned => run.Concerned;
 
     /// <summary>The parts finished since the case came to the step, in their order.</summary>
     public ImmutableArray<FinishedPart> Finished => [.. run.State.PartsOf(Step.Id).Where(part => part.Voided is null)];
+
     /// <summary>Those that were voided since, each with the reason.</summary>
-    public ImmutableArray<FinishedPart> Voided => [.. run.State.PartsOf(Step.Id).Where(part => part.Voided is not null)];
+    public ImmutableArray<FinishedPart> Voided =>
+        [.. run.State.PartsOf(Step.Id).Where(part => part.Voided is not null)];
 
     /// <summary>What terms and conditions see, the form in front.</summary>
     public IValues Values => run.Values(Step, Typed, Chosen?.Id);
@@ -68,7 +81,9 @@ internal sealed record Look
     public DateOnly Before(DateOnly day, string rule) => Away(day, rule, -1);
 
     private DateOnly Away(DateOnly day, string rule, int way) =>
-        Rule(rule).Duration.Duration is var time ? DeadlineArithmetic.Due(day, time with { Amount = way * Math.Abs(time.Amount) }, run.Calendar) : day;
+        Rule(rule).Duration.Duration is var time
+            ? DeadlineArithmetic.Due(day, time with { Amount = way * Math.Abs(time.Amount) }, run.Calendar)
+            : day;
 
     /// <summary>The organisation that a place word means for this case; null where there is none.</summary>
     public OrganisationId? Place(string of) => run.PlaceOf(of);
@@ -95,17 +110,28 @@ internal sealed record Look
     /// <summary>What the body may do with a grade; null for one that is not on its ballot. Of a matter that the competence table does not know every body decides.</summary>
     public Func<string, Power?> PowersOf(VotingBody body)
     {
-        if (!IsInTable) return _ => Power.Decide;
+        if (!IsInTable)
+            return _ => Power.Decide;
         var (table, seat) = (Competence, Seat(body));
         // that nothing is done may say whoever may do something
-        return grade => grade == Grade.None ? table.DecidesAny(seat.Organisation, seat.Body) ? Power.Decide : Power.Propose : table.PowerOf(seat.Organisation, seat.Body, grade);
+        return grade =>
+            grade == Grade.None
+                ? table.DecidesAny(seat.Organisation, seat.Body)
+                    ? Power.Decide
+                    : Power.Propose
+                : table.PowerOf(seat.Organisation, seat.Body, grade);
     }
 
     /// <summary>The last ballot of the case, where it says who acts now; null: none does.</summary>
     public LastBallot? LastVoted => IsInTable && Competence.IsByGrade ? run.LastVoted : null;
 
     /// <summary>Where the matter is decided. What the competence table does not know is decided where the step is done: by the body that meets there, else by whoever has the work.</summary>
-    public OrganisationId? DecidedAt => IsInTable ? Place(Places.Decider) : Step.Seat(this)?.Organisation ?? Item?.Assignees.Select(one => (OrganisationId?)one.Organisation).FirstOrDefault() ?? Case.Organisation;
+    public OrganisationId? DecidedAt =>
+        IsInTable
+            ? Place(Places.Decider)
+            : Step.Seat(this)?.Organisation
+                ?? Item?.Assignees.Select(one => (OrganisationId?)one.Organisation).FirstOrDefault()
+                ?? Case.Organisation;
 
     /// <summary>Whether the competence table knows the matter, on whatever day.</summary>
     private bool IsInTable => !run.Facts.Competence.Parties(run.Definition.Matter, null).IsEmpty;
@@ -120,7 +146,8 @@ internal sealed record Look
     public Competence CompetenceBefore => run.CompetenceOn(run.State.EventDate);
 
     /// <summary>An answer, or null with the sentence of a rule that has no value for the day: what is shown beside a form must not take the form away.</summary>
-    public static T? Try<T>(Func<T?> ask, out Text? trouble) where T : class
+    public static T? Try<T>(Func<T?> ask, out Text? trouble)
+        where T : class
     {
         trouble = null;
         try

@@ -37,5 +37,7 @@ public sealed record UnknownNode(string Id, Text Label, string Type) : Node(Id, 
 {
     public override string Kind => "unknown";
     public override ImmutableArray<string> Ports => [];
-    internal override void Arrive(Run run, Token token, Returned? returned) => run.Park(token, $"Bước “{Label.Vi}” thuộc loại “{Type}” mà hệ thống không thực hiện được.");
+
+    internal override void Arrive(Run run, Token token, Returned? returned) =>
+        run.Park(token, $"Bước “{Label.Vi}” thuộc loại “{Type}” mà hệ thống không thực hiện được.");
 }

@@ -7,20 +7,26 @@ namespace Procedures.Steps;
 /// <summary>Mails posts or persons of the case.</summary>
 /// <param name="Subject">null: none is drawn, and the step's name stands there</param>
 /// <param name="Body">as the subject</param>
-public sealed record NoticeStep(string Id, Text Label, ImmutableArray<Who> To, Text? Subject, Text? Body) : Node(Id, Label)
+public sealed record NoticeStep(string Id, Text Label, ImmutableArray<Who> To, Text? Subject, Text? Body)
+    : Node(Id, Label)
 {
     /// <summary>Path of rows: a mail for each of them, to whom the row names; null: one for all.</summary>
     public string? Each { get; init; }
 
     public override string Kind => "notice";
-    public override IEnumerable<Use> Uses => [.. Use.Value("each", Each), .. Use.Mail("to", To, "mail", Subject, Body).Select(use => Each is null ? use : OfRow(use, Each))];
+    public override IEnumerable<Use> Uses =>
+        [
+            .. Use.Value("each", Each),
+            .. Use.Mail("to", To, "mail", Subject, Body).Select(use => Each is null ? use : OfRow(use, Each)),
+        ];
 
-    private static Use OfRow(Use use, string rows) => use switch
-    {
-        LookUse look => look with { References = [.. look.References.Select(reference => reference.Inside(rows))] },
-        PostsUse posts => posts with { Each = rows },
-        _ => use,
-    };
+    private static Use OfRow(Use use, string rows) =>
+        use switch
+        {
+            LookUse look => look with { References = [.. look.References.Select(reference => reference.Inside(rows))] },
+            PostsUse posts => posts with { Each = rows },
+            _ => use,
+        };
 
     public override IEnumerable<(string Path, Text? Words)> Texts => [("mail.subject", Subject), ("mail.text", Body)];
 
@@ -33,16 +39,44 @@ public sealed record NoticeStep(string Id, Text Label, ImmutableArray<Who> To, T
 
 internal static class NoticeKind
 {
-    public static readonly StepKind Kind = new("Procedures.Notice", new("Thông báo", "Notice"), new("Gửi thư điện tử cho chức danh hoặc người của hồ sơ.", "Mails posts or persons of the case."),
-        (activity, id, label) => new NoticeStep(id, label, StepReader.Who(activity["to"].Input), activity["mail"].Input["subject"].Words(), activity["mail"].Input["text"].Words()) { Each = activity["each"].Input.Text })
+    public static readonly StepKind Kind = new(
+        "Procedures.Notice",
+        new("Thông báo", "Notice"),
+        new("Gửi thư điện tử cho chức danh hoặc người của hồ sơ.", "Mails posts or persons of the case."),
+        (activity, id, label) =>
+            new NoticeStep(
+                id,
+                label,
+                StepReader.Who(activity["to"].Input),
+                activity["mail"].Input["subject"].Words(),
+                activity["mail"].Input["text"].Words()
+            )
+            {
+                Each = activity["each"].Input.Text,
+            }
+    )
     {
         Icon = "mail",
         Ports = StepKind.Done,
         Inputs =
         [
             StepInput.Json("To", InputEditor.Who, "Gửi cho", "To", "Danh sách chức danh và nơi", "Posts and places"),
-            StepInput.Json("Mail", InputEditor.Mail, "Nội dung thư", "Mail", "{\"subject\": {\"vi\": …}, \"text\": {\"vi\": …}}; {đường.dẫn} được thay bằng giá trị", "Subject and text; {a.path} is replaced by its value"),
-            StepInput.Text("Each", InputEditor.Path, "Mỗi dòng một thư", "One for each row", "Đường dẫn đến các dòng; người nhận và nội dung theo từng dòng (row.…); để trống: một thư chung", "A path to rows; each mail is to whom its row names and says what stands there (row.…); empty: one for all"),
+            StepInput.Json(
+                "Mail",
+                InputEditor.Mail,
+                "Nội dung thư",
+                "Mail",
+                "{\"subject\": {\"vi\": …}, \"text\": {\"vi\": …}}; {đường.dẫn} được thay bằng giá trị",
+                "Subject and text; {a.path} is replaced by its value"
+            ),
+            StepInput.Text(
+                "Each",
+                InputEditor.Path,
+                "Mỗi dòng một thư",
+                "One for each row",
+                "Đường dẫn đến các dòng; người nhận và nội dung theo từng dòng (row.…); để trống: một thư chung",
+                "A path to rows; each mail is to whom its row names and says what stands there (row.…); empty: one for all"
+            ),
         ],
     };
 }

@@ -8,45 +8,59 @@ public sealed record Outcome(string Id, Text Label)
 {
     /// <summary>Stands in place of a need-to-know outcome for who is outside its circle; its label is the neutral one. No drawing can have this id.</summary>
     public const string Veiled = "~";
+
     /// <summary>Too few came: the body decided nothing. Every kind in which a body meets ends so.</summary>
     public const string NoMeeting = "no-meeting";
 
     /// <summary>The step finds it (a vote is counted); nobody may choose it.</summary>
     public bool Computed { get; init; }
+
     /// <summary>Leads back to the step itself where no line is drawn from it (a meeting is put off).</summary>
     public bool ReturnsToItself { get; init; }
+
     /// <summary>Gives the case back to whoever had it before, where neither a line nor a step to go back to is drawn.</summary>
     public bool GoesBack { get; init; }
+
     /// <summary>Need not be drawn as long as another such outcome is: the step then ends with that one.</summary>
     public bool Optional { get; init; }
     public Text? Consequence { get; init; }
     public ImmutableArray<string> ReturnsTo { get; init; } = [];
     public bool CommentRequired { get; init; }
     public Condition? When { get; init; }
+
     /// <summary>The sentence for who chooses it although it is not offered.</summary>
     public Text? Otherwise { get; init; }
     public ImmutableArray<string> Lapse { get; init; } = [];
+
     /// <summary>Asked for and comes straight back: the asker's internal deadline rests meanwhile.</summary>
     public bool Supplement { get; init; }
     public bool Final { get; init; }
+
     /// <summary>Required fields may stay empty; what is given is still checked.</summary>
     public bool Unfinished { get; init; }
+
     /// <summary>Code of the letter that goes out with it.</summary>
     public string? Document { get; init; }
+
     /// <summary>Field with the organisation to which the case moves.</summary>
     public string? MovesTo { get; init; }
+
     /// <summary>The token stays and the case is suspended; its handlers are reminded on that day.</summary>
     public Term? SuspendsUntil { get; init; }
     public Confidentiality? Class { get; init; }
     public Text? Neutral { get; init; }
     public bool ClosesHost { get; init; }
     public Term? ExtendsHost { get; init; }
+
     /// <summary>Field with the number of another open case, to which the papers of this one go. Null: they stay.</summary>
     public string? Joins { get; init; }
+
     /// <summary>Cases that have joined this one and wait at the same step end it so, too, with the same words.</summary>
     public bool ForJoined { get; init; }
+
     /// <summary>Cases of other procedures that open with it.</summary>
     public ImmutableArray<Sequel> Opens { get; init; } = [];
+
     /// <summary>In the morning of that day the step ends so by itself, when nobody has done it. Null: it waits for somebody.</summary>
     public Term? ByItself { get; init; }
 }

@@ -7,7 +7,13 @@ namespace Procedures.Steps;
 /// <param name="Type">text, number, date, yesNo, organisation, member or rows</param>
 public sealed record RecordPath(string Path, string Type, Text Label)
 {
-    public const string Text = "text", Number = "number", Date = "date", YesNo = "yesNo", Organisation = "organisation", Member = "member", Rows = "rows";
+    public const string Text = "text",
+        Number = "number",
+        Date = "date",
+        YesNo = "yesNo",
+        Organisation = "organisation",
+        Member = "member",
+        Rows = "rows";
 
     /// <summary>Of rows: their columns.</summary>
     public ImmutableArray<RecordPath> Columns { get; init; } = [];
@@ -16,9 +22,14 @@ public sealed record RecordPath(string Path, string Type, Text Label)
     public string? EachOf { get; init; }
 
     /// <summary>That of one item.</summary>
-    internal RecordPath Of(string id, Text name) => this with
-    {
-        EachOf = null, Path = Path.Replace("{id}", id, StringComparison.Ordinal),
-        Label = new(Label.Vi.Replace("{name}", name.Vi, StringComparison.Ordinal), Label.En.Replace("{name}", name.En, StringComparison.Ordinal)),
-    };
+    internal RecordPath Of(string id, Text name) =>
+        this with
+        {
+            EachOf = null,
+            Path = Path.Replace("{id}", id, StringComparison.Ordinal),
+            Label = new(
+                Label.Vi.Replace("{name}", name.Vi, StringComparison.Ordinal),
+                Label.En.Replace("{name}", name.En, StringComparison.Ordinal)
+            ),
+        };
 }

@@ -12,17 +12,32 @@ public sealed record RegisterChange(string Id, Text Label, ImmutableArray<Effect
 
     internal override void Arrive(Run run, Token token, Returned? returned)
     {
-        if (run.ChangeRegister(token, Id, Effects, run.Values())) base.Arrive(run, token, returned);
+        if (run.ChangeRegister(token, Id, Effects, run.Values()))
+            base.Arrive(run, token, returned);
     }
 }
 
 internal static class RegisterChangeKind
 {
-    public static readonly StepKind Kind = new("Procedures.RegisterChange", new("Cập nhật danh sách", "Register change"), new("Thay đổi danh sách đảng viên kể từ một ngày.", "Changes the register as of a date."),
-        (activity, id, label) => new RegisterChange(id, label, StepReader.Effects(activity["effects"].Input)))
+    public static readonly StepKind Kind = new(
+        "Procedures.RegisterChange",
+        new("Cập nhật danh sách", "Register change"),
+        new("Thay đổi danh sách đảng viên kể từ một ngày.", "Changes the register as of a date."),
+        (activity, id, label) => new RegisterChange(id, label, StepReader.Effects(activity["effects"].Input))
+    )
     {
         Icon = "database",
         Ports = StepKind.Done,
-        Inputs = [StepInput.Json("Effects", InputEditor.Effects, "Thay đổi", "Effects", "[{\"kind\": …, …}]", "What changes in the register")],
+        Inputs =
+        [
+            StepInput.Json(
+                "Effects",
+                InputEditor.Effects,
+                "Thay đổi",
+                "Effects",
+                "[{\"kind\": …, …}]",
+                "What changes in the register"
+            ),
+        ],
     };
 }

@@ -8,38 +8,51 @@ namespace Procedures.Steps;
 /// </summary>
 public sealed record StepKind
 {
-    internal StepKind(string typeName, Text name, Text description, Func<Source, string, Text, Node> read) => (TypeName, Name, Description, Read) = (typeName, name, description, read);
+    internal StepKind(string typeName, Text name, Text description, Func<Source, string, Text, Node> read) =>
+        (TypeName, Name, Description, Read) = (typeName, name, description, read);
 
     /// <summary>Elsa's activity type: "Procedures.Vote", "Elsa.FlowFork".</summary>
     public string TypeName { get; }
     public Text Name { get; }
     public Text Description { get; }
+
     /// <summary>Makes the typed view of an activity of the kind.</summary>
     internal Func<Source, string, Text, Node> Read { get; }
-    public const string OurCategory = "Thủ tục", FlowCategory = "Luồng";
+    public const string OurCategory = "Thủ tục",
+        FlowCategory = "Luồng";
 
     public string Category { get; init; } = OurCategory;
+
     /// <summary>Its drawing on cards, by the name that Lucide gives it; portal and designer have it among their icons.</summary>
     public string Icon { get; init; } = "circle";
+
     /// <summary>Somebody does something here; the case waits for him.</summary>
     public bool IsHuman { get; init; }
+
     /// <summary>What the kind does where nobody is named who handles it; null: somebody has to be.</summary>
     public Text? Unattended { get; init; }
+
     /// <summary>No line leaves it.</summary>
     public bool IsTerminal { get; init; }
     public bool IsStart { get; init; }
+
     /// <summary>Ports that every step of the kind has; those of drawn outcomes and branches come beside them.</summary>
     public ImmutableArray<Port> Ports { get; init; } = [];
+
     /// <summary>Outcomes that a step has when none are drawn, and whether others may be drawn.</summary>
     public ImmutableArray<Outcome> Outcomes { get; init; } = [];
     public bool DrawsOutcomes { get; init; }
+
     /// <summary>What the designer offers of every such step beside its drawn fields: the kind's own fields that others look at, and what it finds, also of each item of a list that is drawn.</summary>
     public ImmutableArray<RecordPath> Paths { get; init; } = [];
+
     /// <summary>The word under which a scenario tells the step in short ("vote"), for <see cref="HumanStep.Lay"/>; null: it has no short form.</summary>
     public string? ToldAs { get; init; }
+
     /// <summary>The properties with which a new step is drawn, as JSON; null: none.</summary>
     public string? Fresh { get; init; }
     public ImmutableArray<StepInput> Inputs { get; init; } = [];
+
     /// <summary>Inputs whose conditions, terms and steps are asked of others before this case, by their properties: "milestones.due".</summary>
     public ImmutableDictionary<string, Asked> Asks { get; init; } = ImmutableDictionary<string, Asked>.Empty;
 
@@ -49,37 +62,231 @@ public sealed record StepKind
     /// <summary>The inputs of every step that somebody handles, in the order of the form.</summary>
     internal static readonly ImmutableArray<StepInput> Human =
     [
-        StepInput.Json("Who", InputEditor.Who, "Ai xử lý", "Who handles it", "Danh sách chức danh và nơi: [{\"role\": \"cell-secretary\", \"of\": \"cell\"}]", "Posts and places"),
-        StepInput.Text("Instructions", InputEditor.LongText, "Hướng dẫn", "Instructions", "Hiện trên trang xử lý của bước", "Shown on the step's page") with { UiHint = "multiline" },
-        StepInput.Text("Basis", InputEditor.Rule, "Căn cứ", "Legal basis", "Mã quy định hoặc một câu", "A rule id or a sentence"),
-        StepInput.Choice("Class", "Mức bảo mật", "Class", "Để trống: như hồ sơ", "Empty: as the case", ("A", new("A. Công khai", "A. Public")), ("B", new("B. Nội bộ", "B. Internal")), ("C", new("C. Cần biết mới được xem", "C. Need to know"))) with { Editor = InputEditor.Class },
-        StepInput.Json("Neutral", InputEditor.Json, "Tên thay thế", "Neutral name", "Người không được xem bước này thấy tên này: {\"vi\": …, \"en\": …}", "What others see instead of the step's name"),
-        StepInput.Json("Question", InputEditor.Json, "Câu hỏi cho người quyết định", "Question to who decides", "Đầu đề trang của bước: {\"vi\": \"Chứng nhận lý lịch của {name}?\", \"en\": …}", "The title of the step's page; {name} is whom the case is about"),
-        StepInput.YesNo("Key", "Điều chính", "Key fact", "Kết quả bước này hiện đầu tiên cho người quyết định sau đó", "Its result is shown first to who decides later"),
-        StepInput.Json("Fields", InputEditor.Form, "Biểu mẫu", "Form", "Các trường của biểu mẫu", "The fields of the form"),
-        StepInput.Json("Dossier", InputEditor.Dossier, "Giấy tờ", "Dossier", "Giấy tờ xử lý ở bước này", "Papers handled at this step"),
-        StepInput.Json("Checks", InputEditor.Checks, "Điều kiện phải đạt", "Checks", "Kiểm tra trước khi chọn kết quả", "What must hold before an outcome is taken"),
-        StepInput.Text("EventDate", InputEditor.Text, "Ngày thực hiện", "Event date", "Mã trường ngày; để trống: ngày nhập", "Id of the date field; empty: the day of typing"),
-        StepInput.Json("Deadline", InputEditor.Deadline, "Thời hạn", "Deadline", "{\"rule\": …, \"from\": …, \"statutory\": …}", "How long the step may take"),
-        StepInput.Json("Reminders", InputEditor.Reminders, "Nhắc việc theo dòng", "Row reminders", "Nhắc từng dòng chưa có trả lời", "A mail for each row without an answer"),
-        StepInput.Json("Effects", InputEditor.Effects, "Cập nhật danh sách", "Register effects", "Thay đổi danh sách đảng viên khi xong bước", "Changes of the register when the step is done"),
-        StepInput.Text("Foresees", InputEditor.Step, "Cho xem trước thay đổi của bước", "Shows beforehand what this step will change", "Danh sách không cho phép thì bước này cũng chưa xong được", "Where the register would refuse it, this step is not done either"),
-        StepInput.Object("Together", "Phiếu chung", "Shared sheet", "Nhiều hồ sơ ghi trên một phiếu: {\"sheet\": \"cell-sitting\", \"header\": [trường ghi một lần], \"columns\": [trường của từng dòng]}", "Many cases on one sheet: {\"sheet\": …, \"header\": [fields typed once], \"columns\": [fields of a row]}",
-            StepInput.Text("Sheet", InputEditor.Text, "Tên phiếu", "Name of the sheet", "Các bước ghi cùng tên phiếu, kể cả của quy trình khác, chung một trang", "Steps of the same name share a page, also those of other procedures"),
-            StepInput.Json("Name", InputEditor.Words, "Tên phần", "Name of the part", "Đứng đầu trang; để trống: tên bước", "Heads the page; empty: the name of the step"),
-            StepInput.Json("When", InputEditor.Condition, "Chỉ khi", "Only when", "Để trống: luôn ghi trên phiếu này; không đúng thì việc có trang riêng", "Empty: always; while it does not hold the work has a page of its own"),
+        StepInput.Json(
+            "Who",
+            InputEditor.Who,
+            "Ai xử lý",
+            "Who handles it",
+            "Danh sách chức danh và nơi: [{\"role\": \"cell-secretary\", \"of\": \"cell\"}]",
+            "Posts and places"
+        ),
+        StepInput.Text(
+            "Instructions",
+            InputEditor.LongText,
+            "Hướng dẫn",
+            "Instructions",
+            "Hiện trên trang xử lý của bước",
+            "Shown on the step's page"
+        ) with
+        {
+            UiHint = "multiline",
+        },
+        StepInput.Text(
+            "Basis",
+            InputEditor.Rule,
+            "Căn cứ",
+            "Legal basis",
+            "Mã quy định hoặc một câu",
+            "A rule id or a sentence"
+        ),
+        StepInput.Choice(
+            "Class",
+            "Mức bảo mật",
+            "Class",
+            "Để trống: như hồ sơ",
+            "Empty: as the case",
+            ("A", new("A. Công khai", "A. Public")),
+            ("B", new("B. Nội bộ", "B. Internal")),
+            ("C", new("C. Cần biết mới được xem", "C. Need to know"))
+        ) with
+        {
+            Editor = InputEditor.Class,
+        },
+        StepInput.Json(
+            "Neutral",
+            InputEditor.Json,
+            "Tên thay thế",
+            "Neutral name",
+            "Người không được xem bước này thấy tên này: {\"vi\": …, \"en\": …}",
+            "What others see instead of the step's name"
+        ),
+        StepInput.Json(
+            "Question",
+            InputEditor.Json,
+            "Câu hỏi cho người quyết định",
+            "Question to who decides",
+            "Đầu đề trang của bước: {\"vi\": \"Chứng nhận lý lịch của {name}?\", \"en\": …}",
+            "The title of the step's page; {name} is whom the case is about"
+        ),
+        StepInput.YesNo(
+            "Key",
+            "Điều chính",
+            "Key fact",
+            "Kết quả bước này hiện đầu tiên cho người quyết định sau đó",
+            "Its result is shown first to who decides later"
+        ),
+        StepInput.Json(
+            "Fields",
+            InputEditor.Form,
+            "Biểu mẫu",
+            "Form",
+            "Các trường của biểu mẫu",
+            "The fields of the form"
+        ),
+        StepInput.Json(
+            "Dossier",
+            InputEditor.Dossier,
+            "Giấy tờ",
+            "Dossier",
+            "Giấy tờ xử lý ở bước này",
+            "Papers handled at this step"
+        ),
+        StepInput.Json(
+            "Checks",
+            InputEditor.Checks,
+            "Điều kiện phải đạt",
+            "Checks",
+            "Kiểm tra trước khi chọn kết quả",
+            "What must hold before an outcome is taken"
+        ),
+        StepInput.Text(
+            "EventDate",
+            InputEditor.Text,
+            "Ngày thực hiện",
+            "Event date",
+            "Mã trường ngày; để trống: ngày nhập",
+            "Id of the date field; empty: the day of typing"
+        ),
+        StepInput.Json(
+            "Deadline",
+            InputEditor.Deadline,
+            "Thời hạn",
+            "Deadline",
+            "{\"rule\": …, \"from\": …, \"statutory\": …}",
+            "How long the step may take"
+        ),
+        StepInput.Json(
+            "Reminders",
+            InputEditor.Reminders,
+            "Nhắc việc theo dòng",
+            "Row reminders",
+            "Nhắc từng dòng chưa có trả lời",
+            "A mail for each row without an answer"
+        ),
+        StepInput.Json(
+            "Effects",
+            InputEditor.Effects,
+            "Cập nhật danh sách",
+            "Register effects",
+            "Thay đổi danh sách đảng viên khi xong bước",
+            "Changes of the register when the step is done"
+        ),
+        StepInput.Text(
+            "Foresees",
+            InputEditor.Step,
+            "Cho xem trước thay đổi của bước",
+            "Shows beforehand what this step will change",
+            "Danh sách không cho phép thì bước này cũng chưa xong được",
+            "Where the register would refuse it, this step is not done either"
+        ),
+        StepInput.Object(
+            "Together",
+            "Phiếu chung",
+            "Shared sheet",
+            "Nhiều hồ sơ ghi trên một phiếu: {\"sheet\": \"cell-sitting\", \"header\": [trường ghi một lần], \"columns\": [trường của từng dòng]}",
+            "Many cases on one sheet: {\"sheet\": …, \"header\": [fields typed once], \"columns\": [fields of a row]}",
+            StepInput.Text(
+                "Sheet",
+                InputEditor.Text,
+                "Tên phiếu",
+                "Name of the sheet",
+                "Các bước ghi cùng tên phiếu, kể cả của quy trình khác, chung một trang",
+                "Steps of the same name share a page, also those of other procedures"
+            ),
+            StepInput.Json(
+                "Name",
+                InputEditor.Words,
+                "Tên phần",
+                "Name of the part",
+                "Đứng đầu trang; để trống: tên bước",
+                "Heads the page; empty: the name of the step"
+            ),
+            StepInput.Json(
+                "When",
+                InputEditor.Condition,
+                "Chỉ khi",
+                "Only when",
+                "Để trống: luôn ghi trên phiếu này; không đúng thì việc có trang riêng",
+                "Empty: always; while it does not hold the work has a page of its own"
+            ),
             StepInput.Json("Header", InputEditor.Fields, "Ghi một lần cho cả phiếu", "Typed once for all rows", "", ""),
-            StepInput.Json("Columns", InputEditor.Fields, "Ghi ngay ở từng dòng", "Beside each row", "Các trường khác mở ra bên dưới dòng", "All others open below the row"),
-            StepInput.Json("Order", InputEditor.Term, "Xếp theo", "In the order of", "Để trống: theo tên", "Empty: by name"),
-            StepInput.Json("Group", InputEditor.Term, "Gộp thành một dòng khi giống nhau", "One line where this is the same", "", ""),
-            StepInput.YesNo("List", "Một kết quả cho cả danh sách", "One answer for the whole list", "Từng dòng vẫn tách ra được", "A row may be taken out"),
-            StepInput.List("Same", "Trả lời giống nhau bằng một lần bấm", "Answered alike at one tap", "Điền các ô còn trống của mọi dòng", "Fills what is still empty in all rows",
-                StepInput.Text("Vi", InputEditor.Text, "Tên nút", "Button", "", ""), StepInput.Text("En", InputEditor.Text, "Bằng tiếng Anh", "In English", "", ""),
-                StepInput.Json("Set", InputEditor.Given, "Điền", "Fills in", "Mỗi dòng lấy giá trị từ hồ sơ của mình", "Each row with a value of its own case")),
-            StepInput.NamedList("Marks", "Dòng cần xem trước", "Rows to look at first", "Mỗi dấu là một bộ lọc của danh sách", "Each is a filter of the list", StepInput.Json("When", InputEditor.Condition, "Khi", "When", "", ""))),
+            StepInput.Json(
+                "Columns",
+                InputEditor.Fields,
+                "Ghi ngay ở từng dòng",
+                "Beside each row",
+                "Các trường khác mở ra bên dưới dòng",
+                "All others open below the row"
+            ),
+            StepInput.Json(
+                "Order",
+                InputEditor.Term,
+                "Xếp theo",
+                "In the order of",
+                "Để trống: theo tên",
+                "Empty: by name"
+            ),
+            StepInput.Json(
+                "Group",
+                InputEditor.Term,
+                "Gộp thành một dòng khi giống nhau",
+                "One line where this is the same",
+                "",
+                ""
+            ),
+            StepInput.YesNo(
+                "List",
+                "Một kết quả cho cả danh sách",
+                "One answer for the whole list",
+                "Từng dòng vẫn tách ra được",
+                "A row may be taken out"
+            ),
+            StepInput.List(
+                "Same",
+                "Trả lời giống nhau bằng một lần bấm",
+                "Answered alike at one tap",
+                "Điền các ô còn trống của mọi dòng",
+                "Fills what is still empty in all rows",
+                StepInput.Text("Vi", InputEditor.Text, "Tên nút", "Button", "", ""),
+                StepInput.Text("En", InputEditor.Text, "Bằng tiếng Anh", "In English", "", ""),
+                StepInput.Json(
+                    "Set",
+                    InputEditor.Given,
+                    "Điền",
+                    "Fills in",
+                    "Mỗi dòng lấy giá trị từ hồ sơ của mình",
+                    "Each row with a value of its own case"
+                )
+            ),
+            StepInput.NamedList(
+                "Marks",
+                "Dòng cần xem trước",
+                "Rows to look at first",
+                "Mỗi dấu là một bộ lọc của danh sách",
+                "Each is a filter of the list",
+                StepInput.Json("When", InputEditor.Condition, "Khi", "When", "", "")
+            )
+        ),
     ];
 
-    internal static readonly StepInput DrawnOutcomes = StepInput.Json("Outcomes", InputEditor.Outcomes, "Kết quả", "Outcomes", "Mỗi kết quả là một cổng: [{\"id\": …, \"vi\": …, \"en\": …}]", "Each outcome is a port");
+    internal static readonly StepInput DrawnOutcomes = StepInput.Json(
+        "Outcomes",
+        InputEditor.Outcomes,
+        "Kết quả",
+        "Outcomes",
+        "Mỗi kết quả là một cổng: [{\"id\": …, \"vi\": …, \"en\": …}]",
+        "Each outcome is a port"
+    );
     internal static readonly ImmutableArray<Port> Overdue = [new(HumanStep.Overdue, new("Quá hạn", "Overdue"))];
     internal static readonly ImmutableArray<Port> Done = [new("Done", new("Xong", "Done"))];
 }
@@ -89,59 +296,140 @@ public sealed record Port(string Id, Text Label);
 
 /// <summary>An input of a kind: its name in PascalCase as Elsa's descriptors have it, its Elsa type and input widget.</summary>
 /// <param name="IsWrapped">Stored as <c>{typeName, expression}</c>; ours stand as bare JSON.</param>
-public sealed record StepInput(string Name, string TypeName, Text Label, Text Description, string UiHint, bool IsWrapped)
+public sealed record StepInput(
+    string Name,
+    string TypeName,
+    Text Label,
+    Text Description,
+    string UiHint,
+    bool IsWrapped
+)
 {
     /// <summary>What may be chosen; where the editor has a list of its own (rules, bodies), what the kind takes beside it.</summary>
     public ImmutableArray<FieldOption> Options { get; init; } = [];
+
     /// <summary>The list of the vocabulary that has what an office has added to the options: <see cref="Posts"/> or <see cref="Bodies"/>.</summary>
     public string? Known { get; init; }
-    public const string Posts = "roles", Bodies = "bodies";
+    public const string Posts = "roles",
+        Bodies = "bodies";
     public string? DefaultValue { get; init; }
+
     /// <summary>Literal, Object or Condition: the expression that Studio stores.</summary>
     public string Syntax { get; init; } = "Literal";
+
     /// <summary>With what our own designer edits it.</summary>
     public InputEditor Editor { get; init; }
+
     /// <summary>Of <see cref="InputEditor.List"/> and <see cref="InputEditor.Object"/>: the properties of an item, each edited like an input. With them the designer needs no editor of the kind's own.</summary>
     public ImmutableArray<StepInput> Fields { get; init; } = [];
+
     /// <summary>Each item has an id and words of its own: <c>id</c>, <c>vi</c>, <c>en</c>.</summary>
     public bool IsNamed { get; init; }
 
     /// <summary>The property of the activity: the name with its first letter small.</summary>
     public string Property => char.ToLowerInvariant(Name[0]) + Name[1..];
 
-    internal static StepInput Json(string name, InputEditor editor, string vi, string en, string help, string helpEn) => new(name, "Object", new(vi, en), new(help, helpEn), "json-editor", false) { Editor = editor };
-    internal static StepInput Text(string name, InputEditor editor, string vi, string en, string help, string helpEn) => new(name, "String", new(vi, en), new(help, helpEn), "singleline", false) { Editor = editor };
-    internal static StepInput YesNo(string name, string vi, string en, string help, string helpEn) => new(name, "Boolean", new(vi, en), new(help, helpEn), "checkbox", false) { Editor = InputEditor.YesNo };
+    internal static StepInput Json(string name, InputEditor editor, string vi, string en, string help, string helpEn) =>
+        new(name, "Object", new(vi, en), new(help, helpEn), "json-editor", false) { Editor = editor };
+
+    internal static StepInput Text(string name, InputEditor editor, string vi, string en, string help, string helpEn) =>
+        new(name, "String", new(vi, en), new(help, helpEn), "singleline", false) { Editor = editor };
+
+    internal static StepInput YesNo(string name, string vi, string en, string help, string helpEn) =>
+        new(name, "Boolean", new(vi, en), new(help, helpEn), "checkbox", false) { Editor = InputEditor.YesNo };
 
     /// <summary>A number.</summary>
-    internal static StepInput Number(string name, string vi, string en, string help, string helpEn) => new(name, "Object", new(vi, en), new(help, helpEn), "singleline", false) { Editor = InputEditor.Number };
+    internal static StepInput Number(string name, string vi, string en, string help, string helpEn) =>
+        new(name, "Object", new(vi, en), new(help, helpEn), "singleline", false) { Editor = InputEditor.Number };
 
     /// <summary>A list of objects, each with these properties: motions, milestones.</summary>
-    internal static StepInput List(string name, string vi, string en, string help, string helpEn, params ImmutableArray<StepInput> fields) => Json(name, InputEditor.List, vi, en, help, helpEn) with { Fields = fields };
+    internal static StepInput List(
+        string name,
+        string vi,
+        string en,
+        string help,
+        string helpEn,
+        params ImmutableArray<StepInput> fields
+    ) => Json(name, InputEditor.List, vi, en, help, helpEn) with { Fields = fields };
 
     /// <summary>The same, each with an id and words of its own.</summary>
-    internal static StepInput NamedList(string name, string vi, string en, string help, string helpEn, params ImmutableArray<StepInput> fields) => List(name, vi, en, help, helpEn, fields) with { IsNamed = true };
+    internal static StepInput NamedList(
+        string name,
+        string vi,
+        string en,
+        string help,
+        string helpEn,
+        params ImmutableArray<StepInput> fields
+    ) => List(name, vi, en, help, helpEn, fields) with { IsNamed = true };
 
     /// <summary>One object with these properties.</summary>
-    internal static StepInput Object(string name, string vi, string en, string help, string helpEn, params ImmutableArray<StepInput> fields) => Json(name, InputEditor.Object, vi, en, help, helpEn) with { Fields = fields };
+    internal static StepInput Object(
+        string name,
+        string vi,
+        string en,
+        string help,
+        string helpEn,
+        params ImmutableArray<StepInput> fields
+    ) => Json(name, InputEditor.Object, vi, en, help, helpEn) with { Fields = fields };
 
-    internal static StepInput Choice(string name, string vi, string en, string help, string helpEn, params (string Id, Text Label)[] options) =>
-        new(name, "String", new(vi, en), new(help, helpEn), "dropdown", false) { Editor = InputEditor.Choice, Options = [.. options.Select(option => new FieldOption(option.Id, option.Label))] };
+    internal static StepInput Choice(
+        string name,
+        string vi,
+        string en,
+        string help,
+        string helpEn,
+        params (string Id, Text Label)[] options
+    ) =>
+        new(name, "String", new(vi, en), new(help, helpEn), "dropdown", false)
+        {
+            Editor = InputEditor.Choice,
+            Options = [.. options.Select(option => new FieldOption(option.Id, option.Label))],
+        };
 }
 
 /// <summary>The editors of the designer. Elsa Studio shows its own widget (<see cref="StepInput.UiHint"/>) in their place.</summary>
 public enum InputEditor
 {
-    Json, Text, LongText, Choice, YesNo, Who, Class, Form, Dossier, Outcomes, Checks, Deadline, Reminders, Effects, Body, Rule, Step, Document, Term, Condition, Cases, Branches, Mail,
+    Json,
+    Text,
+    LongText,
+    Choice,
+    YesNo,
+    Who,
+    Class,
+    Form,
+    Dossier,
+    Outcomes,
+    Checks,
+    Deadline,
+    Reminders,
+    Effects,
+    Body,
+    Rule,
+    Step,
+    Document,
+    Term,
+    Condition,
+    Cases,
+    Branches,
+    Mail,
+
     /// <summary>Words in both languages: <c>{vi, en}</c>.</summary>
     Words,
+
     /// <summary>A path of the case: "personnel.nominees".</summary>
     Path,
-    Place, Number, List, Object,
+    Place,
+    Number,
+    List,
+    Object,
+
     /// <summary>A procedure that is published.</summary>
     Procedure,
+
     /// <summary>Fields of the first form of the procedure named beside it, each with a term of this case. Without a procedure: of the step's own form.</summary>
     Given,
+
     /// <summary>Fields of the step's own form, by their ids.</summary>
     Fields,
 }
@@ -151,6 +439,7 @@ public enum Asked
 {
     /// <summary>Each organisation or member for whom a case may be opened.</summary>
     EachInScope,
+
     /// <summary>The case that the step has opened.</summary>
     SubCase,
 }

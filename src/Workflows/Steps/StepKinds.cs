@@ -8,8 +8,27 @@ public static class StepKinds
 {
     public static readonly ImmutableArray<StepKind> All =
     [
-        IntakeKind.Kind, TaskKind.Kind, ApprovalKind.Kind, VoteKind.Kind, MeetingKind.Kind, ElectionKind.Kind, GradedVoteKind.Kind, HearingKind.Kind, DocumentKind.Kind, WaitKind.Kind, NoticeKind.Kind, RegisterChangeKind.Kind, SubCasesKind.Kind, ConsultationKind.Kind,
-        StartKind.Kind, EndKind.Kind, FinishKind.Kind, FlowDecisionKind.Kind, FlowSwitchKind.Kind, FlowForkKind.Kind, FlowJoinKind.Kind,
+        IntakeKind.Kind,
+        TaskKind.Kind,
+        ApprovalKind.Kind,
+        VoteKind.Kind,
+        MeetingKind.Kind,
+        ElectionKind.Kind,
+        GradedVoteKind.Kind,
+        HearingKind.Kind,
+        DocumentKind.Kind,
+        WaitKind.Kind,
+        NoticeKind.Kind,
+        RegisterChangeKind.Kind,
+        SubCasesKind.Kind,
+        ConsultationKind.Kind,
+        StartKind.Kind,
+        EndKind.Kind,
+        FinishKind.Kind,
+        FlowDecisionKind.Kind,
+        FlowSwitchKind.Kind,
+        FlowForkKind.Kind,
+        FlowJoinKind.Kind,
     ];
 
     private static readonly FrozenDictionary<string, StepKind> ByType = All.ToFrozenDictionary(kind => kind.TypeName);

@@ -12,85 +12,169 @@ namespace Procedures.Steps;
 public abstract record Use(string Path)
 {
     /// <summary>A rule value, with the content that the step needs of it.</summary>
-    public static ImmutableArray<Use> Rule<TContent>(string path, string? id) where TContent : RuleContent => string.IsNullOrEmpty(id) ? [] : [new RuleUse(path, id, typeof(TContent))];
+    public static ImmutableArray<Use> Rule<TContent>(string path, string? id)
+        where TContent : RuleContent => string.IsNullOrEmpty(id) ? [] : [new RuleUse(path, id, typeof(TContent))];
 
     /// <summary>A rule value, or a path of the case where the text begins with one of its steps.</summary>
-    public static ImmutableArray<Use> RuleOrValue<TContent>(string path, string? named) where TContent : RuleContent => string.IsNullOrEmpty(named) ? [] : [new EitherUse(path, named, typeof(TContent))];
+    public static ImmutableArray<Use> RuleOrValue<TContent>(string path, string? named)
+        where TContent : RuleContent =>
+        string.IsNullOrEmpty(named) ? [] : [new EitherUse(path, named, typeof(TContent))];
 
     /// <summary>The rules of a form's points.</summary>
-    internal static IEnumerable<Use> Scores(string path, ImmutableArray<Field> fields) => fields.SelectMany(field => field.Scores is not { } scores ? [] : (IEnumerable<Use>)
-    [
-        .. scores.Rules.Select(rule => new RuleUse($"{path}[{field.Id}].{rule.Property}", rule.Rule, rule.Content)), .. scores.Before.Select((before, at) => new LookUse($"{path}[{field.Id}].before[#{at}]", [Reference.Path(before)], [])),
-    ]);
+    internal static IEnumerable<Use> Scores(string path, ImmutableArray<Field> fields) =>
+        fields.SelectMany(field =>
+            field.Scores is not { } scores
+                ? []
+                : (IEnumerable<Use>)
+                    [
+                        .. scores.Rules.Select(rule => new RuleUse(
+                            $"{path}[{field.Id}].{rule.Property}",
+                            rule.Rule,
+                            rule.Content
+                        )),
+                        .. scores.Before.Select(
+                            (before, at) =>
+                                new LookUse($"{path}[{field.Id}].before[#{at}]", [Reference.Path(before)], [])
+                        ),
+                    ]
+        );
 
     /// <summary>What a term looks at.</summary>
     /// <param name="beside">fields that it may name without their step</param>
-    public static ImmutableArray<Use> Term(string path, Term? term, ImmutableArray<Field> beside = default) => term is null ? [] : [new LookUse(path, [.. term.References], beside.IsDefault ? [] : beside)];
+    public static ImmutableArray<Use> Term(string path, Term? term, ImmutableArray<Field> beside = default) =>
+        term is null ? [] : [new LookUse(path, [.. term.References], beside.IsDefault ? [] : beside)];
 
     /// <summary>What a condition looks at.</summary>
-    public static ImmutableArray<Use> Condition(string path, Condition? condition, ImmutableArray<Field> beside = default) =>
-        condition is null ? [] : [new LookUse(path, [.. condition.References], beside.IsDefault ? [] : beside) { Asks = condition }];
+    public static ImmutableArray<Use> Condition(
+        string path,
+        Condition? condition,
+        ImmutableArray<Field> beside = default
+    ) =>
+        condition is null
+            ? []
+            : [new LookUse(path, [.. condition.References], beside.IsDefault ? [] : beside) { Asks = condition }];
 
     /// <summary>The terms of effects on the register.</summary>
-    public static ImmutableArray<Use> Effects(string path, ImmutableArray<Effect> effects, ImmutableArray<Field> beside = default) =>
-        [.. effects.Index().SelectMany(effect => effect.Item.Values.SelectMany(value => Term($"{path}[#{effect.Index}].{value.Key}", value.Value, beside).Select(use => Of(use, effect.Item)))
-            .Concat(Condition($"{path}[#{effect.Index}].when", effect.Item.When, beside).Select(use => Of(use, effect.Item))).Concat(Value($"{path}[#{effect.Index}].each", effect.Item.Each)))];
+    public static ImmutableArray<Use> Effects(
+        string path,
+        ImmutableArray<Effect> effects,
+        ImmutableArray<Field> beside = default
+    ) =>
+        [
+            .. effects
+                .Index()
+                .SelectMany(effect =>
+                    effect
+                        .Item.Values.SelectMany(value =>
+                            Term($"{path}[#{effect.Index}].{value.Key}", value.Value, beside)
+                                .Select(use => Of(use, effect.Item))
+                        )
+                        .Concat(
+                            Condition($"{path}[#{effect.Index}].when", effect.Item.When, beside)
+                                .Select(use => Of(use, effect.Item))
+                        )
+                        .Concat(Value($"{path}[#{effect.Index}].each", effect.Item.Each))
+                ),
+        ];
 
     /// <summary>With <c>each</c> the terms and the condition look at a row first.</summary>
-    private static Use Of(Use use, Effect effect) => effect.Each is { } rows && use is LookUse look ? look with { References = [.. look.References.Select(reference => reference.Inside(rows))] } : use;
+    private static Use Of(Use use, Effect effect) =>
+        effect.Each is { } rows && use is LookUse look
+            ? look with
+            {
+                References = [.. look.References.Select(reference => reference.Inside(rows))],
+            }
+            : use;
 
     /// <summary>The values that a sentence names in braces.</summary>
-    public static ImmutableArray<Use> Text(string path, Text? text, ImmutableArray<Field> beside = default) => text is null ? [] : [new LookUse(path, [.. Merge.References(text)], beside.IsDefault ? [] : beside)];
+    public static ImmutableArray<Use> Text(string path, Text? text, ImmutableArray<Field> beside = default) =>
+        text is null ? [] : [new LookUse(path, [.. Merge.References(text)], beside.IsDefault ? [] : beside)];
 
     /// <summary>A mail that the step sends: to whom, and what it says.</summary>
     /// <param name="path">of subject and text</param>
-    public static ImmutableArray<Use> Mail(string to, ImmutableArray<Who> who, string path, Text? subject, Text? text) =>
-        [.. Posts(to, who), .. Text($"{path}.subject", subject), .. Text($"{path}.text", text), new MailUse(path, to, who, subject, text)];
+    public static ImmutableArray<Use> Mail(
+        string to,
+        ImmutableArray<Who> who,
+        string path,
+        Text? subject,
+        Text? text
+    ) =>
+        [
+            .. Posts(to, who),
+            .. Text($"{path}.subject", subject),
+            .. Text($"{path}.text", text),
+            new MailUse(path, to, who, subject, text),
+        ];
 
     /// <summary>A path of the case: "personnel.nominees".</summary>
-    public static ImmutableArray<Use> Value(string path, string? of) => string.IsNullOrEmpty(of) ? [] : [new LookUse(path, [Reference.Path(of)], [])];
+    public static ImmutableArray<Use> Value(string path, string? of) =>
+        string.IsNullOrEmpty(of) ? [] : [new LookUse(path, [Reference.Path(of)], [])];
 
     /// <summary>A path that holds somebody of the register: a field for a member, or the subject.</summary>
-    public static ImmutableArray<Use> Member(string path, string? of) => string.IsNullOrEmpty(of) ? [] : [.. Value(path, of), new MemberUse(path, of)];
+    public static ImmutableArray<Use> Member(string path, string? of) =>
+        string.IsNullOrEmpty(of) ? [] : [.. Value(path, of), new MemberUse(path, of)];
 
     /// <summary>Another step, which may be of certain kinds alone.</summary>
     /// <param name="kinds">as in <see cref="Node.Kind"/>; none: any</param>
-    public static ImmutableArray<Use> Step(string path, string? id, params ImmutableArray<string> kinds) => string.IsNullOrEmpty(id) ? [] : [new StepUse(path, id, kinds)];
+    public static ImmutableArray<Use> Step(string path, string? id, params ImmutableArray<string> kinds) =>
+        string.IsNullOrEmpty(id) ? [] : [new StepUse(path, id, kinds)];
 
     /// <summary>Posts and persons of the case.</summary>
-    public static ImmutableArray<Use> Posts(string path, ImmutableArray<Who> who) => who.IsDefaultOrEmpty ? [] : [new PostsUse(path, who)];
+    public static ImmutableArray<Use> Posts(string path, ImmutableArray<Who> who) =>
+        who.IsDefaultOrEmpty ? [] : [new PostsUse(path, who)];
 
     /// <summary>A place word: "cell", "above".</summary>
-    public static ImmutableArray<Use> Place(string path, string? word) => string.IsNullOrEmpty(word) ? [] : [new PlaceUse(path, word)];
+    public static ImmutableArray<Use> Place(string path, string? word) =>
+        string.IsNullOrEmpty(word) ? [] : [new PlaceUse(path, word)];
 
     /// <summary>A kind of post, or of body.</summary>
     /// <param name="votes">the body votes there: not every one does</param>
-    public static ImmutableArray<Use> Known(string path, string? role = null, string? body = null, bool votes = false) => string.IsNullOrEmpty(role) && string.IsNullOrEmpty(body) ? [] : [new KindUse(path, role, body, votes)];
+    public static ImmutableArray<Use> Known(
+        string path,
+        string? role = null,
+        string? body = null,
+        bool votes = false
+    ) => string.IsNullOrEmpty(role) && string.IsNullOrEmpty(body) ? [] : [new KindUse(path, role, body, votes)];
 
     /// <summary>A body that proposes or decides: the competence table must give it a part in the matter, unless the table names it itself.</summary>
-    public static ImmutableArray<Use> Body(string path, VotingBody body) => [.. Known(path, body: body.CompetentAs is null ? body.Kind : null, votes: true), new BodyUse(path, body), .. Place($"{path}.of", body.Of), .. Matter(path, body.CompetentAs is not null)];
+    public static ImmutableArray<Use> Body(string path, VotingBody body) =>
+        [
+            .. Known(path, body: body.CompetentAs is null ? body.Kind : null, votes: true),
+            new BodyUse(path, body),
+            .. Place($"{path}.of", body.Of),
+            .. Matter(path, body.CompetentAs is not null),
+        ];
 
     /// <summary>The competence table is asked about the procedure's matter.</summary>
     /// <param name="of">the body of which it is asked; the table must name it, too</param>
-    public static ImmutableArray<Use> Matter(string path, bool asked = true, VotingBody? of = null) => asked ? [new MatterUse(path, of)] : [];
+    public static ImmutableArray<Use> Matter(string path, bool asked = true, VotingBody? of = null) =>
+        asked ? [new MatterUse(path, of)] : [];
 
     /// <summary>What may only follow once the competent body has decided.</summary>
-    public static ImmutableArray<Use> Decision(string path, bool needed) => needed ? [new DecisionUse(path), new MatterUse(path, null)] : [];
+    public static ImmutableArray<Use> Decision(string path, bool needed) =>
+        needed ? [new DecisionUse(path), new MatterUse(path, null)] : [];
 
     /// <summary>A paper or a line of the dossier, by its code.</summary>
-    public static ImmutableArray<Use> Paper(string path, string? code) => string.IsNullOrEmpty(code) ? [] : [new PaperUse(path, code)];
+    public static ImmutableArray<Use> Paper(string path, string? code) =>
+        string.IsNullOrEmpty(code) ? [] : [new PaperUse(path, code)];
 }
 
 public sealed record RuleUse(string Path, string Id, Type Content) : Use(Path);
+
 public sealed record EitherUse(string Path, string Named, Type Content) : Use(Path)
 {
-    public Use In(Definition definition) => definition.Nodes.ContainsKey(Named.Split('.')[0]) ? new LookUse(Path, [Reference.Path(Named)], []) : new RuleUse(Path, Named, Content);
+    public Use In(Definition definition) =>
+        definition.Nodes.ContainsKey(Named.Split('.')[0])
+            ? new LookUse(Path, [Reference.Path(Named)], [])
+            : new RuleUse(Path, Named, Content);
 }
 
 /// <summary>Grades on a ballot, with what its outcomes and shares have to fit.</summary>
 /// <param name="AsksFirst">a question may end it without any grade</param>
 public sealed record BallotUse(string Path, string Grades, string Threshold, bool AsksFirst) : Use(Path);
-public sealed record LookUse(string Path, ImmutableArray<Reference> References, ImmutableArray<Field> Beside) : Use(Path)
+
+public sealed record LookUse(string Path, ImmutableArray<Reference> References, ImmutableArray<Field> Beside)
+    : Use(Path)
 {
     /// <summary>The question that looks at them; null: a value or a sentence does.</summary>
     public Condition? Asks { get; init; }
@@ -103,16 +187,25 @@ public sealed record MailUse(string Path, string ToPath, ImmutableArray<Who> To,
     /// <summary>Nothing is written, or only blanks.</summary>
     internal static bool IsBlank(Text? words) => string.IsNullOrWhiteSpace(words?.Vi);
 }
+
 public sealed record MemberUse(string Path, string Of) : Use(Path);
+
 public sealed record StepUse(string Path, string Id, ImmutableArray<string> Kinds) : Use(Path);
+
 public sealed record PostsUse(string Path, ImmutableArray<Who> Who) : Use(Path)
 {
     /// <summary>The rows that name them; null: the case does.</summary>
     public string? Each { get; init; }
 }
+
 public sealed record PlaceUse(string Path, string Word) : Use(Path);
+
 public sealed record KindUse(string Path, string? OfPost, string? OfBody, bool Votes) : Use(Path);
+
 public sealed record BodyUse(string Path, VotingBody Of) : Use(Path);
+
 public sealed record MatterUse(string Path, VotingBody? Of) : Use(Path);
+
 public sealed record DecisionUse(string Path) : Use(Path);
+
 public sealed record PaperUse(string Path, string Code) : Use(Path);

@@ -17,9 +17,11 @@ public sealed record MotionCount(int For, int Against, int NoOpinion, int Base, 
     public bool AddsUp => For >= 0 && Against >= 0 && NoOpinion >= 0 && (long)For + Against + NoOpinion == Voters;
 
     /// <summary>Whose counts do not add up to those who came and may vote; only when <see cref="AddsUp"/> does not hold.</summary>
-    public Text Refusal(Text motion) => MeetingCounting.Say(
-        $"{motion.Vi}: cộng lại được {(long)For + Against + NoOpinion}, phải bằng {Voters} người có mặt được biểu quyết.",
-        $"{motion.En}: the counts add up to {(long)For + Against + NoOpinion}, not to the {Voters} present who may vote.");
+    public Text Refusal(Text motion) =>
+        MeetingCounting.Say(
+            $"{motion.Vi}: cộng lại được {(long)For + Against + NoOpinion}, phải bằng {Voters} người có mặt được biểu quyết.",
+            $"{motion.En}: the counts add up to {(long)For + Against + NoOpinion}, not to the {Voters} present who may vote."
+        );
 }
 
 /// <summary>Whether a meeting may decide, and what it decided.</summary>
@@ -31,15 +33,40 @@ public static class MeetingCounting
     {
         var (size, present) = (summoned.Size, summoned.WhoCame(attendance).Size);
         if (size < Math.Max(1, minimum))
-            return new(summoned, present, 0, IsValid: false, size == 0
-                ? new("Không có ai được tính để biểu quyết: không đủ điều kiện họp.", "Nobody is entitled to vote: no valid meeting.")
-                : Say($"Có {size} người được tính, cần ít nhất {minimum}: không đủ điều kiện họp.", $"The base is {size}, at least {minimum} are needed: no valid meeting."));
+            return new(
+                summoned,
+                present,
+                0,
+                IsValid: false,
+                size == 0
+                    ? new(
+                        "Không có ai được tính để biểu quyết: không đủ điều kiện họp.",
+                        "Nobody is entitled to vote: no valid meeting."
+                    )
+                    : Say(
+                        $"Có {size} người được tính, cần ít nhất {minimum}: không đủ điều kiện họp.",
+                        $"The base is {size}, at least {minimum} are needed: no valid meeting."
+                    )
+            );
         var needed = quorum?.VotesNeeded(size) ?? 1;
         return present < needed
-            ? new(summoned, present, needed, IsValid: false, Say(
-                $"Cần có mặt {needed}/{size}; có mặt {present}, thiếu {needed - present}: không đủ điều kiện họp.",
-                $"{needed} of {size} must be present; {present} are, {needed - present} lacking: no valid meeting."))
-            : new(summoned, present, needed, IsValid: true, Say($"Có mặt {present}/{size}, cần {needed}.", $"{present} of {size} present, {needed} needed."));
+            ? new(
+                summoned,
+                present,
+                needed,
+                IsValid: false,
+                Say(
+                    $"Cần có mặt {needed}/{size}; có mặt {present}, thiếu {needed - present}: không đủ điều kiện họp.",
+                    $"{needed} of {size} must be present; {present} are, {needed - present} lacking: no valid meeting."
+                )
+            )
+            : new(
+                summoned,
+                present,
+                needed,
+                IsValid: true,
+                Say($"Có mặt {present}/{size}, cần {needed}.", $"{present} of {size} present, {needed} needed.")
+            );
     }
 
     /// <summary>Enough came, but from too few of the organisations that should be represented: then it is no valid meeting either.</summary>
@@ -47,20 +74,39 @@ public static class MeetingCounting
     public static MeetingCount Represented(MeetingCount count, int there, int all, Threshold share)
     {
         var needed = all == 0 ? 0 : share.VotesNeeded(all);
-        return !count.IsValid || there >= needed ? count : count with
-        {
-            IsValid = false,
-            Words = Say($"Cần có người dự của {needed}/{all} tổ chức trực thuộc; mới có {there}, thiếu {needed - there}: không đủ điều kiện họp.",
-                $"{needed} of {all} organisations must be represented; {there} are, {needed - there} lacking: no valid meeting."),
-        };
+        return !count.IsValid || there >= needed
+            ? count
+            : count with
+            {
+                IsValid = false,
+                Words = Say(
+                    $"Cần có người dự của {needed}/{all} tổ chức trực thuộc; mới có {there}, thiếu {needed - there}: không đủ điều kiện họp.",
+                    $"{needed} of {all} organisations must be represented; {there} are, {needed - there} lacking: no valid meeting."
+                ),
+            };
     }
 
     /// <summary>The counts of a motion; what is left open is in favour, since only those who differ are counted.</summary>
-    public static MotionCount CountMotion(VoteBase @base, Attendance attendance, Threshold threshold, int? votesFor = null, int? against = null, int? noOpinion = null)
+    public static MotionCount CountMotion(
+        VoteBase @base,
+        Attendance attendance,
+        Threshold threshold,
+        int? votesFor = null,
+        int? against = null,
+        int? noOpinion = null
+    )
     {
         var voters = @base.WhoCame(attendance).Size;
-        return new(votesFor ?? voters - (against ?? 0) - (noOpinion ?? 0), against ?? 0, noOpinion ?? 0, @base.Size, voters, @base.Size == 0 ? 0 : threshold.VotesNeeded(@base.Size));
+        return new(
+            votesFor ?? voters - (against ?? 0) - (noOpinion ?? 0),
+            against ?? 0,
+            noOpinion ?? 0,
+            @base.Size,
+            voters,
+            @base.Size == 0 ? 0 : threshold.VotesNeeded(@base.Size)
+        );
     }
 
-    internal static Text Say(FormattableString vi, FormattableString en) => new(vi.ToString(CultureInfo.InvariantCulture), en.ToString(CultureInfo.InvariantCulture));
+    internal static Text Say(FormattableString vi, FormattableString en) =>
+        new(vi.ToString(CultureInfo.InvariantCulture), en.ToString(CultureInfo.InvariantCulture));
 }

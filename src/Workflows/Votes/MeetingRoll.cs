@@ -6,7 +6,12 @@ namespace Procedures.Votes;
 /// <summary>How somebody of the roll stands to a meeting, as ids on disk and words on screen.</summary>
 public static class RollStates
 {
-    public const string Present = "present", Excused = "excused", Absent = "absent", Exempt = "exempt", Elsewhere = "elsewhere", Suspended = "suspended";
+    public const string Present = "present",
+        Excused = "excused",
+        Absent = "absent",
+        Exempt = "exempt",
+        Elsewhere = "elsewhere",
+        Suspended = "suspended";
 
     private static readonly FrozenDictionary<string, Text> Words = new Dictionary<string, Text>
     {
@@ -27,13 +32,14 @@ public static class RollStates
     public static Text Of(string state) => Words[state];
 
     /// <summary>What the register says already: nobody is asked whether he came who is not expected. Null: it has to be said.</summary>
-    public static string? KnownOf(RollMember member) => member switch
-    {
-        { Suspended: true } => Suspended,
-        { TemporaryElsewhere: true } => Elsewhere,
-        { Exempt: true } => Exempt,
-        _ => null,
-    };
+    public static string? KnownOf(RollMember member) =>
+        member switch
+        {
+            { Suspended: true } => Suspended,
+            { TemporaryElsewhere: true } => Elsewhere,
+            { Exempt: true } => Exempt,
+            _ => null,
+        };
 }
 
 /// <summary>Somebody of the roll, and whether he came.</summary>
@@ -46,12 +52,15 @@ public sealed record MeetingRoll(ImmutableArray<RollRow> Rows)
 {
     /// <summary>Everybody who came, those without a vote too.</summary>
     public int Attended => Count(RollStates.Present);
+
     /// <summary>Everybody who was expected: the exempt, those elsewhere and the suspended only when they came.</summary>
     public int Due => Attended + Excused + Absent;
     public int Excused => Count(RollStates.Excused);
     public int Absent => Count(RollStates.Absent);
+
     /// <summary>Of those expected, how many came; compared without rounding.</summary>
     public decimal Share => Due == 0 ? 0 : (decimal)Attended / Due;
+
     /// <summary>The most meetings in a row that one member has missed.</summary>
     public int LongestAbsence => Rows.Select(row => row.Missed).DefaultIfEmpty().Max();
 
@@ -59,16 +68,23 @@ public sealed record MeetingRoll(ImmutableArray<RollRow> Rows)
 
     /// <summary>Adds to each row how many meetings in a row he has missed. Who was not expected neither breaks his row nor makes it longer.</summary>
     /// <param name="before">the same number after the meeting before; who is not in it had missed none</param>
-    public MeetingRoll After(IReadOnlyDictionary<PersonId, int> before) => new([.. Rows.Select(row => row with
-    {
-        Missed = row.State switch
-        {
-            RollStates.Present => 0,
-            RollStates.Excused or RollStates.Absent => before.GetValueOrDefault(row.Member.Person) + 1,
-            _ => before.GetValueOrDefault(row.Member.Person),
-        },
-    })]);
+    public MeetingRoll After(IReadOnlyDictionary<PersonId, int> before) =>
+        new([
+            .. Rows.Select(row =>
+                row with
+                {
+                    Missed = row.State switch
+                    {
+                        RollStates.Present => 0,
+                        RollStates.Excused or RollStates.Absent => before.GetValueOrDefault(row.Member.Person) + 1,
+                        _ => before.GetValueOrDefault(row.Member.Person),
+                    },
+                }
+            ),
+        ]);
 
-    private IEnumerable<PersonId> Of(string state) => Rows.Where(row => row.State == state).Select(row => row.Member.Person);
+    private IEnumerable<PersonId> Of(string state) =>
+        Rows.Where(row => row.State == state).Select(row => row.Member.Person);
+
     private int Count(string state) => Rows.Count(row => row.State == state);
 }

@@ -9,7 +9,15 @@ public sealed record NeededRow(string Counted, int Needed)
 {
     /// <summary>One row for all bases that need the same: more than half of 14 and of 15 is 8.</summary>
     public static ImmutableArray<NeededRow> Of(Threshold threshold, int least, int most) =>
-        [.. Enumerable.Range(least, Math.Max(0, most - least + 1)).GroupBy(threshold.VotesNeeded).Select(same => new NeededRow(Written(same.First(), same.Last()), same.Key))];
+        [
+            .. Enumerable
+                .Range(least, Math.Max(0, most - least + 1))
+                .GroupBy(threshold.VotesNeeded)
+                .Select(same => new NeededRow(Written(same.First(), same.Last()), same.Key)),
+        ];
 
-    private static string Written(int first, int last) => first == last ? first.ToString(CultureInfo.InvariantCulture) : string.Create(CultureInfo.InvariantCulture, $"{first}–{last}");
+    private static string Written(int first, int last) =>
+        first == last
+            ? first.ToString(CultureInfo.InvariantCulture)
+            : string.Create(CultureInfo.InvariantCulture, $"{first}–{last}");
 }

@@ -16,7 +16,8 @@ public sealed record Threshold
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(part);
         ArgumentOutOfRangeException.ThrowIfLessThan(whole, part);
-        if (strict) ArgumentOutOfRangeException.ThrowIfEqual(part, whole);
+        if (strict)
+            ArgumentOutOfRangeException.ThrowIfEqual(part, whole);
         (Part, Whole, Strict) = (part, whole, strict);
     }
 
@@ -34,7 +35,8 @@ public sealed record Threshold
     /// <exception cref="EmptyVoteBase">The base is zero or less.</exception>
     public int VotesNeeded(int @base)
     {
-        if (@base <= 0) throw new EmptyVoteBase();
+        if (@base <= 0)
+            throw new EmptyVoteBase();
         var parts = (long)@base * Part;
         return (int)(Strict ? parts / Whole + 1 : (parts + Whole - 1) / Whole);
     }
@@ -43,7 +45,8 @@ public sealed record Threshold
     public string Vi => string.Create(CultureInfo.InvariantCulture, $"{(Strict ? "trên" : "ít nhất")} {Part}/{Whole}");
 
     /// <summary>"at least 2/3", "more than 1/2".</summary>
-    public string En => string.Create(CultureInfo.InvariantCulture, $"{(Strict ? "more than" : "at least")} {Part}/{Whole}");
+    public string En =>
+        string.Create(CultureInfo.InvariantCulture, $"{(Strict ? "more than" : "at least")} {Part}/{Whole}");
 
     public override string ToString() => En;
 
@@ -53,10 +56,16 @@ public sealed record Threshold
         {
             using var document = JsonDocument.ParseValue(ref reader);
             var root = document.RootElement;
-            if (root.ValueKind != JsonValueKind.Object || root.EnumerateObject().Count() != 3
-                || !root.TryGetProperty("comparator", out var comparator) || comparator.ValueKind != JsonValueKind.String
-                || !root.TryGetProperty("part", out var part) || !part.TryGetInt32(out var over)
-                || !root.TryGetProperty("whole", out var whole) || !whole.TryGetInt32(out var under))
+            if (
+                root.ValueKind != JsonValueKind.Object
+                || root.EnumerateObject().Count() != 3
+                || !root.TryGetProperty("comparator", out var comparator)
+                || comparator.ValueKind != JsonValueKind.String
+                || !root.TryGetProperty("part", out var part)
+                || !part.TryGetInt32(out var over)
+                || !root.TryGetProperty("whole", out var whole)
+                || !whole.TryGetInt32(out var under)
+            )
                 throw new JsonException("a threshold is {comparator, part, whole}");
             try
             {
@@ -64,7 +73,9 @@ public sealed record Threshold
                 {
                     "at-least" => AtLeast(over, under),
                     "more-than" => MoreThan(over, under),
-                    var other => throw new JsonException($"a threshold is \"at-least\" or \"more-than\", not \"{other}\""),
+                    var other => throw new JsonException(
+                        $"a threshold is \"at-least\" or \"more-than\", not \"{other}\""
+                    ),
                 };
             }
             catch (ArgumentOutOfRangeException wrong)

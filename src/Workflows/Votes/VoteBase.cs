@@ -13,15 +13,37 @@ namespace Procedures.Votes;
 /// <param name="Suspended">Party activity suspended</param>
 /// <param name="AwayOnBusiness">absent on duty: stays in the base</param>
 public sealed record RollMember(
-    PersonId Person, string Name, string State, DateOnly? VotingFrom, bool TemporaryElsewhere, bool Exempt, bool Suspended, bool AwayOnBusiness)
+    PersonId Person,
+    string Name,
+    string State,
+    DateOnly? VotingFrom,
+    bool TemporaryElsewhere,
+    bool Exempt,
+    bool Suspended,
+    bool AwayOnBusiness
+)
 {
     /// <summary>In Party activity here for a time only: he stands on the roll of a meeting, and votes where he belongs.</summary>
     public bool TemporaryHere { get; init; }
+
     /// <summary>He can be written to; who cannot is invited on paper.</summary>
     public bool HasMail { get; init; }
 
     /// <summary>As the register has him.</summary>
-    public static RollMember Of(MemberRecord record) => new(record.Id, record.Name, record.State, record.VotingFrom, record.TemporaryElsewhere, record.Exempt, record.Suspended, AwayOnBusiness: false) { TemporaryHere = record.TemporaryHere };
+    public static RollMember Of(MemberRecord record) =>
+        new(
+            record.Id,
+            record.Name,
+            record.State,
+            record.VotingFrom,
+            record.TemporaryElsewhere,
+            record.Exempt,
+            record.Suspended,
+            AwayOnBusiness: false
+        )
+        {
+            TemporaryHere = record.TemporaryHere,
+        };
 }
 
 /// <summary>Somebody whose vote the share is taken of.</summary>
@@ -46,14 +68,22 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
     /// The base of a cell on the day of its meeting. Away on business counts; a probationary member never does, nor does who is here for a time only.
     /// </summary>
     /// <param name="concerned">whom the case is about</param>
-    public static VoteBase OfCell(WhoCounts rule, IEnumerable<RollMember> roll, DateOnly on, Attendance attendance, PersonId? concerned = null)
+    public static VoteBase OfCell(
+        WhoCounts rule,
+        IEnumerable<RollMember> roll,
+        DateOnly on,
+        Attendance attendance,
+        PersonId? concerned = null
+    )
     {
         var counted = ImmutableArray.CreateBuilder<CountedMember>();
         var excluded = ImmutableArray.CreateBuilder<ExcludedMember>();
         foreach (var member in roll)
         {
-            if (ReasonFor(member) is { } reason) excluded.Add(new(member.Person, member.Name, reason));
-            else counted.Add(new(member.Person, member.Name));
+            if (ReasonFor(member) is { } reason)
+                excluded.Add(new(member.Person, member.Name, reason));
+            else
+                counted.Add(new(member.Person, member.Name));
         }
         return new(counted.ToImmutable(), excluded.ToImmutable());
 
@@ -66,11 +96,14 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
                 { State: "probationary" } => ExclusionReasons.Probationary,
                 { State: not "official" } => ExclusionReasons.NotAMember,
                 _ when member.Person == concerned && !rule.WithPersonConcerned => ExclusionReasons.PersonConcerned,
-                _ when rule.OnlyWithRightToVote && (member.VotingFrom is not { } first || first > on) => ExclusionReasons.NotYetVoting,
+                _ when rule.OnlyWithRightToVote && (member.VotingFrom is not { } first || first > on) =>
+                    ExclusionReasons.NotYetVoting,
                 { Suspended: true } when rule.WithoutSuspended => ExclusionReasons.Suspended,
-                { TemporaryElsewhere: true } when rule.WithoutElsewhere || rule.WithoutElsewhereAndAbsent && absent => ExclusionReasons.TemporaryElsewhere,
+                { TemporaryElsewhere: true } when rule.WithoutElsewhere || rule.WithoutElsewhereAndAbsent && absent =>
+                    ExclusionReasons.TemporaryElsewhere,
                 { Exempt: true } when rule.WithoutExemptAndAbsent && absent => ExclusionReasons.ExemptAndAbsent,
-                _ when rule.WithoutExcused && absent && attendance.Excused.Contains(member.Person) => ExclusionReasons.Excused,
+                _ when rule.WithoutExcused && absent && attendance.Excused.Contains(member.Person) =>
+                    ExclusionReasons.Excused,
                 _ => null,
             };
         }
@@ -79,31 +112,61 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
     /// <summary>Whether the register, as it is known by now, counts others than the vote was taken of: somebody's move or recognition was typed later.</summary>
     /// <param name="counted">of whom it was taken</param>
     /// <param name="excluded">who was left out then, for whatever reason</param>
-    public static bool HasChanged(WhoCounts rule, IReadOnlyCollection<PersonId> counted, IReadOnlyCollection<PersonId> excluded, IEnumerable<RollMember> roll, DateOnly on) =>
-        !OfCell(rule, roll, on, new Attendance([.. counted], [])).Counted.Select(member => member.Member).Except(excluded).ToHashSet().SetEquals(counted);
+    public static bool HasChanged(
+        WhoCounts rule,
+        IReadOnlyCollection<PersonId> counted,
+        IReadOnlyCollection<PersonId> excluded,
+        IEnumerable<RollMember> roll,
+        DateOnly on
+    ) =>
+        !OfCell(rule, roll, on, new Attendance([.. counted], []))
+            .Counted.Select(member => member.Member)
+            .Except(excluded)
+            .ToHashSet()
+            .SetEquals(counted);
 
     /// <summary>The base of a committee: every member of the body, present or not.</summary>
     /// <param name="concerned">whom the case is about</param>
     public static VoteBase OfCommittee(WhoCounts rule, IEnumerable<RollMember> members, PersonId? concerned = null)
     {
         var all = members.ToArray();
-        return new VoteBase([.. all.Select(member => new CountedMember(member.Person, member.Name))], []) { Committee = true }
-            .Without(all.Where(member => member.Suspended && rule.WithoutSuspended).Select(member => (member.Person, ExclusionReasons.Suspended)))
-            .Without(all.Where(member => member.Person == concerned && !rule.WithPersonConcerned).Select(member => (member.Person, ExclusionReasons.PersonConcerned)));
+        return new VoteBase([.. all.Select(member => new CountedMember(member.Person, member.Name))], [])
+        {
+            Committee = true,
+        }
+            .Without(
+                all.Where(member => member.Suspended && rule.WithoutSuspended)
+                    .Select(member => (member.Person, ExclusionReasons.Suspended))
+            )
+            .Without(
+                all.Where(member => member.Person == concerned && !rule.WithPersonConcerned)
+                    .Select(member => (member.Person, ExclusionReasons.PersonConcerned))
+            );
     }
 
     /// <summary>Those of the base who came: of them a share is taken where the threshold says <see cref="WhoCounts.Present"/>.</summary>
-    public VoteBase WhoCame(Attendance attendance) => this with { Counted = [.. Counted.Where(member => attendance.Came.Contains(member.Member))] };
+    public VoteBase WhoCame(Attendance attendance) =>
+        this with
+        {
+            Counted = [.. Counted.Where(member => attendance.Came.Contains(member.Member))],
+        };
 
     /// <summary>Takes out those whom the chair excludes, with a reason each. Somebody who is not in the base is left as he is.</summary>
     public VoteBase Without(IEnumerable<(PersonId Member, string Reason)> exclusions)
     {
         var reasons = new Dictionary<PersonId, string>();
-        foreach (var (member, reason) in exclusions) reasons.TryAdd(member, reason);
+        foreach (var (member, reason) in exclusions)
+            reasons.TryAdd(member, reason);
         return this with
         {
             Counted = [.. Counted.Where(member => !reasons.ContainsKey(member.Member))],
-            Excluded = [.. Excluded, .. Counted.Where(member => reasons.ContainsKey(member.Member)).Select(member => new ExcludedMember(member.Member, member.Name, reasons[member.Member]))],
+            Excluded =
+            [
+                .. Excluded,
+                .. Counted
+                    .Where(member => reasons.ContainsKey(member.Member))
+                    .Select(member => new ExcludedMember(member.Member, member.Name, reasons[member.Member])),
+            ],
         };
     }
 }
@@ -121,27 +184,46 @@ public static class ExclusionReasons
     public const string TemporaryHere = "temporary-here";
     public const string Excused = "excused";
 
-    private static readonly FrozenDictionary<string, (string Vi, string En)> Words = new Dictionary<string, (string, string)>
+    private static readonly FrozenDictionary<string, (string Vi, string En)> Words = new Dictionary<
+        string,
+        (string, string)
+    >
     {
         [Probationary] = ("đảng viên dự bị, chưa có quyền biểu quyết", "probationary member, no right to vote yet"),
         [NotAMember] = ("không còn là đảng viên chính thức", "not an official member"),
         [PersonConcerned] = ("là người được xét", "is the person concerned"),
-        [NotYetVoting] = ("ngày họp chưa có quyền biểu quyết (quyết định công nhận chưa ký)", "no right to vote on the day of the meeting (recognition not signed yet)"),
+        [NotYetVoting] = (
+            "ngày họp chưa có quyền biểu quyết (quyết định công nhận chưa ký)",
+            "no right to vote on the day of the meeting (recognition not signed yet)"
+        ),
         [Suspended] = ("không tính theo quy định", "not counted, as the rules say"),
         [TemporaryElsewhere] = ("đang sinh hoạt đảng tạm thời nơi khác", "in temporary Party activity elsewhere"),
-        [ExemptAndAbsent] = ("được miễn công tác và sinh hoạt đảng, không dự họp", "exempt from Party activity and not at the meeting"),
-        [TemporaryHere] = ("đang sinh hoạt đảng tạm thời tại đây, biểu quyết ở chi bộ của mình", "in temporary Party activity here, votes in the home cell"),
-        [Excused] = ("vắng mặt cả buổi có lý do được chấp nhận", "absent from the whole meeting for an accepted reason"),
+        [ExemptAndAbsent] = (
+            "được miễn công tác và sinh hoạt đảng, không dự họp",
+            "exempt from Party activity and not at the meeting"
+        ),
+        [TemporaryHere] = (
+            "đang sinh hoạt đảng tạm thời tại đây, biểu quyết ở chi bộ của mình",
+            "in temporary Party activity here, votes in the home cell"
+        ),
+        [Excused] = (
+            "vắng mặt cả buổi có lý do được chấp nhận",
+            "absent from the whole meeting for an accepted reason"
+        ),
     }.ToFrozenDictionary();
 
     /// <summary>
     /// Those who were not counted, as minutes name them. Why somebody is suspended is nobody's business who reads them: of these there stands only how many they are.
     /// </summary>
-    public static IEnumerable<(string Name, string Reason)> OnMinutes(IReadOnlyCollection<(string Name, string Reason)> excluded)
+    public static IEnumerable<(string Name, string Reason)> OnMinutes(
+        IReadOnlyCollection<(string Name, string Reason)> excluded
+    )
     {
         foreach (var (name, reason) in excluded)
-            if (reason != Suspended) yield return (name, Vi(reason));
-        if (excluded.Count(one => one.Reason == Suspended) is > 0 and var suspended) yield return ($"{suspended} đồng chí", Vi(Suspended));
+            if (reason != Suspended)
+                yield return (name, Vi(reason));
+        if (excluded.Count(one => one.Reason == Suspended) is > 0 and var suspended)
+            yield return ($"{suspended} đồng chí", Vi(Suspended));
     }
 
     /// <summary>Every id, for a choice on a form.</summary>

@@ -7,9 +7,14 @@ namespace Procedures.Votes;
 [JsonConverter(typeof(NamesOnly<VoteForm>))]
 public enum VoteForm
 {
-    [JsonStringEnumMemberName("secret-ballot")] SecretBallot,
-    [JsonStringEnumMemberName("member-card")] MemberCard,
-    [JsonStringEnumMemberName("written-opinion")] WrittenOpinion,
+    [JsonStringEnumMemberName("secret-ballot")]
+    SecretBallot,
+
+    [JsonStringEnumMemberName("member-card")]
+    MemberCard,
+
+    [JsonStringEnumMemberName("written-opinion")]
+    WrittenOpinion,
 }
 
 /// <summary>The counts of one vote as the tellers write them down. Counts alone: nobody's choice is ever stored.</summary>
@@ -17,7 +22,16 @@ public enum VoteForm
 /// <param name="Issued">ballots handed out; not asked when voting by card, nor are collected and valid</param>
 /// <param name="NoOpinion">by card only: neither for nor against</param>
 public sealed record VoteSheet(
-    DateOnly MeetingDate, VoteForm Form, int Present, int? Issued, int? Collected, int? Valid, int For, int Against, int? NoOpinion);
+    DateOnly MeetingDate,
+    VoteForm Form,
+    int Present,
+    int? Issued,
+    int? Collected,
+    int? Valid,
+    int For,
+    int Against,
+    int? NoOpinion
+);
 
 /// <summary>Why a sheet is not accepted, and what to do about it.</summary>
 /// <param name="Path">the field, "valid"; "base" when nobody is entitled to vote</param>
@@ -27,13 +41,28 @@ public sealed record VoteProblem(string Path, string Vi, string En);
 [JsonConverter(typeof(NamesOnly<VoteVerdict>))]
 public enum VoteVerdict
 {
-    [JsonStringEnumMemberName("reached")] Reached,
-    [JsonStringEnumMemberName("not-reached")] NotReached,
-    [JsonStringEnumMemberName("no-meeting")] NoMeeting,
+    [JsonStringEnumMemberName("reached")]
+    Reached,
+
+    [JsonStringEnumMemberName("not-reached")]
+    NotReached,
+
+    [JsonStringEnumMemberName("no-meeting")]
+    NoMeeting,
 }
 
 /// <summary>The computed result; nobody picks it. Its words show the arithmetic.</summary>
 /// <param name="PresentNeeded">members present that make a meeting; 0 when the base is empty</param>
 /// <param name="Needed">votes for that reach the threshold; 0 when the base is empty</param>
 /// <param name="Missing">votes for that are lacking; 0 when reached</param>
-public sealed record VoteResult(VoteVerdict Verdict, int Base, int Present, int PresentNeeded, int For, int Needed, int Missing, string Vi, string En);
+public sealed record VoteResult(
+    VoteVerdict Verdict,
+    int Base,
+    int Present,
+    int PresentNeeded,
+    int For,
+    int Needed,
+    int Missing,
+    string Vi,
+    string En
+);

@@ -11,46 +11,71 @@ namespace Procedures.Votes;
 public sealed record WhoCounts
 {
     /// <summary>Bases of a threshold that are no rule: all members of the body; those of the meeting's base who came.</summary>
-    public const string MembersOfBody = "members-of-body", Present = "present";
+    public const string MembersOfBody = "members-of-body",
+        Present = "present";
 
     /// <summary>What every committee has when its threshold names no rule.</summary>
     public static readonly WhoCounts Everybody = new();
 
-    private const string Official = "official-on-meeting-date", Suspended = "minus-suspended", Exempt = "minus-exempt-and-absent", Elsewhere = "minus-temporary-elsewhere",
-        ElsewhereAndAbsent = "minus-temporary-elsewhere-and-absent", Excused = "minus-excused", Concerned = "with-person-concerned", OnBusiness = "away-on-business-counts";
+    private const string Official = "official-on-meeting-date",
+        Suspended = "minus-suspended",
+        Exempt = "minus-exempt-and-absent",
+        Elsewhere = "minus-temporary-elsewhere",
+        ElsewhereAndAbsent = "minus-temporary-elsewhere-and-absent",
+        Excused = "minus-excused",
+        Concerned = "with-person-concerned",
+        OnBusiness = "away-on-business-counts";
 
-    private static readonly FrozenSet<string> Words = [Official, Suspended, Exempt, Elsewhere, ElsewhereAndAbsent, Excused, Concerned, OnBusiness];
+    private static readonly FrozenSet<string> Words =
+    [
+        Official,
+        Suspended,
+        Exempt,
+        Elsewhere,
+        ElsewhereAndAbsent,
+        Excused,
+        Concerned,
+        OnBusiness,
+    ];
 
     private WhoCounts() { }
 
     /// <summary>The right to vote has begun by the meeting's day.</summary>
     public bool OnlyWithRightToVote { get; private init; }
     public bool WithoutSuspended { get; private init; }
+
     /// <summary>Who is exempt counts only when he comes.</summary>
     public bool WithoutExemptAndAbsent { get; private init; }
+
     /// <summary>Who is in temporary activity elsewhere never counts.</summary>
     public bool WithoutElsewhere { get; private init; }
+
     /// <summary>Who is in temporary activity elsewhere counts only when he comes.</summary>
     public bool WithoutElsewhereAndAbsent { get; private init; }
+
     /// <summary>Who was absent from the whole meeting for an accepted reason does not count.</summary>
     public bool WithoutExcused { get; private init; }
+
     /// <summary>The person whom the case is about counts; else he is taken out.</summary>
     public bool WithPersonConcerned { get; private init; }
 
     /// <exception cref="UnfitRule">No list, or one with a word that says nothing about a base: silently ignored it would decide a vote wrongly.</exception>
     public static WhoCounts By(RuleValue rule) =>
-        rule.Items.FirstOrDefault(word => !Words.Contains(word)) is { } unknown ? throw new UnfitRule(rule.Id, $"list with “{unknown}”", "base of a vote") : By(rule.Items);
+        rule.Items.FirstOrDefault(word => !Words.Contains(word)) is { } unknown
+            ? throw new UnfitRule(rule.Id, $"list with “{unknown}”", "base of a vote")
+            : By(rule.Items);
 
-    private static WhoCounts By(ImmutableArray<string> words) => new()
-    {
-        OnlyWithRightToVote = words.Contains(Official),
-        WithoutSuspended = words.Contains(Suspended),
-        WithoutExemptAndAbsent = words.Contains(Exempt),
-        WithoutElsewhere = words.Contains(Elsewhere),
-        WithoutElsewhereAndAbsent = words.Contains(ElsewhereAndAbsent),
-        WithoutExcused = words.Contains(Excused),
-        WithPersonConcerned = words.Contains(Concerned),
-    };
+    private static WhoCounts By(ImmutableArray<string> words) =>
+        new()
+        {
+            OnlyWithRightToVote = words.Contains(Official),
+            WithoutSuspended = words.Contains(Suspended),
+            WithoutExemptAndAbsent = words.Contains(Exempt),
+            WithoutElsewhere = words.Contains(Elsewhere),
+            WithoutElsewhereAndAbsent = words.Contains(ElsewhereAndAbsent),
+            WithoutExcused = words.Contains(Excused),
+            WithPersonConcerned = words.Contains(Concerned),
+        };
 }
 
 /// <summary>Who came to a meeting, and whose absence was accepted. Before anybody has said it: nobody.</summary>

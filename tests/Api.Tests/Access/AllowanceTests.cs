@@ -23,22 +23,32 @@ public sealed class AllowanceTests(AHost host) : IClassFixture<AHost>
         (await other.GetAsync("/api/me")).StatusCode.ShouldBe(HttpStatusCode.OK);
         further.IsCompleted.ShouldBeFalse();
 
-        foreach (var scan in scans) scan.Finish();
+        foreach (var scan in scans)
+            scan.Finish();
         (await further).StatusCode.ShouldBe(HttpStatusCode.OK);
-        foreach (var sending in sendings) (await sending).StatusCode.ShouldBe(HttpStatusCode.Created);
+        foreach (var sending in sendings)
+            (await sending).StatusCode.ShouldBe(HttpStatusCode.Created);
     }
 
     [Fact]
     public async Task Whoever_has_sent_very_many_files_is_told_how_many_he_may_and_the_others_go_on()
     {
         var name = host.UserWith("clerk");
-        var person = (await host.Factory.Services.GetRequiredService<AccountStore>().FindAsync(name)).ShouldNotBeNull().Person;
-        host.Factory.Services.GetRequiredService<UploadAllowances>().TryTake(person, (UploadAllowances.Megabytes * 1024 - 400) * 1024).ShouldBeTrue();
+        var person = (await host.Factory.Services.GetRequiredService<AccountStore>().FindAsync(name))
+            .ShouldNotBeNull()
+            .Person;
+        host.Factory.Services.GetRequiredService<UploadAllowances>()
+            .TryTake(person, (UploadAllowances.Megabytes * 1024 - 400) * 1024)
+            .ShouldBeTrue();
 
         var client = await host.AsAsync(name);
         (await client.PostAsync(Address, Whole(300_000))).StatusCode.ShouldBe(HttpStatusCode.Created);
-        (await client.PostAsync(Address, Whole(15_000_000)).ProblemAsync(429, "too-many-files")).Text("detail").ShouldContain("mỗi người gửi được 500 MB, sau đó thêm 10 MB mỗi phút");
-        (await (await host.AsAsync(host.Secretary)).PostAsync(Address, Whole(300_000))).StatusCode.ShouldBe(HttpStatusCode.Created);
+        (await client.PostAsync(Address, Whole(15_000_000)).ProblemAsync(429, "too-many-files"))
+            .Text("detail")
+            .ShouldContain("mỗi người gửi được 500 MB, sau đó thêm 10 MB mỗi phút");
+        (await (await host.AsAsync(host.Secretary)).PostAsync(Address, Whole(300_000))).StatusCode.ShouldBe(
+            HttpStatusCode.Created
+        );
 
         static Scan Whole(int size)
         {
@@ -51,7 +61,8 @@ public sealed class AllowanceTests(AHost host) : IClassFixture<AHost>
     /// <summary>A file whose last part comes when it is told.</summary>
     private sealed class Scan(int size) : HttpContent
     {
-        private readonly TaskCompletionSource begun = new(TaskCreationOptions.RunContinuationsAsynchronously), finished = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private readonly TaskCompletionSource begun = new(TaskCreationOptions.RunContinuationsAsynchronously),
+            finished = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
         /// <summary>The host has read of it.</summary>
         public Task Begun => begun.Task;

@@ -22,12 +22,18 @@ public sealed class BearerTests : IAsyncLifetime
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.UseTestServer();
         builder.Logging.ClearProviders();
-        builder.Services.AddAuthentication(BearerRegistration.Scheme).AddProceduresBearer(_ => new AccessTokenKey(_key), _clock);
+        builder
+            .Services.AddAuthentication(BearerRegistration.Scheme)
+            .AddProceduresBearer(_ => new AccessTokenKey(_key), _clock);
         builder.Services.AddAuthorization();
         _host = builder.Build();
         _host.UseAuthentication();
         _host.UseAuthorization();
-        _host.MapGet("/", (HttpContext context) => $"{context.User.FindFirst(AccountClaims.Account)!.Value} {context.User.Identity!.Name}").RequireAuthorization();
+        _host
+            .MapGet("/", (HttpContext context) =>
+                $"{context.User.FindFirst(AccountClaims.Account)!.Value} {context.User.Identity!.Name}"
+            )
+            .RequireAuthorization();
         await _host.StartAsync();
         _http = _host.GetTestClient();
     }
@@ -52,30 +58,45 @@ public sealed class BearerTests : IAsyncLifetime
 
     [Fact]
     public async Task A_token_signed_with_another_key_is_refused() =>
-        (await StatusAsync(new AccessTokens(new AccessTokenKey(RandomNumberGenerator.GetBytes(32)), _clock).Issue("17", "x"))).ShouldBe(HttpStatusCode.Unauthorized);
+        (
+            await StatusAsync(
+                new AccessTokens(new AccessTokenKey(RandomNumberGenerator.GetBytes(32)), _clock).Issue("17", "x")
+            )
+        ).ShouldBe(HttpStatusCode.Unauthorized);
 
     [Theory]
     [InlineData("procedures", "elsewhere")]
     [InlineData("elsewhere", "procedures-api")]
-    public async Task A_token_for_somebody_else_is_refused_although_its_signature_is_good(string issuer, string audience) =>
-        (await StatusAsync(Forge(issuer, audience, SecurityAlgorithms.HmacSha256))).ShouldBe(HttpStatusCode.Unauthorized);
+    public async Task A_token_for_somebody_else_is_refused_although_its_signature_is_good(
+        string issuer,
+        string audience
+    ) =>
+        (await StatusAsync(Forge(issuer, audience, SecurityAlgorithms.HmacSha256))).ShouldBe(
+            HttpStatusCode.Unauthorized
+        );
 
     [Fact]
     public async Task Only_the_one_algorithm_is_taken() =>
-        (await StatusAsync(Forge("procedures", "procedures-api", SecurityAlgorithms.HmacSha384))).ShouldBe(HttpStatusCode.Unauthorized);
+        (await StatusAsync(Forge("procedures", "procedures-api", SecurityAlgorithms.HmacSha384))).ShouldBe(
+            HttpStatusCode.Unauthorized
+        );
 
     [Fact]
     public async Task A_token_without_signature_is_refused()
     {
         var parts = Tokens.Issue("17", "x").Split('.');
-        (await StatusAsync($"{Base64UrlEncoder.Encode("""{"alg":"none","typ":"JWT"}""")}.{parts[1]}.")).ShouldBe(HttpStatusCode.Unauthorized);
+        (await StatusAsync($"{Base64UrlEncoder.Encode("""{"alg":"none","typ":"JWT"}""")}.{parts[1]}.")).ShouldBe(
+            HttpStatusCode.Unauthorized
+        );
     }
 
     [Fact]
     public async Task A_changed_token_is_refused()
     {
         var parts = Tokens.Issue("17", "x").Split('.');
-        var changed = Base64UrlEncoder.Encode(Base64UrlEncoder.Decode(parts[1]).Replace("\"17\"", "\"18\"", StringComparison.Ordinal));
+        var changed = Base64UrlEncoder.Encode(
+            Base64UrlEncoder.Decode(parts[1]).Replace("\"17\"", "\"18\"", StringComparison.Ordinal)
+        );
         changed.ShouldNotBe(parts[1]);
         (await StatusAsync($"{parts[0]}.{changed}.{parts[2]}")).ShouldBe(HttpStatusCode.Unauthorized);
     }
@@ -111,15 +132,17 @@ public sealed class BearerTests : IAsyncLifetime
     private string Forge(string issuer, string audience, string algorithm)
     {
         var key = algorithm == SecurityAlgorithms.HmacSha256 ? _key : [.. _key, .. _key];
-        return new JsonWebTokenHandler().CreateToken(new SecurityTokenDescriptor
-        {
-            Issuer = issuer,
-            Audience = audience,
-            Claims = new Dictionary<string, object> { [AccountClaims.Account] = "17" },
-            NotBefore = _clock.Now.UtcDateTime.AddMinutes(-1),
-            Expires = _clock.Now.UtcDateTime.AddHours(1),
-            SigningCredentials = new SigningCredentials(new SymmetricSecurityKey(key), algorithm),
-        });
+        return new JsonWebTokenHandler().CreateToken(
+            new SecurityTokenDescriptor
+            {
+                Issuer = issuer,
+                Audience = audience,
+                Claims = new Dictionary<string, object> { [AccountClaims.Account] = "17" },
+                NotBefore = _clock.Now.UtcDateTime.AddMinutes(-1),
+                Expires = _clock.Now.UtcDateTime.AddHours(1),
+                SigningCredentials = new SigningCredentials(new SymmetricSecurityKey(key), algorithm),
+            }
+        );
     }
 
     private async Task<HttpStatusCode> StatusAsync(string token)
@@ -138,6 +161,7 @@ public sealed class BearerTests : IAsyncLifetime
     private sealed class HandDrivenClock(DateTimeOffset now) : TimeProvider
     {
         public DateTimeOffset Now { get; set; } = now;
+
         public override DateTimeOffset GetUtcNow() => Now.ToUniversalTime();
     }
 }

@@ -19,9 +19,21 @@ public abstract class FirstAdministratorTests
     {
         await using var host = await StartAsync();
         var (said, wrong) = (new StringWriter(), new StringWriter());
-        (await host.CreateAdministratorAsync(["create-administrator", "--user-name", "Quantri", "--name", "Trần Thị Bình"], said, wrong)).ShouldBe(0, wrong.ToString());
+        (
+            await host.CreateAdministratorAsync(
+                ["create-administrator", "--user-name", "Quantri", "--name", "Trần Thị Bình"],
+                said,
+                wrong
+            )
+        ).ShouldBe(0, wrong.ToString());
         said.ToString().ShouldContain("quantri");
-        (await host.CreateAdministratorAsync(["create-administrator", "--user-name", "khac", "--name", "Người khác"], said, wrong)).ShouldBe(1);
+        (
+            await host.CreateAdministratorAsync(
+                ["create-administrator", "--user-name", "khac", "--name", "Người khác"],
+                said,
+                wrong
+            )
+        ).ShouldBe(1);
         wrong.ToString().ShouldContain("Đã có người quản trị");
         wrong.ToString().ShouldNotContain("password");
 
@@ -29,8 +41,12 @@ public abstract class FirstAdministratorTests
         (account.OneTime, account.Enabled, account.Name).ShouldBe((true, true, "Trần Thị Bình"));
         var directory = host.GetRequiredService<ReferenceDataCache>().Current.Directory;
         var post = directory.AllPostsOf(account.Person).ShouldHaveSingleItem();
-        (post.Role, post.Organisation, directory.TypeAt(directory.Root, post.From)).ShouldBe((Roles.Administrator, directory.Root, OrganisationTypes.Province));
-        (await host.GetRequiredService<UserStore>().ProtocolAsync()).Items.ShouldHaveSingleItem().Act.ShouldBe("administrator-created");
+        (post.Role, post.Organisation, directory.TypeAt(directory.Root, post.From)).ShouldBe(
+            (Roles.Administrator, directory.Root, OrganisationTypes.Province)
+        );
+        (await host.GetRequiredService<UserStore>().ProtocolAsync())
+            .Items.ShouldHaveSingleItem()
+            .Act.ShouldBe("administrator-created");
 
         var password = said.ToString().Split(' ')[^1].Trim();
         PasswordHashes.Matches(account, password).ShouldBeTrue();
@@ -52,15 +68,41 @@ public abstract class FirstAdministratorTests
     public async Task Two_who_ask_at_once_make_one_administrator()
     {
         await using var host = await StartAsync();
-        var codes = await Task.WhenAll(Enumerable.Range(0, 4).Select(n => Task.Run(() => host.CreateAdministratorAsync(["create-administrator", "--user-name", $"quantri{n}", "--name", "Trần Thị Bình"], TextWriter.Null, TextWriter.Null))));
+        var codes = await Task.WhenAll(
+            Enumerable
+                .Range(0, 4)
+                .Select(n =>
+                    Task.Run(() =>
+                        host.CreateAdministratorAsync(
+                            ["create-administrator", "--user-name", $"quantri{n}", "--name", "Trần Thị Bình"],
+                            TextWriter.Null,
+                            TextWriter.Null
+                        )
+                    )
+                )
+        );
         codes.Count(code => code == 0).ShouldBe(1);
         (await host.GetRequiredService<UserStore>().ProtocolAsync()).Items.Length.ShouldBe(1);
     }
 
     private async Task<ServiceProvider> StartAsync()
     {
-        var configuration = new ConfigurationBuilder().AddInMemoryCollection(await DatabaseAsync()).AddInMemoryCollection(new Dictionary<string, string?> { ["Workflows"] = Path.Combine(Repository.Root, "workflows"), ["Clock:Start"] = "2026-01-05T08:00" }).Build();
-        var services = new ServiceCollection().AddLogging().AddSingleton<IConfiguration>(configuration).AddStorage(configuration).AddTimers(configuration).AddUsers(configuration);
+        var configuration = new ConfigurationBuilder()
+            .AddInMemoryCollection(await DatabaseAsync())
+            .AddInMemoryCollection(
+                new Dictionary<string, string?>
+                {
+                    ["Workflows"] = Path.Combine(Repository.Root, "workflows"),
+                    ["Clock:Start"] = "2026-01-05T08:00",
+                }
+            )
+            .Build();
+        var services = new ServiceCollection()
+            .AddLogging()
+            .AddSingleton<IConfiguration>(configuration)
+            .AddStorage(configuration)
+            .AddTimers(configuration)
+            .AddUsers(configuration);
         var provider = services.BuildServiceProvider();
         await provider.PrepareStorageAsync();
         return provider;
@@ -70,12 +112,16 @@ public abstract class FirstAdministratorTests
 public sealed class SqliteFirstAdministratorTests : FirstAdministratorTests, IDisposable
 {
     private readonly TemporaryFolder folder = new();
-    private protected override Task<Dictionary<string, string?>> DatabaseAsync() => Task.FromResult(new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("procedures.db") });
+
+    private protected override Task<Dictionary<string, string?>> DatabaseAsync() =>
+        Task.FromResult(new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("procedures.db") });
+
     public void Dispose() => folder.Dispose();
 }
 
 [Trait("needs", "postgres")]
 public sealed class PostgresFirstAdministratorTests(PostgresServer server) : FirstAdministratorTests
 {
-    private protected override async Task<Dictionary<string, string?>> DatabaseAsync() => new() { ["Database:Postgres"] = await server.NewDatabaseAsync() };
+    private protected override async Task<Dictionary<string, string?>> DatabaseAsync() =>
+        new() { ["Database:Postgres"] = await server.NewDatabaseAsync() };
 }

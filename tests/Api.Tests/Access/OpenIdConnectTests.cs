@@ -39,38 +39,65 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
     public async Task Whoever_comes_for_the_first_time_says_once_who_he_is_here()
     {
         var (user, other) = (host.UserWith("organisation-officer"), host.UserWith("clerk"));
-        using ProviderVisitor first = new(host), again = new(host);
+        using ProviderVisitor first = new(host),
+            again = new(host);
         // he has the first person's e-mail address, and is somebody else
         (await first.SignInAsync(OidcPeer.Second)).ShouldBe("/sign-in/link?to=%2Fcases");
         (await first.WhoAmIAsync()).ShouldBeNull();
         const string Page = "/sign-in/link?to=%2Fcases";
-        WebUtility.HtmlDecode(await (await first.PostAsync(Page, "link", ("userName", user), ("password", "sai"))).Content.ReadAsStringAsync()).ShouldContain("mật khẩu không đúng");
+        WebUtility
+            .HtmlDecode(
+                await (
+                    await first.PostAsync(Page, "link", ("userName", user), ("password", "sai"))
+                ).Content.ReadAsStringAsync()
+            )
+            .ShouldContain("mật khẩu không đúng");
         // an account that is linked already is not taken over by whoever knows its password
-        WebUtility.HtmlDecode(await (await first.PostAsync(Page, "link", ("userName", host.Secretary), ("password", "demo"))).Content.ReadAsStringAsync()).ShouldContain("đã gắn với một tài khoản cơ quan khác");
-        (await first.PostAsync(Page, "link", ("userName", user), ("password", "demo"))).Headers.Location!.OriginalString.ShouldEndWith("/cases");
+        WebUtility
+            .HtmlDecode(
+                await (
+                    await first.PostAsync(Page, "link", ("userName", host.Secretary), ("password", "demo"))
+                ).Content.ReadAsStringAsync()
+            )
+            .ShouldContain("đã gắn với một tài khoản cơ quan khác");
+        (
+            await first.PostAsync(Page, "link", ("userName", user), ("password", "demo"))
+        ).Headers.Location!.OriginalString.ShouldEndWith("/cases");
         (await first.WhoAmIAsync()).ShouldBe(user);
         (await again.SignInAsync(OidcPeer.Second)).ShouldBe("/cases");
 
         var person = await host.PersonAsync(user);
         var administrator = await host.AsAsync(host.UserWith("administrator"));
-        (await administrator.GetAsync($"/api/users/protocol?person={person}").JsonAsync()).Items()[0].Text("act").ShouldBe("subject-linked");
+        (await administrator.GetAsync($"/api/users/protocol?person={person}").JsonAsync())
+            .Items()[0]
+            .Text("act")
+            .ShouldBe("subject-linked");
         (await administrator.GetAsync($"/api/users/{person}").JsonAsync()).Text("sub").ShouldBe(OidcPeer.Second);
         await host.LinkAsync(user, null);
         (await again.WhoAmIAsync()).ShouldBeNull();
         (await again.SignInAsync(OidcPeer.Second)).ShouldBe(Page);
 
         // a one-time password says it too, and is spent by it
-        var given = (await administrator.PostAsJsonAsync($"/api/users/{await host.PersonAsync(other)}/one-time-password", new { }).JsonAsync()).Text("oneTimePassword");
-        (await again.PostAsync(Page, "link", ("userName", other), ("password", given))).StatusCode.ShouldBe(HttpStatusCode.Found);
+        var given = (
+            await administrator
+                .PostAsJsonAsync($"/api/users/{await host.PersonAsync(other)}/one-time-password", new { })
+                .JsonAsync()
+        ).Text("oneTimePassword");
+        (await again.PostAsync(Page, "link", ("userName", other), ("password", given))).StatusCode.ShouldBe(
+            HttpStatusCode.Found
+        );
         (await again.WhoAmIAsync()).ShouldBe(other);
-        await host.Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = other, password = given }).ProblemAsync(401, "wrong-password");
+        await host
+            .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = other, password = given })
+            .ProblemAsync(401, "wrong-password");
         await host.LinkAsync(other, null);
     }
 
     [Fact]
     public async Task An_answer_works_once_and_in_the_browser_that_asked()
     {
-        using ProviderVisitor visitor = new(host), victim = new(host);
+        using ProviderVisitor visitor = new(host),
+            victim = new(host);
         var callback = await visitor.SignInAtProviderAsync(OidcPeer.First);
         (await victim.RedirectAsync(callback)).PathAndQuery.ShouldBe(TurnedAway + "&to=%2Fcases");
         (await victim.WhoAmIAsync()).ShouldBeNull();
@@ -91,13 +118,15 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
         (await visitor.RedirectAsync(With(callback, parameter, value))).PathAndQuery.ShouldStartWith(TurnedAway);
         (await visitor.WhoAmIAsync()).ShouldBeNull();
         // in the name of another provider: the true answer has not been spent
-        if (parameter == "iss") (await visitor.RedirectAsync(callback)).PathAndQuery.ShouldBe("/cases");
+        if (parameter == "iss")
+            (await visitor.RedirectAsync(callback)).PathAndQuery.ShouldBe("/cases");
     }
 
     [Fact]
     public async Task Tokens_of_another_sign_in_and_unsigned_ones_are_refused()
     {
-        using ProviderVisitor first = new(host), second = new(host);
+        using ProviderVisitor first = new(host),
+            second = new(host);
         (await first.SignInAsync(OidcPeer.First)).ShouldBe("/cases");
         try
         {
@@ -116,7 +145,8 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
     [Fact]
     public async Task New_keys_at_the_provider_fail_no_sign_in()
     {
-        using ProviderVisitor before = new(host), after = new(host);
+        using ProviderVisitor before = new(host),
+            after = new(host);
         (await before.SignInAsync(OidcPeer.First)).ShouldBe("/cases");
         await host.Provider.ChangeKeysAsync();
         (await after.SignInAsync(OidcPeer.First)).ShouldBe("/cases");
@@ -147,25 +177,41 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
     [InlineData("ClientSecret", " ")]
     public void Half_a_provider_is_named_in_one_sentence_before_the_host_starts(string setting, string? value)
     {
-        var settings = new Dictionary<string, string?> { ["OpenIdConnect:Authority"] = "https://id.example", ["OpenIdConnect:ClientId"] = "procedures", ["OpenIdConnect:ClientSecret"] = "x" };
+        var settings = new Dictionary<string, string?>
+        {
+            ["OpenIdConnect:Authority"] = "https://id.example",
+            ["OpenIdConnect:ClientId"] = "procedures",
+            ["OpenIdConnect:ClientSecret"] = "x",
+        };
         settings["OpenIdConnect:" + setting] = value;
-        Should.Throw<ConfigurationFaultException>(() => Schemes(settings)).Message.ShouldContain($"OpenIdConnect:{setting}");
+        Should
+            .Throw<ConfigurationFaultException>(() => Schemes(settings))
+            .Message.ShouldContain($"OpenIdConnect:{setting}");
         Schemes([]).ShouldBeEmpty();
     }
 
     private static string[] Schemes(Dictionary<string, string?> settings)
     {
         var services = new ServiceCollection().AddLogging();
-        services.AddAuthentication().AddProceduresOpenIdConnect(new ConfigurationBuilder().AddInMemoryCollection(settings).Build());
+        services
+            .AddAuthentication()
+            .AddProceduresOpenIdConnect(new ConfigurationBuilder().AddInMemoryCollection(settings).Build());
         using var provider = services.BuildServiceProvider();
-        return [.. provider.GetRequiredService<IOptions<AuthenticationOptions>>().Value.Schemes.Select(scheme => scheme.Name)];
+        return
+        [
+            .. provider
+                .GetRequiredService<IOptions<AuthenticationOptions>>()
+                .Value.Schemes.Select(scheme => scheme.Name),
+        ];
     }
 
     private static Uri With(Uri address, string parameter, string value)
     {
         var query = HttpUtility.ParseQueryString(address.Query);
-        if (value.Length == 0) query.Remove(parameter);
-        else query[parameter] = value;
+        if (value.Length == 0)
+            query.Remove(parameter);
+        else
+            query[parameter] = value;
         return new UriBuilder(address) { Query = query.ToString() }.Uri;
     }
 }

@@ -21,7 +21,8 @@ public sealed class PasswordTests
     [InlineData("Mưa rào tháng sáu")]
     [InlineData("con trâu đi trước")]
     [InlineData("xk7-pq2w-mm4t-9")]
-    public void A_short_sentence_is_good(string password) => Passwords.FaultOf(password, "bithu.thon1", "Nguyễn Văn An").ShouldBeNull();
+    public void A_short_sentence_is_good(string password) =>
+        Passwords.FaultOf(password, "bithu.thon1", "Nguyễn Văn An").ShouldBeNull();
 
     [Fact]
     public void One_time_passwords_are_good_and_never_the_same()

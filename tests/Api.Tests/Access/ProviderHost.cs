@@ -9,9 +9,14 @@ namespace Procedures.Api.Tests.Access;
 /// <summary>The real application beside a real identity provider. The provider's first person is linked to the main scene's cell secretary.</summary>
 public class ProviderHost : AHost, IAsyncLifetime
 {
-    public ProviderHost() : this("client_secret_basic") { }
+    public ProviderHost()
+        : this("client_secret_basic") { }
 
-    private protected ProviderHost(string clientAuthentication) => Provider = OidcPeer.StartAsync("http://localhost/sign-in/callback", clientAuthentication).GetAwaiter().GetResult();
+    private protected ProviderHost(string clientAuthentication) =>
+        Provider = OidcPeer
+            .StartAsync("http://localhost/sign-in/callback", clientAuthentication)
+            .GetAwaiter()
+            .GetResult();
 
     public OidcPeer Provider { get; }
 
@@ -31,11 +36,24 @@ public class ProviderHost : AHost, IAsyncLifetime
     }
 
     public async Task<int> PersonAsync(string userName) =>
-        (await (await AsAsync(UserWith("administrator"))).PostAsJsonAsync("/api/users/search", new { q = userName }).JsonAsync()).Items().Single(user => user.Text("userName") == userName).GetProperty("person").GetInt32();
+        (
+            await (await AsAsync(UserWith("administrator")))
+                .PostAsJsonAsync("/api/users/search", new { q = userName })
+                .JsonAsync()
+        )
+            .Items()
+            .Single(user => user.Text("userName") == userName)
+            .GetProperty("person")
+            .GetInt32();
 
     /// <summary>As an administrator does it; without a subject he undoes it.</summary>
     public async Task LinkAsync(string userName, string? subject) =>
-        await (await AsAsync(UserWith("administrator"))).PostAsJsonAsync($"/api/users/{await PersonAsync(userName)}/subject", new { issuer = subject is null ? null : Provider.Issuer, sub = subject }).JsonAsync();
+        await (await AsAsync(UserWith("administrator")))
+            .PostAsJsonAsync(
+                $"/api/users/{await PersonAsync(userName)}/subject",
+                new { issuer = subject is null ? null : Provider.Issuer, sub = subject }
+            )
+            .JsonAsync();
 }
 
 /// <summary>The same beside a provider that takes the client's secret in the form alone.</summary>
@@ -45,8 +63,12 @@ internal sealed class SecretInFormHost() : ProviderHost("client_secret_post");
 internal sealed partial class ProviderVisitor(ProviderHost host) : IDisposable
 {
     private static readonly Uri Here = new("http://localhost/");
-    private readonly HttpClient there = new(new SocketsHttpHandler { CookieContainer = new CookieContainer(), AllowAutoRedirect = false });
-    private readonly HttpClient here = host.Factory.CreateClient(new WebApplicationFactoryClientOptions { AllowAutoRedirect = false, HandleCookies = true });
+    private readonly HttpClient there = new(
+        new SocketsHttpHandler { CookieContainer = new CookieContainer(), AllowAutoRedirect = false }
+    );
+    private readonly HttpClient here = host.Factory.CreateClient(
+        new WebApplicationFactoryClientOptions { AllowAutoRedirect = false, HandleCookies = true }
+    );
 
     /// <summary>The address at the provider to which the sign-in has led.</summary>
     public Uri Challenge { get; private set; } = Here;
@@ -58,16 +80,27 @@ internal sealed partial class ProviderVisitor(ProviderHost host) : IDisposable
         for (var hops = 0; hops < 10; hops++)
         {
             using var page = await there.GetAsync(at);
-            at = page.StatusCode == HttpStatusCode.OK
-                ? await SubmitAsync(new Uri(at, WebUtility.HtmlDecode(FormAddress().Match(await page.Content.ReadAsStringAsync()).Groups[1].Value)), who)
-                : new Uri(at, page.Headers.Location!);
-            if (Here.IsBaseOf(at)) return at;
+            at =
+                page.StatusCode == HttpStatusCode.OK
+                    ? await SubmitAsync(
+                        new Uri(
+                            at,
+                            WebUtility.HtmlDecode(
+                                FormAddress().Match(await page.Content.ReadAsStringAsync()).Groups[1].Value
+                            )
+                        ),
+                        who
+                    )
+                    : new Uri(at, page.Headers.Location!);
+            if (Here.IsBaseOf(at))
+                return at;
         }
         throw new InvalidOperationException("The provider does not send us back.");
     }
 
     /// <summary>The whole way; says where it ends here.</summary>
-    public async Task<string> SignInAsync(string who) => (await RedirectAsync(await SignInAtProviderAsync(who))).PathAndQuery;
+    public async Task<string> SignInAsync(string who) =>
+        (await RedirectAsync(await SignInAtProviderAsync(who))).PathAndQuery;
 
     /// <summary>Opens an address of the host and says where it leads.</summary>
     public async Task<Uri> RedirectAsync(Uri address)
@@ -78,10 +111,21 @@ internal sealed partial class ProviderVisitor(ProviderHost host) : IDisposable
     }
 
     /// <summary>Fills in a form of a page of the host.</summary>
-    public async Task<HttpResponseMessage> PostAsync(string address, string form, params (string Name, string Value)[] typed)
+    public async Task<HttpResponseMessage> PostAsync(
+        string address,
+        string form,
+        params (string Name, string Value)[] typed
+    )
     {
         var token = FormToken().Match(await here.GetStringAsync(address)).Groups[1].Value;
-        return await here.PostAsync(address, new FormUrlEncodedContent([new("_handler", form), new("__RequestVerificationToken", token), .. typed.Select(pair => KeyValuePair.Create(pair.Name, pair.Value))]));
+        return await here.PostAsync(
+            address,
+            new FormUrlEncodedContent([
+                new("_handler", form),
+                new("__RequestVerificationToken", token),
+                .. typed.Select(pair => KeyValuePair.Create(pair.Name, pair.Value)),
+            ])
+        );
     }
 
     /// <summary>His user name here; null: nobody.</summary>
@@ -99,7 +143,14 @@ internal sealed partial class ProviderVisitor(ProviderHost host) : IDisposable
 
     private async Task<Uri> SubmitAsync(Uri form, string who)
     {
-        using var fields = new FormUrlEncodedContent(new Dictionary<string, string> { ["prompt"] = "login", ["login"] = who, ["password"] = "x" });
+        using var fields = new FormUrlEncodedContent(
+            new Dictionary<string, string>
+            {
+                ["prompt"] = "login",
+                ["login"] = who,
+                ["password"] = "x",
+            }
+        );
         using var answer = await there.PostAsync(form, fields);
         return new Uri(form, answer.Headers.Location!);
     }

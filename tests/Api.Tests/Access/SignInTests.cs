@@ -15,8 +15,12 @@ public sealed class SignInTests(AHost host) : IClassFixture<AHost>
     [Fact]
     public async Task A_wrong_name_and_a_wrong_password_get_the_same_answer()
     {
-        var name = await host.Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = "nobody", password = "demo" }).ProblemAsync(401, "wrong-password");
-        var password = await host.Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = host.Secretary, password = "wrong" }).ProblemAsync(401, "wrong-password");
+        var name = await host
+            .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = "nobody", password = "demo" })
+            .ProblemAsync(401, "wrong-password");
+        var password = await host
+            .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = host.Secretary, password = "wrong" })
+            .ProblemAsync(401, "wrong-password");
         password.Text("title").ShouldBe(name.Text("title"));
     }
 
@@ -26,19 +30,43 @@ public sealed class SignInTests(AHost host) : IClassFixture<AHost>
         var name = host.UserWith("clerk");
         var known = await PortalSession.SignInAsync(host, name);
         for (var i = 0; i < Guesses.MostAtOnePlace; i++)
-            await host.Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = name, password = "guess" }).ProblemAsync(401, "wrong-password");
-        await host.Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = name, password = "demo" }).ProblemAsync(429, "locked");
+            await host
+                .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = name, password = "guess" })
+                .ProblemAsync(401, "wrong-password");
+        await host
+            .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = name, password = "demo" })
+            .ProblemAsync(429, "locked");
         // his own browser, in which he was signed in before, is not touched by it, and has a lock of its own
         await known.SignInAsync(name);
-        for (var i = 0; i < Guesses.MostAtOnePlace; i++) await known.PostAsync("/sign-in", await known.GetAsync("/sign-in"), "sign-in", ("userName", name), ("password", "guess"));
-        WebUtility.HtmlDecode(await (await known.PostAsync("/sign-in", await known.GetAsync("/sign-in"), "sign-in", ("userName", name), ("password", "demo"))).Content.ReadAsStringAsync()).ShouldContain("Ở đây đã nhập sai nhiều lần");
+        for (var i = 0; i < Guesses.MostAtOnePlace; i++)
+            await known.PostAsync(
+                "/sign-in",
+                await known.GetAsync("/sign-in"),
+                "sign-in",
+                ("userName", name),
+                ("password", "guess")
+            );
+        WebUtility
+            .HtmlDecode(
+                await (
+                    await known.PostAsync(
+                        "/sign-in",
+                        await known.GetAsync("/sign-in"),
+                        "sign-in",
+                        ("userName", name),
+                        ("password", "demo")
+                    )
+                ).Content.ReadAsStringAsync()
+            )
+            .ShouldContain("Ở đây đã nhập sai nhiều lần");
     }
 
     [Fact]
     public void Many_addresses_are_no_way_round_the_lock_and_do_not_reach_a_known_browser()
     {
         using var guesses = new Guesses();
-        for (var i = 0; i < Guesses.MostOfStrangers; i++) guesses.Count("thuy", new SignInPlace($"10.0.{i / 250}.{i % 250}", false));
+        for (var i = 0; i < Guesses.MostOfStrangers; i++)
+            guesses.Count("thuy", new SignInPlace($"10.0.{i / 250}.{i % 250}", false));
         guesses.AreSpent("thuy", new SignInPlace("10.9.9.9", false)).ShouldBeTrue();
         guesses.AreSpent("thuy", new SignInPlace("her own", true)).ShouldBeFalse();
         guesses.AreSpent("huy", new SignInPlace("10.9.9.9", false)).ShouldBeFalse();
@@ -49,25 +77,50 @@ public sealed class SignInTests(AHost host) : IClassFixture<AHost>
     {
         const string Sentence = "Sáng sớm tưới vườn cải 24";
         // one letter for each; a letter and its marks apart; a tone apart from its letter, as Windows' own Vietnamese keyboard has it
-        string[] keyboards = [Sentence, Sentence.Normalize(NormalizationForm.FormD), Sentence.Replace("ớ", "ơ\u0301", StringComparison.Ordinal)];
+        string[] keyboards =
+        [
+            Sentence,
+            Sentence.Normalize(NormalizationForm.FormD),
+            Sentence.Replace("ớ", "ơ\u0301", StringComparison.Ordinal),
+        ];
         var name = host.UserWith("committee-secretary");
         var accounts = host.Factory.Services.GetRequiredService<AccountStore>();
         var account = (await accounts.FindAsync(name)).ShouldNotBeNull();
 
         // set by an earlier version, which took the letters as they came
-        await accounts.SaveAsync(account with { PasswordHash = new PasswordHasher<string>().HashPassword("", keyboards[1]) });
+        await accounts.SaveAsync(
+            account with
+            {
+                PasswordHash = new PasswordHasher<string>().HashPassword("", keyboards[1]),
+            }
+        );
         await SignInAsync(keyboards[1]);
-        foreach (var typed in keyboards) await SignInAsync(typed);
-        await host.Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = name, password = Sentence.Replace("ớ", "ở", StringComparison.Ordinal) }).ProblemAsync(401, "wrong-password");
+        foreach (var typed in keyboards)
+            await SignInAsync(typed);
+        await host
+            .Anonymous.PostAsJsonAsync(
+                "/api/sign-in",
+                new { userName = name, password = Sentence.Replace("ớ", "ở", StringComparison.Ordinal) }
+            )
+            .ProblemAsync(401, "wrong-password");
         await accounts.SaveAsync(account);
 
-        async Task SignInAsync(string typed) => await host.Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = $" {name.ToUpperInvariant()}", password = typed }).JsonAsync();
+        async Task SignInAsync(string typed) =>
+            await host
+                .Anonymous.PostAsJsonAsync(
+                    "/api/sign-in",
+                    new { userName = $" {name.ToUpperInvariant()}", password = typed }
+                )
+                .JsonAsync();
     }
 
     [Fact]
     public async Task A_forged_token_is_no_sign_in()
     {
-        using var request = new HttpRequestMessage(HttpMethod.Get, "/api/me") { Headers = { Authorization = new("Bearer", "eyJhbGciOiJub25lIn0.eyJzdWIiOiJ4In0.") } };
+        using var request = new HttpRequestMessage(HttpMethod.Get, "/api/me")
+        {
+            Headers = { Authorization = new("Bearer", "eyJhbGciOiJub25lIn0.eyJzdWIiOiJ4In0.") },
+        };
         await host.Anonymous.SendAsync(request).ProblemAsync(401, "signed-out");
     }
 }
@@ -85,17 +138,26 @@ public sealed class DemoModeTests
     [InlineData("http://172.32.0.1", true)]
     [InlineData("http://8.8.8.8", true)]
     [InlineData("thutuc", true)]
-    public void An_address_is_public_unless_it_is_this_machine_or_a_private_network(string address, bool isPublic) => DemoMode.IsPublic(address).ShouldBe(isPublic);
+    public void An_address_is_public_unless_it_is_this_machine_or_a_private_network(string address, bool isPublic) =>
+        DemoMode.IsPublic(address).ShouldBe(isPublic);
 
     [Fact]
     public void A_demo_refuses_a_public_address_and_production_a_movable_clock()
     {
-        Should.Throw<ConfigurationFaultException>(() => DemoMode.Of(Configuration(("Demo:Enabled", "true"), ("Public:Url", "https://thutuc.example.vn")))).Message.ShouldContain("https://thutuc.example.vn");
-        Should.Throw<ConfigurationFaultException>(() => DemoMode.Of(Configuration(("Clock:Start", "2026-01-05T08:00"))));
+        Should
+            .Throw<ConfigurationFaultException>(() =>
+                DemoMode.Of(Configuration(("Demo:Enabled", "true"), ("Public:Url", "https://thutuc.example.vn")))
+            )
+            .Message.ShouldContain("https://thutuc.example.vn");
+        Should.Throw<ConfigurationFaultException>(() =>
+            DemoMode.Of(Configuration(("Clock:Start", "2026-01-05T08:00")))
+        );
         DemoMode.Of(Configuration(("Demo:Enabled", "true"))).On.ShouldBeTrue();
         DemoMode.Of(Configuration()).On.ShouldBeFalse();
     }
 
     private static IConfiguration Configuration(params (string Key, string Value)[] settings) =>
-        new ConfigurationBuilder().AddInMemoryCollection(settings.ToDictionary(pair => pair.Key, pair => (string?)pair.Value)).Build();
+        new ConfigurationBuilder()
+            .AddInMemoryCollection(settings.ToDictionary(pair => pair.Key, pair => (string?)pair.Value))
+            .Build();
 }

@@ -25,15 +25,23 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
 
         using var own = await SignedInAsync(userName, password);
         await own.GetAsync("/api/work-items").ProblemAsync(403, "password-to-choose");
-        await own.PostAsJsonAsync("/api/account/password", new { old = password, @new = "Mật khẩu 123!" }).ProblemAsync(422, "weak-password");
-        await own.PostAsJsonAsync("/api/account/password", new { old = "something else", @new = "Mưa rào tháng sáu" }).ProblemAsync(422, "invalid");
-        var answer = await own.PostAsJsonAsync("/api/account/password", new { old = password, @new = "Mưa rào tháng sáu" }).JsonAsync();
+        await own.PostAsJsonAsync("/api/account/password", new { old = password, @new = "Mật khẩu 123!" })
+            .ProblemAsync(422, "weak-password");
+        await own.PostAsJsonAsync("/api/account/password", new { old = "something else", @new = "Mưa rào tháng sáu" })
+            .ProblemAsync(422, "invalid");
+        var answer = await own.PostAsJsonAsync(
+                "/api/account/password",
+                new { old = password, @new = "Mưa rào tháng sáu" }
+            )
+            .JsonAsync();
 
         // the session with the one-time password has ended, the new one goes on
         await own.GetAsync("/api/me").ProblemAsync(401, "signed-out");
         own.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", answer.Text("accessToken"));
         (await own.GetAsync("/api/me").JsonAsync()).Text("userName").ShouldBe(userName);
-        await host.Anonymous.PostAsJsonAsync("/api/sign-in", new { userName, password }).ProblemAsync(401, "wrong-password");
+        await host
+            .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName, password })
+            .ProblemAsync(401, "wrong-password");
         await http.PostAsJsonAsync("/api/users", new { person }).ProblemAsync(409, "account-exists");
     }
 
@@ -42,7 +50,8 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
     {
         var http = await host.AsAsync(host.Secretary);
         await http.GetAsync("/api/users").ProblemAsync(403, "not-allowed");
-        await http.PostAsJsonAsync("/api/users/1/disable", new { reason = "Không rõ" }).ProblemAsync(403, "not-allowed");
+        await http.PostAsJsonAsync("/api/users/1/disable", new { reason = "Không rõ" })
+            .ProblemAsync(403, "not-allowed");
         await http.GetAsync("/api/users/protocol").ProblemAsync(403, "not-allowed");
         await host.Anonymous.GetAsync("/api/account").ProblemAsync(401, "signed-out");
     }
@@ -54,16 +63,24 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
         var (person, own) = await NewUserAsync(http);
         using var _ = own;
         (await own.GetAsync("/api/me").JsonAsync()).GetProperty("person").GetInt32().ShouldBe(person);
-        await http.PostAsJsonAsync($"/api/users/{person}/disable", new { reason = " " }).ProblemAsync(422, "reason-missing");
-        (await http.PostAsJsonAsync($"/api/users/{person}/disable", new { reason = "Chuyển công tác" }).JsonAsync()).GetProperty("user").Text("state").ShouldBe("disabled");
+        await http.PostAsJsonAsync($"/api/users/{person}/disable", new { reason = " " })
+            .ProblemAsync(422, "reason-missing");
+        (await http.PostAsJsonAsync($"/api/users/{person}/disable", new { reason = "Chuyển công tác" }).JsonAsync())
+            .GetProperty("user")
+            .Text("state")
+            .ShouldBe("disabled");
         await own.GetAsync("/api/me").ProblemAsync(401, "signed-out");
         await http.PostAsJsonAsync($"/api/users/{person}/enable", new { reason = "Trở lại" }).JsonAsync();
         await own.GetAsync("/api/me").ProblemAsync(401, "signed-out");
 
         var entries = (await http.GetAsync($"/api/users/protocol?person={person}").JsonAsync()).Items();
-        entries.Select(entry => entry.Text("act")).ShouldBe(["account-enabled", "account-disabled", "password-changed", "account-created"]);
+        entries
+            .Select(entry => entry.Text("act"))
+            .ShouldBe(["account-enabled", "account-disabled", "password-changed", "account-created"]);
         entries[1].Text("reason").ShouldBe("Chuyển công tác");
-        entries[1].Text("by").ShouldBe(host.Accounts.First(account => account.Text("role") == "administrator").Text("name"));
+        entries[1]
+            .Text("by")
+            .ShouldBe(host.Accounts.First(account => account.Text("role") == "administrator").Text("name"));
     }
 
     [Fact]
@@ -85,23 +102,50 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
         await alone.InitializeAsync();
         var first = await alone.AsAsync(alone.UserWith("administrator"));
         var me = await first.GetAsync("/api/account").JsonAsync();
-        var (myself, myPost) = (me.GetProperty("person").GetInt32(), me.Items("posts").Single(post => post.Text("role") == "administrator").GetProperty("id").GetInt32());
-        await first.PostAsJsonAsync($"/api/users/{myself}/posts/{myPost}/end", new { to = "2026-02-01" }).ProblemAsync(409, "last-administrator");
-        await first.PostAsJsonAsync($"/api/users/{myself}/disable", new { reason = "Thử" }).ProblemAsync(422, "own-account");
+        var (myself, myPost) = (
+            me.GetProperty("person").GetInt32(),
+            me.Items("posts").Single(post => post.Text("role") == "administrator").GetProperty("id").GetInt32()
+        );
+        await first
+            .PostAsJsonAsync($"/api/users/{myself}/posts/{myPost}/end", new { to = "2026-02-01" })
+            .ProblemAsync(409, "last-administrator");
+        await first
+            .PostAsJsonAsync($"/api/users/{myself}/disable", new { reason = "Thử" })
+            .ProblemAsync(422, "own-account");
 
-        var other = (await first.PostAsJsonAsync("/api/users/search", new { q = "tochuc.xa01" }).JsonAsync()).Items()[0];
+        var other = (await first.PostAsJsonAsync("/api/users/search", new { q = "tochuc.xa01" }).JsonAsync()).Items()[
+            0
+        ];
         var (person, userName) = (other.GetProperty("person").GetInt32(), other.Text("userName"));
-        var given = await first.PostAsJsonAsync($"/api/users/{person}/posts", new { role = "administrator", organisation = DemoProvince.Province.Value, from = "2026-01-05" }).JsonAsync();
-        var otherPost = given.GetProperty("user").Items("posts").Single(post => post.Text("role") == "administrator").GetProperty("id").GetInt32();
+        var given = await first
+            .PostAsJsonAsync(
+                $"/api/users/{person}/posts",
+                new
+                {
+                    role = "administrator",
+                    organisation = DemoProvince.Province.Value,
+                    from = "2026-01-05",
+                }
+            )
+            .JsonAsync();
+        var otherPost = given
+            .GetProperty("user")
+            .Items("posts")
+            .Single(post => post.Text("role") == "administrator")
+            .GetProperty("id")
+            .GetInt32();
         var second = await alone.AsAsync(userName);
         await second.GetAsync("/api/users").JsonAsync();
 
         var answers = await Task.WhenAll(
             first.PostAsJsonAsync($"/api/users/{person}/posts/{otherPost}/end", new { to = "2026-01-04" }),
-            second.PostAsJsonAsync($"/api/users/{myself}/posts/{myPost}/end", new { to = "2026-01-04" }));
+            second.PostAsJsonAsync($"/api/users/{myself}/posts/{myPost}/end", new { to = "2026-01-04" })
+        );
         answers.Count(answer => answer.IsSuccessStatusCode).ShouldBe(1);
         // whoever lost was refused as the last one, or is no administrator any more
-        answers.Single(answer => !answer.IsSuccessStatusCode).StatusCode.ShouldBeOneOf(HttpStatusCode.Conflict, HttpStatusCode.Forbidden);
+        answers
+            .Single(answer => !answer.IsSuccessStatusCode)
+            .StatusCode.ShouldBeOneOf(HttpStatusCode.Conflict, HttpStatusCode.Forbidden);
     }
 
     [Fact]
@@ -112,15 +156,60 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
         var id = await OpenAsync(secretary, "Người xin vào Đảng 701");
         var (person, own) = await NewUserAsync(http);
         using var _ = own;
-        var given = await http.PostAsJsonAsync($"/api/users/{person}/posts", new { role = "cell-secretary", organisation = host.Cell, from = "2026-01-05" }).JsonAsync();
-        given.Items("warnings").Select(warning => warning.GetString()).ShouldContain(warning => warning!.Contains("đang giữ chức danh này", StringComparison.Ordinal));
+        var given = await http.PostAsJsonAsync(
+                $"/api/users/{person}/posts",
+                new
+                {
+                    role = "cell-secretary",
+                    organisation = host.Cell,
+                    from = "2026-01-05",
+                }
+            )
+            .JsonAsync();
+        given
+            .Items("warnings")
+            .Select(warning => warning.GetString())
+            .ShouldContain(warning => warning!.Contains("đang giữ chức danh này", StringComparison.Ordinal));
         (await PeopleAsync(secretary, id)).ShouldContain(person);
-        await http.PostAsJsonAsync($"/api/users/{person}/posts", new { role = "cell-secretary", organisation = host.Cell, from = "2026-02-05" }).ProblemAsync(422, "invalid");
-        await http.PostAsJsonAsync($"/api/users/{person}/posts", new { role = "provincial-organisation-head", organisation = host.Cell, from = "2026-02-05" }).ProblemAsync(422, "invalid");
-        await http.PostAsJsonAsync($"/api/users/{person}/posts", new { role = "cell-deputy", organisation = 999_999, from = "2026-02-05" }).ProblemAsync(422, "invalid");
+        await http.PostAsJsonAsync(
+                $"/api/users/{person}/posts",
+                new
+                {
+                    role = "cell-secretary",
+                    organisation = host.Cell,
+                    from = "2026-02-05",
+                }
+            )
+            .ProblemAsync(422, "invalid");
+        await http.PostAsJsonAsync(
+                $"/api/users/{person}/posts",
+                new
+                {
+                    role = "provincial-organisation-head",
+                    organisation = host.Cell,
+                    from = "2026-02-05",
+                }
+            )
+            .ProblemAsync(422, "invalid");
+        await http.PostAsJsonAsync(
+                $"/api/users/{person}/posts",
+                new
+                {
+                    role = "cell-deputy",
+                    organisation = 999_999,
+                    from = "2026-02-05",
+                }
+            )
+            .ProblemAsync(422, "invalid");
 
-        var post = given.GetProperty("user").Items("posts").Single(one => one.Text("role") == "cell-secretary").GetProperty("id").GetInt32();
-        var ended = await http.PostAsJsonAsync($"/api/users/{person}/posts/{post}/end", new { to = "2026-01-04" }).JsonAsync();
+        var post = given
+            .GetProperty("user")
+            .Items("posts")
+            .Single(one => one.Text("role") == "cell-secretary")
+            .GetProperty("id")
+            .GetInt32();
+        var ended = await http.PostAsJsonAsync($"/api/users/{person}/posts/{post}/end", new { to = "2026-01-04" })
+            .JsonAsync();
         ended.Items("warnings").ShouldNotBeEmpty();
         (await PeopleAsync(secretary, id)).ShouldNotContain(person);
         var history = await secretary.GetAsync($"/api/cases/{id}/history").JsonAsync();
@@ -132,15 +221,59 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
     {
         var secretary = await host.AsAsync(host.Secretary);
         var me = (await secretary.GetAsync("/api/account").JsonAsync()).GetProperty("person").GetInt32();
-        var deputy = (await (await AdministratorAsync()).PostAsJsonAsync("/api/users/search", new { q = "phobithu.thon1" }).JsonAsync()).Items()[0].GetProperty("person").GetInt32();
+        var deputy = (
+            await (await AdministratorAsync())
+                .PostAsJsonAsync("/api/users/search", new { q = "phobithu.thon1" })
+                .JsonAsync()
+        )
+            .Items()[0]
+            .GetProperty("person")
+            .GetInt32();
         var without = await SomebodyWithoutAccountAsync(await AdministratorAsync());
-        await secretary.PostAsJsonAsync("/api/account/absences", new { from = "2026-03-10", to = "2026-03-01" }).ProblemAsync(422, "invalid");
-        await secretary.PostAsJsonAsync("/api/account/absences", new { from = "2026-03-01", to = "2026-03-10", substitute = me }).ProblemAsync(422, "invalid");
-        await secretary.PostAsJsonAsync("/api/account/absences", new { from = "2026-03-01", to = "2026-03-10", substitute = without }).ProblemAsync(422, "invalid");
-        var noted = await secretary.PostAsJsonAsync("/api/account/absences", new { from = "2026-03-01", to = "2026-03-10", substitute = deputy }).JsonAsync();
+        await secretary
+            .PostAsJsonAsync("/api/account/absences", new { from = "2026-03-10", to = "2026-03-01" })
+            .ProblemAsync(422, "invalid");
+        await secretary
+            .PostAsJsonAsync(
+                "/api/account/absences",
+                new
+                {
+                    from = "2026-03-01",
+                    to = "2026-03-10",
+                    substitute = me,
+                }
+            )
+            .ProblemAsync(422, "invalid");
+        await secretary
+            .PostAsJsonAsync(
+                "/api/account/absences",
+                new
+                {
+                    from = "2026-03-01",
+                    to = "2026-03-10",
+                    substitute = without,
+                }
+            )
+            .ProblemAsync(422, "invalid");
+        var noted = await secretary
+            .PostAsJsonAsync(
+                "/api/account/absences",
+                new
+                {
+                    from = "2026-03-01",
+                    to = "2026-03-10",
+                    substitute = deputy,
+                }
+            )
+            .JsonAsync();
         noted.GetProperty("user").Items("absences")[0].Text("state").ShouldBe("coming");
-        await secretary.PostAsJsonAsync("/api/account/absences", new { from = "2026-03-10", to = "2026-03-12" }).ProblemAsync(422, "invalid");
-        (await secretary.PostAsJsonAsync("/api/account/absences/2026-03-01/end", new { to = "2026-02-28" }).JsonAsync()).GetProperty("user").Items("absences").ShouldBeEmpty();
+        await secretary
+            .PostAsJsonAsync("/api/account/absences", new { from = "2026-03-10", to = "2026-03-12" })
+            .ProblemAsync(422, "invalid");
+        (await secretary.PostAsJsonAsync("/api/account/absences/2026-03-01/end", new { to = "2026-02-28" }).JsonAsync())
+            .GetProperty("user")
+            .Items("absences")
+            .ShouldBeEmpty();
     }
 
     [Fact]
@@ -150,7 +283,10 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
         var person = await SomebodyWithoutAccountAsync(http);
         async Task<HttpResponseMessage> AskAsync(object body)
         {
-            using var request = new HttpRequestMessage(HttpMethod.Post, "/api/users") { Content = JsonContent.Create(body) };
+            using var request = new HttpRequestMessage(HttpMethod.Post, "/api/users")
+            {
+                Content = JsonContent.Create(body),
+            };
             request.Headers.Add("Idempotency-Key", "same");
             return await http.SendAsync(request);
         }
@@ -170,28 +306,42 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
     {
         var http = await AdministratorAsync();
         (await http.PostAsJsonAsync("/api/users/search", new { q = words }).JsonAsync()).Items().ShouldBeEmpty();
-        await http.PostAsJsonAsync("/api/users", new { person = await SomebodyWithoutAccountAsync(http), userName = words }).ProblemAsync(422, "invalid");
+        await http.PostAsJsonAsync(
+                "/api/users",
+                new { person = await SomebodyWithoutAccountAsync(http), userName = words }
+            )
+            .ProblemAsync(422, "invalid");
     }
 
     [Fact]
     public async Task Users_are_found_by_name_without_marks_by_user_name_and_by_organisation()
     {
         var http = await AdministratorAsync();
-        async Task<string[]> FindAsync(string q) => [.. (await http.PostAsJsonAsync("/api/users/search", new { q }).JsonAsync()).Items().Select(user => user.Text("userName"))];
+        async Task<string[]> FindAsync(string q) =>
+            [
+                .. (await http.PostAsJsonAsync("/api/users/search", new { q }).JsonAsync())
+                    .Items()
+                    .Select(user => user.Text("userName")),
+            ];
         (await FindAsync("bithu.thon1")).ShouldContain("bithu.thon1");
         (await FindAsync("chi bo thon 1")).ShouldContain("bithu.thon1");
-        var name = (await http.PostAsJsonAsync("/api/users/search", new { q = "bithu.thon1" }).JsonAsync()).Items()[0].Text("name");
+        var name = (await http.PostAsJsonAsync("/api/users/search", new { q = "bithu.thon1" }).JsonAsync())
+            .Items()[0]
+            .Text("name");
         (await FindAsync(Folded.Of(name))).ShouldContain("bithu.thon1");
     }
 
     private static async Task<int> SomebodyWithoutAccountAsync(HttpClient administrator)
     {
-        var members = (await administrator.PostAsJsonAsync("/api/members/search", new { state = "official" }).JsonAsync()).Items();
+        var members = (
+            await administrator.PostAsJsonAsync("/api/members/search", new { state = "official" }).JsonAsync()
+        ).Items();
         foreach (var member in members.Reverse())
         {
             var id = member.GetProperty("id").GetInt32();
             var user = await administrator.GetAsync($"/api/users/{id}").JsonAsync();
-            if (user.Text("state") == "none" && user.Items("posts").Length == 0) return id;
+            if (user.Text("state") == "none" && user.Items("posts").Length == 0)
+                return id;
         }
         throw new InvalidOperationException("Everybody has an account.");
     }
@@ -202,7 +352,11 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
         var person = await SomebodyWithoutAccountAsync(administrator);
         var made = await administrator.PostAsJsonAsync("/api/users", new { person }).JsonAsync();
         var http = await SignedInAsync(made.GetProperty("user").Text("userName"), made.Text("oneTimePassword"));
-        var answer = await http.PostAsJsonAsync("/api/account/password", new { old = made.Text("oneTimePassword"), @new = "Sông Hồng nước lũ" }).JsonAsync();
+        var answer = await http.PostAsJsonAsync(
+                "/api/account/password",
+                new { old = made.Text("oneTimePassword"), @new = "Sông Hồng nước lũ" }
+            )
+            .JsonAsync();
         http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", answer.Text("accessToken"));
         return (person, http);
     }
@@ -217,10 +371,30 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
 
     private async Task<string> OpenAsync(HttpClient secretary, string name)
     {
-        var opened = await secretary.PostAsJsonAsync("/api/cases", new { procedure = "admission", organisation = host.Cell, subject = new { kind = "applicant", name, birthDate = "1998-03-10" } }).JsonAsync();
+        var opened = await secretary
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure = "admission",
+                    organisation = host.Cell,
+                    subject = new
+                    {
+                        kind = "applicant",
+                        name,
+                        birthDate = "1998-03-10",
+                    },
+                }
+            )
+            .JsonAsync();
         return opened.Text("id");
     }
 
     private static async Task<int[]> PeopleAsync(HttpClient http, string id) =>
-        [.. (await http.GetAsync($"/api/cases/{id}").JsonAsync()).Items("openWorkItems").SelectMany(item => item.Items("assignees")).Select(one => one.GetProperty("person").GetInt32())];
+        [
+            .. (await http.GetAsync($"/api/cases/{id}").JsonAsync())
+                .Items("openWorkItems")
+                .SelectMany(item => item.Items("assignees"))
+                .Select(one => one.GetProperty("person").GetInt32()),
+        ];
 }

@@ -19,10 +19,14 @@ public sealed partial class GateTests
     [InlineData("from deadlines d join \\\"cases\\\" c", true)]
     [InlineData("db.Set<CaseRow>()", true)]
     [InlineData("select id from {CaseRows.ForAnybody} c join sub_cases s", false)]
-    public void A_query_past_the_gate_is_recognised(string code, bool isPast) => NamesTheTable().IsMatch(code).ShouldBe(isPast);
+    public void A_query_past_the_gate_is_recognised(string code, bool isPast) =>
+        NamesTheTable().IsMatch(code).ShouldBe(isPast);
 
     private static string CodeOf(string file) =>
-        string.Join('\n', File.ReadLines(file).Where(line => !line.TrimStart().StartsWith("//", StringComparison.Ordinal)));
+        string.Join(
+            '\n',
+            File.ReadLines(file).Where(line => !line.TrimStart().StartsWith("//", StringComparison.Ordinal))
+        );
 
     [GeneratedRegex("""\b(from|join)\s+(\\?")?cases\b(?!\.)|Set<CaseRow>""", RegexOptions.IgnoreCase)]
     private static partial Regex NamesTheTable();

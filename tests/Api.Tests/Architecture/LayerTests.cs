@@ -20,10 +20,22 @@ public sealed class LayerTests
     [Fact]
     public void Only_storage_can_write_SQL()
     {
-        new[] { typeof(IStore), typeof(Statement), typeof(ManyStatement), typeof(Row), typeof(ProceduresDb) }.ShouldAllBe(type => !type.IsVisible);
+        new[]
+        {
+            typeof(IStore),
+            typeof(Statement),
+            typeof(ManyStatement),
+            typeof(Row),
+            typeof(ProceduresDb),
+        }.ShouldAllBe(type => !type.IsVisible);
         new[] { typeof(Call), typeof(Query) }.SelectMany(type => type.GetConstructors()).ShouldBeEmpty();
         var friends = StorageLayer.GetCustomAttributes<System.Runtime.CompilerServices.InternalsVisibleToAttribute>();
-        friends.Select(friend => friend.AssemblyName).ShouldBe(["Procedures.Api.Tests", "Procedures.Journeys", "Procedures.Benchmarks", "Procedures.Migrate"], ignoreOrder: true);
+        friends
+            .Select(friend => friend.AssemblyName)
+            .ShouldBe(
+                ["Procedures.Api.Tests", "Procedures.Journeys", "Procedures.Benchmarks", "Procedures.Migrate"],
+                ignoreOrder: true
+            );
     }
 
     [Fact]
@@ -47,7 +59,11 @@ public sealed class LayerTests
     [Fact]
     public void Jobs_keep_the_names_that_released_databases_hold()
     {
-        var jobs = HostLayer.GetTypes().Where(typeof(IJob).IsAssignableFrom).Select(job => $"{job.FullName}, {job.Assembly.GetName().Name}").ToArray();
+        var jobs = HostLayer
+            .GetTypes()
+            .Where(typeof(IJob).IsAssignableFrom)
+            .Select(job => $"{job.FullName}, {job.Assembly.GetName().Name}")
+            .ToArray();
         foreach (var released in new[] { "Due", "Openings", "Anchor", "Count", "Recount", "Outbox", "Tidy" })
             jobs.ShouldContain($"Procedures.Api.Timers.{released}Job, Procedures.Api");
     }
@@ -57,7 +73,8 @@ public sealed class LayerTests
     {
         var isRecord = type.GetMethod("<Clone>$") is not null;
         var isStatic = type is { IsAbstract: true, IsSealed: true };
-        if (isStatic) return type.Name.EndsWith("Store", StringComparison.Ordinal);
+        if (isStatic)
+            return type.Name.EndsWith("Store", StringComparison.Ordinal);
         return !type.IsValueType && !isRecord && !typeof(Exception).IsAssignableFrom(type);
     }
 

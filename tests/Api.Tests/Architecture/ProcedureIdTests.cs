@@ -11,7 +11,10 @@ public sealed class ProcedureIdTests
     [Fact]
     public void No_code_outside_the_demo_names_a_procedure()
     {
-        var shipped = Repository.SourceFiles("workflows", "workflow.json").Select(file => Path.GetFileName(Path.GetDirectoryName(file))!).ToArray();
+        var shipped = Repository
+            .SourceFiles("workflows", "workflow.json")
+            .Select(file => Path.GetFileName(Path.GetDirectoryName(file))!)
+            .ToArray();
         shipped.ShouldContain("admission");
 
         var inHost = Naming("src/Api", shipped.Except(["card"]));
@@ -24,8 +27,7 @@ public sealed class ProcedureIdTests
     {
         var quoted = new Regex($"[\"']({string.Join('|', ids)})[\"']");
         var demo = Path.Combine("Host", "Demo");
-        return
-            from file in Repository.SourceFiles(folder, "*.cs").Concat(Repository.SourceFiles(folder, "*.razor"))
+        return from file in Repository.SourceFiles(folder, "*.cs").Concat(Repository.SourceFiles(folder, "*.razor"))
             where !file.Contains(demo, StringComparison.Ordinal)
             from line in File.ReadLines(file)
             where !line.TrimStart().StartsWith("//", StringComparison.Ordinal) && quoted.IsMatch(line)

@@ -26,7 +26,8 @@ public class AnOffice : IAsyncLifetime
         await PreparedDatabases.FillAsync(settings);
         factory = new WebApplicationFactory<Program>().WithWebHostBuilder(host =>
         {
-            foreach (var (name, value) in settings) host.UseSetting(name, value);
+            foreach (var (name, value) in settings)
+                host.UseSetting(name, value);
         });
         Anonymous = Client();
         await SeedAsync();
@@ -39,7 +40,8 @@ public class AnOffice : IAsyncLifetime
         Administrator = await SignedInAsync(SampleRegister.Administrator, SampleRegister.Password);
     }
 
-    public HttpClient Client() => factory!.CreateClient(new WebApplicationFactoryClientOptions { AllowAutoRedirect = false });
+    public HttpClient Client() =>
+        factory!.CreateClient(new WebApplicationFactoryClientOptions { AllowAutoRedirect = false });
 
     public async Task<HttpClient> SignedInAsync(string userName, string password)
     {

@@ -13,6 +13,7 @@ public sealed class BeginTests
     private sealed class EmptyOffice(IReadOnlyDictionary<string, string?>? settings = null) : AnOffice
     {
         protected override IReadOnlyDictionary<string, string?> Settings => settings ?? base.Settings;
+
         protected override Task SeedAsync() => Task.CompletedTask;
     }
 
@@ -37,14 +38,34 @@ public sealed class BeginTests
         await using var smtp = await SmtpPeer.StartAsync();
         await using var office = new Office(smtp.Settings());
         await office.InitializeAsync();
-        await office.Administrator.PostAsJsonAsync("/api/begin/trial-mail", new { address = "không phải địa chỉ" }).ProblemAsync(422, "invalid");
-        var answer = await office.Administrator.PostAsJsonAsync("/api/begin/trial-mail", new { address = "binh@tinhuy.example" }).JsonAsync();
-        (answer.GetProperty("sent").GetBoolean(), answer.Text("answer").StartsWith("250", StringComparison.Ordinal)).ShouldBe((true, true), answer.GetRawText());
+        await office
+            .Administrator.PostAsJsonAsync("/api/begin/trial-mail", new { address = "không phải địa chỉ" })
+            .ProblemAsync(422, "invalid");
+        var answer = await office
+            .Administrator.PostAsJsonAsync("/api/begin/trial-mail", new { address = "binh@tinhuy.example" })
+            .JsonAsync();
+        (
+            answer.GetProperty("sent").GetBoolean(),
+            answer.Text("answer").StartsWith("250", StringComparison.Ordinal)
+        ).ShouldBe((true, true), answer.GetRawText());
         (await smtp.MailsAsync(1))[0].EnvelopeTo.ShouldBe(["binh@tinhuy.example"]);
 
         // nobody of the sample has an address in the register
-        var rows = SampleRegister.Posts.Take(3).Select(post => new { person = post.Person.Value, role = post.Role, organisation = post.Organisation.Value });
-        (await office.Administrator.PostAsJsonAsync("/api/posts/accounts", new { way = "mail", rows }).ProblemAsync(422, "no-address")).Text("title").ShouldBe("Có 3 người không có thư điện tử; chọn phiếu in cho những người này.");
+        var rows = SampleRegister
+            .Posts.Take(3)
+            .Select(post => new
+            {
+                person = post.Person.Value,
+                role = post.Role,
+                organisation = post.Organisation.Value,
+            });
+        (
+            await office
+                .Administrator.PostAsJsonAsync("/api/posts/accounts", new { way = "mail", rows })
+                .ProblemAsync(422, "no-address")
+        )
+            .Text("title")
+            .ShouldBe("Có 3 người không có thư điện tử; chọn phiếu in cho những người này.");
     }
 
     [Fact]
@@ -57,10 +78,14 @@ public sealed class BeginTests
         var before = await http.GetAsync($"/api/begin/first-days/recognition?day={day}").JsonAsync();
         before.GetProperty("firstDay").ValueKind.ShouldBe(System.Text.Json.JsonValueKind.Null);
         before.GetProperty("opens").GetInt32().ShouldBeGreaterThan(0);
-        await http.PostAsJsonAsync("/api/begin/first-days/recognition", new { day = "2020-01-01" }).ProblemAsync(422, "invalid");
+        await http.PostAsJsonAsync("/api/begin/first-days/recognition", new { day = "2020-01-01" })
+            .ProblemAsync(422, "invalid");
         await http.PostAsJsonAsync("/api/begin/first-days/admission", new { day }).ProblemAsync(404, "not-found");
-        (await http.PostAsJsonAsync("/api/begin/first-days/recognition", new { day }).JsonAsync()).Text("firstDay").ShouldBe(day);
-        (await office.Services.GetRequiredService<FirstDayStore>().AllAsync())["recognition"].ShouldBe(SampleRegister.Today.AddDays(1));
+        (await http.PostAsJsonAsync("/api/begin/first-days/recognition", new { day }).JsonAsync())
+            .Text("firstDay")
+            .ShouldBe(day);
+        (await office.Services.GetRequiredService<FirstDayStore>().AllAsync())["recognition"]
+            .ShouldBe(SampleRegister.Today.AddDays(1));
     }
 
     private sealed class Office(IReadOnlyDictionary<string, string?>? settings = null) : AnOffice
@@ -72,11 +97,32 @@ public sealed class BeginTests
     private static async Task<PortalSession> FirstAdministratorAsync(AnOffice office)
     {
         using var said = new StringWriter();
-        (await office.Services.CreateAdministratorAsync(["create-administrator", "--user-name", "quantri", "--name", "Trần Thị Bình"], said, said)).ShouldBe(0);
+        (
+            await office.Services.CreateAdministratorAsync(
+                ["create-administrator", "--user-name", "quantri", "--name", "Trần Thị Bình"],
+                said,
+                said
+            )
+        ).ShouldBe(0);
         var password = said.ToString().Split(' ')[^1].Trim();
         var session = new PortalSession(office.Client());
-        await session.PostAsync("/sign-in", await session.GetAsync("/sign-in"), "sign-in", ("userName", "quantri"), ("password", password));
-        (await session.PostAsync("/account/password", await session.GetAsync("/account/password"), "password", ("old", password), ("new", "Mưa rào tháng sáu"), ("again", "Mưa rào tháng sáu"))).StatusCode.ShouldBe(HttpStatusCode.Found);
+        await session.PostAsync(
+            "/sign-in",
+            await session.GetAsync("/sign-in"),
+            "sign-in",
+            ("userName", "quantri"),
+            ("password", password)
+        );
+        (
+            await session.PostAsync(
+                "/account/password",
+                await session.GetAsync("/account/password"),
+                "password",
+                ("old", password),
+                ("new", "Mưa rào tháng sáu"),
+                ("again", "Mưa rào tháng sáu")
+            )
+        ).StatusCode.ShouldBe(HttpStatusCode.Found);
         return session;
     }
 }

@@ -10,12 +10,22 @@ public sealed class SwitchTests(SwitchTests.Office office) : IClassFixture<Switc
 {
     public sealed class Office : AnOffice
     {
-        protected override IReadOnlyDictionary<string, string?> Settings => new Dictionary<string, string?> { ["Backup:Key"] = "một khóa đủ dài cho bản sao lưu" };
+        protected override IReadOnlyDictionary<string, string?> Settings =>
+            new Dictionary<string, string?> { ["Backup:Key"] = "một khóa đủ dài cho bản sao lưu" };
     }
 
-    private const string Procedure = "suspension", Name = "Đình chỉ sinh hoạt";
+    private const string Procedure = "suspension",
+        Name = "Đình chỉ sinh hoạt";
 
-    private static readonly string[] Lists = ["/api/procedures", "/cases/start", "/cases", "/statistics", "/administration/first-days", "/administration/paper-books?organisation=1"];
+    private static readonly string[] Lists =
+    [
+        "/api/procedures",
+        "/cases/start",
+        "/cases",
+        "/statistics",
+        "/administration/first-days",
+        "/administration/paper-books?organisation=1",
+    ];
 
     [Fact]
     public async Task Until_the_order_nothing_names_the_procedure_and_afterwards_it_can_be_begun()
@@ -23,11 +33,23 @@ public sealed class SwitchTests(SwitchTests.Office office) : IClassFixture<Switc
         var http = office.Administrator;
         var pages = new PortalSession(office.Client());
         await pages.SignInAsync(SampleRegister.Administrator, SampleRegister.Password);
-        foreach (var list in Lists) (await (list.StartsWith("/api/", StringComparison.Ordinal) ? http : pages.Client).GetStringAsync(list)).ShouldNotContain(Name, customMessage: list);
+        foreach (var list in Lists)
+            (
+                await (list.StartsWith("/api/", StringComparison.Ordinal) ? http : pages.Client).GetStringAsync(list)
+            ).ShouldNotContain(Name, customMessage: list);
         await http.GetAsync($"/api/procedures/{Procedure}").ProblemAsync(404, "not-found");
         await http.GetAsync($"/api/statistics/steps?procedure={Procedure}").ProblemAsync(404, "not-found");
         foreach (var procedure in (string[])[Procedure, "no-such"])
-            await http.PostAsJsonAsync("/api/cases", new { procedure, organisation = 1, data = new { } }).ProblemAsync(422, "unknown-procedure");
+            await http.PostAsJsonAsync(
+                    "/api/cases",
+                    new
+                    {
+                        procedure,
+                        organisation = 1,
+                        data = new { },
+                    }
+                )
+                .ProblemAsync(422, "unknown-procedure");
 
         await SwitchAsync("", "2026-12-01").ProblemAsync(422, "invalid");
         await SwitchAsync("12-QĐ/TU", "2100-01-01").ProblemAsync(422, "invalid");
@@ -38,7 +60,16 @@ public sealed class SwitchTests(SwitchTests.Office office) : IClassFixture<Switc
         (await http.GetStringAsync("/api/procedures")).ShouldContain(Name);
         (await pages.GetAsync("/administration/protocol")).ShouldContain("theo quyết định số 12-QĐ/TU ngày 01/12/2026");
 
-        Task<HttpResponseMessage> SwitchAsync(string number, string date, string procedure = Procedure) => http.PostAsJsonAsync("/api/begin/switches", new { procedures = new[] { procedure }, number, date });
+        Task<HttpResponseMessage> SwitchAsync(string number, string date, string procedure = Procedure) =>
+            http.PostAsJsonAsync(
+                "/api/begin/switches",
+                new
+                {
+                    procedures = new[] { procedure },
+                    number,
+                    date,
+                }
+            );
     }
 
     [Fact]
@@ -47,7 +78,17 @@ public sealed class SwitchTests(SwitchTests.Office office) : IClassFixture<Switc
         await using var demo = new AHost();
         await demo.InitializeAsync();
         var administrator = await demo.AdministratorAsync();
-        await administrator.PostAsJsonAsync("/api/begin/switches", new { procedures = new[] { Procedure }, number = "12-QĐ/TU", date = "2026-01-02" }).JsonAsync();
+        await administrator
+            .PostAsJsonAsync(
+                "/api/begin/switches",
+                new
+                {
+                    procedures = new[] { Procedure },
+                    number = "12-QĐ/TU",
+                    date = "2026-01-02",
+                }
+            )
+            .JsonAsync();
         (await administrator.GetStringAsync("/api/procedures")).ShouldContain(Name);
     }
 
@@ -56,10 +97,34 @@ public sealed class SwitchTests(SwitchTests.Office office) : IClassFixture<Switc
     {
         await using var other = new AnOffice();
         await other.InitializeAsync();
-        await other.Administrator.PostAsJsonAsync("/api/begin/switches", new { procedures = new[] { Procedure }, number = "12-QĐ/TU", date = "2026-12-01" }).ProblemAsync(422, "no-backup-key");
+        await other
+            .Administrator.PostAsJsonAsync(
+                "/api/begin/switches",
+                new
+                {
+                    procedures = new[] { Procedure },
+                    number = "12-QĐ/TU",
+                    date = "2026-12-01",
+                }
+            )
+            .ProblemAsync(422, "no-backup-key");
         var definitions = other.Services.GetRequiredService<ReferenceDataCache>().Current.Definitions;
-        (definitions.IsOff(Procedure), definitions.Latest(Procedure), definitions.LatestDrawn(Procedure)?.Id).ShouldBe((true, null, Procedure));
-        var told = await other.Administrator.PostAsJsonAsync($"/api/procedures/{Procedure}/simulate", new { scenario = new { given = new { clock = "2026-11-16", subject = new { official = 5 } }, steps = new[] { new { @do = "open", by = "inspection-officer@grassroots" } } } }).JsonAsync();
+        (definitions.IsOff(Procedure), definitions.Latest(Procedure), definitions.LatestDrawn(Procedure)?.Id).ShouldBe(
+            (true, null, Procedure)
+        );
+        var told = await other
+            .Administrator.PostAsJsonAsync(
+                $"/api/procedures/{Procedure}/simulate",
+                new
+                {
+                    scenario = new
+                    {
+                        given = new { clock = "2026-11-16", subject = new { official = 5 } },
+                        steps = new[] { new { @do = "open", by = "inspection-officer@grassroots" } },
+                    },
+                }
+            )
+            .JsonAsync();
         told.GetProperty("refused").ValueKind.ShouldBe(JsonValueKind.Null, told.GetRawText());
     }
 }

@@ -10,35 +10,62 @@ namespace Procedures.Api.Tests.Campaigns;
 /// <summary>The congresses of 2027 as the shipped procedures run them: launched on 1 March, held by 30 June.</summary>
 internal sealed class ACongressYear
 {
-    private const string Step = "congresses", Cell = "branch-congress";
+    private const string Step = "congresses",
+        Cell = "branch-congress";
 
     private readonly TimersHost host;
     private readonly ByExample forms;
 
-    private ACongressYear(TimersHost host, CaseId id) => (this.host, forms, Campaign) = (host, new ByExample(host), new ACampaign(host, id));
+    private ACongressYear(TimersHost host, CaseId id) =>
+        (this.host, forms, Campaign) = (host, new ByExample(host), new ACampaign(host, id));
 
     public ACampaign Campaign { get; }
 
     public static async Task<ACongressYear> LaunchedAsync(TimersHost host)
     {
         var officer = ACampaign.Officer;
-        var open = new OpenCase(CaseIds.New(), DemoProvince.Province, new Subject(Subject.OrganisationKind, null, DemoProvince.Province, ""), CaseJson.Empty) { By = officer };
-        var year = new ACongressYear(host, (await host.Runner.OpenAsync("congress-campaign", open)).ShouldBeOfType<RunResult.Done>().Case.Id);
-        await year.DoAsync(year.Campaign.Id, "plan", new
+        var open = new OpenCase(
+            CaseIds.New(),
+            DemoProvince.Province,
+            new Subject(Subject.OrganisationKind, null, DemoProvince.Province, ""),
+            CaseJson.Empty
+        )
         {
-            name = "Đại hội chi bộ 2027", endsFrom = "2027-01-01", endsTo = "2027-12-31", termName = "2027–2032", termUntil = "2032-06-30",
-            pilotsBy = "2027-04-23", heldBy = "2027-06-30", ratifiedBy = "2027-07-30", closedBy = "2027-08-31",
-        });
-        foreach (var step in (string[])["launch-approval", "guidance", Step]) await year.DoAsync(year.Campaign.Id, step);
+            By = officer,
+        };
+        var year = new ACongressYear(
+            host,
+            (await host.Runner.OpenAsync("congress-campaign", open)).ShouldBeOfType<RunResult.Done>().Case.Id
+        );
+        await year.DoAsync(
+            year.Campaign.Id,
+            "plan",
+            new
+            {
+                name = "Đại hội chi bộ 2027",
+                endsFrom = "2027-01-01",
+                endsTo = "2027-12-31",
+                termName = "2027–2032",
+                termUntil = "2032-06-30",
+                pilotsBy = "2027-04-23",
+                heldBy = "2027-06-30",
+                ratifiedBy = "2027-07-30",
+                closedBy = "2027-08-31",
+            }
+        );
+        foreach (var step in (string[])["launch-approval", "guidance", Step])
+            await year.DoAsync(year.Campaign.Id, step);
         await host.Get<Launching>().RunAsync();
         return year;
     }
 
     /// <summary>The congress of a cell.</summary>
-    public async Task<CaseState> OfAsync(OrganisationId cell) => await host.StateAsync((await host.CasesAsync(Cell)).Single(row => row.Organisation == cell).Id);
+    public async Task<CaseState> OfAsync(OrganisationId cell) =>
+        await host.StateAsync((await host.CasesAsync(Cell)).Single(row => row.Organisation == cell).Id);
 
     /// <summary>How many cells have come to a milestone, and how many are late for it.</summary>
     public async Task<int> ReachedAsync(string milestone) => await CountAsync(milestone, board => board.Total.Reached);
+
     public async Task<int> LateAsync(string milestone) => await CountAsync(milestone, board => board.Total.LateAt);
 
     private async Task<int> CountAsync(string milestone, Func<BoardView, IReadOnlyList<int>> counts)
@@ -48,9 +75,19 @@ internal sealed class ACongressYear
     }
 
     /// <summary>Official members of a cell by id.</summary>
-    public static int[] OfficialsOf(OrganisationId cell) => [.. TimersHost.Demo.Members().Select(row => row.Record).Where(one => one.Cell == cell && one.State == MemberStates.Official).Select(one => one.Id.Value).Distinct().Order()];
+    public static int[] OfficialsOf(OrganisationId cell) =>
+        [
+            .. TimersHost
+                .Demo.Members()
+                .Select(row => row.Record)
+                .Where(one => one.Cell == cell && one.State == MemberStates.Official)
+                .Select(one => one.Id.Value)
+                .Distinct()
+                .Order(),
+        ];
 
-    public async Task ScheduleAsync(OrganisationId cell, string plannedOn, bool pilot = false) => await DoAsync((await OfAsync(cell)).Id, "schedule", new { plannedOn, pilot });
+    public async Task ScheduleAsync(OrganisationId cell, string plannedOn, bool pilot = false) =>
+        await DoAsync((await OfAsync(cell)).Id, "schedule", new { plannedOn, pilot });
 
     /// <summary>The cell goes on by the examples of its forms until a step waits.</summary>
     /// <param name="typed">what is typed at some steps, over the examples</param>
@@ -59,21 +96,26 @@ internal sealed class ACongressYear
         for (var steps = 0; steps < 40; steps++)
         {
             var @case = await OfAsync(cell);
-            if (@case.WorkItems.Values.Single().Step is var step && step == until) return;
+            if (@case.WorkItems.Values.Single().Step is var step && step == until)
+                return;
             await DoAsync(@case.Id, step, typed.FirstOrDefault(one => one.Step == step).Typed);
         }
         throw new InvalidOperationException($"{cell} does not come to {until}.");
     }
 
-    public Task DoAsync(CaseId id, string step, object? typed = null, string? outcome = null) => forms.DoAsync(id, step, typed, outcome);
+    public Task DoAsync(CaseId id, string step, object? typed = null, string? outcome = null) =>
+        forms.DoAsync(id, step, typed, outcome);
 
     /// <summary>Whoever has the step fills in its examples, and this over them.</summary>
-    public Task<RunResult> TryAsync(CaseId id, string step, object? typed = null, string? outcome = null) => forms.TryAsync(id, step, typed, outcome);
+    public Task<RunResult> TryAsync(CaseId id, string step, object? typed = null, string? outcome = null) =>
+        forms.TryAsync(id, step, typed, outcome);
 
     /// <summary>The same sheet is sent from two desks at once.</summary>
     public async Task<RunResult[]> TwiceAsync(CaseId id, string step)
     {
         var work = await forms.WorkAsync(id, step);
-        return await Task.WhenAll(Enumerable.Range(0, 2).Select(_ => Task.Run(() => host.Runner.HandleAsync(id, work))));
+        return await Task.WhenAll(
+            Enumerable.Range(0, 2).Select(_ => Task.Run(() => host.Runner.HandleAsync(id, work)))
+        );
     }
 }

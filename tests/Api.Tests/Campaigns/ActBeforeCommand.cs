@@ -13,7 +13,12 @@ internal sealed class ActBeforeCommand(string words) : ICommandWatch
 
     public void Before(string sql)
     {
-        if (act is not { } armed || !sql.Contains(words, StringComparison.Ordinal) || Interlocked.Decrement(ref left) != 0) return;
+        if (
+            act is not { } armed
+            || !sql.Contains(words, StringComparison.Ordinal)
+            || Interlocked.Decrement(ref left) != 0
+        )
+            return;
         act = null;
         Task.Run(armed).GetAwaiter().GetResult();
     }

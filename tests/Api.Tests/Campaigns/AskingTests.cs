@@ -22,26 +22,76 @@ public sealed class AskingTests
 
     private static async Task<CaseState> AskAsync(TimersHost host, params OrganisationId[] cells)
     {
-        var open = new OpenCase(CaseIds.New(), DemoProvince.Commune, new Subject(Subject.OrganisationKind, null, DemoProvince.Commune, ""), CaseJson.Empty) { By = Officer };
-        var opened = Done(await host.Runner.OpenAsync("consultation", open));
-        await DoAsync(host, opened, "need", "ask", Officer, new
+        var open = new OpenCase(
+            CaseIds.New(),
+            DemoProvince.Commune,
+            new Subject(Subject.OrganisationKind, null, DemoProvince.Commune, ""),
+            CaseJson.Empty
+        )
         {
-            name = "Quy chế làm việc", draft = "Điều 1", precedent = false, affected = "Mọi chi bộ", questions = new[] { new { question = "Một" }, new { question = "Hai" }, new { question = "Ba" } }, asked = cells.Select(cell => new { organisation = cell.Value }),
-        });
+            By = Officer,
+        };
+        var opened = Done(await host.Runner.OpenAsync("consultation", open));
+        await DoAsync(
+            host,
+            opened,
+            "need",
+            "ask",
+            Officer,
+            new
+            {
+                name = "Quy chế làm việc",
+                draft = "Điều 1",
+                precedent = false,
+                affected = "Mọi chi bộ",
+                questions = new[] { new { question = "Một" }, new { question = "Hai" }, new { question = "Ba" } },
+                asked = cells.Select(cell => new { organisation = cell.Value }),
+            }
+        );
         await host.Get<Launching>().RunAsync();
         return await host.StateAsync(opened.Id);
     }
 
-    private static async Task DoAsync(TimersHost host, CaseState @case, string step, string? outcome, Actor by, object data)
+    private static async Task DoAsync(
+        TimersHost host,
+        CaseState @case,
+        string step,
+        string? outcome,
+        Actor by,
+        object data
+    )
     {
         var item = @case.WorkItems.Values.Single(one => one.Step == step);
-        Done(await host.Runner.HandleAsync(@case.Id, new CompleteWorkItem(item.Id, item.Version, outcome, JsonSerializer.SerializeToElement(data), ImmutableSortedDictionary<string, DossierTick>.Empty, null, null) { By = by }));
+        Done(
+            await host.Runner.HandleAsync(
+                @case.Id,
+                new CompleteWorkItem(
+                    item.Id,
+                    item.Version,
+                    outcome,
+                    JsonSerializer.SerializeToElement(data),
+                    ImmutableSortedDictionary<string, DossierTick>.Empty,
+                    null,
+                    null
+                )
+                {
+                    By = by,
+                }
+            )
+        );
     }
 
     private static CaseState Done(RunResult result) =>
-        result.ShouldBeOfType<RunResult.Done>(result is RunResult.Refused refused ? $"{refused.Refusal.Sentence} {string.Join(' ', refused.Refusal.Errors.SelectMany(error => error.Value))}" : null).Case;
+        result
+            .ShouldBeOfType<RunResult.Done>(
+                result is RunResult.Refused refused
+                    ? $"{refused.Refusal.Sentence} {string.Join(' ', refused.Refusal.Errors.SelectMany(error => error.Value))}"
+                    : null
+            )
+            .Case;
 
-    private static async Task<CaseState> OfAsync(TimersHost host, OrganisationId cell) => await host.StateAsync((await host.CasesAsync(Asked)).Single(row => row.Organisation == cell).Id);
+    private static async Task<CaseState> OfAsync(TimersHost host, OrganisationId cell) =>
+        await host.StateAsync((await host.CasesAsync(Asked)).Single(row => row.Organisation == cell).Id);
 
     [Fact]
     public async Task Each_of_those_asked_answers_in_a_case_of_his_own_and_who_is_silent_at_the_end_is_asked_no_more()
@@ -49,21 +99,53 @@ public sealed class AskingTests
         await using var host = await TimersHost.StartAsync("2027-01-04T08:00");
         OrganisationId[] cells = [DemoProvince.MainCell, DemoProvince.OneAccountCell, DemoProvince.AbsentSecretaryCell];
         var asking = await AskAsync(host, cells);
-        (await host.CasesAsync(Asked)).Select(row => row.Number).Order(StringComparer.Ordinal).ShouldBe([$"{asking.Number}-1", $"{asking.Number}-2", $"{asking.Number}-3"]);
+        (await host.CasesAsync(Asked))
+            .Select(row => row.Number)
+            .Order(StringComparer.Ordinal)
+            .ShouldBe([$"{asking.Number}-1", $"{asking.Number}-2", $"{asking.Number}-3"]);
         foreach (var cell in cells[..2])
         {
             var answering = await OfAsync(host, cell);
-            await DoAsync(host, answering, "answer", cell == cells[0] ? "agree" : "changes", new Actor(answering.WorkItems.Values.Single().Assignees[0].Person, "Bí thư"), new { text = "Bỏ điều 3" });
+            await DoAsync(
+                host,
+                answering,
+                "answer",
+                cell == cells[0] ? "agree" : "changes",
+                new Actor(answering.WorkItems.Values.Single().Assignees[0].Person, "Bí thư"),
+                new { text = "Bỏ điều 3" }
+            );
         }
 
         await host.MoveToAsync("2027-01-19T08:00");
         asking = await host.StateAsync(asking.Id);
         asking.WorkItems.Values.Single().Step.ShouldBe("summary");
         var found = asking.Visits["ask"].Record!.Value;
-        (Value.At(found, "answered").Whole, Value.At(found, "silent").Whole, Value.At(found, "count.agree").Whole).ShouldBe((2, 1, 1));
+        (
+            Value.At(found, "answered").Whole,
+            Value.At(found, "silent").Whole,
+            Value.At(found, "count.agree").Whole
+        ).ShouldBe((2, 1, 1));
         Value.At(found, "answers.text").Items.Select(text => text.Print()).ShouldBe(["Bỏ điều 3", "Bỏ điều 3"]);
 
-        await DoAsync(host, asking, "summary", "done", Officer, new { points = new[] { new { point = "Bỏ điều 3", taken = "yes", why = "Trùng" } } });
+        await DoAsync(
+            host,
+            asking,
+            "summary",
+            "done",
+            Officer,
+            new
+            {
+                points = new[]
+                {
+                    new
+                    {
+                        point = "Bỏ điều 3",
+                        taken = "yes",
+                        why = "Trùng",
+                    },
+                },
+            }
+        );
         await host.Get<CampaignKeeper>().RunAsync();
         (await OfAsync(host, cells[2])).Outcome.ShouldBe("silent");
         (await OfAsync(host, cells[1])).Outcome.ShouldBe("changes");
@@ -74,7 +156,12 @@ public sealed class AskingTests
     {
         await using var host = await TimersHost.StartAsync("2027-01-04T08:00");
         var asking = await AskAsync(host, DemoProvince.MainCell, DemoProvince.OneAccountCell);
-        (await host.Runner.HandleAsync(asking.Id, new Withdraw("Không ban hành nữa", host.Clock.Today) { By = Officer })).ShouldBeOfType<RunResult.Done>();
+        (
+            await host.Runner.HandleAsync(
+                asking.Id,
+                new Withdraw("Không ban hành nữa", host.Clock.Today) { By = Officer }
+            )
+        ).ShouldBeOfType<RunResult.Done>();
         await host.Get<CampaignKeeper>().RunAsync();
         (await OfAsync(host, DemoProvince.MainCell)).Status.ShouldBe(CaseStatus.Withdrawn);
     }

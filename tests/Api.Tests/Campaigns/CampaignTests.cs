@@ -37,7 +37,9 @@ public abstract class CampaignTests
         cell.WorkItems.Values.Single().Prefill!.Value.GetProperty("termName").GetString().ShouldBe("2026–2031");
 
         var board = await campaign.BoardAsync();
-        (board.State, board.Total.Scope, board.Total.Excluded, board.Total.Done).ShouldBe(("running", ACampaign.Cells - ACampaign.Small, ACampaign.Small, 0));
+        (board.State, board.Total.Scope, board.Total.Excluded, board.Total.Done).ShouldBe(
+            ("running", ACampaign.Cells - ACampaign.Small, ACampaign.Small, 0)
+        );
         board.Reasons.Single().Words.ShouldBe("Dưới 3 đảng viên chính thức");
         (await campaign.ListAsync("excluded.small")).Single().Organisation.Id.ShouldBe(DemoProvince.TinyCell.Value);
         (await host.Get<Launching>().RunAsync()).ShouldBe(0);
@@ -49,7 +51,9 @@ public abstract class CampaignTests
         await using var host = await StartAsync();
         var campaign = await ACampaign.PlannedAsync(host);
         var before = await campaign.StateAsync();
-        (await Task.WhenAll(Enumerable.Range(0, 2).Select(_ => Task.Run(campaign.LaunchAsync)))).Count(result => result is RunResult.Done).ShouldBe(1);
+        (await Task.WhenAll(Enumerable.Range(0, 2).Select(_ => Task.Run(campaign.LaunchAsync))))
+            .Count(result => result is RunResult.Done)
+            .ShouldBe(1);
         await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => Task.Run(() => host.Get<Launching>().RunAsync())));
         (await host.CasesAsync(CampaignProcedures.Congress)).Length.ShouldBe(ACampaign.Cells - ACampaign.Small);
         before.WorkItems.Values.Single().Part.ShouldBe("launch");
@@ -61,13 +65,27 @@ public abstract class CampaignTests
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.PlannedAsync(host);
-        var own = new OpenCase(CaseIds.New(), DemoProvince.MainCell, new Subject(Subject.OrganisationKind, null, DemoProvince.MainCell, "Chi bộ thôn 1"), CaseJson.Empty) { By = TimersHost.Secretary };
-        var number = (await host.Runner.OpenAsync(CampaignProcedures.Congress, own)).ShouldBeOfType<RunResult.Done>().Case.Number;
+        var own = new OpenCase(
+            CaseIds.New(),
+            DemoProvince.MainCell,
+            new Subject(Subject.OrganisationKind, null, DemoProvince.MainCell, "Chi bộ thôn 1"),
+            CaseJson.Empty
+        )
+        {
+            By = TimersHost.Secretary,
+        };
+        var number = (await host.Runner.OpenAsync(CampaignProcedures.Congress, own))
+            .ShouldBeOfType<RunResult.Done>()
+            .Case.Number;
         await campaign.LaunchAsync();
         await host.Get<Launching>().RunAsync();
 
-        (await campaign.ListAsync("excluded")).Single(row => row.Organisation.Id == DemoProvince.MainCell.Value).Words.ShouldBe($"Chi bộ thôn 1 đang có hồ sơ {number}; đồng chí dùng hồ sơ đó.");
-        (await host.CasesAsync(CampaignProcedures.Congress)).Count(row => row.Organisation == DemoProvince.MainCell).ShouldBe(1);
+        (await campaign.ListAsync("excluded"))
+            .Single(row => row.Organisation.Id == DemoProvince.MainCell.Value)
+            .Words.ShouldBe($"Chi bộ thôn 1 đang có hồ sơ {number}; đồng chí dùng hồ sơ đó.");
+        (await host.CasesAsync(CampaignProcedures.Congress))
+            .Count(row => row.Organisation == DemoProvince.MainCell)
+            .ShouldBe(1);
     }
 
     [Fact]
@@ -75,12 +93,26 @@ public abstract class CampaignTests
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.PlannedAsync(host);
-        var own = new OpenCase(CaseIds.New(), DemoProvince.MainCell, new Subject(Subject.OrganisationKind, null, DemoProvince.MainCell, "Chi bộ thôn 1"), CaseJson.Empty) { By = TimersHost.Secretary };
-        var number = (await host.Runner.OpenAsync(CampaignProcedures.Congress, own)).ShouldBeOfType<RunResult.Done>().Case.Number;
+        var own = new OpenCase(
+            CaseIds.New(),
+            DemoProvince.MainCell,
+            new Subject(Subject.OrganisationKind, null, DemoProvince.MainCell, "Chi bộ thôn 1"),
+            CaseJson.Empty
+        )
+        {
+            By = TimersHost.Secretary,
+        };
+        var number = (await host.Runner.OpenAsync(CampaignProcedures.Congress, own))
+            .ShouldBeOfType<RunResult.Done>()
+            .Case.Number;
 
         var key = new WorkItemKey(campaign.Id, (await campaign.StateAsync()).WorkItems.Keys.Single());
-        var preview = (await host.Get<CampaignPreview>().OfAsync(campaign.Province, key, Language.Vietnamese)).ShouldNotBeNull();
-        (preview.ToOpen, preview.Units.Sum(unit => unit.Count), preview.Trouble).ShouldBe((ACampaign.Cells - ACampaign.Small - 1, ACampaign.Cells - ACampaign.Small - 1, null));
+        var preview = (
+            await host.Get<CampaignPreview>().OfAsync(campaign.Province, key, Language.Vietnamese)
+        ).ShouldNotBeNull();
+        (preview.ToOpen, preview.Units.Sum(unit => unit.Count), preview.Trouble).ShouldBe(
+            (ACampaign.Cells - ACampaign.Small - 1, ACampaign.Cells - ACampaign.Small - 1, null)
+        );
         preview.Excluded.ShouldBe([new ReasonView("small", "Dưới 3 đảng viên chính thức", 1)]);
         preview.OpenAlready.First.ShouldBe([$"Chi bộ thôn 1: {number}"]);
     }
@@ -95,7 +127,12 @@ public abstract class CampaignTests
         (await ToldAsync("2026-01-12")).ShouldBe(1, "all are late");
         (await ToldAsync("2026-01-13")).ShouldBe(0);
         (await ToldAsync("2026-01-19")).ShouldBe(0, "nothing has changed");
-        await campaign.DoAsync(DemoProvince.MainCell, "schedule", "done", new { plannedOn = "2026-01-20", termName = "x" });
+        await campaign.DoAsync(
+            DemoProvince.MainCell,
+            "schedule",
+            "done",
+            new { plannedOn = "2026-01-20", termName = "x" }
+        );
         await campaign.HoldAsync(DemoProvince.MainCell, "2026-01-19");
         (await ToldAsync("2026-01-26")).ShouldBe(1);
 
@@ -113,7 +150,9 @@ public abstract class CampaignTests
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.PlannedAsync(host, heldBy: "2026-02-01", scheduledBy: "2026-02-02");
-        (await campaign.LaunchAsync()).ShouldBeOfType<RunResult.Refused>().Refusal.Sentence.Vi.ShouldBe("Hạn của có lịch phải trước hạn của đã đại hội.");
+        (await campaign.LaunchAsync())
+            .ShouldBeOfType<RunResult.Refused>()
+            .Refusal.Sentence.Vi.ShouldBe("Hạn của có lịch phải trước hạn của đã đại hội.");
     }
 
     [Fact]
@@ -121,7 +160,12 @@ public abstract class CampaignTests
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
-        await campaign.DoAsync(DemoProvince.MainCell, "schedule", "done", new { plannedOn = "2026-01-20", termName = "2026–2031" });
+        await campaign.DoAsync(
+            DemoProvince.MainCell,
+            "schedule",
+            "done",
+            new { plannedOn = "2026-01-20", termName = "2026–2031" }
+        );
         (await campaign.BoardAsync()).Total.Reached.ShouldBe([1, 0, 0]);
         (await campaign.BoardAsync()).Total.Late.ShouldBe(0);
 
@@ -148,7 +192,12 @@ public abstract class CampaignTests
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
-        await campaign.DoAsync(DemoProvince.MainCell, "schedule", "done", new { plannedOn = "2026-02-20", termName = "x" });
+        await campaign.DoAsync(
+            DemoProvince.MainCell,
+            "schedule",
+            "done",
+            new { plannedOn = "2026-02-20", termName = "x" }
+        );
         await campaign.DoAsync(DemoProvince.MainCell, "congress", "postponed", new { heldOn = "2026-01-05" });
         var board = await campaign.BoardAsync();
         (board.Total.Results[0], board.Total.Reached[1]).ShouldBe((1, 0));
@@ -163,16 +212,34 @@ public abstract class CampaignTests
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
-        await campaign.DoAsync(DemoProvince.MainCell, "schedule", "done", new { plannedOn = "2026-01-20", termName = "x" });
+        await campaign.DoAsync(
+            DemoProvince.MainCell,
+            "schedule",
+            "done",
+            new { plannedOn = "2026-01-20", termName = "x" }
+        );
         await campaign.HoldAsync(DemoProvince.MainCell, "2026-01-05");
 
-        Errors(await campaign.AdjustAsync(ACampaign.Row(DemoProvince.MainCell, "remove"), ACampaign.Row(DemoProvince.TinyCell, "remove"), ACampaign.Row(DemoProvince.SectionalCell, "add"))).ShouldBe(
-        [
-            "Chi bộ thôn 1 đã hoàn thành ngày 05/01/2026, không đưa ra khỏi phạm vi được.", "Chi bộ thôn 2 không có trong phạm vi của đợt.",
-            $"Chi bộ Trường Tiểu học Mẫu 01 đang có hồ sơ {(await campaign.OfAsync(DemoProvince.SectionalCell)).Number}; đồng chí dùng hồ sơ đó.",
-        ]);
+        Errors(
+                await campaign.AdjustAsync(
+                    ACampaign.Row(DemoProvince.MainCell, "remove"),
+                    ACampaign.Row(DemoProvince.TinyCell, "remove"),
+                    ACampaign.Row(DemoProvince.SectionalCell, "add")
+                )
+            )
+            .ShouldBe([
+                "Chi bộ thôn 1 đã hoàn thành ngày 05/01/2026, không đưa ra khỏi phạm vi được.",
+                "Chi bộ thôn 2 không có trong phạm vi của đợt.",
+                $"Chi bộ Trường Tiểu học Mẫu 01 đang có hồ sơ {(await campaign.OfAsync(DemoProvince.SectionalCell)).Number}; đồng chí dùng hồ sơ đó.",
+            ]);
 
-        (await campaign.AdjustAsync(ACampaign.Row(DemoProvince.TinyCell, "add", "appointed"), ACampaign.Row(DemoProvince.SectionalCell, "remove"), ACampaign.Row(DemoProvince.GrassrootsCell, "remove", "dissolved"))).ShouldBeOfType<RunResult.Done>();
+        (
+            await campaign.AdjustAsync(
+                ACampaign.Row(DemoProvince.TinyCell, "add", "appointed"),
+                ACampaign.Row(DemoProvince.SectionalCell, "remove"),
+                ACampaign.Row(DemoProvince.GrassrootsCell, "remove", "dissolved")
+            )
+        ).ShouldBeOfType<RunResult.Done>();
         await host.Get<Launching>().RunAsync();
 
         var board = await campaign.BoardAsync();
@@ -180,7 +247,9 @@ public abstract class CampaignTests
         (await campaign.OfAsync(DemoProvince.TinyCell)).Status.ShouldBe(CaseStatus.Running);
         var left = await campaign.OfAsync(DemoProvince.SectionalCell);
         (left.Status, left.Outcome).ShouldBe((CaseStatus.Withdrawn, "out-of-scope"));
-        (await campaign.ListAsync("removed")).Select(row => row.Words).ShouldBe(["Đã đưa ra: sáp nhập", "Đã đưa ra: giải thể"], ignoreOrder: true);
+        (await campaign.ListAsync("removed"))
+            .Select(row => row.Words)
+            .ShouldBe(["Đã đưa ra: sáp nhập", "Đã đưa ra: giải thể"], ignoreOrder: true);
         await VerifyAsync(host);
     }
 
@@ -190,10 +259,19 @@ public abstract class CampaignTests
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
         var cells = (await host.CasesAsync(CampaignProcedures.Congress)).Select(row => row.Organisation).ToArray();
-        (await campaign.AdjustAsync([.. cells.Where(cell => cell != DemoProvince.MainCell).Select(cell => ACampaign.Row(cell, "remove"))])).ShouldBeOfType<RunResult.Done>();
+        (
+            await campaign.AdjustAsync([
+                .. cells.Where(cell => cell != DemoProvince.MainCell).Select(cell => ACampaign.Row(cell, "remove")),
+            ])
+        ).ShouldBeOfType<RunResult.Done>();
         await host.Get<Launching>().RunAsync();
         (await host.Get<CampaignKeeper>().RunAsync()).ShouldBe(0);
-        await campaign.DoAsync(DemoProvince.MainCell, "schedule", "done", new { plannedOn = "2026-01-20", termName = "x" });
+        await campaign.DoAsync(
+            DemoProvince.MainCell,
+            "schedule",
+            "done",
+            new { plannedOn = "2026-01-20", termName = "x" }
+        );
         await campaign.HoldAsync(DemoProvince.MainCell, "2026-01-05");
 
         (await host.Get<CampaignKeeper>().RunAsync()).ShouldBe(1);
@@ -224,8 +302,28 @@ public abstract class CampaignTests
         var secretary = campaign.As(Roles.CellSecretary, DemoProvince.MainCell);
         (await campaign.BoardAsync(secretary)).Total.Scope.ShouldBe(1);
         (await campaign.ListAsync("all", secretary)).Single().Organisation.Id.ShouldBe(DemoProvince.MainCell.Value);
-        (await host.Get<CampaignQueries>().BoardAsync(secretary, campaign.Id, null, DemoProvince.DelegatedCommittee.Value, null, Language.Vietnamese)).ShouldBeNull();
-        (await host.Get<CampaignQueries>().SubCasesAsync(secretary, campaign.Id, null, DemoProvince.DelegatedCommittee.Value, new("all"), Language.Vietnamese)).ShouldBeNull();
+        (
+            await host.Get<CampaignQueries>()
+                .BoardAsync(
+                    secretary,
+                    campaign.Id,
+                    null,
+                    DemoProvince.DelegatedCommittee.Value,
+                    null,
+                    Language.Vietnamese
+                )
+        ).ShouldBeNull();
+        (
+            await host.Get<CampaignQueries>()
+                .SubCasesAsync(
+                    secretary,
+                    campaign.Id,
+                    null,
+                    DemoProvince.DelegatedCommittee.Value,
+                    new("all"),
+                    Language.Vietnamese
+                )
+        ).ShouldBeNull();
 
         var officer = campaign.As(Roles.OrganisationOfficer, DemoProvince.MainCommittee);
         (await campaign.BoardAsync(officer)).Total.Scope.ShouldBe(4);
@@ -239,20 +337,28 @@ public abstract class CampaignTests
         await using var host = await StartAsync(counted);
         // both are launched where the cell and its committee do not see the launching case
         var campaign = await ACampaign.LaunchedAsync(host, about: DemoProvince.DelegatedCell);
-        Viewer[] viewers = [campaign.Province, campaign.As(Roles.OrganisationOfficer, DemoProvince.MainCommittee), campaign.As(Roles.CellSecretary, DemoProvince.MainCell)];
+        Viewer[] viewers =
+        [
+            campaign.Province,
+            campaign.As(Roles.OrganisationOfficer, DemoProvince.MainCommittee),
+            campaign.As(Roles.CellSecretary, DemoProvince.MainCell),
+        ];
         async Task<(IReadOnlyList<CampaignListView> Items, int Commands)[]> ReadAsync()
         {
             var lists = new List<(IReadOnlyList<CampaignListView>, int)>();
             foreach (var viewer in viewers)
             {
-                var (page, commands) = await counted.OfAsync(() => host.Get<CampaignQueries>().ListAsync(viewer, null, Language.Vietnamese));
+                var (page, commands) = await counted.OfAsync(() =>
+                    host.Get<CampaignQueries>().ListAsync(viewer, null, Language.Vietnamese)
+                );
                 lists.Add((page.Items, commands));
             }
             return [.. lists];
         }
         var one = await ReadAsync();
         one.Select(list => list.Items.Single().Scope).ShouldBe([ACampaign.Cells - ACampaign.Small, 4, 1]);
-        foreach (var (viewer, list) in viewers.Zip(one)) list.Items.Single().Scope.ShouldBe((await campaign.BoardAsync(viewer)).Total.Scope);
+        foreach (var (viewer, list) in viewers.Zip(one))
+            list.Items.Single().Scope.ShouldBe((await campaign.BoardAsync(viewer)).Total.Scope);
 
         await ACampaign.LaunchedAsync(host, about: DemoProvince.Province);
         var two = await ReadAsync();
@@ -265,9 +371,17 @@ public abstract class CampaignTests
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host, secret: true);
-        foreach (var viewer in new[] { campaign.As(Roles.CommitteeSecretary, DemoProvince.Commune), campaign.As(Roles.Administrator, DemoProvince.Province) })
+        foreach (
+            var viewer in new[]
+            {
+                campaign.As(Roles.CommitteeSecretary, DemoProvince.Commune),
+                campaign.As(Roles.Administrator, DemoProvince.Province),
+            }
+        )
         {
-            (await host.Get<CampaignQueries>().BoardAsync(viewer, campaign.Id, null, null, null, Language.Vietnamese)).ShouldBeNull();
+            (
+                await host.Get<CampaignQueries>().BoardAsync(viewer, campaign.Id, null, null, null, Language.Vietnamese)
+            ).ShouldBeNull();
             (await host.Get<CampaignQueries>().ListAsync(viewer, null, Language.Vietnamese)).Items.ShouldBeEmpty();
         }
     }
@@ -277,14 +391,32 @@ public abstract class CampaignTests
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
-        await campaign.DoAsync(DemoProvince.MainCell, "schedule", "done", new { plannedOn = "2026-05-20", termName = "x" });
+        await campaign.DoAsync(
+            DemoProvince.MainCell,
+            "schedule",
+            "done",
+            new { plannedOn = "2026-05-20", termName = "x" }
+        );
         await MoveAsync(host, "2026-02-03T08:00");
-        int[] units = [DemoProvince.MainCommittee.Value, DemoProvince.DelegatedCommittee.Value, DemoProvince.MainCell.Value];
+        int[] units =
+        [
+            DemoProvince.MainCommittee.Value,
+            DemoProvince.DelegatedCommittee.Value,
+            DemoProvince.MainCell.Value,
+        ];
         var reminders = host.Get<CampaignReminders>();
-        var letters = (await reminders.PreviewAsync(campaign.Province, campaign.Id, null, units, Language.Vietnamese)).ShouldNotBeNull();
-        letters.Select(letter => (letter.Unit.Id, letter.Lines.Single(), letter.Written)).ShouldBe(
-            [(units[0], "3 hồ sơ: chưa có lịch, hạn 02/02/2026", false), (units[1], "2 hồ sơ: chưa có lịch, hạn 02/02/2026", false)]);
-        (await reminders.SendAsync(campaign.Province, campaign.Id, null, units, "Tỉnh ủy họp ngày 20/02.")).Sent.ShouldBe(2);
+        var letters = (
+            await reminders.PreviewAsync(campaign.Province, campaign.Id, null, units, Language.Vietnamese)
+        ).ShouldNotBeNull();
+        letters
+            .Select(letter => (letter.Unit.Id, letter.Lines.Single(), letter.Written))
+            .ShouldBe([
+                (units[0], "3 hồ sơ: chưa có lịch, hạn 02/02/2026", false),
+                (units[1], "2 hồ sơ: chưa có lịch, hạn 02/02/2026", false),
+            ]);
+        (
+            await reminders.SendAsync(campaign.Province, campaign.Id, null, units, "Tỉnh ủy họp ngày 20/02.")
+        ).Sent.ShouldBe(2);
         (await reminders.SendAsync(campaign.Province, campaign.Id, null, units, null)).Sent.ShouldBe(0);
         (await host.EnvelopesAsync()).Count(mail => mail.Kind == MailKinds.Campaign).ShouldBe(2);
     }
@@ -294,21 +426,46 @@ public abstract class CampaignTests
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
-        await campaign.DoAsync(DemoProvince.MainCell, "schedule", "done", new { plannedOn = "2026-05-20", termName = "x" });
+        await campaign.DoAsync(
+            DemoProvince.MainCell,
+            "schedule",
+            "done",
+            new { plannedOn = "2026-05-20", termName = "x" }
+        );
         await MoveAsync(host, "2026-02-09T08:00");
-        var (officer, reminders) = (campaign.As(Roles.OrganisationOfficer, DemoProvince.MainCommittee), host.Get<CampaignReminders>());
+        var (officer, reminders) = (
+            campaign.As(Roles.OrganisationOfficer, DemoProvince.MainCommittee),
+            host.Get<CampaignReminders>()
+        );
         var board = await campaign.BoardAsync(officer, DemoProvince.MainCommittee);
         (board.Units.Count, board.MayRemind).ShouldBe((0, true));
-        int[] behind = [.. (await campaign.ListAsync("all", officer, DemoProvince.MainCommittee)).Where(row => row.IsBehind).Select(row => row.Organisation.Id)];
+        int[] behind =
+        [
+            .. (await campaign.ListAsync("all", officer, DemoProvince.MainCommittee))
+                .Where(row => row.IsBehind)
+                .Select(row => row.Organisation.Id),
+        ];
         (behind.Length, behind.Contains(DemoProvince.MainCell.Value)).ShouldBe((3, false));
 
-        var letters = (await reminders.PreviewAsync(officer, campaign.Id, null, [.. behind, DemoProvince.DelegatedCell.Value], Language.Vietnamese)).ShouldNotBeNull();
-        letters.Select(letter => letter.Unit.Id).ShouldBe(behind, ignoreOrder: false, "the other cell is not under him");
+        var letters = (
+            await reminders.PreviewAsync(
+                officer,
+                campaign.Id,
+                null,
+                [.. behind, DemoProvince.DelegatedCell.Value],
+                Language.Vietnamese
+            )
+        ).ShouldNotBeNull();
+        letters
+            .Select(letter => letter.Unit.Id)
+            .ShouldBe(behind, ignoreOrder: false, "the other cell is not under him");
         letters.ShouldAllBe(letter => letter.Lines.Single() == "1 hồ sơ: chưa có lịch, hạn 02/02/2026");
         (await reminders.SendAsync(officer, campaign.Id, null, behind, null)).Sent.ShouldBe(3);
 
         var secretary = campaign.As(Roles.CellSecretary, DemoProvince.OneAccountCell);
-        (await campaign.BoardAsync(secretary, DemoProvince.OneAccountCell)).MayRemind.ShouldBeFalse("nobody reminds himself");
+        (await campaign.BoardAsync(secretary, DemoProvince.OneAccountCell)).MayRemind.ShouldBeFalse(
+            "nobody reminds himself"
+        );
     }
 
     [Fact]
@@ -335,8 +492,14 @@ public abstract class CampaignTests
         // the first block is open, and that cell is not in it
         watch.Arm(2, () => MoveCellAsync(host, DemoProvince.DelegatedCell, DemoProvince.MainCommittee));
         await launching.RunAsync();
-        (await host.CasesAsync(CampaignProcedures.Congress)).Select(row => row.Organisation).Distinct().Count().ShouldBe(ACampaign.Cells - ACampaign.Small);
-        (await campaign.ListAsync("all", unit: DemoProvince.MainCommittee)).Select(row => row.Organisation.Id).ShouldContain(DemoProvince.DelegatedCell.Value);
+        (await host.CasesAsync(CampaignProcedures.Congress))
+            .Select(row => row.Organisation)
+            .Distinct()
+            .Count()
+            .ShouldBe(ACampaign.Cells - ACampaign.Small);
+        (await campaign.ListAsync("all", unit: DemoProvince.MainCommittee))
+            .Select(row => row.Organisation.Id)
+            .ShouldContain(DemoProvince.DelegatedCell.Value);
         (await campaign.BoardAsync(unit: DemoProvince.MainCommittee)).Total.Scope.ShouldBe(5);
         (await campaign.BoardAsync(unit: DemoProvince.DelegatedCommittee)).Total.Scope.ShouldBe(1);
         await VerifyAsync(host);
@@ -354,36 +517,90 @@ public abstract class CampaignTests
         // the second block is decided already, as if nobody else took a number
         watch.Arm(2, async () =>
         {
-            await host.Get<IStore>().ReadAsync(default, new Query(new Statement("select organisation from sub_cases where state = 'planned' order by \"row\" desc limit 1").With(), row => last = row.Organisation(0)));
-            var own = new OpenCase(CaseIds.New(), last, new Subject(Subject.OrganisationKind, null, last, "Chi bộ"), CaseJson.Empty) { By = Actor.Clock };
+            await host.Get<IStore>()
+                .ReadAsync(
+                    default,
+                    new Query(
+                        new Statement(
+                            "select organisation from sub_cases where state = 'planned' order by \"row\" desc limit 1"
+                        ).With(),
+                        row => last = row.Organisation(0)
+                    )
+                );
+            var own = new OpenCase(
+                CaseIds.New(),
+                last,
+                new Subject(Subject.OrganisationKind, null, last, "Chi bộ"),
+                CaseJson.Empty
+            )
+            {
+                By = Actor.Clock,
+            };
             (await host.Runner.OpenAsync(CampaignProcedures.Congress, own)).ShouldBeOfType<RunResult.Done>();
         });
         await launching.RunAsync();
 
         var cases = await host.CasesAsync(CampaignProcedures.Congress);
         cases.Select(row => row.Organisation).ShouldBeUnique();
-        cases.Select(row => int.Parse(row.Number.Split('/')[1], CultureInfo.InvariantCulture)).Order().ShouldBe(Enumerable.Range(1, ACampaign.Cells - ACampaign.Small));
+        cases
+            .Select(row => int.Parse(row.Number.Split('/')[1], CultureInfo.InvariantCulture))
+            .Order()
+            .ShouldBe(Enumerable.Range(1, ACampaign.Cells - ACampaign.Small));
         (await campaign.ListAsync("excluded")).Select(row => row.Organisation.Id).ShouldContain(last.Value);
         await VerifyAsync(host);
     }
 
-    [Theory, InlineData(1, new int[0]), InlineData(1, new[] { 6, 12, 13, 20 }), InlineData(2, new[] { 9, 24 }), InlineData(3, new[] { 0, 15 })]
-    public async Task Many_blocks_number_their_cases_in_the_order_of_the_scope_whoever_in_it_has_one_already(int block, int[] early)
+    [
+        Theory,
+        InlineData(1, new int[0]),
+        InlineData(1, new[] { 6, 12, 13, 20 }),
+        InlineData(2, new[] { 9, 24 }),
+        InlineData(3, new[] { 0, 15 })
+    ]
+    public async Task Many_blocks_number_their_cases_in_the_order_of_the_scope_whoever_in_it_has_one_already(
+        int block,
+        int[] early
+    )
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.PlannedAsync(host);
         var directory = host.Get<ReferenceDataCache>().Current.Directory;
-        var cells = directory.WithinAt(DemoProvince.Province, host.Clock.Today).Where(one => one != DemoProvince.TinyCell && OrganisationTypes.IsCell(directory.TypeAt(one, host.Clock.Today))).Order().ToArray();
+        var cells = directory
+            .WithinAt(DemoProvince.Province, host.Clock.Today)
+            .Where(one =>
+                one != DemoProvince.TinyCell && OrganisationTypes.IsCell(directory.TypeAt(one, host.Clock.Today))
+            )
+            .Order()
+            .ToArray();
         foreach (var cell in early.Select(at => cells[at]))
-            (await host.Runner.OpenAsync(CampaignProcedures.Congress, new OpenCase(CaseIds.New(), cell, new Subject(Subject.OrganisationKind, null, cell, "Chi bộ"), CaseJson.Empty) { By = Actor.Clock })).ShouldBeOfType<RunResult.Done>();
+            (
+                await host.Runner.OpenAsync(
+                    CampaignProcedures.Congress,
+                    new OpenCase(
+                        CaseIds.New(),
+                        cell,
+                        new Subject(Subject.OrganisationKind, null, cell, "Chi bộ"),
+                        CaseJson.Empty
+                    )
+                    {
+                        By = Actor.Clock,
+                    }
+                )
+            ).ShouldBeOfType<RunResult.Done>();
         await campaign.LaunchAsync();
         host.Get<Launching>().Block = block;
 
         (await host.Get<Launching>().RunAsync()).ShouldBe(cells.Length - early.Length);
 
-        var cases = (await host.CasesAsync(CampaignProcedures.Congress)).OrderBy(row => row.Number, StringComparer.Ordinal).ToArray();
-        cases.Select(row => int.Parse(row.Number.Split('/')[1], CultureInfo.InvariantCulture)).ShouldBe(Enumerable.Range(1, cells.Length));
-        cases.Select(row => row.Organisation).ShouldBe([.. early.Select(at => cells[at]), .. cells.Where((_, at) => !early.Contains(at))]);
+        var cases = (await host.CasesAsync(CampaignProcedures.Congress))
+            .OrderBy(row => row.Number, StringComparer.Ordinal)
+            .ToArray();
+        cases
+            .Select(row => int.Parse(row.Number.Split('/')[1], CultureInfo.InvariantCulture))
+            .ShouldBe(Enumerable.Range(1, cells.Length));
+        cases
+            .Select(row => row.Organisation)
+            .ShouldBe([.. early.Select(at => cells[at]), .. cells.Where((_, at) => !early.Contains(at))]);
         cases.Select(row => row.OpenedAt.Milliseconds).ShouldBeInOrder();
         (await campaign.BoardAsync()).Total.Excluded.ShouldBe(ACampaign.Small + early.Length);
         await VerifyAsync(host);
@@ -392,7 +609,8 @@ public abstract class CampaignTests
     [Theory, InlineData(5), InlineData(2)]
     public async Task A_launch_that_dies_at_any_command_goes_on_and_opens_each_case_once(int block)
     {
-        await using (var first = await StartAsync()) (await (await ACampaign.PlannedAsync(first)).LaunchAsync()).ShouldBeOfType<RunResult.Done>();
+        await using (var first = await StartAsync())
+            (await (await ACampaign.PlannedAsync(first)).LaunchAsync()).ShouldBeOfType<RunResult.Done>();
         // each host dies a little later than the one before, until one comes through
         for (var (command, isOver) = (1, false); !isOver; command += 9)
         {
@@ -432,7 +650,14 @@ public abstract class CampaignTests
         (await launching.RunAsync()).ShouldBe(0);
         var board = await campaign.BoardAsync();
         (board.State, board.Opened, board.ToOpen).ShouldBe(("stopped", 5, ACampaign.Cells - ACampaign.Small));
-        (await acts.StopAsync(campaign.As(Roles.CellSecretary, DemoProvince.MainCell), campaign.Id, null, stop: false)).ShouldBe(Refusal.NotAllowed);
+        (
+            await acts.StopAsync(
+                campaign.As(Roles.CellSecretary, DemoProvince.MainCell),
+                campaign.Id,
+                null,
+                stop: false
+            )
+        ).ShouldBe(Refusal.NotAllowed);
         await acts.StopAsync(campaign.Province, campaign.Id, null, stop: false);
         (await launching.RunAsync()).ShouldBe(ACampaign.Cells - ACampaign.Small - 5);
         (await campaign.BoardAsync()).State.ShouldBe("running");
@@ -444,13 +669,23 @@ public abstract class CampaignTests
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
         var (acts, launching) = (host.Get<CampaignCommands>(), host.Get<Launching>());
-        (await acts.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 7, 15), " ")).ShouldNotBeNull().Errors.Keys.ShouldBe(["reason"]);
-        (await acts.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 1, 20), "Thử")).ShouldNotBeNull().Sentence.Vi.ShouldBe("Hạn của có lịch phải trước hạn của đã đại hội.");
-        (await acts.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 7, 15), "Mưa lũ kéo dài.")).ShouldBeNull();
+        (await acts.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 7, 15), " "))
+            .ShouldNotBeNull()
+            .Errors.Keys.ShouldBe(["reason"]);
+        (await acts.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 1, 20), "Thử"))
+            .ShouldNotBeNull()
+            .Sentence.Vi.ShouldBe("Hạn của có lịch phải trước hạn của đã đại hội.");
+        (
+            await acts.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 7, 15), "Mưa lũ kéo dài.")
+        ).ShouldBeNull();
         await launching.RunAsync();
 
-        (await campaign.BoardAsync()).Milestones.Single(one => one.Id == "held").Due.ShouldBe(new DateOnly(2026, 7, 15));
-        (await campaign.OfAsync(DemoProvince.MainCell)).Parent!.Progress!.Milestones[1].Due.ShouldBe(new DateOnly(2026, 7, 15));
+        (await campaign.BoardAsync())
+            .Milestones.Single(one => one.Id == "held")
+            .Due.ShouldBe(new DateOnly(2026, 7, 15));
+        (await campaign.OfAsync(DemoProvince.MainCell))
+            .Parent!.Progress!.Milestones[1]
+            .Due.ShouldBe(new DateOnly(2026, 7, 15));
         (await host.EnvelopesAsync()).Count(mail => mail.Kind == MailKinds.Campaign).ShouldBeGreaterThan(3);
         var sent = (await host.EnvelopesAsync()).Length;
         await launching.RunAsync();
@@ -463,24 +698,55 @@ public abstract class CampaignTests
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
-        await campaign.DoAsync(DemoProvince.MainCell, "schedule", "done", new { plannedOn = "2026-04-17", pilot = true });
-        var others = (await campaign.ListAsync("all", unit: DemoProvince.MainCommittee)).Select(row => new OrganisationId(row.Organisation.Id)).Where(cell => cell != DemoProvince.MainCell).ToArray();
-        Errors(await campaign.TryAsync(others[0], "schedule", "done", new { plannedOn = "2026-04-10" })).ShouldBe(["Đại hội điểm ngày 17/04/2026; chi bộ khác họp từ ngày ấy."]);
+        await campaign.DoAsync(
+            DemoProvince.MainCell,
+            "schedule",
+            "done",
+            new { plannedOn = "2026-04-17", pilot = true }
+        );
+        var others = (await campaign.ListAsync("all", unit: DemoProvince.MainCommittee))
+            .Select(row => new OrganisationId(row.Organisation.Id))
+            .Where(cell => cell != DemoProvince.MainCell)
+            .ToArray();
+        Errors(await campaign.TryAsync(others[0], "schedule", "done", new { plannedOn = "2026-04-10" }))
+            .ShouldBe(["Đại hội điểm ngày 17/04/2026; chi bộ khác họp từ ngày ấy."]);
         await campaign.DoAsync(others[0], "schedule", "done", new { plannedOn = "2026-04-17" });
         // a pilot elsewhere is no matter here
-        await campaign.DoAsync((await campaign.ListAsync("all", unit: DemoProvince.DelegatedCommittee)).Select(row => new OrganisationId(row.Organisation.Id)).First(), "schedule", "done", new { plannedOn = "2026-04-10" });
+        await campaign.DoAsync(
+            (await campaign.ListAsync("all", unit: DemoProvince.DelegatedCommittee))
+                .Select(row => new OrganisationId(row.Organisation.Id))
+                .First(),
+            "schedule",
+            "done",
+            new { plannedOn = "2026-04-10" }
+        );
     }
 
     /// <summary>The register says from now on that it belongs there.</summary>
     private static async Task MoveCellAsync(TimersHost host, OrganisationId cell, OrganisationId to)
     {
-        await host.Get<IStore>().WriteAsync([new Statement("update organisation_parents set parent = $2 where organisation = $1", Column.Int, Column.Int).With(cell, to), DefinitionStore.MoveVersion.With()]);
+        await host.Get<IStore>()
+            .WriteAsync([
+                new Statement(
+                    "update organisation_parents set parent = $2 where organisation = $1",
+                    Column.Int,
+                    Column.Int
+                ).With(cell, to),
+                DefinitionStore.MoveVersion.With(),
+            ]);
         await host.Get<UnitPathStore>().RewriteAsync(host.Clock.Today);
     }
 
-    private static Task MoveAsync(TimersHost host, string to) => host.Clock.MoveToAsync(CaseClock.Parse(to)!.Value, host.Get<SettingStore>());
+    private static Task MoveAsync(TimersHost host, string to) =>
+        host.Clock.MoveToAsync(CaseClock.Parse(to)!.Value, host.Get<SettingStore>());
 
-    private static string[] Errors(RunResult result) => [.. result.ShouldBeOfType<RunResult.Refused>().Refusal.Errors.SelectMany(error => error.Value).Select(text => text.Vi)];
+    private static string[] Errors(RunResult result) =>
+        [
+            .. result
+                .ShouldBeOfType<RunResult.Refused>()
+                .Refusal.Errors.SelectMany(error => error.Value)
+                .Select(text => text.Vi),
+        ];
 
     /// <summary>Every row is what the cases say, and every sum what the rows say.</summary>
     private static async Task VerifyAsync(TimersHost host)
@@ -494,7 +760,8 @@ public sealed class SqliteCampaignTests : CampaignTests, IDisposable
 {
     private readonly TemporaryFolder folder = new();
 
-    private protected override Task<TimersHost> StartAsync(ICommandWatch? watch, bool join) => TimersHost.StartAsync(watch: watch, probationers: true, join: join, sqlite: folder.File("campaigns.db"));
+    private protected override Task<TimersHost> StartAsync(ICommandWatch? watch, bool join) =>
+        TimersHost.StartAsync(watch: watch, probationers: true, join: join, sqlite: folder.File("campaigns.db"));
 
     public void Dispose() => folder.Dispose();
 }
@@ -505,5 +772,10 @@ public sealed class PostgresCampaignTests(PostgresServer server) : CampaignTests
     private string? database;
 
     private protected override async Task<TimersHost> StartAsync(ICommandWatch? watch, bool join) =>
-        await TimersHost.StartAsync(postgres: database ??= await server.NewDatabaseAsync(), watch: watch, probationers: true, join: join);
+        await TimersHost.StartAsync(
+            postgres: database ??= await server.NewDatabaseAsync(),
+            watch: watch,
+            probationers: true,
+            join: join
+        );
 }

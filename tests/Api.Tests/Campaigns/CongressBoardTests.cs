@@ -27,22 +27,50 @@ public sealed class CongressBoardTests
         var year = await ACongressYear.LaunchedAsync(host);
         var officer = year.Campaign.As(Roles.OrganisationOfficer, DemoProvince.Commune);
         var board = await year.Campaign.BoardAsync(officer);
-        board.Table.Select(column => column.Name).ShouldBe(["Đảng viên chính thức", "Hạn nhiệm kỳ", "Ngày dự kiến", "Điểm", "Phụ trách"]);
+        board
+            .Table.Select(column => column.Name)
+            .ShouldBe(["Đảng viên chính thức", "Hạn nhiệm kỳ", "Ngày dự kiến", "Điểm", "Phụ trách"]);
         board.Save.ShouldBe("Lưu lịch");
-        (await ShownAsync(DemoProvince.MainCell))[..2].ShouldBe([$"{ACongressYear.OfficialsOf(DemoProvince.MainCell).Length}", "20/06/2027"]);
+        (await ShownAsync(DemoProvince.MainCell))[..2]
+            .ShouldBe([$"{ACongressYear.OfficialsOf(DemoProvince.MainCell).Length}", "20/06/2027"]);
 
-        var sheet = (await TypedCases.SheetAsync(await year.Campaign.ListAsync("all", officer), host.Get<BulkCompletionQueries>(), officer, Language.Vietnamese)).ShouldNotBeNull();
+        var sheet = (
+            await TypedCases.SheetAsync(
+                await year.Campaign.ListAsync("all", officer),
+                host.Get<BulkCompletionQueries>(),
+                officer,
+                Language.Vietnamese
+            )
+        ).ShouldNotBeNull();
         // the first by name is held before the pilot of the same commune, a third row is left as it is
-        var form = FormOf(sheet, (DemoProvince.OneAccountCell, "10/04/2027", null), (DemoProvince.MainCell, "17/04/2027", "true"));
-        var (saved, errors) = await TypedCases.SaveAsync(sheet, form, host.Get<WorkItemCommands>(), officer, Language.Vietnamese);
+        var form = FormOf(
+            sheet,
+            (DemoProvince.OneAccountCell, "10/04/2027", null),
+            (DemoProvince.MainCell, "17/04/2027", "true")
+        );
+        var (saved, errors) = await TypedCases.SaveAsync(
+            sheet,
+            form,
+            host.Get<WorkItemCommands>(),
+            officer,
+            Language.Vietnamese
+        );
 
         saved.ShouldBe(1);
-        var name = sheet.Rows.Select(row => row.Item!.Case).Single(one => one.Organisation.Id == DemoProvince.OneAccountCell.Value).Subject.Name;
-        errors.ByPath.Values.ShouldHaveSingleItem().ShouldBe([$"{name}: Ngày 10/04/2027 trước đại hội điểm của Đảng bộ xã Mẫu 01 (17/04/2027). Đồng chí chọn ngày sau đó."]);
+        var name = sheet
+            .Rows.Select(row => row.Item!.Case)
+            .Single(one => one.Organisation.Id == DemoProvince.OneAccountCell.Value)
+            .Subject.Name;
+        errors
+            .ByPath.Values.ShouldHaveSingleItem()
+            .ShouldBe([
+                $"{name}: Ngày 10/04/2027 trước đại hội điểm của Đảng bộ xã Mẫu 01 (17/04/2027). Đồng chí chọn ngày sau đó.",
+            ]);
         (await ShownAsync(DemoProvince.MainCell))[2..4].ShouldBe(["17/04/2027", "Có"]);
         (await year.ReachedAsync("scheduled")).ShouldBe(1);
 
-        async Task<string[]> ShownAsync(OrganisationId cell) => [.. (await year.Campaign.ListAsync("all", officer)).Single(one => one.Organisation.Id == cell.Value).Shown];
+        async Task<string[]> ShownAsync(OrganisationId cell) =>
+            [.. (await year.Campaign.ListAsync("all", officer)).Single(one => one.Organisation.Id == cell.Value).Shown];
     }
 
     [Fact]
@@ -58,13 +86,43 @@ public sealed class CongressBoardTests
         var board = await year.Campaign.BoardAsync();
         var plan = board.Plan.ShouldNotBeNull();
         (plan.Name, plan.Behind).ShouldBe(("Đã đại hội", 1));
-        plan.Points.ShouldBe([new(new(2027, 3, 29), 0, 0), new(new(2027, 4, 5), 0, 0), new(new(2027, 4, 12), 0, 0), new(new(2027, 4, 19), 1, 0), new(new(2027, 4, 20), 1, 0)]);
+        plan.Points.ShouldBe([
+            new(new(2027, 3, 29), 0, 0),
+            new(new(2027, 4, 5), 0, 0),
+            new(new(2027, 4, 12), 0, 0),
+            new(new(2027, 4, 19), 1, 0),
+            new(new(2027, 4, 20), 1, 0),
+        ]);
 
-        board.Choices.Single(choice => choice.Name == "only").Options.ShouldHaveSingleItem().Label.ShouldBe("Đại hội điểm");
+        board
+            .Choices.Single(choice => choice.Name == "only")
+            .Options.ShouldHaveSingleItem()
+            .Label.ShouldBe("Đại hội điểm");
         var pilots = new UnitFilter { Only = "pilot" };
         var reads = host.Get<CampaignQueries>();
-        (await reads.BoardAsync(year.Campaign.Province, year.Campaign.Id, null, null, null, Language.Vietnamese, pilots))!.Total.Scope.ShouldBe(1);
-        (await reads.SubCasesAsync(year.Campaign.Province, year.Campaign.Id, null, null, new("all", Units: pilots), Language.Vietnamese))!.Items.ShouldHaveSingleItem().Organisation.Id.ShouldBe(DemoProvince.MainCell.Value);
+        (
+            await reads.BoardAsync(
+                year.Campaign.Province,
+                year.Campaign.Id,
+                null,
+                null,
+                null,
+                Language.Vietnamese,
+                pilots
+            )
+        )!.Total.Scope.ShouldBe(1);
+        (
+            await reads.SubCasesAsync(
+                year.Campaign.Province,
+                year.Campaign.Id,
+                null,
+                null,
+                new("all", Units: pilots),
+                Language.Vietnamese
+            )
+        )!
+            .Items.ShouldHaveSingleItem()
+            .Organisation.Id.ShouldBe(DemoProvince.MainCell.Value);
     }
 
     [Fact]
@@ -73,17 +131,44 @@ public sealed class CongressBoardTests
         await using var host = await StartAsync();
         var year = await ACongressYear.LaunchedAsync(host);
         var board = await year.Campaign.BoardAsync();
-        string[] columns = ["Có lịch", "Đã duyệt", "Đã đại hội", "Hoàn thành", "Tỷ lệ", "Đã chuẩn y", "Hoãn, không hợp lệ", "Bị trả lại"];
+        string[] columns =
+        [
+            "Có lịch",
+            "Đã duyệt",
+            "Đã đại hội",
+            "Hoàn thành",
+            "Tỷ lệ",
+            "Đã chuẩn y",
+            "Hoãn, không hợp lệ",
+            "Bị trả lại",
+        ];
         BoardColumn.Of(board, Language.Vietnamese).Select(column => column.Name).ShouldBe(columns);
 
         await using var file = new MemoryStream();
-        var (name, refusal) = await host.Get<TakenLists>().WriteAsync(year.Campaign.Province, BoardList.Campaign, new([new(BoardList.Campaign, $"{year.Campaign.Id}")]), null, Language.Vietnamese, file);
+        var (name, refusal) = await host.Get<TakenLists>()
+            .WriteAsync(
+                year.Campaign.Province,
+                BoardList.Campaign,
+                new([new(BoardList.Campaign, $"{year.Campaign.Id}")]),
+                null,
+                Language.Vietnamese,
+                file
+            );
         (name, refusal).ShouldBe(("dai-hoi-chi-bo-2027_dang-bo-tinh-mau_2027-03-01.xlsx", null));
         var sheet = await SheetOf(file);
-        foreach (var word in columns.Concat(board.Units.Select(unit => unit.Unit.Name)).Append(board.Headline)) sheet.ShouldContain(word);
+        foreach (var word in columns.Concat(board.Units.Select(unit => unit.Unit.Name)).Append(board.Headline))
+            sheet.ShouldContain(word);
 
         await using var own = new MemoryStream();
-        await host.Get<TakenLists>().WriteAsync(year.Campaign.As(Roles.OrganisationOfficer, DemoProvince.Commune), BoardList.Campaign, new([new(BoardList.Campaign, $"{year.Campaign.Id}")]), null, Language.Vietnamese, own);
+        await host.Get<TakenLists>()
+            .WriteAsync(
+                year.Campaign.As(Roles.OrganisationOfficer, DemoProvince.Commune),
+                BoardList.Campaign,
+                new([new(BoardList.Campaign, $"{year.Campaign.Id}")]),
+                null,
+                Language.Vietnamese,
+                own
+            );
         (await SheetOf(own)).ShouldContain("Hạn nhiệm kỳ");
     }
 
@@ -96,7 +181,10 @@ public sealed class CongressBoardTests
     }
 
     /// <summary>What a browser posts: all that stood in the table, and what was typed over it.</summary>
-    private static FormCollection FormOf(BulkCompletionView sheet, params (OrganisationId Cell, string PlannedOn, string? Pilot)[] typed)
+    private static FormCollection FormOf(
+        BulkCompletionView sheet,
+        params (OrganisationId Cell, string PlannedOn, string? Pilot)[] typed
+    )
     {
         var form = new Dictionary<string, StringValues>();
         foreach (var line in sheet.Lines)
@@ -104,10 +192,16 @@ public sealed class CongressBoardTests
             form[SheetForm.Name("version", line.Key)] = $"{line.Item!.Version}";
             form[SheetForm.Name("take", line.Key)] = "true";
             foreach (var field in sheet.Own)
-                if (line.Field(field.Id)?.Value is { } value) form[FieldPath.Name(SheetForm.Path(line, field.Id))] = JsonWords.Plain(value);
-            if (typed.FirstOrDefault(one => one.Cell.Value == line.Item.Case.Organisation.Id) is not { PlannedOn: { } day } row) continue;
+                if (line.Field(field.Id)?.Value is { } value)
+                    form[FieldPath.Name(SheetForm.Path(line, field.Id))] = JsonWords.Plain(value);
+            if (
+                typed.FirstOrDefault(one => one.Cell.Value == line.Item.Case.Organisation.Id)
+                is not { PlannedOn: { } day } row
+            )
+                continue;
             form[FieldPath.Name(SheetForm.Path(line, "plannedOn"))] = day;
-            if (row.Pilot is { } pilot) form[FieldPath.Name(SheetForm.Path(line, "pilot"))] = pilot;
+            if (row.Pilot is { } pilot)
+                form[FieldPath.Name(SheetForm.Path(line, "pilot"))] = pilot;
         }
         return new FormCollection(form);
     }

@@ -26,7 +26,9 @@ public sealed class CongressYearTests
         await year.ScheduleAsync(DemoProvince.MainCell, "2027-04-17", pilot: true);
         var other = await year.OfAsync(DemoProvince.OneAccountCell);
         Errors(await year.TryAsync(other.Id, "schedule", new { plannedOn = "2027-04-10" }))
-            .ShouldBe(["Ngày 10/04/2027 trước đại hội điểm của Đảng bộ xã Mẫu 01 (17/04/2027). Đồng chí chọn ngày sau đó."]);
+            .ShouldBe([
+                "Ngày 10/04/2027 trước đại hội điểm của Đảng bộ xã Mẫu 01 (17/04/2027). Đồng chí chọn ngày sau đó.",
+            ]);
         await year.ScheduleAsync(DemoProvince.OneAccountCell, "2027-04-17");
     }
 
@@ -38,7 +40,9 @@ public sealed class CongressYearTests
         var @case = await year.OfAsync(DemoProvince.MainCell);
         var item = @case.WorkItems.Values.Single();
         var prefill = (await host.Get<CaseDryRun>().OfferAsync(@case, item.Id, TimersHost.Officer)).Prefill;
-        (Of("termName"), Of("termUntil"), Of("termEnd"), Of("heldBy")).ShouldBe(("2027–2032", "2032-06-30", "2027-06-20", "2027-06-30"));
+        (Of("termName"), Of("termUntil"), Of("termEnd"), Of("heldBy")).ShouldBe(
+            ("2027–2032", "2032-06-30", "2027-06-20", "2027-06-30")
+        );
 
         string? Of(string field) => prefill.TryGetProperty(field, out var value) ? value.ToString() : null;
     }
@@ -54,7 +58,25 @@ public sealed class CongressYearTests
         await host.MoveToAsync("2027-05-15T19:00");
 
         var members = ACongressYear.OfficialsOf(DemoProvince.MainCell);
-        await year.DoAsync((await year.OfAsync(DemoProvince.MainCell)).Id, "congress", new { meetingDate = "2027-05-15", roll = members.Select((member, i) => i < 13 ? (object)new { member, state = "present" } : new { member, state = "excused", reason = "duty" }) });
+        await year.DoAsync(
+            (await year.OfAsync(DemoProvince.MainCell)).Id,
+            "congress",
+            new
+            {
+                meetingDate = "2027-05-15",
+                roll = members.Select(
+                    (member, i) =>
+                        i < 13
+                            ? (object)new { member, state = "present" }
+                            : new
+                            {
+                                member,
+                                state = "excused",
+                                reason = "duty",
+                            }
+                ),
+            }
+        );
         var total = (await year.Campaign.BoardAsync()).Total;
         (total.Results[0], await year.ReachedAsync("held")).ShouldBe((1, 0));
     }
@@ -67,7 +89,15 @@ public sealed class CongressYearTests
         await year.ScheduleAsync(DemoProvince.MainCell, "2027-05-15");
         await year.BringAsync(DemoProvince.MainCell, "approval");
         var id = (await year.OfAsync(DemoProvince.MainCell)).Id;
-        (await host.Runner.HandleAsync(id, (await new ByExample(host).WorkAsync(id, "approval", outcome: "return")) with { ReturnTo = "submission" })).ShouldBeOfType<RunResult.Done>();
+        (
+            await host.Runner.HandleAsync(
+                id,
+                (await new ByExample(host).WorkAsync(id, "approval", outcome: "return")) with
+                {
+                    ReturnTo = "submission",
+                }
+            )
+        ).ShouldBeOfType<RunResult.Done>();
         (await year.Campaign.BoardAsync()).Total.Results[1].ShouldBe(1);
         await year.BringAsync(DemoProvince.MainCell, "congress");
         (await year.Campaign.BoardAsync()).Total.Results[1].ShouldBe(0);
@@ -86,21 +116,40 @@ public sealed class CongressYearTests
         }
         var former = Leading(await host.Get<ReferenceDataCache>().RefreshAsync(), host);
         await host.MoveToAsync("2027-05-15T19:00");
-        foreach (var cell in (OrganisationId[])[DemoProvince.MainCell, DemoProvince.DelegatedCell]) await year.BringAsync(cell, "result-report");
+        foreach (var cell in (OrganisationId[])[DemoProvince.MainCell, DemoProvince.DelegatedCell])
+            await year.BringAsync(cell, "result-report");
         await host.MoveToAsync("2027-05-24T08:00");
-        foreach (var cell in (OrganisationId[])[DemoProvince.MainCell, DemoProvince.DelegatedCell]) await year.BringAsync(cell, "ratification-vote");
-        (await host.Get<MemberStore>().UnratifiedAsync(DemoProvince.DelegatedCell)).ShouldBe(new DateOnly(2027, 5, 15), "they lead, and wait for the ratification");
+        foreach (var cell in (OrganisationId[])[DemoProvince.MainCell, DemoProvince.DelegatedCell])
+            await year.BringAsync(cell, "ratification-vote");
+        (await host.Get<MemberStore>().UnratifiedAsync(DemoProvince.DelegatedCell)).ShouldBe(
+            new DateOnly(2027, 5, 15),
+            "they lead, and wait for the ratification"
+        );
         var board = await year.Campaign.BoardAsync();
         board.Total.Done.ShouldBe(2);
-        board.Structure.Select(column => column.Name).ShouldBe(["Có chi ủy", "Bí thư mới", "Nữ", "Dân tộc thiểu số", "Còn khuyết", "Phải bầu nhiều lần"]);
+        board
+            .Structure.Select(column => column.Name)
+            .ShouldBe(["Có chi ủy", "Bí thư mới", "Nữ", "Dân tộc thiểu số", "Còn khuyết", "Phải bầu nhiều lần"]);
         board.Total.Structure.Max().ShouldBeGreaterThan(0);
-        foreach (var (at, column) in board.Structure.Index().Where(one => !one.Item.IsOfPeople)) (await year.Campaign.ListAsync($"structure.{column.Id}")).Count.ShouldBe(board.Total.Structure[at], column.Name);
+        foreach (var (at, column) in board.Structure.Index().Where(one => !one.Item.IsOfPeople))
+            (await year.Campaign.ListAsync($"structure.{column.Id}")).Count.ShouldBe(
+                board.Total.Structure[at],
+                column.Name
+            );
         // of women and ethnic minorities the people elected are counted, and their cells listed
-        board.Structure.Where(column => column.IsOfPeople).Select(column => column.Id).ShouldBe(["women", "ethnic-minority"]);
-        var (inMain, inOther) = (await WomenAsync(year, DemoProvince.MainCell), await WomenAsync(year, DemoProvince.DelegatedCell));
+        board
+            .Structure.Where(column => column.IsOfPeople)
+            .Select(column => column.Id)
+            .ShouldBe(["women", "ethnic-minority"]);
+        var (inMain, inOther) = (
+            await WomenAsync(year, DemoProvince.MainCell),
+            await WomenAsync(year, DemoProvince.DelegatedCell)
+        );
         (inMain + inOther).ShouldBeGreaterThan(2, "else cells could be counted as well");
         board.Total.Structure[2].ShouldBe(inMain + inOther);
-        (await year.Campaign.ListAsync("structure.women")).Count.ShouldBe(new[] { inMain, inOther }.Count(women => women > 0));
+        (await year.Campaign.ListAsync("structure.women")).Count.ShouldBe(
+            new[] { inMain, inOther }.Count(women => women > 0)
+        );
         board.Undone.ShouldBeEmpty();
 
         // one is annulled
@@ -111,19 +160,32 @@ public sealed class CongressYearTests
         board = await year.Campaign.BoardAsync();
         board.Total.Done.ShouldBe(1);
         board.Undone.ShouldBe([new ReasonView("annulment", "Không chuẩn y, bãi bỏ kết quả", 1)]);
-        (await year.Campaign.ListAsync("undone.annulment")).Single().Organisation.Id.ShouldBe(DemoProvince.MainCell.Value);
-        board.Structure.Zip(board.Total.Structure).Where(one => !one.First.IsOfPeople).ShouldAllBe(one => one.Second <= 1);
+        (await year.Campaign.ListAsync("undone.annulment"))
+            .Single()
+            .Organisation.Id.ShouldBe(DemoProvince.MainCell.Value);
+        board
+            .Structure.Zip(board.Total.Structure)
+            .Where(one => !one.First.IsOfPeople)
+            .ShouldAllBe(one => one.Second <= 1);
         board.Total.Structure[2].ShouldBe(inOther);
-        Leading(await host.Get<ReferenceDataCache>().RefreshAsync(), host).ShouldBe(former, "those before lead until the next election");
-        (await year.OfAsync(DemoProvince.MainCell)).Deadlines.Values.Single(deadline => deadline.Of == "congress.again").Due.ShouldBe(new DateOnly(2027, 7, 19));
+        Leading(await host.Get<ReferenceDataCache>().RefreshAsync(), host)
+            .ShouldBe(former, "those before lead until the next election");
+        (await year.OfAsync(DemoProvince.MainCell))
+            .Deadlines.Values.Single(deadline => deadline.Of == "congress.again")
+            .Due.ShouldBe(new DateOnly(2027, 7, 19));
 
         // the other is ratified five working days after its limit of 14 June
         await host.MoveToAsync("2027-06-21T08:00");
         (await year.LateAsync("ratified")).ShouldBe(1);
         var other = (await year.OfAsync(DemoProvince.DelegatedCell)).Id;
         await year.DoAsync(other, "ratification-vote");
-        Errors(await year.TryAsync(other, "ratification", new { signedOn = "2027-06-21" })).Length.ShouldBe(1, "a reason is asked for");
-        await year.DoAsync(other, "ratification", new { signedOn = "2027-06-21", breachReason = "Ban thường vụ họp muộn" });
+        Errors(await year.TryAsync(other, "ratification", new { signedOn = "2027-06-21" }))
+            .Length.ShouldBe(1, "a reason is asked for");
+        await year.DoAsync(
+            other,
+            "ratification",
+            new { signedOn = "2027-06-21", breachReason = "Ban thường vụ họp muộn" }
+        );
         (await year.LateAsync("ratified"), (await year.Campaign.BoardAsync()).Total.Done).ShouldBe((1, 1));
         (await host.Get<MemberStore>().UnratifiedAsync(DemoProvince.DelegatedCell)).ShouldBeNull();
     }
@@ -137,8 +199,14 @@ public sealed class CongressYearTests
         await year.BringAsync(DemoProvince.MainCell, "congress");
         await year.DoAsync((await year.OfAsync(DemoProvince.MainCell)).Id, "congress");
         await host.MoveToAsync("2027-07-03T19:00");
-        await year.DoAsync((await year.OfAsync(DemoProvince.MainCell)).Id, "congress", new { meetingDate = "2027-07-03" });
-        var row = (await year.Campaign.ListAsync("all", unit: DemoProvince.MainCommittee)).Single(one => one.Organisation.Id == DemoProvince.MainCell.Value);
+        await year.DoAsync(
+            (await year.OfAsync(DemoProvince.MainCell)).Id,
+            "congress",
+            new { meetingDate = "2027-07-03" }
+        );
+        var row = (await year.Campaign.ListAsync("all", unit: DemoProvince.MainCommittee)).Single(one =>
+            one.Organisation.Id == DemoProvince.MainCell.Value
+        );
         row.Milestones.Where(one => one.Reached > one.Due).Select(one => one.Id).ShouldBe(["held", "planned"]);
     }
 
@@ -150,13 +218,30 @@ public sealed class CongressYearTests
         await year.ScheduleAsync(DemoProvince.MainCell, "2027-06-12");
         await host.Clock.MoveToAsync(CaseClock.Parse("2027-05-31T08:00")!.Value, host.Get<SettingStore>());
         await host.MoveToAsync("2027-07-02T08:00");
-        (await RemindedAsync(TimersHost.Secretary)).ShouldBe([new(2027, 6, 2), new(2027, 6, 16), new(2027, 6, 23), new(2027, 6, 30), new(2027, 7, 1)]);
-        (await RemindedAsync(TimersHost.As(Roles.CommitteeSecretary, DemoProvince.Commune))).ShouldBe([new(2027, 7, 1)]);
+        (await RemindedAsync(TimersHost.Secretary)).ShouldBe([
+            new(2027, 6, 2),
+            new(2027, 6, 16),
+            new(2027, 6, 23),
+            new(2027, 6, 30),
+            new(2027, 7, 1),
+        ]);
+        (await RemindedAsync(TimersHost.As(Roles.CommitteeSecretary, DemoProvince.Commune))).ShouldBe([
+            new(2027, 7, 1),
+        ]);
 
         async Task<DateOnly[]> RemindedAsync(Actor who)
         {
             await using var db = host.Get<IStore>().Open();
-            return [.. (await db.Outbox.Where(mail => mail.Person == who.Person && mail.Kind == MailKinds.Campaign).ToListAsync()).Select(mail => mail.QueuedAt.Day).Order()];
+            return
+            [
+                .. (
+                    await db
+                        .Outbox.Where(mail => mail.Person == who.Person && mail.Kind == MailKinds.Campaign)
+                        .ToListAsync()
+                )
+                    .Select(mail => mail.QueuedAt.Day)
+                    .Order(),
+            ];
         }
     }
 
@@ -166,9 +251,19 @@ public sealed class CongressYearTests
         await using var host = await StartAsync();
         var year = await ACongressYear.LaunchedAsync(host);
         (await year.Campaign.ListAsync("excluded")).Single().Organisation.Id.ShouldBe(DemoProvince.TinyCell.Value);
-        await year.DoAsync((await year.OfAsync(DemoProvince.OneAccountCell)).Id, "schedule", new { ground = "not-eligible" }, "not-held");
-        var proposed = (await host.Get<ScopeProposals>().OfAsync(year.Campaign.Id, "congresses")).ShouldNotBeNull().EnumerateArray().Single();
-        (proposed.GetProperty("organisation").GetInt32(), proposed.GetProperty("change").GetString()).ShouldBe((DemoProvince.OneAccountCell.Value, "remove"));
+        await year.DoAsync(
+            (await year.OfAsync(DemoProvince.OneAccountCell)).Id,
+            "schedule",
+            new { ground = "not-eligible" },
+            "not-held"
+        );
+        var proposed = (await host.Get<ScopeProposals>().OfAsync(year.Campaign.Id, "congresses"))
+            .ShouldNotBeNull()
+            .EnumerateArray()
+            .Single();
+        (proposed.GetProperty("organisation").GetInt32(), proposed.GetProperty("change").GetString()).ShouldBe(
+            (DemoProvince.OneAccountCell.Value, "remove")
+        );
     }
 
     [Fact]
@@ -183,10 +278,19 @@ public sealed class CongressYearTests
         await host.MoveToAsync("2027-05-15T19:00");
         await year.BringAsync(DemoProvince.MainCell, "elect-secretary");
 
-        var merged = new RaiseInterrupt("merged", "Sáp nhập với Chi bộ thôn 3", host.Clock.Today) { By = TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune) };
+        var merged = new RaiseInterrupt("merged", "Sáp nhập với Chi bộ thôn 3", host.Clock.Today)
+        {
+            By = TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune),
+        };
         (await host.Runner.HandleAsync(id, merged)).ShouldBeOfType<RunResult.Done>();
         (await host.StateAsync(id)).Outcome.ShouldBe("not-held");
-        (await host.Get<ScopeProposals>().OfAsync(year.Campaign.Id, "congresses")).ShouldNotBeNull().EnumerateArray().Single().GetProperty("organisation").GetInt32().ShouldBe(DemoProvince.MainCell.Value);
+        (await host.Get<ScopeProposals>().OfAsync(year.Campaign.Id, "congresses"))
+            .ShouldNotBeNull()
+            .EnumerateArray()
+            .Single()
+            .GetProperty("organisation")
+            .GetInt32()
+            .ShouldBe(DemoProvince.MainCell.Value);
     }
 
     [Fact]
@@ -202,7 +306,9 @@ public sealed class CongressYearTests
         await year.BringAsync(DemoProvince.MainCell, "elect-committee");
         var both = await year.TwiceAsync(id, "elect-committee");
         both.OfType<RunResult.Done>().Count().ShouldBe(1);
-        both.OfType<RunResult.Refused>().Single().Refusal.Code.ShouldBeOneOf(Refusal.AlreadyDone.Code, Refusal.StaleVersion.Code);
+        both.OfType<RunResult.Refused>()
+            .Single()
+            .Refusal.Code.ShouldBeOneOf(Refusal.AlreadyDone.Code, Refusal.StaleVersion.Code);
     }
 
     [Theory]
@@ -216,20 +322,47 @@ public sealed class CongressYearTests
         await year.ScheduleAsync(cell, "2027-05-15");
         var @case = await year.OfAsync(cell);
         var item = @case.WorkItems.Values.Single();
-        var prefill = (await host.Get<CaseDryRun>().OfferAsync(@case, item.Id, new Actor(item.Assignees[0].Person, item.Assignees[0].Name, item.Assignees[0].Role, item.Assignees[0].Organisation))).Prefill;
+        var prefill = (
+            await host.Get<CaseDryRun>()
+                .OfferAsync(
+                    @case,
+                    item.Id,
+                    new Actor(
+                        item.Assignees[0].Person,
+                        item.Assignees[0].Name,
+                        item.Assignees[0].Role,
+                        item.Assignees[0].Organisation
+                    )
+                )
+        ).Prefill;
         prefill.GetProperty("withCommittee").GetBoolean().ShouldBe(elects);
     }
 
     /// <summary>How many women the cell has elected to its committee.</summary>
     private static async Task<int> WomenAsync(ACongressYear year, OrganisationId cell) =>
-        (await year.OfAsync(cell)).Visits["elect-committee"].Record!.Value.GetProperty("elected").EnumerateArray().Count(one => Value.At(one, "sex").Print() == "Nữ");
+        (await year.OfAsync(cell))
+            .Visits["elect-committee"]
+            .Record!.Value.GetProperty("elected")
+            .EnumerateArray()
+            .Count(one => Value.At(one, "sex").Print() == "Nữ");
 
     /// <summary>Secretary, deputy and committee of the main cell.</summary>
     private static string[] Leading(ReferenceData register, TimersHost host) =>
-    [
-        .. new[] { Roles.CellSecretary, Roles.CellDeputy }.SelectMany(role => register.Directory.PostAt(DemoProvince.MainCell, role, host.Clock.Today)).Select(post => $"{post.Role} {post.Person}"),
-        .. register.Directory.Body(DemoProvince.MainCell, Bodies.CellCommittee, host.Clock.Today).Select(seat => $"{seat.Person}").Order(StringComparer.Ordinal),
-    ];
+        [
+            .. new[] { Roles.CellSecretary, Roles.CellDeputy }
+                .SelectMany(role => register.Directory.PostAt(DemoProvince.MainCell, role, host.Clock.Today))
+                .Select(post => $"{post.Role} {post.Person}"),
+            .. register
+                .Directory.Body(DemoProvince.MainCell, Bodies.CellCommittee, host.Clock.Today)
+                .Select(seat => $"{seat.Person}")
+                .Order(StringComparer.Ordinal),
+        ];
 
-    private static string[] Errors(RunResult result) => [.. result.ShouldBeOfType<RunResult.Refused>().Refusal.Errors.SelectMany(error => error.Value).Select(text => text.Vi)];
+    private static string[] Errors(RunResult result) =>
+        [
+            .. result
+                .ShouldBeOfType<RunResult.Refused>()
+                .Refusal.Errors.SelectMany(error => error.Value)
+                .Select(text => text.Vi),
+        ];
 }

@@ -24,9 +24,16 @@ public abstract class KilledLaunchTests
     [Fact]
     public async Task A_program_killed_again_and_again_while_it_launches_opens_each_case_once()
     {
-        await using var last = await KilledAsync(CampaignProcedures.Campaign, 1, CampaignProcedures.CongressJson(), CampaignProcedures.CampaignJson());
+        await using var last = await KilledAsync(
+            CampaignProcedures.Campaign,
+            1,
+            CampaignProcedures.CongressJson(),
+            CampaignProcedures.CampaignJson()
+        );
         (await last.CountAsync($"select count(*) {Cases}")).ShouldBe(ACampaign.Cells - ACampaign.Small);
-        (await last.CountAsync($"select count(distinct organisation) {Cases}")).ShouldBe(ACampaign.Cells - ACampaign.Small);
+        (await last.CountAsync($"select count(distinct organisation) {Cases}")).ShouldBe(
+            ACampaign.Cells - ACampaign.Small
+        );
         await last.VerifyAsync("after the last launch");
     }
 
@@ -34,15 +41,27 @@ public abstract class KilledLaunchTests
     public async Task Scenario_18_of_the_rating_a_launch_that_was_killed_goes_on_rates_everybody_once_and_is_not_launched_again()
     {
         await using var last = await KilledAsync(RatingProcedures.Campaign, steps: 3);
-        (await last.CountAsync("select count(distinct person) from sub_cases where person is not null")).ShouldBe(DemoProvince.Small().MemberCount);
-        (await last.CountAsync("select count(*) from sub_cases where person is not null")).ShouldBe(DemoProvince.Small().MemberCount);
-        var rated = await last.CountAsync("select count(*) from sub_cases where person is not null and state <> 'excluded'");
-        (await last.CountAsync($"select count(distinct subject_person) {Cases} and procedure = '{RatingProcedures.Member}'")).ShouldBe(rated);
+        (await last.CountAsync("select count(distinct person) from sub_cases where person is not null")).ShouldBe(
+            DemoProvince.Small().MemberCount
+        );
+        (await last.CountAsync("select count(*) from sub_cases where person is not null")).ShouldBe(
+            DemoProvince.Small().MemberCount
+        );
+        var rated = await last.CountAsync(
+            "select count(*) from sub_cases where person is not null and state <> 'excluded'"
+        );
+        (
+            await last.CountAsync(
+                $"select count(distinct subject_person) {Cases} and procedure = '{RatingProcedures.Member}'"
+            )
+        ).ShouldBe(rated);
         (await last.CountAsync($"select count(*) {Cases} and procedure = '{RatingProcedures.Member}'")).ShouldBe(rated);
         await last.VerifyAsync("after the last launch");
 
         var (officials, opening) = await OpeningAsync(last, RatingProcedures.Campaign);
-        (await officials.SendAsync(opening).ProblemAsync(409, "launched-twice")).Text("title").ShouldEndWith(" đã mở ngày 05/01/2026; đồng chí bổ sung đơn vị trong đợt đó.");
+        (await officials.SendAsync(opening).ProblemAsync(409, "launched-twice"))
+            .Text("title")
+            .ShouldEndWith(" đã mở ngày 05/01/2026; đồng chí bổ sung đơn vị trong đợt đó.");
     }
 
     /// <summary>The host that goes on after its forerunners have died at each stage of a launch.</summary>
@@ -54,10 +73,12 @@ public abstract class KilledLaunchTests
         Officials officials;
         await using (var host = await FaultHost.StartAsync(database))
         {
-            foreach (var procedure in published) await host.Get<DefinitionStore>().ImportAsync(procedure, publish: true);
+            foreach (var procedure in published)
+                await host.Get<DefinitionStore>().ImportAsync(procedure, publish: true);
             (officials, var open) = await OpeningAsync(host, campaign);
             var @case = (await (await officials.SendAsync(open)).JsonAsync()).Text("id");
-            for (var step = 0; step < steps; step++) await (await officials.SendAsync((await officials.NextAsync(open.User, @case))!)).JsonAsync();
+            for (var step = 0; step < steps; step++)
+                await (await officials.SendAsync((await officials.NextAsync(open.User, @case))!)).JsonAsync();
             launch = (await officials.NextAsync(open.User, @case))!;
         }
 
@@ -66,11 +87,24 @@ public abstract class KilledLaunchTests
             using var http = launching.Client();
             await Should.ThrowAsync<HttpRequestException>(() => SendUntilItDiesAsync(officials.At(http), launch));
         }
-        foreach (var words in new[] { "insert into sub_case_counts:1", "update campaigns set state = 'opening':1", $"insert into cases :{Middle}" }) await DieAsync(database, words);
+        foreach (
+            var words in new[]
+            {
+                "insert into sub_case_counts:1",
+                "update campaigns set state = 'opening':1",
+                $"insert into cases :{Middle}",
+            }
+        )
+            await DieAsync(database, words);
         await using (var store = Open(database))
         {
-            (await FaultHost.CountAsync(store, $"select count(*) {Cases}")).ShouldBeGreaterThan(0, "it died in the middle");
-            (await FaultHost.CountAsync(store, "select count(*) from sub_cases where state = 'planned'")).ShouldBeGreaterThan(0, "it died in the middle");
+            (await FaultHost.CountAsync(store, $"select count(*) {Cases}")).ShouldBeGreaterThan(
+                0,
+                "it died in the middle"
+            );
+            (
+                await FaultHost.CountAsync(store, "select count(*) from sub_cases where state = 'planned'")
+            ).ShouldBeGreaterThan(0, "it died in the middle");
         }
         await DieAsync(database, "update campaigns set state = 'running':1");
 
@@ -82,20 +116,42 @@ public abstract class KilledLaunchTests
     private static async Task<(Officials Officials, Act Opening)> OpeningAsync(FaultHost host, string campaign)
     {
         var officials = new Officials(host.Http);
-        var officer = (await officials.AccountsAsync()).First(account => account.Text("role") == "provincial-organisation-officer");
+        var officer = (await officials.AccountsAsync()).First(account =>
+            account.Text("role") == "provincial-organisation-officer"
+        );
         var province = DemoProvince.Province.Value;
-        return (officials, new Act(officer.Text("userName"), "/api/campaigns", JsonSerializer.Serialize(new { procedure = campaign, organisation = province, subject = new { kind = "organisation", organisation = province }, data = new { } }), "Open", "open"));
+        return (
+            officials,
+            new Act(
+                officer.Text("userName"),
+                "/api/campaigns",
+                JsonSerializer.Serialize(
+                    new
+                    {
+                        procedure = campaign,
+                        organisation = province,
+                        subject = new { kind = "organisation", organisation = province },
+                        data = new { },
+                    }
+                ),
+                "Open",
+                "open"
+            )
+        );
     }
 
     /// <summary>It is told once more what it knows already, until nobody answers.</summary>
     private static async Task SendUntilItDiesAsync(Officials officials, Act launch)
     {
         using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
-        while (!patience.IsCancellationRequested) (await officials.SendAsync(launch)).Dispose();
+        while (!patience.IsCancellationRequested)
+            (await officials.SendAsync(launch)).Dispose();
     }
 
     private static async Task DieAsync(Dictionary<string, string?> database, string words) =>
-        (await Should.ThrowAsync<InvalidOperationException>(() => DyingHost.StartAsync(database, words))).Message.ShouldContain("has ended", customMessage: words);
+        (
+            await Should.ThrowAsync<InvalidOperationException>(() => DyingHost.StartAsync(database, words))
+        ).Message.ShouldContain("has ended", customMessage: words);
 }
 
 public sealed class SqliteKilledLaunchTests : KilledLaunchTests, IDisposable
@@ -105,9 +161,11 @@ public sealed class SqliteKilledLaunchTests : KilledLaunchTests, IDisposable
     /// <summary>The second case of the second block: each is put by itself.</summary>
     private protected override int Middle => SmallBlocks.Size + 2;
 
-    private protected override Task<Dictionary<string, string?>> DatabaseAsync() => Task.FromResult(FaultHost.Sqlite(folder.File("procedures.db")));
+    private protected override Task<Dictionary<string, string?>> DatabaseAsync() =>
+        Task.FromResult(FaultHost.Sqlite(folder.File("procedures.db")));
 
-    private protected override IStore Open(Dictionary<string, string?> database) => new SqliteStore(database["Database:Sqlite"]!);
+    private protected override IStore Open(Dictionary<string, string?> database) =>
+        new SqliteStore(database["Database:Sqlite"]!);
 
     public void Dispose() => folder.Dispose();
 }
@@ -118,7 +176,9 @@ public sealed class PostgresKilledLaunchTests(PostgresServer server) : KilledLau
     /// <summary>The third block: a block is sent as one.</summary>
     private protected override int Middle => 3;
 
-    private protected override async Task<Dictionary<string, string?>> DatabaseAsync() => FaultHost.Postgres(await server.NewDatabaseAsync());
+    private protected override async Task<Dictionary<string, string?>> DatabaseAsync() =>
+        FaultHost.Postgres(await server.NewDatabaseAsync());
 
-    private protected override IStore Open(Dictionary<string, string?> database) => new PostgresStore(database["Database:Postgres"]!);
+    private protected override IStore Open(Dictionary<string, string?> database) =>
+        new PostgresStore(database["Database:Postgres"]!);
 }

@@ -26,7 +26,9 @@ public abstract class RatingCampaignTests
         var members = await host.CasesAsync(RatingProcedures.Member);
         var organisations = await host.CasesAsync(RatingProcedures.Organisation);
         var board = await year.BoardAsync();
-        board.Procedures.Select(one => (one.Id, one.Shown)).ShouldBe([(RatingProcedures.Member, true), (RatingProcedures.Organisation, false)]);
+        board
+            .Procedures.Select(one => (one.Id, one.Shown))
+            .ShouldBe([(RatingProcedures.Member, true), (RatingProcedures.Organisation, false)]);
         (board.Total.Scope, board.Total.Open).ShouldBe((members.Length, members.Length));
         board.Milestones.Select(one => one.Id).ShouldBe(["papers", "cells", "sent", "members"]);
         BoardColumn.Of(board, Language.Vietnamese).Select(column => column.Name).ShouldBeUnique();
@@ -50,7 +52,9 @@ public abstract class RatingCampaignTests
     {
         await using var host = await StartAsync();
         await ARatingYear.PlannedAsync(host);
-        (await ARatingYear.OpenAsync(host)).ShouldBeOfType<RunResult.Refused>().Refusal.Sentence.Vi.ShouldStartWith("Kỳ năm 2026 của");
+        (await ARatingYear.OpenAsync(host))
+            .ShouldBeOfType<RunResult.Refused>()
+            .Refusal.Sentence.Vi.ShouldStartWith("Kỳ năm 2026 của");
     }
 
     [Fact]
@@ -58,20 +62,48 @@ public abstract class RatingCampaignTests
     {
         await using var host = await StartAsync();
         var year = await ARatingYear.LaunchedAsync(host);
-        var cell = (await host.CasesAsync(RatingProcedures.Member)).Where(row => row.Organisation == DemoProvince.MainCell).Take(11).ToArray();
+        var cell = (await host.CasesAsync(RatingProcedures.Member))
+            .Where(row => row.Organisation == DemoProvince.MainCell)
+            .Take(11)
+            .ToArray();
         // a fifth of eleven is two
-        foreach (var (at, rating) in cell.Index()) await year.RateAsync(rating.Id, at < 2 ? "excellent" : "good");
+        foreach (var (at, rating) in cell.Index())
+            await year.RateAsync(rating.Id, at < 2 ? "excellent" : "good");
 
         var board = await year.BoardAsync();
-        (board.Total.Done, board.Total.Results[0], board.Total.Results[1], board.Total.Most[0], board.Total.Most[1]).ShouldBe((11, 2, 9, 2, null));
-        (await year.ListAsync("result.excellent")).Select(row => row.Case).ShouldBe(cell.Take(2).Select(row => row.Id.ToString()), ignoreOrder: true);
+        (
+            board.Total.Done,
+            board.Total.Results[0],
+            board.Total.Results[1],
+            board.Total.Most[0],
+            board.Total.Most[1]
+        ).ShouldBe((11, 2, 9, 2, null));
+        (await year.ListAsync("result.excellent"))
+            .Select(row => row.Case)
+            .ShouldBe(cell.Take(2).Select(row => row.Id.ToString()), ignoreOrder: true);
 
         var figures = new RatingFigures(new RatingStore(host.Get<IStore>()), host.Get<Views>());
-        var counted = (await figures.OfAsync(year.Province, new RatingQuery(2026), RatingFigures.ByUnit, Language.Vietnamese)).ShouldNotBeNull();
+        var counted = (
+            await figures.OfAsync(year.Province, new RatingQuery(2026), RatingFigures.ByUnit, Language.Vietnamese)
+        ).ShouldNotBeNull();
         counted.Total.Rated.ShouldBe(11);
-        counted.Grades.Zip(counted.Total.Grades, (grade, count) => (grade.Id, count.Count, count.Share)).Take(2).ShouldBe([("excellent", 2, "18,18 %"), ("good", 9, "81,81 %")]);
+        counted
+            .Grades.Zip(counted.Total.Grades, (grade, count) => (grade.Id, count.Count, count.Share))
+            .Take(2)
+            .ShouldBe([("excellent", 2, "18,18 %"), ("good", 9, "81,81 %")]);
         var lists = new RatingLists(new RatingStore(host.Get<IStore>()), figures, host.Get<Views>());
-        (await lists.OfAsync(year.Province, new RatingQuery(2026, Unit: DemoProvince.MainCell.Value), "excellent", false, null, Language.Vietnamese)).ShouldNotBeNull().Items.Count.ShouldBe(2);
+        (
+            await lists.OfAsync(
+                year.Province,
+                new RatingQuery(2026, Unit: DemoProvince.MainCell.Value),
+                "excellent",
+                false,
+                null,
+                Language.Vietnamese
+            )
+        )
+            .ShouldNotBeNull()
+            .Items.Count.ShouldBe(2);
         await VerifyAsync(host);
     }
 
@@ -83,7 +115,13 @@ public abstract class RatingCampaignTests
         await MoveAsync(host, "2026-03-14T08:00");
         await host.Get<CampaignKeeper>().RunAsync();
         (await year.BoardAsync()).State.ShouldBe("ended");
-        await year.DoAsync("close", "extend", new(Roles.ProvincialOrganisationHead), new { extendedTo = "2026-04-10" }, "Mưa lũ kéo dài.");
+        await year.DoAsync(
+            "close",
+            "extend",
+            new(Roles.ProvincialOrganisationHead),
+            new { extendedTo = "2026-04-10" },
+            "Mưa lũ kéo dài."
+        );
         (await host.StateAsync(year.Id)).WorkItems.Values.Single().Part.ShouldBe("adjust");
         await host.Get<CampaignKeeper>().RunAsync();
         (await year.BoardAsync()).State.ShouldBe("running");
@@ -97,11 +135,22 @@ public abstract class RatingCampaignTests
     private static async Task<int> RecordsAsync(TimersHost host, string reason)
     {
         var count = 0;
-        await host.Get<IStore>().ReadAsync(default, new Query(new Statement("select count(*) from records where kind = 'rating' and year = 2026 and object = 'member' and grade = $1", Column.Str).With(reason), row => count = (int)row.Long(0)));
+        await host.Get<IStore>()
+            .ReadAsync(
+                default,
+                new Query(
+                    new Statement(
+                        "select count(*) from records where kind = 'rating' and year = 2026 and object = 'member' and grade = $1",
+                        Column.Str
+                    ).With(reason),
+                    row => count = (int)row.Long(0)
+                )
+            );
         return count;
     }
 
-    private static Task MoveAsync(TimersHost host, string to) => host.Clock.MoveToAsync(CaseClock.Parse(to)!.Value, host.Get<SettingStore>());
+    private static Task MoveAsync(TimersHost host, string to) =>
+        host.Clock.MoveToAsync(CaseClock.Parse(to)!.Value, host.Get<SettingStore>());
 
     private static async Task VerifyAsync(TimersHost host)
     {
@@ -118,5 +167,6 @@ public sealed class SqliteRatingCampaignTests : RatingCampaignTests
 [Trait("needs", "postgres")]
 public sealed class PostgresRatingCampaignTests(PostgresServer server) : RatingCampaignTests
 {
-    private protected override async Task<TimersHost> StartAsync() => await TimersHost.StartAsync(postgres: await server.NewDatabaseAsync(), probationers: true);
+    private protected override async Task<TimersHost> StartAsync() =>
+        await TimersHost.StartAsync(postgres: await server.NewDatabaseAsync(), probationers: true);
 }

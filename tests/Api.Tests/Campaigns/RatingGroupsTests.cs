@@ -14,28 +14,77 @@ namespace Procedures.Api.Tests.Campaigns;
 /// <summary>How the groups of a committee stand to their places, by what the register has noted.</summary>
 public sealed class RatingGroupsTests
 {
-    private static readonly Statement Note = new("insert into records (kind, person, unit_path, valid_from, recorded_at, cause, data, replaces) values ('rating', $1, $2, $3, $4, 'test', $5, $6)", Int, Str, Day, Long, Str, Long);
+    private static readonly Statement Note = new(
+        "insert into records (kind, person, unit_path, valid_from, recorded_at, cause, data, replaces) values ('rating', $1, $2, $3, $4, 'test', $5, $6)",
+        Int,
+        Str,
+        Day,
+        Long,
+        Str,
+        Long
+    );
 
     [Fact]
     public async Task A_review_may_raise_somebody_over_the_places_of_his_group_and_the_figures_say_so()
     {
         await using var host = await TimersHost.StartAsync("2027-01-05T08:00");
-        var (store, directory, today) = (host.Get<IStore>(), host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
+        var (store, directory, today) = (
+            host.Get<IStore>(),
+            host.Get<ReferenceDataCache>().Current.Directory,
+            host.Clock.Today
+        );
         var path = directory.PathAt(DemoProvince.MainCell, today);
-        PersonId[] people = [.. TimersHost.Demo.Members().Where(row => row.Record.State == MemberStates.Official).Select(row => row.Person).Distinct().Take(63)];
+        PersonId[] people =
+        [
+            .. TimersHost
+                .Demo.Members()
+                .Where(row => row.Record.State == MemberStates.Official)
+                .Select(row => row.Person)
+                .Distinct()
+                .Take(63),
+        ];
         Call Rated(PersonId person, string grade, string how, long? replaces) =>
-            Note.With(person, path, new DateOnly(2026, 12, 11), host.Clock.Now, $$"""{"year":2026,"object":"member","grade":"{{grade}}","how":"{{how}}","group":"ngoài hệ thống chính trị"}""", replaces);
-        await store.WriteAsync([.. people.Select((person, at) => Rated(person, at < 12 ? "excellent" : "good", "list", null))]);
+            Note.With(
+                person,
+                path,
+                new DateOnly(2026, 12, 11),
+                host.Clock.Now,
+                $$"""{"year":2026,"object":"member","grade":"{{grade}}","how":"{{how}}","group":"ngoài hệ thống chính trị"}""",
+                replaces
+            );
+        await store.WriteAsync([
+            .. people.Select((person, at) => Rated(person, at < 12 ? "excellent" : "good", "list", null)),
+        ]);
 
         var officer = TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune);
         var viewer = Viewer.Of("", officer.Person!.Value, "", officer.Name, directory, today);
         var figures = new RatingFigures(new RatingStore(store), host.Get<Views>());
-        async Task<string> StandsAsync() => (await figures.OfAsync(viewer, new RatingQuery(2026, Unit: DemoProvince.Commune.Value), RatingFigures.ByUnit, Language.Vietnamese)).ShouldNotBeNull().Groups.ShouldHaveSingleItem().Words;
-        (await StandsAsync()).ShouldBe("Nhóm ngoài hệ thống chính trị: 12/12 chỉ tiêu xuất sắc (63 đồng chí từ Tốt trở lên)");
+        async Task<string> StandsAsync() =>
+            (
+                await figures.OfAsync(
+                    viewer,
+                    new RatingQuery(2026, Unit: DemoProvince.Commune.Value),
+                    RatingFigures.ByUnit,
+                    Language.Vietnamese
+                )
+            )
+                .ShouldNotBeNull()
+                .Groups.ShouldHaveSingleItem()
+                .Words;
+        (await StandsAsync()).ShouldBe(
+            "Nhóm ngoài hệ thống chính trị: 12/12 chỉ tiêu xuất sắc (63 đồng chí từ Tốt trở lên)"
+        );
 
         var last = 0L;
-        await store.ReadAsync(default, new Query(new Statement("select max(id) from records where person = $1", Int).With(people[^1]), row => last = row.Long(0)));
+        await store.ReadAsync(
+            default,
+            new Query(new Statement("select max(id) from records where person = $1", Int).With(people[^1]), row =>
+                last = row.Long(0)
+            )
+        );
         await store.WriteAsync([Rated(people[^1], "excellent", "review", last)]);
-        (await StandsAsync()).ShouldBe("Nhóm ngoài hệ thống chính trị: 13/12 chỉ tiêu xuất sắc (63 đồng chí từ Tốt trở lên), vượt 1 do xem xét lại");
+        (await StandsAsync()).ShouldBe(
+            "Nhóm ngoài hệ thống chính trị: 13/12 chỉ tiêu xuất sắc (63 đồng chí từ Tốt trở lên), vượt 1 do xem xét lại"
+        );
     }
 }

@@ -10,33 +10,74 @@ namespace Procedures.Api.Tests.Campaigns;
 /// <summary>What a launch counts by itself is what the database counts in its rows, whatever becomes of them.</summary>
 public abstract class SubCaseCountTests(StoreUnderTest store)
 {
-    private const int Seed = 11, Rows = 400;
+    private const int Seed = 11,
+        Rows = 400;
 
     [Fact]
     public async Task Rows_that_change_together_are_counted_as_the_database_counts_them()
     {
         var (random, campaign) = (new Random(Seed), CaseIds.New());
-        var planned = Enumerable.Range(1, Rows).Select(id => new SubCaseRow
-        {
-            Parent = campaign, Step = "open", Row = new ScopeKey(id % 3, id).Row, Organisation = new OrganisationId(id), UnitPath = "/", Grassroots = new OrganisationId(random.Next(5)), State = SubCaseRow.Planned, Added = Maybe(),
-        }).ToArray();
+        var planned = Enumerable
+            .Range(1, Rows)
+            .Select(id => new SubCaseRow
+            {
+                Parent = campaign,
+                Step = "open",
+                Row = new ScopeKey(id % 3, id).Row,
+                Organisation = new OrganisationId(id),
+                UnitPath = "/",
+                Grassroots = new OrganisationId(random.Next(5)),
+                State = SubCaseRow.Planned,
+                Added = Maybe(),
+            })
+            .ToArray();
         var counts = new SubCaseCount(campaign, "open");
-        foreach (var row in planned) await store.Store.WriteAsync([SubCaseStatements.PutOf(row), SubCaseStatements.CountRows.With(campaign, "open", row.Row, row.Row)]);
+        foreach (var row in planned)
+            await store.Store.WriteAsync([
+                SubCaseStatements.PutOf(row),
+                SubCaseStatements.CountRows.With(campaign, "open", row.Row, row.Row),
+            ]);
         (await SubCaseVerification.SumsAsync(store.Store, default)).ShouldBeEmpty();
 
         var after = planned.Select(Changed).ToArray();
-        foreach (var (before, now) in planned.Zip(after)) counts.Change(before, now);
-        await store.Store.WriteAsync([.. counts.Calls, .. after.Select(SubCaseStatements.PutOf), .. after.Where(row => row.State == SubCaseRow.Excluded).Select(row => SubCaseStatements.Exclude.With(campaign, "open", row.Row, row.Reason))]);
+        foreach (var (before, now) in planned.Zip(after))
+            counts.Change(before, now);
+        await store.Store.WriteAsync([
+            .. counts.Calls,
+            .. after.Select(SubCaseStatements.PutOf),
+            .. after
+                .Where(row => row.State == SubCaseRow.Excluded)
+                .Select(row => SubCaseStatements.Exclude.With(campaign, "open", row.Row, row.Reason)),
+        ]);
 
         (await SubCaseVerification.SumsAsync(store.Store, default)).ShouldBeEmpty();
         after.Select(row => row.State).Distinct().Count().ShouldBe(5);
 
-        SubCaseRow Changed(SubCaseRow row) => row with
-        {
-            CaseId = CaseIds.New(), State = One(SubCaseRow.Planned, SubCaseRow.Open, SubCaseRow.Done, SubCaseRow.Ended, SubCaseRow.Excluded), Reason = One("moved", "abroad"), Grassroots = Maybe() ? row.Grassroots : new OrganisationId(random.Next(5)),
-            Result = Maybe() ? "good" : null, Late = Maybe(), NextDue = Day(), Structure = Maybe() ? random.Next(1, 9) : null, UndoneBy = Maybe() ? "check" : null,
-            Milestones = [.. Enumerable.Range(0, random.Next(Campaign.MostMilestones + 1)).Select(_ => new MilestoneDay(Day(), Day()))],
-        };
+        SubCaseRow Changed(SubCaseRow row) =>
+            row with
+            {
+                CaseId = CaseIds.New(),
+                State = One(
+                    SubCaseRow.Planned,
+                    SubCaseRow.Open,
+                    SubCaseRow.Done,
+                    SubCaseRow.Ended,
+                    SubCaseRow.Excluded
+                ),
+                Reason = One("moved", "abroad"),
+                Grassroots = Maybe() ? row.Grassroots : new OrganisationId(random.Next(5)),
+                Result = Maybe() ? "good" : null,
+                Late = Maybe(),
+                NextDue = Day(),
+                Structure = Maybe() ? random.Next(1, 9) : null,
+                UndoneBy = Maybe() ? "check" : null,
+                Milestones =
+                [
+                    .. Enumerable
+                        .Range(0, random.Next(Campaign.MostMilestones + 1))
+                        .Select(_ => new MilestoneDay(Day(), Day())),
+                ],
+            };
 
         bool Maybe() => random.Next(2) == 0;
         DateOnly? Day() => Maybe() ? new DateOnly(2026, 1, 1).AddDays(random.Next(60)) : null;
@@ -44,7 +85,11 @@ public abstract class SubCaseCountTests(StoreUnderTest store)
     }
 }
 
-public sealed class SubCaseCountOnSqliteTests(SqliteUnderTest store) : SubCaseCountTests(store), IClassFixture<SqliteUnderTest>;
+public sealed class SubCaseCountOnSqliteTests(SqliteUnderTest store)
+    : SubCaseCountTests(store),
+        IClassFixture<SqliteUnderTest>;
 
 [Trait("needs", "postgres")]
-public sealed class SubCaseCountOnPostgresTests(PostgresUnderTest store) : SubCaseCountTests(store), IClassFixture<PostgresUnderTest>;
+public sealed class SubCaseCountOnPostgresTests(PostgresUnderTest store)
+    : SubCaseCountTests(store),
+        IClassFixture<PostgresUnderTest>;

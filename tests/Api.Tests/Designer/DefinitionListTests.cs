@@ -14,21 +14,53 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
     public async Task The_list_pages_and_finds_names_without_their_marks()
     {
         var administrator = await host.AdministratorAsync();
-        for (var i = 1; i <= 3; i++) await administrator.SaveAsync(Editing.SmallDrawing($"paged-{i}", $"Rà thử lần {i}")).SavedAsync();
-        var page = await administrator.GetAsync("/elsa/api/workflow-definitions?versionOptions=Latest&Page=1&PageSize=2&SearchTerm=ra%20THU").JsonAsync();
+        for (var i = 1; i <= 3; i++)
+            await administrator.SaveAsync(Editing.SmallDrawing($"paged-{i}", $"Rà thử lần {i}")).SavedAsync();
+        var page = await administrator
+            .GetAsync("/elsa/api/workflow-definitions?versionOptions=Latest&Page=1&PageSize=2&SearchTerm=ra%20THU")
+            .JsonAsync();
         page.GetProperty("totalCount").GetInt32().ShouldBe(3);
         page.Items().Single().Text("name").ShouldBe("Rà thử lần 3");
         page.Items("links").ShouldContain(link => link.Text("rel") == "bulk-publish");
-        (await administrator.GetAsync("/elsa/api/workflow-definitions?versionOptions=Published&SearchTerm=ra%20thu").JsonAsync()).Items().ShouldBeEmpty();
-        (await administrator.GetAsync($"/elsa/api/workflow-definitions?versionOptions=&Ids={Shipped.Id("admission")}&Ids={Shipped.Id("recognition")}").JsonAsync()).Items().Length.ShouldBe(2);
-        (await administrator.GetAsync($"/elsa/api/workflow-definitions/many-by-id?ids={Shipped.Id("admission")}&ids={Shipped.Id("recognition")}").JsonAsync()).Items().Length.ShouldBe(2);
+        (
+            await administrator
+                .GetAsync("/elsa/api/workflow-definitions?versionOptions=Published&SearchTerm=ra%20thu")
+                .JsonAsync()
+        )
+            .Items()
+            .ShouldBeEmpty();
+        (
+            await administrator
+                .GetAsync(
+                    $"/elsa/api/workflow-definitions?versionOptions=&Ids={Shipped.Id("admission")}&Ids={Shipped.Id("recognition")}"
+                )
+                .JsonAsync()
+        )
+            .Items()
+            .Length.ShouldBe(2);
+        (
+            await administrator
+                .GetAsync(
+                    $"/elsa/api/workflow-definitions/many-by-id?ids={Shipped.Id("admission")}&ids={Shipped.Id("recognition")}"
+                )
+                .JsonAsync()
+        )
+            .Items()
+            .Length.ShouldBe(2);
     }
 
     [Fact]
     public async Task A_name_is_free_or_somebody_s()
     {
         var administrator = await host.AdministratorAsync();
-        async Task<bool> IsFreeAsync(string query) => (await administrator.GetAsync("/elsa/api/workflow-definitions/validation/is-name-unique?" + query).JsonAsync()).GetProperty("isUnique").GetBoolean();
+        async Task<bool> IsFreeAsync(string query) =>
+            (
+                await administrator
+                    .GetAsync("/elsa/api/workflow-definitions/validation/is-name-unique?" + query)
+                    .JsonAsync()
+            )
+                .GetProperty("isUnique")
+                .GetBoolean();
         (await IsFreeAsync("name=Ket%20nap%20dang%20vien")).ShouldBeFalse();
         (await IsFreeAsync("name=Ket%20nap%20dang%20vien&definitionId=admission")).ShouldBeTrue();
         (await IsFreeAsync("name=Chưa%20có")).ShouldBeTrue();
@@ -42,18 +74,36 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
         var first = await administrator.SaveAsync(draft, publish: true).SavedAsync();
         first["description"] = "Bản hai";
         await administrator.SaveAsync(first, publish: true).SavedAsync();
-        var versions = (await administrator.GetAsync("/elsa/api/workflow-definitions?versionOptions=AllVersions&Page=0&PageSize=10&DefinitionIds=in-force&OrderBy=Version&OrderDirection=Descending").JsonAsync()).Items();
+        var versions = (
+            await administrator
+                .GetAsync(
+                    "/elsa/api/workflow-definitions?versionOptions=AllVersions&Page=0&PageSize=10&DefinitionIds=in-force&OrderBy=Version&OrderDirection=Descending"
+                )
+                .JsonAsync()
+        ).Items();
         versions.Select(version => version.GetProperty("version").GetInt32()).ShouldBe([2, 1]);
         versions.Select(version => version.GetProperty("isPublished").GetBoolean()).ShouldBe([true, false]);
-        (await administrator.GetAsync("/api/procedures/in-force").JsonAsync()).GetProperty("version").GetInt32().ShouldBe(2);
+        (await administrator.GetAsync("/api/procedures/in-force").JsonAsync())
+            .GetProperty("version")
+            .GetInt32()
+            .ShouldBe(2);
 
         await administrator.PostAsJsonAsync("/elsa/api/workflow-definitions/in-force/retract", new { }).JsonAsync();
         await administrator.PostAsJsonAsync("/elsa/api/workflow-definitions/in-force/retract", new { }).JsonAsync();
         await administrator.GetAsync("/api/procedures/in-force").ProblemAsync(404, "not-found");
-        var told = (await administrator.GetAsync("/api/users/protocol").JsonAsync()).Items().Where(entry => entry.Text("sentence").Contains((string)first["name"]!, StringComparison.Ordinal));
-        told.Select(entry => (entry.Text("sentence"), entry.Text("reason"))).ShouldBe([($"Thôi dùng quy trình {first["name"]}.", "Thôi dùng từ Elsa Studio")], "Studio asks for no reason, and the second time nothing was to do");
+        var told = (await administrator.GetAsync("/api/users/protocol").JsonAsync())
+            .Items()
+            .Where(entry => entry.Text("sentence").Contains((string)first["name"]!, StringComparison.Ordinal));
+        told.Select(entry => (entry.Text("sentence"), entry.Text("reason")))
+            .ShouldBe(
+                [($"Thôi dùng quy trình {first["name"]}.", "Thôi dùng từ Elsa Studio")],
+                "Studio asks for no reason, and the second time nothing was to do"
+            );
 
-        (await administrator.PostAsJsonAsync("/elsa/api/workflow-definitions/in-force/revert/1", new { }).JsonAsync()).GetProperty("version").GetInt32().ShouldBe(3);
+        (await administrator.PostAsJsonAsync("/elsa/api/workflow-definitions/in-force/revert/1", new { }).JsonAsync())
+            .GetProperty("version")
+            .GetInt32()
+            .ShouldBe(3);
         ((string?)(await administrator.DrawingAsync("in-force"))["description"]).ShouldBeNull();
     }
 
@@ -61,16 +111,24 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
     public async Task What_was_exported_is_imported_again()
     {
         var administrator = await host.AdministratorAsync();
-        var exported = await administrator.GetAsync("/elsa/api/workflow-definitions/admission/export?versionOptions=Latest");
-        exported.Content.Headers.ContentDisposition!.FileName.ShouldBe($"admission-v{Shipped.Version("admission")}.json");
+        var exported = await administrator.GetAsync(
+            "/elsa/api/workflow-definitions/admission/export?versionOptions=Latest"
+        );
+        exported.Content.Headers.ContentDisposition!.FileName.ShouldBe(
+            $"admission-v{Shipped.Version("admission")}.json"
+        );
         var file = JsonNode.Parse(await exported.Content.ReadAsStringAsync())!.AsObject();
         ((string)file["$schema"]!).ShouldContain("/v3.0.0/");
         file["definitionId"] = "admission-copy";
         file["name"] = "Kết nạp (bản sao)";
-        var imported = await administrator.PostAsync("/elsa/api/workflow-definitions/import", Body(file.ToJsonString())).JsonAsync();
+        var imported = await administrator
+            .PostAsync("/elsa/api/workflow-definitions/import", Body(file.ToJsonString()))
+            .JsonAsync();
         imported.Text("definitionId").ShouldBe("admission-copy");
         imported.GetProperty("root").Items("activities").Length.ShouldBe(file["root"]!["activities"]!.AsArray().Count);
-        await administrator.PostAsJsonAsync("/elsa/api/workflow-definitions/admission-copy/publish", new { }).JsonAsync();
+        await administrator
+            .PostAsJsonAsync("/elsa/api/workflow-definitions/admission-copy/publish", new { })
+            .JsonAsync();
     }
 
     [Fact]
@@ -80,9 +138,22 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
         await administrator.SaveAsync(Editing.SmallDrawing("imported-over")).SavedAsync();
         var file = Editing.SmallDrawing("imported-over");
         file["description"] = "Từ tệp";
-        (await administrator.PostAsync("/elsa/api/workflow-definitions/import", Body(file.ToJsonString())).RefusedAsync("already-exists")).ShouldContain("ghi đè");
-        (await administrator.PostAsync("/elsa/api/workflow-definitions/import?overwrite=true", Body(file.ToJsonString())).JsonAsync()).Text("description").ShouldBe("Từ tệp");
-        (await administrator.PostAsync("/elsa/api/workflow-definitions/import", Body(file.ToJsonString())).JsonAsync()).GetProperty("revision").GetInt32().ShouldBe(2);
+        (
+            await administrator
+                .PostAsync("/elsa/api/workflow-definitions/import", Body(file.ToJsonString()))
+                .RefusedAsync("already-exists")
+        ).ShouldContain("ghi đè");
+        (
+            await administrator
+                .PostAsync("/elsa/api/workflow-definitions/import?overwrite=true", Body(file.ToJsonString()))
+                .JsonAsync()
+        )
+            .Text("description")
+            .ShouldBe("Từ tệp");
+        (await administrator.PostAsync("/elsa/api/workflow-definitions/import", Body(file.ToJsonString())).JsonAsync())
+            .GetProperty("revision")
+            .GetInt32()
+            .ShouldBe(2);
     }
 
     [Fact]
@@ -90,11 +161,24 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
     {
         var administrator = await host.AdministratorAsync();
         var file = Editing.SmallDrawing("with-end");
-        file["root"]!["activities"]!.AsArray().Add(JsonNode.Parse("""{ "id": "stop", "type": "Elsa.End", "metadata": { "displayText": "Dừng" } }"""));
-        file["root"]!["activities"]!.AsArray().Add(JsonNode.Parse("""{ "id": "join", "type": "Elsa.FlowJoin", "metadata": { "displayText": "Gộp" } }"""));
-        var imported = await administrator.PostAsync("/elsa/api/workflow-definitions/import", Body(file.ToJsonString())).JsonAsync();
+        file["root"]!["activities"]!
+            .AsArray()
+            .Add(JsonNode.Parse("""{ "id": "stop", "type": "Elsa.End", "metadata": { "displayText": "Dừng" } }"""));
+        file["root"]!["activities"]!
+            .AsArray()
+            .Add(JsonNode.Parse("""{ "id": "join", "type": "Elsa.FlowJoin", "metadata": { "displayText": "Gộp" } }"""));
+        var imported = await administrator
+            .PostAsync("/elsa/api/workflow-definitions/import", Body(file.ToJsonString()))
+            .JsonAsync();
         imported.Items("importNotes").Select(note => note.Text("node")).ShouldBe(["stop", "join"]);
-        imported.GetProperty("root").Items("activities").First(step => step.Text("id") == "join").GetProperty("mode").GetProperty("expression").Text("value").ShouldBe("WaitAllActive");
+        imported
+            .GetProperty("root")
+            .Items("activities")
+            .First(step => step.Text("id") == "join")
+            .GetProperty("mode")
+            .GetProperty("expression")
+            .Text("value")
+            .ShouldBe("WaitAllActive");
     }
 
     [Theory]
@@ -105,8 +189,13 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
     {
         var administrator = await host.AdministratorAsync();
         var letters = Encoding.GetEncoding(encoding);
-        using var file = new ByteArrayContent([.. letters.GetPreamble(), .. letters.GetBytes(Editing.SmallDrawing("marked-" + encoding.ToLowerInvariant()).ToJsonString())]);
-        (await administrator.PostAsync("/elsa/api/workflow-definitions/import", file).JsonAsync()).Text("name").ShouldBe("Xét đơn nghỉ");
+        using var file = new ByteArrayContent([
+            .. letters.GetPreamble(),
+            .. letters.GetBytes(Editing.SmallDrawing("marked-" + encoding.ToLowerInvariant()).ToJsonString()),
+        ]);
+        (await administrator.PostAsync("/elsa/api/workflow-definitions/import", file).JsonAsync())
+            .Text("name")
+            .ShouldBe("Xét đơn nghỉ");
     }
 
     [Fact]
@@ -114,12 +203,21 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
     {
         const string Foreign = "Ab3-xYzQ9kLmN0pRsTuVwA";
         var administrator = await host.AdministratorAsync();
-        JsonObject File(string description) => JsonNode.Parse($$"""
-            { "definitionId": "{{Foreign}}", "name": "Đơn từ Elsa", "description": "{{description}}", "root": { "id": "r", "type": "Elsa.Flowchart",
-              "activities": [ { "id": "Start1", "type": "Elsa.Start", "name": "Start1" }, { "id": "Zx_9", "type": "Elsa.Finish", "metadata": { "displayText": "Xong việc" } } ],
-              "connections": [ { "source": { "activity": "Start1", "port": "Done" }, "target": { "activity": "Zx_9", "port": "In" } } ] } }
-            """)!.AsObject();
-        Task<HttpResponseMessage> ImportAsync(string description) => administrator.PostAsync("/elsa/api/workflow-definitions/import?overwrite=true", Body(File(description).ToJsonString()));
+        JsonObject File(string description) =>
+            JsonNode
+                .Parse(
+                    $$"""
+                    { "definitionId": "{{Foreign}}", "name": "Đơn từ Elsa", "description": "{{description}}", "root": { "id": "r", "type": "Elsa.Flowchart",
+                      "activities": [ { "id": "Start1", "type": "Elsa.Start", "name": "Start1" }, { "id": "Zx_9", "type": "Elsa.Finish", "metadata": { "displayText": "Xong việc" } } ],
+                      "connections": [ { "source": { "activity": "Start1", "port": "Done" }, "target": { "activity": "Zx_9", "port": "In" } } ] } }
+                    """
+                )!
+                .AsObject();
+        Task<HttpResponseMessage> ImportAsync(string description) =>
+            administrator.PostAsync(
+                "/elsa/api/workflow-definitions/import?overwrite=true",
+                Body(File(description).ToJsonString())
+            );
 
         var imported = await ImportAsync("một").JsonAsync();
         imported.Text("definitionId").ShouldBe("don-tu-elsa");
@@ -136,11 +234,14 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
     public async Task Files_that_are_no_procedure_are_refused_with_a_sentence()
     {
         var administrator = await host.AdministratorAsync();
-        Task<HttpResponseMessage> ImportAsync(string content) => administrator.PostAsync("/elsa/api/workflow-definitions/import", Body(content));
+        Task<HttpResponseMessage> ImportAsync(string content) =>
+            administrator.PostAsync("/elsa/api/workflow-definitions/import", Body(content));
         await ImportAsync("không phải JSON").RefusedAsync("not-json");
         (await ImportAsync("{\n \"name\": \"a\",\n}").RefusedAsync("not-json")).ShouldContain("dòng 3");
         using var codePage = new ByteArrayContent([.. "{ \"name\": \""u8, 0xE1, .. "\" }"u8]);
-        (await administrator.PostAsync("/elsa/api/workflow-definitions/import", codePage).RefusedAsync("not-json")).ShouldContain("UTF-8");
+        (
+            await administrator.PostAsync("/elsa/api/workflow-definitions/import", codePage).RefusedAsync("not-json")
+        ).ShouldContain("UTF-8");
         await ImportAsync("{ \"name\": \"a\", \"name\": \"b\" }").RefusedAsync("not-json");
         await ImportAsync(new string('[', 5000)).RefusedAsync("not-json");
 
@@ -149,7 +250,10 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
         (await ImportAsync(large.ToJsonString()).RefusedAsync("too-large")).ShouldContain("20 MB");
 
         var long5000 = Editing.SmallDrawing("long");
-        for (var i = 0; i < 5000; i++) long5000["root"]!["activities"]!.AsArray().Add(new JsonObject { ["id"] = $"s{i}", ["type"] = "Procedures.Task" });
+        for (var i = 0; i < 5000; i++)
+            long5000["root"]!["activities"]!
+                .AsArray()
+                .Add(new JsonObject { ["id"] = $"s{i}", ["type"] = "Procedures.Task" });
         (await ImportAsync(long5000.ToJsonString()).RefusedAsync("too-many-steps")).ShouldContain("5005");
 
         var old = Editing.SmallDrawing("old");
@@ -157,23 +261,45 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
         await ImportAsync(old.ToJsonString()).RefusedAsync("unknown-format");
 
         var script = Editing.SmallDrawing("script");
-        script.Step("decide")["instructions"] = JsonNode.Parse("""{ "expression": { "type": "JavaScript", "value": "getVariable('x')" } }""");
+        script.Step("decide")["instructions"] = JsonNode.Parse(
+            """{ "expression": { "type": "JavaScript", "value": "getVariable('x')" } }"""
+        );
         (await ImportAsync(script.ToJsonString()).RefusedAsync("script-expressions")).ShouldContain("JavaScript");
-        (await administrator.GetAsync("/elsa/api/workflow-definitions?SearchTerm=script").JsonAsync()).Items().ShouldBeEmpty();
+        (await administrator.GetAsync("/elsa/api/workflow-definitions?SearchTerm=script").JsonAsync())
+            .Items()
+            .ShouldBeEmpty();
     }
 
     [Fact]
     public async Task Several_files_are_taken_in_together_or_not_at_all()
     {
         var administrator = await host.AdministratorAsync();
-        using var good = new MultipartFormDataContent { { Body(Editing.SmallDrawing("file-one").ToJsonString()), "files", "mot.json" }, { Body("{"), "files", "hai.json" } };
+        using var good = new MultipartFormDataContent
+        {
+            { Body(Editing.SmallDrawing("file-one").ToJsonString()), "files", "mot.json" },
+            { Body("{"), "files", "hai.json" },
+        };
         await administrator.PostAsync("/elsa/api/workflow-definitions/import-files", good).RefusedAsync("not-json");
-        await administrator.GetAsync("/elsa/api/workflow-definitions/by-definition-id/file-one").ProblemAsync(404, "not-found");
-        using var both = new MultipartFormDataContent { { Body(Editing.SmallDrawing("file-one").ToJsonString()), "files", "mot.json" }, { Body(Editing.SmallDrawing("file-two").ToJsonString()), "files", "hai.json" } };
-        (await administrator.PostAsync("/elsa/api/workflow-definitions/import-files", both).JsonAsync()).GetProperty("count").GetInt32().ShouldBe(2);
-        var zip = await administrator.PostAsJsonAsync("/elsa/api/bulk-actions/export/workflow-definitions", new { definitionIds = new[] { "file-one", "file-two" } });
+        await administrator
+            .GetAsync("/elsa/api/workflow-definitions/by-definition-id/file-one")
+            .ProblemAsync(404, "not-found");
+        using var both = new MultipartFormDataContent
+        {
+            { Body(Editing.SmallDrawing("file-one").ToJsonString()), "files", "mot.json" },
+            { Body(Editing.SmallDrawing("file-two").ToJsonString()), "files", "hai.json" },
+        };
+        (await administrator.PostAsync("/elsa/api/workflow-definitions/import-files", both).JsonAsync())
+            .GetProperty("count")
+            .GetInt32()
+            .ShouldBe(2);
+        var zip = await administrator.PostAsJsonAsync(
+            "/elsa/api/bulk-actions/export/workflow-definitions",
+            new { definitionIds = new[] { "file-one", "file-two" } }
+        );
         using var archive = new ZipArchive(await zip.Content.ReadAsStreamAsync());
-        archive.Entries.Select(entry => entry.Name).ShouldBe(["file-one-v1.json", "file-two-v1.json"], ignoreOrder: true);
+        archive
+            .Entries.Select(entry => entry.Name)
+            .ShouldBe(["file-one-v1.json", "file-two-v1.json"], ignoreOrder: true);
     }
 
     [Fact]
@@ -181,9 +307,18 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
     {
         var administrator = await host.AdministratorAsync();
         await host.OpenAdmissionAsync();
-        (await administrator.DeleteAsync($"/elsa/api/workflow-definition-versions/{Shipped.Id("admission")}").RefusedAsync("in-use")).ShouldContain("có hồ sơ đang dùng");
+        (
+            await administrator
+                .DeleteAsync($"/elsa/api/workflow-definition-versions/{Shipped.Id("admission")}")
+                .RefusedAsync("in-use")
+        ).ShouldContain("có hồ sơ đang dùng");
         await administrator.DeleteAsync("/elsa/api/workflow-definitions/admission").RefusedAsync("in-use");
-        await administrator.PostAsJsonAsync("/elsa/api/bulk-actions/delete/workflow-definitions/by-definition-id", new { definitionIds = new[] { "admission" } }).RefusedAsync("in-use");
+        await administrator
+            .PostAsJsonAsync(
+                "/elsa/api/bulk-actions/delete/workflow-definitions/by-definition-id",
+                new { definitionIds = new[] { "admission" } }
+            )
+            .RefusedAsync("in-use");
         (await administrator.GetAsync("/api/procedures/admission").JsonAsync()).Text("id").ShouldBe("admission");
     }
 
@@ -191,10 +326,14 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
     public async Task A_procedure_without_cases_is_deleted_and_deleting_it_again_is_nothing()
     {
         var administrator = await host.AdministratorAsync();
-        await administrator.SaveAsync(await administrator.SaveAsync(Editing.SmallDrawing("deleted")).SavedAsync(), publish: true).SavedAsync();
+        await administrator
+            .SaveAsync(await administrator.SaveAsync(Editing.SmallDrawing("deleted")).SavedAsync(), publish: true)
+            .SavedAsync();
         (await administrator.DeleteAsync("/elsa/api/workflow-definitions/deleted")).IsSuccessStatusCode.ShouldBeTrue();
         (await administrator.DeleteAsync("/elsa/api/workflow-definitions/deleted")).IsSuccessStatusCode.ShouldBeTrue();
-        await administrator.GetAsync("/elsa/api/workflow-definitions/by-definition-id/deleted").ProblemAsync(404, "not-found");
+        await administrator
+            .GetAsync("/elsa/api/workflow-definitions/by-definition-id/deleted")
+            .ProblemAsync(404, "not-found");
     }
 
     [Fact]
@@ -202,12 +341,27 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
     {
         var administrator = await host.AdministratorAsync();
         await administrator.SaveAsync(Editing.SmallDrawing("bulk")).SavedAsync();
-        async Task<JsonElement> PublishAsync() => await administrator.PostAsJsonAsync("/elsa/api/bulk-actions/publish/workflow-definitions/by-definition-ids", new { definitionIds = new[] { "bulk", "nowhere" } }).JsonAsync();
+        async Task<JsonElement> PublishAsync() =>
+            await administrator
+                .PostAsJsonAsync(
+                    "/elsa/api/bulk-actions/publish/workflow-definitions/by-definition-ids",
+                    new { definitionIds = new[] { "bulk", "nowhere" } }
+                )
+                .JsonAsync();
         var first = await PublishAsync();
         first.Items("published").Single().GetString().ShouldBe("bulk");
         first.Items("notFound").Single().GetString().ShouldBe("nowhere");
         (await PublishAsync()).Items("alreadyPublished").Single().GetString().ShouldBe("bulk");
-        (await administrator.PostAsJsonAsync("/elsa/api/bulk-actions/retract/workflow-definitions/by-definition-ids", new { definitionIds = new[] { "bulk" } }).JsonAsync()).Items("retracted").Length.ShouldBe(1);
+        (
+            await administrator
+                .PostAsJsonAsync(
+                    "/elsa/api/bulk-actions/retract/workflow-definitions/by-definition-ids",
+                    new { definitionIds = new[] { "bulk" } }
+                )
+                .JsonAsync()
+        )
+            .Items("retracted")
+            .Length.ShouldBe(1);
     }
 
     [Theory]
@@ -219,12 +373,17 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
     [InlineData("descriptors/variables")]
     [InlineData("descriptors/storage-drivers")]
     [InlineData("features/installed")]
-    public async Task The_lists_of_studio_s_editors_are_there(string list) => (await (await host.AdministratorAsync()).GetAsync("/elsa/api/" + list).JsonAsync()).Items().ShouldNotBeNull();
+    public async Task The_lists_of_studio_s_editors_are_there(string list) =>
+        (await (await host.AdministratorAsync()).GetAsync("/elsa/api/" + list).JsonAsync()).Items().ShouldNotBeNull();
 
     [Fact]
     public async Task No_language_of_programs_is_offered()
     {
-        var types = (await (await host.AdministratorAsync()).GetAsync("/elsa/api/descriptors/expression-descriptors").JsonAsync()).Items().Select(each => each.Text("type"));
+        var types = (
+            await (await host.AdministratorAsync()).GetAsync("/elsa/api/descriptors/expression-descriptors").JsonAsync()
+        )
+            .Items()
+            .Select(each => each.Text("type"));
         types.ShouldBe(["Literal", "Object", "Condition"]);
     }
 }

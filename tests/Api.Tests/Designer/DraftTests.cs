@@ -21,7 +21,9 @@ public sealed class DraftTests(AHost host) : IClassFixture<AHost>
         var second = await administrator.SaveAsync(saved.DeepClone(), ifMatch: "\"1\"");
         second.Headers.ETag!.Tag.ShouldBe("\"2\"");
         ((string?)(await administrator.DrawingAsync("saved-draft"))["description"]).ShouldBe("Lần hai");
-        (await administrator.GetAsync("/api/procedures").JsonAsync()).Items().ShouldNotContain(row => row.Text("id") == "saved-draft");
+        (await administrator.GetAsync("/api/procedures").JsonAsync())
+            .Items()
+            .ShouldNotContain(row => row.Text("id") == "saved-draft");
     }
 
     [Fact]
@@ -33,7 +35,9 @@ public sealed class DraftTests(AHost host) : IClassFixture<AHost>
         mine["description"] = "Của tôi";
         theirs["description"] = "Của người khác";
         await administrator.SaveAsync(theirs, ifMatch: "\"1\"").SavedAsync();
-        (await administrator.SaveAsync(mine, ifMatch: "\"1\"").RefusedAsync("stale-draft")).ShouldContain("Người khác vừa lưu");
+        (await administrator.SaveAsync(mine, ifMatch: "\"1\"").RefusedAsync("stale-draft")).ShouldContain(
+            "Người khác vừa lưu"
+        );
         ((string?)(await administrator.DrawingAsync("two-browsers"))["description"]).ShouldBe("Của người khác");
     }
 
@@ -62,7 +66,9 @@ public sealed class DraftTests(AHost host) : IClassFixture<AHost>
         again.StatusCode.ShouldBe(HttpStatusCode.OK);
         again.Headers.ETag.ShouldBe(once.Headers.ETag);
 
-        var published = await administrator.SaveAsync(created.DeepClone(), publish: true, ifMatch: "\"2\"").SavedAsync();
+        var published = await administrator
+            .SaveAsync(created.DeepClone(), publish: true, ifMatch: "\"2\"")
+            .SavedAsync();
         var repeated = await administrator.SaveAsync(created.DeepClone(), publish: true, ifMatch: "\"2\"").JsonAsync();
         repeated.GetProperty("alreadyPublished").GetBoolean().ShouldBeTrue();
         repeated.GetProperty("workflowDefinition").Text("id").ShouldBe((string?)published["id"]);
@@ -86,7 +92,13 @@ public sealed class DraftTests(AHost host) : IClassFixture<AHost>
     {
         var administrator = await host.AdministratorAsync();
         var drawing = Editing.SmallDrawing("placeholder");
-        drawing["root"]!["activities"]!.AsArray().Add(JsonNode.Parse("""{ "id": "sms", "type": "Acme.SendSms", "version": 2, "text": { "expression": { "type": "Literal", "value": "chào" } }, "metadata": {} }"""));
+        drawing["root"]!["activities"]!
+            .AsArray()
+            .Add(
+                JsonNode.Parse(
+                    """{ "id": "sms", "type": "Acme.SendSms", "version": 2, "text": { "expression": { "type": "Literal", "value": "chào" } }, "metadata": {} }"""
+                )
+            );
         var shown = (await administrator.SaveAsync(drawing).SavedAsync()).Step("sms");
         ((string?)shown["type"]).ShouldBe("Elsa.NotFoundActivity");
         ((string?)shown["missingTypeName"]).ShouldBe("Acme.SendSms");
@@ -105,12 +117,19 @@ public sealed class DraftTests(AHost host) : IClassFixture<AHost>
     public async Task What_is_no_drawing_is_refused_with_a_sentence()
     {
         var administrator = await host.AdministratorAsync();
-        await administrator.PostAsync("/elsa/api/workflow-definitions", new StringContent("{ \"model\": [1, 2", System.Text.Encoding.UTF8, "application/json")).RefusedAsync("not-json");
+        await administrator
+            .PostAsync(
+                "/elsa/api/workflow-definitions",
+                new StringContent("{ \"model\": [1, 2", System.Text.Encoding.UTF8, "application/json")
+            )
+            .RefusedAsync("not-json");
         var sequence = Editing.SmallDrawing("sequence");
         sequence["root"]!["type"] = "Elsa.Sequence";
         (await administrator.SaveAsync(sequence).RefusedAsync("not-a-flowchart")).ShouldContain("Flowchart");
         await administrator.SaveAsync(Editing.SmallDrawing("Không Phải Mã")).RefusedAsync("bad-id");
-        await administrator.SaveAsync(Editing.SmallDrawing("long-name", new string('x', 201))).RefusedAsync("name-missing");
+        await administrator
+            .SaveAsync(Editing.SmallDrawing("long-name", new string('x', 201)))
+            .RefusedAsync("name-missing");
     }
 
     [Fact]
@@ -131,9 +150,13 @@ public sealed class DraftTests(AHost host) : IClassFixture<AHost>
         drawing["definitionId"] = null;
         var created = await administrator.SaveAsync(drawing.DeepClone()).SavedAsync();
         ((string?)created["definitionId"]).ShouldBe("chuyen-sinh-hoat-dang");
-        ((string?)(await administrator.SaveAsync(drawing.DeepClone()).SavedAsync())["id"]).ShouldBe((string?)created["id"]);
+        ((string?)(await administrator.SaveAsync(drawing.DeepClone()).SavedAsync())["id"]).ShouldBe(
+            (string?)created["id"]
+        );
         drawing["description"] = "Một quy trình khác cùng tên";
-        ((string?)(await administrator.SaveAsync(drawing).SavedAsync())["definitionId"]).ShouldBe("chuyen-sinh-hoat-dang-2");
+        ((string?)(await administrator.SaveAsync(drawing).SavedAsync())["definitionId"]).ShouldBe(
+            "chuyen-sinh-hoat-dang-2"
+        );
     }
 
     [Fact]
@@ -142,7 +165,9 @@ public sealed class DraftTests(AHost host) : IClassFixture<AHost>
         var administrator = await host.AdministratorAsync();
         var drawing = Editing.SmallDrawing("with-an-error");
         drawing["root"]!["connections"]!.AsArray().RemoveAt(3);
-        (await administrator.SaveAsync(drawing, publish: true).RefusedAsync("definition-has-errors")).ShouldContain("Không đồng ý");
+        (await administrator.SaveAsync(drawing, publish: true).RefusedAsync("definition-has-errors")).ShouldContain(
+            "Không đồng ý"
+        );
         ((string?)(await administrator.DrawingAsync("with-an-error"))["state"]).ShouldBe("draft");
     }
 
@@ -153,6 +178,8 @@ public sealed class DraftTests(AHost host) : IClassFixture<AHost>
         await secretary.GetAsync("/elsa/api/descriptors/activities").ProblemAsync(403, "not-allowed");
         await secretary.GetAsync("/api/designer/vocabulary").ProblemAsync(403, "not-allowed");
         await host.Anonymous.GetAsync("/elsa/api/descriptors/activities").ProblemAsync(401, "signed-out");
-        (await host.Anonymous.GetAsync("/designer")).Headers.Location!.ToString().ShouldContain("/sign-in?to=%2Fdesigner");
+        (await host.Anonymous.GetAsync("/designer"))
+            .Headers.Location!.ToString()
+            .ShouldContain("/sign-in?to=%2Fdesigner");
     }
 }

@@ -11,8 +11,17 @@ public sealed class OwnProcedureTests(AHost host) : IClassFixture<AHost>
     private async Task PublishAsync(string id, Action<JsonObject>? edit = null, string? pattern = null)
     {
         var administrator = await host.AdministratorAsync();
-        var drawing = pattern is null ? Editing.SmallDrawing(id)
-            : JsonNode.Parse((await administrator.GetAsync("/api/designer/patterns").JsonAsync()).Items().Single(one => one.Text("id") == pattern).GetProperty("definition").GetRawText())!.AsObject();
+        var drawing = pattern is null
+            ? Editing.SmallDrawing(id)
+            : JsonNode
+                .Parse(
+                    (await administrator.GetAsync("/api/designer/patterns").JsonAsync())
+                        .Items()
+                        .Single(one => one.Text("id") == pattern)
+                        .GetProperty("definition")
+                        .GetRawText()
+                )!
+                .AsObject();
         drawing.Remove("id");
         drawing["definitionId"] = id;
         edit?.Invoke(drawing);
@@ -23,8 +32,30 @@ public sealed class OwnProcedureTests(AHost host) : IClassFixture<AHost>
     private async Task<JsonElement> AskedAsync(string procedure, string reason)
     {
         var secretary = await host.AsAsync(host.Secretary);
-        var opened = await secretary.PostAsJsonAsync("/api/cases", new { procedure, organisation = host.Cell, subject = new { kind = "applicant", name = $"Người xin nghỉ {procedure}", birthDate = "1990-01-01" }, data = new { } }).JsonAsync();
-        await secretary.CompleteAsync(await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync(), new JsonObject { ["reason"] = reason }, "done").JsonAsync();
+        var opened = await secretary
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure,
+                    organisation = host.Cell,
+                    subject = new
+                    {
+                        kind = "applicant",
+                        name = $"Người xin nghỉ {procedure}",
+                        birthDate = "1990-01-01",
+                    },
+                    data = new { },
+                }
+            )
+            .JsonAsync();
+        await secretary
+            .CompleteAsync(
+                await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync(),
+                new JsonObject { ["reason"] = reason },
+                "done"
+            )
+            .JsonAsync();
         return (await secretary.GetAsync($"/api/cases/{opened.Text("id")}").JsonAsync()).Items("openWorkItems")[0];
     }
 
@@ -37,7 +68,9 @@ public sealed class OwnProcedureTests(AHost host) : IClassFixture<AHost>
         await PublishAsync(procedure, drawing => drawing.Step("decide")["type"] = kind);
         var next = await AskedAsync(procedure, "Chăm mẹ ốm ở quê");
         var browser = await PortalSession.SignInAsync(host, next.Items("assignees")[0].Text("userName"));
-        WebUtility.HtmlDecode(await browser.GetAsync($"/work-items/{next.Text("id")}")).ShouldContain("Chăm mẹ ốm ở quê");
+        WebUtility
+            .HtmlDecode(await browser.GetAsync($"/work-items/{next.Text("id")}"))
+            .ShouldContain("Chăm mẹ ốm ở quê");
     }
 
     [Fact]
@@ -48,10 +81,30 @@ public sealed class OwnProcedureTests(AHost host) : IClassFixture<AHost>
         string[] topics = ["Sửa nhà văn hóa", "Thêm báo Nhân Dân"];
         foreach (var topic in topics)
         {
-            var opened = await secretary.PostAsJsonAsync("/api/cases", new { procedure = "from-pattern", organisation = host.Cell, subject = new { kind = "organisation" }, data = new { } }).JsonAsync();
-            await secretary.CompleteAsync(await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync(), new JsonObject { ["topic"] = topic, ["detail"] = "Đã xuống cấp" }, "send").JsonAsync();
+            var opened = await secretary
+                .PostAsJsonAsync(
+                    "/api/cases",
+                    new
+                    {
+                        procedure = "from-pattern",
+                        organisation = host.Cell,
+                        subject = new { kind = "organisation" },
+                        data = new { },
+                    }
+                )
+                .JsonAsync();
+            await secretary
+                .CompleteAsync(
+                    await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync(),
+                    new JsonObject { ["topic"] = topic, ["detail"] = "Đã xuống cấp" },
+                    "send"
+                )
+                .JsonAsync();
         }
-        (await secretary.GetAsync("/api/cases?procedure=from-pattern").JsonAsync()).Items().Select(row => row.GetProperty("subject").Text("name")).ShouldBe(topics, ignoreOrder: true);
+        (await secretary.GetAsync("/api/cases?procedure=from-pattern").JsonAsync())
+            .Items()
+            .Select(row => row.GetProperty("subject").Text("name"))
+            .ShouldBe(topics, ignoreOrder: true);
     }
 
     [Fact]
@@ -63,19 +116,29 @@ public sealed class OwnProcedureTests(AHost host) : IClassFixture<AHost>
 
         const string Stop = "/api/designer/procedures/short-lived/stop";
         await administrator.PostAsJsonAsync(Stop, new { reason = " " }).ProblemAsync(422, "reason-missing");
-        (await administrator.PostAsJsonAsync(Stop, new { reason = "Đã có mẫu của tỉnh" })).StatusCode.ShouldBe(HttpStatusCode.NoContent);
+        (await administrator.PostAsJsonAsync(Stop, new { reason = "Đã có mẫu của tỉnh" })).StatusCode.ShouldBe(
+            HttpStatusCode.NoContent
+        );
         (await OfferedAsync()).ShouldNotContain("short-lived");
         await administrator.PostAsJsonAsync(Stop, new { reason = "Lần nữa" }).ProblemAsync(409, "not-in-use");
         var handler = await host.AsAsync(running.Items("assignees")[0].Text("userName"));
-        await handler.CompleteAsync(await handler.GetAsync($"/api/work-items/{running.Text("id")}").JsonAsync(), [], "agree").JsonAsync();
+        await handler
+            .CompleteAsync(await handler.GetAsync($"/api/work-items/{running.Text("id")}").JsonAsync(), [], "agree")
+            .JsonAsync();
 
-        (await administrator.PostAsync("/api/designer/procedures/short-lived/use-again", null)).StatusCode.ShouldBe(HttpStatusCode.NoContent);
+        (await administrator.PostAsync("/api/designer/procedures/short-lived/use-again", null)).StatusCode.ShouldBe(
+            HttpStatusCode.NoContent
+        );
         (await OfferedAsync()).ShouldContain("short-lived");
 
-        var told = (await administrator.GetAsync("/api/users/protocol").JsonAsync()).Items().Select(entry => entry.Text("sentence")).ToArray();
+        var told = (await administrator.GetAsync("/api/users/protocol").JsonAsync())
+            .Items()
+            .Select(entry => entry.Text("sentence"))
+            .ToArray();
         told.ShouldContain("Thôi dùng quy trình Xét đơn nghỉ.");
         told.ShouldContain("Dùng lại quy trình Xét đơn nghỉ.");
 
-        async Task<IEnumerable<string>> OfferedAsync() => (await secretary.GetAsync("/api/procedures").JsonAsync()).Items().Select(row => row.Text("id"));
+        async Task<IEnumerable<string>> OfferedAsync() =>
+            (await secretary.GetAsync("/api/procedures").JsonAsync()).Items().Select(row => row.Text("id"));
     }
 }

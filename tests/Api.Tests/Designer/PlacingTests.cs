@@ -15,14 +15,26 @@ public sealed class PlacingTests(AHost host) : IClassFixture<AHost>
     [InlineData("recognition")]
     public void No_card_lies_over_another_and_the_first_stands_at_the_origin(string procedure)
     {
-        var definition = WorkflowDocument.Parse(File.ReadAllText(Path.Combine(Repository.Root, "workflows", procedure, "workflow.json"))).ToDefinition();
+        var definition = WorkflowDocument
+            .Parse(File.ReadAllText(Path.Combine(Repository.Root, "workflows", procedure, "workflow.json")))
+            .ToDefinition();
         var spots = Placing.Of(definition);
         spots.Keys.ShouldBe(definition.Nodes.Keys, ignoreOrder: true);
         spots[definition.First].ShouldBe(new Spot(0, 0));
-        var boxes = definition.Nodes.Values.Select(node => (node.Id, Card: Card.Of(node), At: Card.Of(node).At(spots[node.Id]))).ToArray();
+        var boxes = definition
+            .Nodes.Values.Select(node => (node.Id, Card: Card.Of(node), At: Card.Of(node).At(spots[node.Id])))
+            .ToArray();
         foreach (var one in boxes)
-            boxes.Where(other => other.Id != one.Id && one.At.X < other.At.X + other.Card.Width && other.At.X < one.At.X + one.Card.Width && one.At.Y < other.At.Y + other.Card.Height && other.At.Y < one.At.Y + one.Card.Height)
-                .Select(other => other.Id).ShouldBeEmpty(one.Id);
+            boxes
+                .Where(other =>
+                    other.Id != one.Id
+                    && one.At.X < other.At.X + other.Card.Width
+                    && other.At.X < one.At.X + one.Card.Width
+                    && one.At.Y < other.At.Y + other.Card.Height
+                    && other.At.Y < one.At.Y + one.Card.Height
+                )
+                .Select(other => other.Id)
+                .ShouldBeEmpty(one.Id);
     }
 
     [Fact]
@@ -36,8 +48,14 @@ public sealed class PlacingTests(AHost host) : IClassFixture<AHost>
         Y("decide").ShouldBeGreaterThan(Y("request"));
 
         var placed = Editing.SmallDrawing("placed");
-        placed.Step("decide")["metadata"]!["designer"] = new JsonObject { ["position"] = new JsonObject { ["x"] = 40, ["y"] = 900 } };
+        placed.Step("decide")["metadata"]!["designer"] = new JsonObject
+        {
+            ["position"] = new JsonObject { ["x"] = 40, ["y"] = 900 },
+        };
         stored = await administrator.SaveAsync(placed).SavedAsync();
-        ((int)stored.Step("decide")["metadata"]!["designer"]!["position"]!["y"]!, stored.Step("request")["metadata"]!["designer"]).ShouldBe((900, null));
+        (
+            (int)stored.Step("decide")["metadata"]!["designer"]!["position"]!["y"]!,
+            stored.Step("request")["metadata"]!["designer"]
+        ).ShouldBe((900, null));
     }
 }

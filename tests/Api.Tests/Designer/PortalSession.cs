@@ -16,7 +16,11 @@ internal sealed partial class PortalSession(HttpClient client)
     /// <summary>A browser in which nobody has signed in yet.</summary>
     public static async Task<PortalSession> OpenAsync(AHost host, string address)
     {
-        var session = new PortalSession(host.Factory.CreateClient(new WebApplicationFactoryClientOptions { AllowAutoRedirect = false, HandleCookies = true }));
+        var session = new PortalSession(
+            host.Factory.CreateClient(
+                new WebApplicationFactoryClientOptions { AllowAutoRedirect = false, HandleCookies = true }
+            )
+        );
         await session.GetAsync(address);
         return session;
     }
@@ -30,24 +34,54 @@ internal sealed partial class PortalSession(HttpClient client)
 
     /// <summary>Signs in as somebody, whoever was signed in before.</summary>
     public async Task SignInAsync(string userName, string password = "demo") =>
-        (await PostAsync("/sign-in", await GetAsync("/sign-in"), "sign-in", ("userName", userName), ("password", password))).StatusCode.ShouldBe(HttpStatusCode.Found);
+        (
+            await PostAsync(
+                "/sign-in",
+                await GetAsync("/sign-in"),
+                "sign-in",
+                ("userName", userName),
+                ("password", password)
+            )
+        ).StatusCode.ShouldBe(HttpStatusCode.Found);
 
     public async Task<string> GetAsync(string address) => Page = await client.GetStringAsync(address);
 
     /// <summary>Posts a form of a page that was read before, with the token that stood in it.</summary>
-    public Task<HttpResponseMessage> PostAsync(string address, string page, string form, params (string Name, string Value)[] typed) => client.PostAsync(address, new FormUrlEncodedContent(
-        [new("_handler", form), new("__RequestVerificationToken", FormToken().Match(page).Groups[1].Value), .. typed.Select(pair => KeyValuePair.Create(pair.Name, pair.Value))]));
+    public Task<HttpResponseMessage> PostAsync(
+        string address,
+        string page,
+        string form,
+        params (string Name, string Value)[] typed
+    ) =>
+        client.PostAsync(
+            address,
+            new FormUrlEncodedContent([
+                new("_handler", form),
+                new("__RequestVerificationToken", FormToken().Match(page).Groups[1].Value),
+                .. typed.Select(pair => KeyValuePair.Create(pair.Name, pair.Value)),
+            ])
+        );
 
     /// <summary>Posts a form as the script of a page does while somebody types.</summary>
-    public async Task<HttpResponseMessage> TypeAsync(string address, string page, params (string Name, string Value)[] typed)
+    public async Task<HttpResponseMessage> TypeAsync(
+        string address,
+        string page,
+        params (string Name, string Value)[] typed
+    )
     {
-        using var call = new HttpRequestMessage(HttpMethod.Post, address) { Content = new FormUrlEncodedContent(typed.Select(pair => KeyValuePair.Create(pair.Name, pair.Value))) };
+        using var call = new HttpRequestMessage(HttpMethod.Post, address)
+        {
+            Content = new FormUrlEncodedContent(typed.Select(pair => KeyValuePair.Create(pair.Name, pair.Value))),
+        };
         call.Headers.Add("RequestVerificationToken", FormToken().Match(page).Groups[1].Value);
         return await client.SendAsync(call);
     }
 
     /// <summary>The token that the designer's page carries.</summary>
-    public async Task<string> TokenAsync() => WebUtility.HtmlDecode(Csrf().Match(await (await client.GetAsync("/designer")).Content.ReadAsStringAsync()).Groups[1].Value);
+    public async Task<string> TokenAsync() =>
+        WebUtility.HtmlDecode(
+            Csrf().Match(await (await client.GetAsync("/designer")).Content.ReadAsStringAsync()).Groups[1].Value
+        );
 
     [GeneratedRegex("name=\"__RequestVerificationToken\" value=\"([^\"]+)\"")]
     private static partial Regex FormToken();

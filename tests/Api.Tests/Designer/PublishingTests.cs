@@ -29,30 +29,78 @@ public abstract class PublishingTests(AHost host)
         return (int)(await administrator.SaveAsync(next).SavedAsync())["revision"]!;
     }
 
-    private static void Shorter(JsonObject drawing) => drawing.Step("decide")["deadline"]!["rule"] = "sla.admission.cell-comment";
+    private static void Shorter(JsonObject drawing) =>
+        drawing.Step("decide")["deadline"]!["rule"] = "sla.admission.cell-comment";
 
     /// <summary>A case that waits for the decision.</summary>
     private async Task<JsonElement> CaseAsync()
     {
         var secretary = await host.AsAsync(host.Secretary);
-        var opened = await secretary.PostAsJsonAsync("/api/cases", new { procedure = id, organisation = host.Cell, subject = new { kind = "applicant", name = $"Người chuyển bản {Interlocked.Increment(ref people):000}", birthDate = "1990-01-01" }, data = new { } }).JsonAsync();
+        var opened = await secretary
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure = id,
+                    organisation = host.Cell,
+                    subject = new
+                    {
+                        kind = "applicant",
+                        name = $"Người chuyển bản {Interlocked.Increment(ref people):000}",
+                        birthDate = "1990-01-01",
+                    },
+                    data = new { },
+                }
+            )
+            .JsonAsync();
         var item = await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync();
         await secretary.CompleteAsync(item, new JsonObject { ["reason"] = "Việc nhà" }, "done").JsonAsync();
         return await ReadAsync(opened);
     }
 
-    private async Task<JsonElement> ReadAsync(JsonElement @case) => await (await host.AsAsync(host.Secretary)).GetAsync($"/api/cases/{@case.Text("id")}").JsonAsync();
+    private async Task<JsonElement> ReadAsync(JsonElement @case) =>
+        await (await host.AsAsync(host.Secretary)).GetAsync($"/api/cases/{@case.Text("id")}").JsonAsync();
 
-    private async Task<JsonElement> PreviewAsync(object? body = null) => await administrator.PostAsJsonAsync($"/api/designer/procedures/{id}/publication-preview", body ?? new { }).JsonAsync();
+    private async Task<JsonElement> PreviewAsync(object? body = null) =>
+        await administrator
+            .PostAsJsonAsync($"/api/designer/procedures/{id}/publication-preview", body ?? new { })
+            .JsonAsync();
 
-    private Task<HttpResponseMessage> PublishAsync(int revision, object[]? move = null, object? mapping = null, string reason = "Theo quy định mới") =>
-        administrator.PostAsJsonAsync($"/api/designer/procedures/{id}/publications", new { revision, reason, move = move ?? [], mapping = mapping ?? new { } });
+    private Task<HttpResponseMessage> PublishAsync(
+        int revision,
+        object[]? move = null,
+        object? mapping = null,
+        string reason = "Theo quy định mới"
+    ) =>
+        administrator.PostAsJsonAsync(
+            $"/api/designer/procedures/{id}/publications",
+            new
+            {
+                revision,
+                reason,
+                move = move ?? [],
+                mapping = mapping ?? new { },
+            }
+        );
 
-    private static object[] All(JsonElement preview) => [.. preview.Items("cases").Select(group => (object)new { version = group.Text("version"), step = group.GetProperty("step").GetProperty("id").GetString() })];
+    private static object[] All(JsonElement preview) =>
+        [
+            .. preview
+                .Items("cases")
+                .Select(group =>
+                    (object)
+                        new
+                        {
+                            version = group.Text("version"),
+                            step = group.GetProperty("step").GetProperty("id").GetString(),
+                        }
+                ),
+        ];
 
     private static string Due(JsonElement @case) => @case.Items("openWorkItems")[0].GetProperty("deadline").Text("due");
 
-    private async Task<JsonElement> StepOfAsync(JsonElement @case) => await (await host.AsAsync(host.Secretary)).GetAsync($"/api/cases/{@case.Text("id")}/events").JsonAsync();
+    private async Task<JsonElement> StepOfAsync(JsonElement @case) =>
+        await (await host.AsAsync(host.Secretary)).GetAsync($"/api/cases/{@case.Text("id")}/events").JsonAsync();
 
     private async Task WholeAsync()
     {
@@ -69,9 +117,19 @@ public abstract class PublishingTests(AHost host)
         var revision = await DraftAsync(drawing, Shorter);
 
         var preview = await PreviewAsync();
-        preview.Items("changes").Single().GetProperty("text").Sentence().ShouldBe("Bước 2 “Xét duyệt”: hạn 5 thay vì 10 ngày làm việc.");
+        preview
+            .Items("changes")
+            .Single()
+            .GetProperty("text")
+            .Sentence()
+            .ShouldBe("Bước 2 “Xét duyệt”: hạn 5 thay vì 10 ngày làm việc.");
         var group = preview.Items("cases").Single();
-        (group.GetProperty("step").Text("name"), group.GetProperty("count").GetInt32(), group.GetProperty("becomeOverdue").GetInt32(), group.GetProperty("vanished").GetBoolean()).ShouldBe(("Xét duyệt", 1, 0, false));
+        (
+            group.GetProperty("step").Text("name"),
+            group.GetProperty("count").GetInt32(),
+            group.GetProperty("becomeOverdue").GetInt32(),
+            group.GetProperty("vanished").GetBoolean()
+        ).ShouldBe(("Xét duyệt", 1, 0, false));
 
         var published = await PublishAsync(revision, All(preview)).JsonAsync();
         published.GetProperty("moved").GetInt32().ShouldBe(1);
@@ -79,14 +137,34 @@ public abstract class PublishingTests(AHost host)
         var after = await ReadAsync(moved);
         Due(after).ShouldBe("2026-01-10");
         after.GetProperty("procedure").GetProperty("version").GetInt32().ShouldBe(2);
-        var told = (await StepOfAsync(moved)).Items().SelectMany(entry => entry.Items("sentences")).Select(line => line.Text("sentence")).ToArray();
+        var told = (await StepOfAsync(moved))
+            .Items()
+            .SelectMany(entry => entry.Items("sentences"))
+            .Select(line => line.Text("sentence"))
+            .ToArray();
         told.ShouldContain("Chuyển hồ sơ sang phiên bản 2 của quy trình.");
-        told.ShouldContain(sentence => sentence.StartsWith("Hạn của “Xét duyệt” nay là 10/01/2026", StringComparison.Ordinal));
+        told.ShouldContain(sentence =>
+            sentence.StartsWith("Hạn của “Xét duyệt” nay là 10/01/2026", StringComparison.Ordinal)
+        );
         // those who handle it are told by mail; what the mail says is the engine's sentence
-        var notice = (await StepOfAsync(moved)).Items().SelectMany(entry => entry.Items("events")).Single(@event => @event.Text("kind") == "notice-sent");
+        var notice = (await StepOfAsync(moved))
+            .Items()
+            .SelectMany(entry => entry.Items("events"))
+            .Single(@event => @event.Text("kind") == "notice-sent");
         notice.GetProperty("subject").Sentence().ShouldBe($"Hồ sơ {moved.Text("number")}: hạn mới 10/01/2026");
         var mails = 0;
-        await host.Factory.Services.GetRequiredService<IStore>().ReadAsync(default, new Query(new Statement("select count(*) from outbox where kind = 'notice' and case_id = $1", Column.Case).With(new CaseId(Guid.Parse(moved.Text("id")))), row => mails = (int)row.Long(0)));
+        await host
+            .Factory.Services.GetRequiredService<IStore>()
+            .ReadAsync(
+                default,
+                new Query(
+                    new Statement(
+                        "select count(*) from outbox where kind = 'notice' and case_id = $1",
+                        Column.Case
+                    ).With(new CaseId(Guid.Parse(moved.Text("id")))),
+                    row => mails = (int)row.Long(0)
+                )
+            );
         mails.ShouldBe(notice.GetProperty("to").GetArrayLength());
         await WholeAsync();
     }
@@ -100,7 +178,15 @@ public abstract class PublishingTests(AHost host)
         var @new = await CaseAsync();
         (Due(await ReadAsync(old)), Due(@new)).ShouldBe(("2026-01-16", "2026-01-10"));
         var versions = (await administrator.GetAsync($"/api/designer/procedures/{id}/versions").JsonAsync()).Items();
-        versions.Select(version => (version.GetProperty("version").GetInt32(), version.Text("state"), version.GetProperty("cases").GetInt32())).ShouldBe([(2, "published", 1), (1, "retired", 1)]);
+        versions
+            .Select(version =>
+                (
+                    version.GetProperty("version").GetInt32(),
+                    version.Text("state"),
+                    version.GetProperty("cases").GetInt32()
+                )
+            )
+            .ShouldBe([(2, "published", 1), (1, "retired", 1)]);
         versions[0].Text("reason").ShouldBe("Theo quy định mới");
         versions[0].Text("author").ShouldNotBeEmpty();
         await WholeAsync();
@@ -113,8 +199,12 @@ public abstract class PublishingTests(AHost host)
         var (finished, _) = (await CaseAsync(), await CaseAsync());
         var open = finished.Items("openWorkItems")[0];
         var official = await host.AsAsync(open.Items("assignees")[0].Text("userName"));
-        await official.CompleteAsync(await official.GetAsync($"/api/work-items/{open.Text("id")}").JsonAsync(), [], "agree").JsonAsync();
-        var version = (await administrator.GetAsync($"/api/designer/procedures/{id}/versions").JsonAsync()).Items().Single();
+        await official
+            .CompleteAsync(await official.GetAsync($"/api/work-items/{open.Text("id")}").JsonAsync(), [], "agree")
+            .JsonAsync();
+        var version = (await administrator.GetAsync($"/api/designer/procedures/{id}/versions").JsonAsync())
+            .Items()
+            .Single();
         (version.GetProperty("cases").GetInt32(), version.GetProperty("open").GetInt32()).ShouldBe((2, 1));
     }
 
@@ -126,23 +216,44 @@ public abstract class PublishingTests(AHost host)
         var revision = await DraftAsync(drawing, next =>
         {
             next.Step("decide")["metadata"]!["displayText"] = "Thẩm định";
-            next["root"]!["connections"] = JsonNode.Parse(next["root"]!["connections"]!.ToJsonString().Replace("\"decide\"", "\"appraise\"", StringComparison.Ordinal));
+            next["root"]!["connections"] = JsonNode.Parse(
+                next["root"]!["connections"]!
+                    .ToJsonString()
+                    .Replace("\"decide\"", "\"appraise\"", StringComparison.Ordinal)
+            );
             next.Step("decide")["id"] = "appraise";
         });
         var preview = await PreviewAsync();
         preview.Items("cases").Single().GetProperty("vanished").GetBoolean().ShouldBeTrue();
-        preview.Items("changes").Select(change => change.GetProperty("text").Sentence()).ShouldContain("Bỏ bước “Xét duyệt”.");
+        preview
+            .Items("changes")
+            .Select(change => change.GetProperty("text").Sentence())
+            .ShouldContain("Bỏ bước “Xét duyệt”.");
 
         var refused = await PublishAsync(revision, All(preview)).ProblemAsync(422, "step-vanished");
-        refused.GetProperty("errors").GetProperty("mapping.decide")[0].GetString().ShouldBe("Đề nghị chọn bước thay cho “Xét duyệt”.");
-        (await administrator.GetAsync($"/api/procedures/{id}").JsonAsync()).GetProperty("version").GetInt32().ShouldBe(1);
+        refused
+            .GetProperty("errors")
+            .GetProperty("mapping.decide")[0]
+            .GetString()
+            .ShouldBe("Đề nghị chọn bước thay cho “Xét duyệt”.");
+        (await administrator.GetAsync($"/api/procedures/{id}").JsonAsync())
+            .GetProperty("version")
+            .GetInt32()
+            .ShouldBe(1);
 
-        (await PublishAsync(revision, All(preview), new { decide = "appraise" }).JsonAsync()).GetProperty("moved").GetInt32().ShouldBe(1);
+        (await PublishAsync(revision, All(preview), new { decide = "appraise" }).JsonAsync())
+            .GetProperty("moved")
+            .GetInt32()
+            .ShouldBe(1);
         var after = await ReadAsync(@case);
         after.Items("openWorkItems").Single().GetProperty("step").Text("name").ShouldBe("Thẩm định");
         Due(after).ShouldBe("2026-01-16");
-        var decided = await (await host.AsAsync(after.Items("openWorkItems")[0].Items("assignees")[0].Text("userName"))).GetAsync($"/api/work-items/{ACase.FirstItem(after)}").JsonAsync();
-        await (await host.AsAsync(after.Items("openWorkItems")[0].Items("assignees")[0].Text("userName"))).CompleteAsync(decided, [], "agree").JsonAsync();
+        var decided = await (await host.AsAsync(after.Items("openWorkItems")[0].Items("assignees")[0].Text("userName")))
+            .GetAsync($"/api/work-items/{ACase.FirstItem(after)}")
+            .JsonAsync();
+        await (await host.AsAsync(after.Items("openWorkItems")[0].Items("assignees")[0].Text("userName")))
+            .CompleteAsync(decided, [], "agree")
+            .JsonAsync();
         (await ReadAsync(@case)).Text("state").ShouldBe("finished");
         await WholeAsync();
     }
@@ -152,11 +263,16 @@ public abstract class PublishingTests(AHost host)
     {
         var drawing = await PublishedAsync("refused");
         var revision = await DraftAsync(drawing, next => next["root"]!["connections"]!.AsArray().RemoveAt(3));
-        (await PreviewAsync()).Items("problems").ShouldContain(problem => problem.Text("severity") == "error" && problem.Text("node") == "decide");
+        (await PreviewAsync())
+            .Items("problems")
+            .ShouldContain(problem => problem.Text("severity") == "error" && problem.Text("node") == "decide");
         await PublishAsync(revision).ProblemAsync(422, "definition-has-errors");
         await PublishAsync(revision - 1).ProblemAsync(409, "stale-draft");
         await PublishAsync(revision, reason: " ").ProblemAsync(422, "reason-missing");
-        (await administrator.GetAsync($"/api/procedures/{id}").JsonAsync()).GetProperty("version").GetInt32().ShouldBe(1);
+        (await administrator.GetAsync($"/api/procedures/{id}").JsonAsync())
+            .GetProperty("version")
+            .GetInt32()
+            .ShouldBe(1);
     }
 
     [Fact]
@@ -180,14 +296,26 @@ public abstract class PublishingTests(AHost host)
         var revision = await DraftAsync(drawing, Shorter);
         (await PublishAsync(revision, All(await PreviewAsync())).JsonAsync()).Text("undoUntil").ShouldBe("first-act");
 
-        var undone = await administrator.PostAsJsonAsync($"/api/designer/procedures/{id}/publications/undo", new { }).JsonAsync();
+        var undone = await administrator
+            .PostAsJsonAsync($"/api/designer/procedures/{id}/publications/undo", new { })
+            .JsonAsync();
         undone.GetProperty("moved").GetInt32().ShouldBe(1);
         Due(await ReadAsync(@case)).ShouldBe("2026-01-16");
-        (await administrator.GetAsync($"/api/procedures/{id}").JsonAsync()).GetProperty("version").GetInt32().ShouldBe(1);
+        (await administrator.GetAsync($"/api/procedures/{id}").JsonAsync())
+            .GetProperty("version")
+            .GetInt32()
+            .ShouldBe(1);
         var draft = await administrator.DrawingAsync(id);
-        ((string?)draft["state"], (string?)draft.Step("decide")["deadline"]!["rule"]).ShouldBe(("draft", "sla.admission.cell-comment"));
-        (await administrator.GetAsync($"/api/designer/procedures/{id}/versions").JsonAsync()).Items("items").Select(version => version.Text("state")).ShouldBe(["draft", "undone", "published"]);
-        await administrator.PostAsJsonAsync($"/api/designer/procedures/{id}/publications/undo", new { }).ProblemAsync(409, "nothing-to-undo");
+        ((string?)draft["state"], (string?)draft.Step("decide")["deadline"]!["rule"]).ShouldBe(
+            ("draft", "sla.admission.cell-comment")
+        );
+        (await administrator.GetAsync($"/api/designer/procedures/{id}/versions").JsonAsync())
+            .Items("items")
+            .Select(version => version.Text("state"))
+            .ShouldBe(["draft", "undone", "published"]);
+        await administrator
+            .PostAsJsonAsync($"/api/designer/procedures/{id}/publications/undo", new { })
+            .ProblemAsync(409, "nothing-to-undo");
         await WholeAsync();
 
         // published again, and somebody acts
@@ -195,8 +323,16 @@ public abstract class PublishingTests(AHost host)
         var open = (await ReadAsync(@case)).Items("openWorkItems")[0];
         var official = await host.AsAsync(open.Items("assignees")[0].Text("userName"));
         await official.PostAsync($"/api/work-items/{open.Text("id")}/claim", null).JsonAsync();
-        (await administrator.GetAsync($"/api/designer/procedures/{id}/publications/latest").JsonAsync()).GetProperty("undoUntil").ValueKind.ShouldBe(JsonValueKind.Null);
-        (await administrator.PostAsJsonAsync($"/api/designer/procedures/{id}/publications/undo", new { }).ProblemAsync(409, "acted-since")).Text("title").ShouldContain("1 hồ sơ");
+        (await administrator.GetAsync($"/api/designer/procedures/{id}/publications/latest").JsonAsync())
+            .GetProperty("undoUntil")
+            .ValueKind.ShouldBe(JsonValueKind.Null);
+        (
+            await administrator
+                .PostAsJsonAsync($"/api/designer/procedures/{id}/publications/undo", new { })
+                .ProblemAsync(409, "acted-since")
+        )
+            .Text("title")
+            .ShouldContain("1 hồ sơ");
     }
 
     [Fact]
@@ -205,7 +341,9 @@ public abstract class PublishingTests(AHost host)
         var drawing = await PublishedAsync("opened-since");
         await PublishAsync(await DraftAsync(drawing, Shorter)).JsonAsync();
         await CaseAsync();
-        await administrator.PostAsJsonAsync($"/api/designer/procedures/{id}/publications/undo", new { }).ProblemAsync(409, "acted-since");
+        await administrator
+            .PostAsJsonAsync($"/api/designer/procedures/{id}/publications/undo", new { })
+            .ProblemAsync(409, "acted-since");
     }
 
     [Fact]
@@ -213,9 +351,16 @@ public abstract class PublishingTests(AHost host)
     {
         var drawing = await PublishedAsync("restored");
         await PublishAsync(await DraftAsync(drawing, Shorter)).JsonAsync();
-        var restored = await administrator.PostAsJsonAsync($"/api/designer/procedures/{id}/versions/{(string?)drawing["id"]}/restore", new { }).JsonAsync();
+        var restored = await administrator
+            .PostAsJsonAsync($"/api/designer/procedures/{id}/versions/{(string?)drawing["id"]}/restore", new { })
+            .JsonAsync();
         restored.GetProperty("version").GetInt32().ShouldBe(3);
-        (await PreviewAsync()).Items("changes").Single().GetProperty("text").Sentence().ShouldBe("Bước 2 “Xét duyệt”: hạn 10 thay vì 5 ngày làm việc.");
+        (await PreviewAsync())
+            .Items("changes")
+            .Single()
+            .GetProperty("text")
+            .Sentence()
+            .ShouldBe("Bước 2 “Xét duyệt”: hạn 10 thay vì 5 ngày làm việc.");
     }
 
     [Fact]
@@ -233,12 +378,15 @@ public abstract class PublishingTests(AHost host)
 public sealed class PublishingOnSqliteTests(AHost host) : PublishingTests(host), IClassFixture<AHost>;
 
 [Trait("needs", "postgres")]
-public sealed class PublishingOnPostgresTests(PublishingOnPostgresTests.Host host) : PublishingTests(host), IClassFixture<PublishingOnPostgresTests.Host>
+public sealed class PublishingOnPostgresTests(PublishingOnPostgresTests.Host host)
+    : PublishingTests(host),
+        IClassFixture<PublishingOnPostgresTests.Host>
 {
     public sealed class Host(Procedures.Tests.PostgresServer server) : AHost
     {
         private readonly string connection = server.NewDatabaseAsync().GetAwaiter().GetResult();
 
-        protected override IReadOnlyDictionary<string, string?> Settings => new Dictionary<string, string?> { ["Database:Postgres"] = connection };
+        protected override IReadOnlyDictionary<string, string?> Settings =>
+            new Dictionary<string, string?> { ["Database:Postgres"] = connection };
     }
 }

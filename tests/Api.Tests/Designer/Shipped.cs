@@ -7,7 +7,10 @@ namespace Procedures.Api.Tests.Designer;
 internal static class Shipped
 {
     public static int Version(string procedure) =>
-        JsonDocument.Parse(File.ReadAllText(Path.Combine(Repository.Root, "workflows", procedure, "workflow.json"))).RootElement.GetProperty("version").GetInt32();
+        JsonDocument
+            .Parse(File.ReadAllText(Path.Combine(Repository.Root, "workflows", procedure, "workflow.json")))
+            .RootElement.GetProperty("version")
+            .GetInt32();
 
     /// <summary>"admission-5".</summary>
     public static string Id(string procedure) => $"{procedure}-{Version(procedure)}";

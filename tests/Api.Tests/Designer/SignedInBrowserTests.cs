@@ -15,7 +15,10 @@ public sealed class SignedInBrowserTests(AHost host) : IClassFixture<AHost>
         var browser = await PortalSession.SignInAsync(host, Administrator);
         (await browser.Client.GetAsync("/elsa/api/descriptors/activities")).StatusCode.ShouldBe(HttpStatusCode.OK);
 
-        using var save = new HttpRequestMessage(HttpMethod.Post, "/elsa/api/workflow-definitions") { Content = JsonContent.Create(new { model = Editing.SmallDrawing("by-cookie"), publish = false }) };
+        using var save = new HttpRequestMessage(HttpMethod.Post, "/elsa/api/workflow-definitions")
+        {
+            Content = JsonContent.Create(new { model = Editing.SmallDrawing("by-cookie"), publish = false }),
+        };
         save.Headers.Add("RequestVerificationToken", await browser.TokenAsync());
         (await browser.Client.SendAsync(save)).StatusCode.ShouldBe(HttpStatusCode.OK);
     }
@@ -51,15 +54,26 @@ public sealed class SignedInBrowserTests(AHost host) : IClassFixture<AHost>
         var cookie = await CookieOfAsync(browser);
         sockets.ConfigureRequest = request => request.Headers.Cookie = cookie;
         using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        using var socket = await sockets.ConnectAsync(new Uri(host.Factory.Server.BaseAddress, "/elsa/hubs/workflow-instance"), patience.Token);
+        using var socket = await sockets.ConnectAsync(
+            new Uri(host.Factory.Server.BaseAddress, "/elsa/hubs/workflow-instance"),
+            patience.Token
+        );
         await SayAsync(socket, "{\"protocol\":\"json\",\"version\":1}", patience.Token);
         (await HearAsync(socket, "{}", patience.Token)).ShouldContain("{}");
-        await SayAsync(socket, $$"""{"type":1,"invocationId":"1","target":"ObserveInstanceAsync","arguments":["{{@case.Text("id")}}"]}""", patience.Token);
+        await SayAsync(
+            socket,
+            $$"""{"type":1,"invocationId":"1","target":"ObserveInstanceAsync","arguments":["{{@case.Text("id")}}"]}""",
+            patience.Token
+        );
         await HearAsync(socket, "\"invocationId\":\"1\"", patience.Token);
 
         var secretary = await host.AsAsync(host.Secretary);
-        await secretary.PostAsJsonAsync($"/api/cases/{@case.Text("id")}/comment", new { text = "Đã gọi điện" }).JsonAsync();
-        (await HearAsync(socket, "ActivityExecutionLogUpdatedAsync", patience.Token)).ShouldContain($"WorkflowInstanceUpdatedAsync\",\"arguments\":[{{\"workflowInstanceId\":\"{@case.Text("id")}\"");
+        await secretary
+            .PostAsJsonAsync($"/api/cases/{@case.Text("id")}/comment", new { text = "Đã gọi điện" })
+            .JsonAsync();
+        (await HearAsync(socket, "ActivityExecutionLogUpdatedAsync", patience.Token)).ShouldContain(
+            $"WorkflowInstanceUpdatedAsync\",\"arguments\":[{{\"workflowInstanceId\":\"{@case.Text("id")}\""
+        );
     }
 
     private async Task<string> CookieOfAsync(PortalSession browser)
@@ -68,7 +82,8 @@ public sealed class SignedInBrowserTests(AHost host) : IClassFixture<AHost>
         return string.Join("; ", answer.RequestMessage!.Headers.GetValues("Cookie"));
     }
 
-    private static Task SayAsync(WebSocket socket, string message, CancellationToken cancel) => socket.SendAsync(Encoding.UTF8.GetBytes(message + "\u001e"), WebSocketMessageType.Text, true, cancel);
+    private static Task SayAsync(WebSocket socket, string message, CancellationToken cancel) =>
+        socket.SendAsync(Encoding.UTF8.GetBytes(message + "\u001e"), WebSocketMessageType.Text, true, cancel);
 
     /// <summary>Everything said until the words were heard.</summary>
     private static async Task<string> HearAsync(WebSocket socket, string words, CancellationToken cancel)

@@ -3,23 +3,38 @@ namespace Procedures.Api.Tests.Documents;
 /// <summary>Papers of a congress, printed from the stories that come with its drawing.</summary>
 public sealed class CongressPaperTests
 {
-    private static readonly Lazy<IReadOnlyList<ToldPapers.Told>> Afterwards = new(() => ToldPapers.Of("branch-congress/scenarios/21-who-leads-afterwards.json"));
+    private static readonly Lazy<IReadOnlyList<ToldPapers.Told>> Afterwards = new(() =>
+        ToldPapers.Of("branch-congress/scenarios/21-who-leads-afterwards.json")
+    );
 
     [Fact]
     public void Scenario_16_the_decision_to_ratify_leaves_out_who_is_not_ratified() =>
-        ToldPapers.Of("branch-congress/scenarios/16-not-ratified.json").Last(paper => paper.Code == "QĐ-CY").Html.ShouldContain("đến ngày 15/05/2032, trừ người không được chuẩn y nêu dưới danh sách:");
+        ToldPapers
+            .Of("branch-congress/scenarios/16-not-ratified.json")
+            .Last(paper => paper.Code == "QĐ-CY")
+            .Html.ShouldContain("đến ngày 15/05/2032, trừ người không được chuẩn y nêu dưới danh sách:");
 
     [Fact]
     public void A_congress_that_was_put_off_is_submitted_and_approved_for_its_new_day()
     {
-        Afterwards.Value.ShouldContain(paper => paper.Code == "TTr-D" && paper.Html.Contains("dự kiến họp ngày 29/05/2027", StringComparison.Ordinal));
-        Afterwards.Value.ShouldContain(paper => paper.Code == "YK-D" && paper.Html.Contains("dự kiến ngày 29/05/2027", StringComparison.Ordinal));
+        Afterwards.Value.ShouldContain(paper =>
+            paper.Code == "TTr-D" && paper.Html.Contains("dự kiến họp ngày 29/05/2027", StringComparison.Ordinal)
+        );
+        Afterwards.Value.ShouldContain(paper =>
+            paper.Code == "YK-D" && paper.Html.Contains("dự kiến ngày 29/05/2027", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
-    public void A_ballot_names_the_post_and_the_cell() => Afterwards.Value.First(paper => paper.Code == "PB" && paper.Step == "elect-secretary").Html.ShouldContain("bí thư chi bộ – Chi bộ Mẫu 01, nhiệm kỳ 2027–2032");
+    public void A_ballot_names_the_post_and_the_cell() =>
+        Afterwards
+            .Value.First(paper => paper.Code == "PB" && paper.Step == "elect-secretary")
+            .Html.ShouldContain("bí thư chi bộ – Chi bộ Mẫu 01, nhiệm kỳ 2027–2032");
 
     [Fact]
     public void A_cell_without_a_committee_has_voted_on_no_seats_of_one() =>
-        Afterwards.Value.Where(paper => paper.Code == "BB-ĐH").Select(paper => paper.Html.Contains("Biểu quyết Số lượng chi ủy viên", StringComparison.Ordinal)).ShouldBe([true, false, true]);
+        Afterwards
+            .Value.Where(paper => paper.Code == "BB-ĐH")
+            .Select(paper => paper.Html.Contains("Biểu quyết Số lượng chi ủy viên", StringComparison.Ordinal))
+            .ShouldBe([true, false, true]);
 }

@@ -3,25 +3,53 @@ namespace Procedures.Api.Tests.Documents;
 /// <summary>Who is competent in discipline depends on the person and on the ballots; the papers follow the case.</summary>
 public sealed class DisciplinePaperTests
 {
-    private const int Province = 1, Commune = 2, Cell = 5;
+    private const int Province = 1,
+        Commune = 2,
+        Cell = 5;
 
     [Theory]
     [InlineData("member-discipline/scenarios/10-expelled.json", Cell, "cell-hearing KL-2", "cell-hearing KL-3")]
-    [InlineData("member-discipline/scenarios/10-expelled.json", Commune, "hearing KL-2", "hearing KL-3", "submit-to-body KL-7", "decision KL-8")]
+    [InlineData(
+        "member-discipline/scenarios/10-expelled.json",
+        Commune,
+        "hearing KL-2",
+        "hearing KL-3",
+        "submit-to-body KL-7",
+        "decision KL-8"
+    )]
     [InlineData("member-discipline/scenarios/04-secretary-of-the-cell.json", Province, "hearing KL-2", "hearing KL-3")]
-    [InlineData("organisation-discipline/scenarios/16-dissolved.json", Province, "hearing KL-2", "submit-to-body KL-7", "announce KL-9")]
-    [InlineData("discipline-appeal/scenarios/09-expulsion-annulled.json", Province, "receive-appeal KN-1", "hearing KL-2")]
+    [InlineData(
+        "organisation-discipline/scenarios/16-dissolved.json",
+        Province,
+        "hearing KL-2",
+        "submit-to-body KL-7",
+        "announce KL-9"
+    )]
+    [InlineData(
+        "discipline-appeal/scenarios/09-expulsion-annulled.json",
+        Province,
+        "receive-appeal KN-1",
+        "hearing KL-2"
+    )]
     [InlineData("discipline-appeal/scenarios/14-reduced.json", Commune, "receive-appeal KN-1", "hearing KL-2")]
     [InlineData("suspension/scenarios/15-ninety-days.json", Commune, "watch-end ĐC-1G")]
     public void A_paper_bears_the_name_of_the_body_that_has_the_case(string story, int issuer, params string[] papers)
     {
         var told = ToldPapers.Of(story).ToLookup(paper => $"{paper.Step} {paper.Code}", paper => paper.Issuer.Value);
-        foreach (var paper in papers) told[paper].Distinct().ShouldBe([issuer], paper);
+        foreach (var paper in papers)
+            told[paper].Distinct().ShouldBe([issuer], paper);
     }
 
     [Theory]
     [InlineData("10-expelled", "Giả định về thẩm quyền của cấp trên;")]
-    [InlineData("04-secretary-of-the-cell", "Giả định: cấp ủy không quyết định cách chức, khai trừ cấp ủy viên cùng cấp")]
+    [InlineData(
+        "04-secretary-of-the-cell",
+        "Giả định: cấp ủy không quyết định cách chức, khai trừ cấp ủy viên cùng cấp"
+    )]
     public void A_decision_stands_on_the_row_for_the_person_concerned(string story, string basis) =>
-        ToldPapers.Of($"member-discipline/scenarios/{story}.json").Where(paper => paper.Code == "KL-8").SelectMany(paper => paper.Assumed).ShouldContain(words => words.StartsWith(basis, StringComparison.Ordinal));
+        ToldPapers
+            .Of($"member-discipline/scenarios/{story}.json")
+            .Where(paper => paper.Code == "KL-8")
+            .SelectMany(paper => paper.Assumed)
+            .ShouldContain(words => words.StartsWith(basis, StringComparison.Ordinal));
 }

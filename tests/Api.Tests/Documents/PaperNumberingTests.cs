@@ -15,25 +15,27 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
 
     private string Procedure => $"notice-{series[2..^3]}";
 
-    private string Drawing => $$"""
-        { "id": "{{Procedure}}-1", "definitionId": "{{Procedure}}", "name": "Ra thông báo", "version": 1, "isLatest": true, "isPublished": true,
-          "customProperties": { "procedure": { "en": { "name": "Notice" }, "prefix": "TB", "subject": "applicant", "class": "B", "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ] } } },
-          "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1, "activities": [
-            { "id": "start", "type": "Elsa.Start", "version": 1, "metadata": { "displayText": "Bắt đầu" } },
-            { "id": "letters", "type": "Procedures.Document", "version": 1, "metadata": { "displayText": "Gửi công văn" }, "who": [ { "role": "cell-secretary", "of": "cell" } ],
-              "fields": [ { "id": "rows", "type": "repeat", "vi": "Công văn", "en": "Letters", "fields": [ { "id": "no", "type": "text", "vi": "Số", "en": "Number", "required": true }, { "id": "to", "type": "text", "vi": "Nơi nhận", "en": "To" } ] } ],
-              "document": { "code": "CV", "vi": "Công văn", "en": "Letter", "series": "{{series}}", "issuer": "cell", "rows": "rows", "numberField": "no" } },
-            { "id": "notice", "type": "Procedures.Document", "version": 1, "metadata": { "displayText": "Ra thông báo" }, "who": [ { "role": "cell-secretary", "of": "cell" } ],
-              "fields": [ { "id": "number", "type": "text", "vi": "Số", "en": "Number", "required": true, "prefill": "register.nextNumber" } ],
-              "document": { "code": "TB", "vi": "Thông báo", "en": "Notice", "series": "{{series}}", "issuer": "cell", "numberField": "number" } },
-            { "id": "end", "type": "Elsa.Finish", "version": 1, "result": "issued", "metadata": { "displayText": "Xong" } } ],
-          "connections": [
-            { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "letters", "port": "In" } },
-            { "source": { "activity": "letters", "port": "issued" }, "target": { "activity": "notice", "port": "In" } },
-            { "source": { "activity": "notice", "port": "issued" }, "target": { "activity": "end", "port": "In" } } ] } }
-        """;
+    private string Drawing =>
+        $$"""
+            { "id": "{{Procedure}}-1", "definitionId": "{{Procedure}}", "name": "Ra thông báo", "version": 1, "isLatest": true, "isPublished": true,
+              "customProperties": { "procedure": { "en": { "name": "Notice" }, "prefix": "TB", "subject": "applicant", "class": "B", "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ] } } },
+              "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1, "activities": [
+                { "id": "start", "type": "Elsa.Start", "version": 1, "metadata": { "displayText": "Bắt đầu" } },
+                { "id": "letters", "type": "Procedures.Document", "version": 1, "metadata": { "displayText": "Gửi công văn" }, "who": [ { "role": "cell-secretary", "of": "cell" } ],
+                  "fields": [ { "id": "rows", "type": "repeat", "vi": "Công văn", "en": "Letters", "fields": [ { "id": "no", "type": "text", "vi": "Số", "en": "Number", "required": true }, { "id": "to", "type": "text", "vi": "Nơi nhận", "en": "To" } ] } ],
+                  "document": { "code": "CV", "vi": "Công văn", "en": "Letter", "series": "{{series}}", "issuer": "cell", "rows": "rows", "numberField": "no" } },
+                { "id": "notice", "type": "Procedures.Document", "version": 1, "metadata": { "displayText": "Ra thông báo" }, "who": [ { "role": "cell-secretary", "of": "cell" } ],
+                  "fields": [ { "id": "number", "type": "text", "vi": "Số", "en": "Number", "required": true, "prefill": "register.nextNumber" } ],
+                  "document": { "code": "TB", "vi": "Thông báo", "en": "Notice", "series": "{{series}}", "issuer": "cell", "numberField": "number" } },
+                { "id": "end", "type": "Elsa.Finish", "version": 1, "result": "issued", "metadata": { "displayText": "Xong" } } ],
+              "connections": [
+                { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "letters", "port": "In" } },
+                { "source": { "activity": "letters", "port": "issued" }, "target": { "activity": "notice", "port": "In" } },
+                { "source": { "activity": "notice", "port": "issued" }, "target": { "activity": "end", "port": "In" } } ] } }
+            """;
 
-    public async ValueTask InitializeAsync() => await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(Drawing, publish: true);
+    public async ValueTask InitializeAsync() =>
+        await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(Drawing, publish: true);
 
     public ValueTask DisposeAsync()
     {
@@ -47,13 +49,21 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
         await SayAsync(27).JsonAsync();
         var first = await NoticeAsync();
         Number(first).ShouldBe($"28-{series}");
-        (await IssueAsync(first, Number(first)).JsonAsync()).GetProperty("case").Items("papers").Select(paper => paper.Text("number")).ShouldBe([$"28-{series}"]);
+        (await IssueAsync(first, Number(first)).JsonAsync())
+            .GetProperty("case")
+            .Items("papers")
+            .Select(paper => paper.Text("number"))
+            .ShouldBe([$"28-{series}"]);
 
         // a number of the paper book, with a gap before it
         await IssueAsync(await NoticeAsync(), "30").JsonAsync();
         Number(await NoticeAsync()).ShouldBe($"31-{series}");
 
-        (await SayAsync(12).ProblemAsync(422, "invalid")).GetProperty("errors").GetProperty(series)[0].GetString().ShouldBe("Sổ này đã đến số 30.");
+        (await SayAsync(12).ProblemAsync(422, "invalid"))
+            .GetProperty("errors")
+            .GetProperty(series)[0]
+            .GetString()
+            .ShouldBe("Sổ này đã đến số 30.");
         await IssueAsync(await NoticeAsync(), "29").JsonAsync();
         Number(await NoticeAsync()).ShouldBe($"31-{series}");
         (await host.Factory.Services.GetRequiredService<Verification>().RunAsync()).Faults.ShouldBeEmpty();
@@ -66,7 +76,11 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
         Number(one).ShouldBe(Number(other));
         await IssueAsync(one, Number(one)).JsonAsync();
         var refused = await IssueAsync(other, Number(other)).ProblemAsync(422, "invalid");
-        refused.GetProperty("errors").GetProperty("number")[0].GetString().ShouldBe($"Số 01-{series} đã cấp cho văn bản khác. Số kế tiếp là 02-{series}.");
+        refused
+            .GetProperty("errors")
+            .GetProperty("number")[0]
+            .GetString()
+            .ShouldBe($"Số 01-{series} đã cấp cho văn bản khác. Số kế tiếp là 02-{series}.");
         // left empty, it is whatever comes next when it is sent
         Papers(await IssueAsync(other, "").JsonAsync()).ShouldBe([$"02-{series}"]);
     }
@@ -75,21 +89,64 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
     public async Task Letters_of_one_form_get_one_number_each()
     {
         var item = await OpenAsync();
-        (await SendAsync(item, new { rows = new[] { new { no = "7" }, new { no = "07" } } }).ProblemAsync(422, "invalid")).GetProperty("errors").GetProperty("rows[1].no")[0].GetString().ShouldBe("Số 07 đã ghi cho một văn bản ở trên.");
-        Papers(await SendAsync(item, new { rows = new object[] { new { to = "Xã A" }, new { no = "5" }, new { no = " ", to = "Xã B" } } }).JsonAsync()).ShouldBe([$"01-{series}", "5", $"06-{series}"]);
+        (
+            await SendAsync(item, new { rows = new[] { new { no = "7" }, new { no = "07" } } })
+                .ProblemAsync(422, "invalid")
+        )
+            .GetProperty("errors")
+            .GetProperty("rows[1].no")[0]
+            .GetString()
+            .ShouldBe("Số 07 đã ghi cho một văn bản ở trên.");
+        Papers(
+                await SendAsync(
+                        item,
+                        new
+                        {
+                            rows = new object[]
+                            {
+                                new { to = "Xã A" },
+                                new { no = "5" },
+                                new { no = " ", to = "Xã B" },
+                            },
+                        }
+                    )
+                    .JsonAsync()
+            )
+            .ShouldBe([$"01-{series}", "5", $"06-{series}"]);
     }
 
-    private static string[] Papers(JsonElement done) => [.. done.GetProperty("case").Items("papers").Select(paper => paper.Text("number"))];
+    private static string[] Papers(JsonElement done) =>
+        [.. done.GetProperty("case").Items("papers").Select(paper => paper.Text("number"))];
 
-    private static string Number(JsonElement item) => item.GetProperty("form").Items("fields").Single(field => field.Text("id") == "number").Text("value");
+    private static string Number(JsonElement item) =>
+        item.GetProperty("form").Items("fields").Single(field => field.Text("id") == "number").Text("value");
 
     private async Task<HttpResponseMessage> SayAsync(int last) =>
-        await (await host.AsAsync("quantri")).PostAsJsonAsync($"/api/begin/paper-books/{host.Cell}", new { last = new Dictionary<string, int> { [series] = last } });
+        await (await host.AsAsync("quantri")).PostAsJsonAsync(
+            $"/api/begin/paper-books/{host.Cell}",
+            new { last = new Dictionary<string, int> { [series] = last } }
+        );
 
     private async Task<JsonElement> OpenAsync()
     {
         var secretary = await host.AsAsync(host.Secretary);
-        var @case = await secretary.PostAsJsonAsync("/api/cases", new { procedure = Procedure, organisation = host.Cell, subject = new { kind = "applicant", name = $"Người {Guid.NewGuid()}", birthDate = "1998-05-17" }, data = new { } }).JsonAsync();
+        var @case = await secretary
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure = Procedure,
+                    organisation = host.Cell,
+                    subject = new
+                    {
+                        kind = "applicant",
+                        name = $"Người {Guid.NewGuid()}",
+                        birthDate = "1998-05-17",
+                    },
+                    data = new { },
+                }
+            )
+            .JsonAsync();
         return await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(@case)}").JsonAsync();
     }
 
@@ -97,16 +154,24 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
     private async Task<JsonElement> NoticeAsync()
     {
         var done = await SendAsync(await OpenAsync(), new { rows = Array.Empty<object>() }).JsonAsync();
-        return await (await host.AsAsync(host.Secretary)).GetAsync($"/api/work-items/{ACase.FirstItem(done.GetProperty("case"))}").JsonAsync();
+        return await (await host.AsAsync(host.Secretary))
+            .GetAsync($"/api/work-items/{ACase.FirstItem(done.GetProperty("case"))}")
+            .JsonAsync();
     }
 
     private Task<HttpResponseMessage> IssueAsync(JsonElement item, string number) => SendAsync(item, new { number });
 
     private async Task<HttpResponseMessage> SendAsync(JsonElement item, object data) =>
-        await (await host.AsAsync(host.Secretary)).CompleteAsync(item, (JsonObject)JsonSerializer.SerializeToNode(data)!, "issued");
+        await (await host.AsAsync(host.Secretary)).CompleteAsync(
+            item,
+            (JsonObject)JsonSerializer.SerializeToNode(data)!,
+            "issued"
+        );
 }
 
 public sealed class SqlitePaperNumberingTests(AHost host) : PaperNumberingTests(host), IClassFixture<AHost>;
 
 [Trait("needs", "postgres")]
-public sealed class PostgresPaperNumberingTests(APostgresHost host) : PaperNumberingTests(host), IClassFixture<APostgresHost>;
+public sealed class PostgresPaperNumberingTests(APostgresHost host)
+    : PaperNumberingTests(host),
+        IClassFixture<APostgresHost>;

@@ -37,10 +37,17 @@ public sealed class PaperWayTests(PaperWayTests.AVotedCase host) : IClassFixture
     public async Task The_code_of_a_paper_opens_its_step_after_the_sign_in()
     {
         var (@case, item, userName) = await host.VotedAsync();
-        (await LocationAsync(host.Anonymous, $"/q/{@case}/{Minutes}")).ShouldEndWith($"/sign-in?to=%2Fq%2F{@case}%2F{Minutes}");
+        (await LocationAsync(host.Anonymous, $"/q/{@case}/{Minutes}")).ShouldEndWith(
+            $"/sign-in?to=%2Fq%2F{@case}%2F{Minutes}"
+        );
         var browser = await PortalSession.SignInAsync(host, userName);
-        (await LocationAsync(browser.Client, $"/q/{@case}/{Minutes}")).ShouldBe($"/cases/{@case}?tab=content#told-cell-vote");
-        (await LocationAsync(browser.Client, $"/q/{@case}/cell-resolution-1")).ShouldBe($"/work-items/{item}", "what is printed before it is sent leads to its form");
+        (await LocationAsync(browser.Client, $"/q/{@case}/{Minutes}")).ShouldBe(
+            $"/cases/{@case}?tab=content#told-cell-vote"
+        );
+        (await LocationAsync(browser.Client, $"/q/{@case}/cell-resolution-1")).ShouldBe(
+            $"/work-items/{item}",
+            "what is printed before it is sent leads to its form"
+        );
     }
 
     [Fact]
@@ -49,8 +56,12 @@ public sealed class PaperWayTests(PaperWayTests.AVotedCase host) : IClassFixture
         var (@case, _, userName) = await host.VotedAsync();
         var answer = await (await host.AsAsync(userName)).GetAsync($"/api/cases/{@case}/papers/{Minutes}/word");
         answer.StatusCode.ShouldBe(HttpStatusCode.OK);
-        (answer.Content.Headers.ContentType!.MediaType, answer.Content.Headers.ContentDisposition!.FileName).ShouldBe((FileTypes.Docx, "bien-ban-hop-kiem-phieu-cua-chi-bo.docx"));
-        await (await host.AsAsync(host.UserWith("cell-secretary", notAt: host.Cell))).GetAsync($"/api/cases/{@case}/papers/{Minutes}/word").ProblemAsync(404, "not-found");
+        (answer.Content.Headers.ContentType!.MediaType, answer.Content.Headers.ContentDisposition!.FileName).ShouldBe(
+            (FileTypes.Docx, "bien-ban-hop-kiem-phieu-cua-chi-bo.docx")
+        );
+        await (await host.AsAsync(host.UserWith("cell-secretary", notAt: host.Cell)))
+            .GetAsync($"/api/cases/{@case}/papers/{Minutes}/word")
+            .ProblemAsync(404, "not-found");
     }
 
     [Fact]
@@ -58,19 +69,38 @@ public sealed class PaperWayTests(PaperWayTests.AVotedCase host) : IClassFixture
     {
         var (@case, _, userName) = await host.VotedAsync();
         var client = await host.AsAsync(userName);
-        var photo = (await client.PostAsync("/api/files?name=bien-ban.pdf", new ByteArrayContent(Encoding.ASCII.GetBytes("%PDF-1.7\n"))).JsonAsync()).Text("id");
+        var photo = (
+            await client
+                .PostAsync("/api/files?name=bien-ban.pdf", new ByteArrayContent(Encoding.ASCII.GetBytes("%PDF-1.7\n")))
+                .JsonAsync()
+        ).Text("id");
 
-        var added = await client.PostAsJsonAsync($"/api/cases/{@case}/scans/{Minutes}", new { files = new[] { photo } }).JsonAsync();
+        var added = await client
+            .PostAsJsonAsync($"/api/cases/{@case}/scans/{Minutes}", new { files = new[] { photo } })
+            .JsonAsync();
         Scans(added, Minutes).ShouldBe([photo]);
         (await client.GetAsync($"/api/files/{photo}")).StatusCode.ShouldBe(HttpStatusCode.OK);
-        await (await host.AsAsync(host.UserWith("cell-secretary", notAt: host.Cell))).PostAsJsonAsync($"/api/cases/{@case}/scans/{Minutes}", new { files = new[] { photo } }).ProblemAsync(404, "not-found");
+        await (await host.AsAsync(host.UserWith("cell-secretary", notAt: host.Cell)))
+            .PostAsJsonAsync($"/api/cases/{@case}/scans/{Minutes}", new { files = new[] { photo } })
+            .ProblemAsync(404, "not-found");
 
-        Scans(await client.PostAsJsonAsync($"/api/cases/{@case}/scans/{Minutes}/take-off", new { file = photo, reason = "Chụp nhầm" }).JsonAsync(), Minutes).ShouldBeEmpty();
+        Scans(
+                await client
+                    .PostAsJsonAsync(
+                        $"/api/cases/{@case}/scans/{Minutes}/take-off",
+                        new { file = photo, reason = "Chụp nhầm" }
+                    )
+                    .JsonAsync(),
+                Minutes
+            )
+            .ShouldBeEmpty();
         var told = (await client.GetAsync($"/api/cases/{@case}/history").JsonAsync()).GetRawText();
         told.ShouldContain("Thêm 1 ảnh, bản quét của Biên bản họp, kiểm phiếu của chi bộ.");
         told.ShouldContain("Chụp nhầm");
     }
 
     private static string[] Scans(JsonElement @case, string paper) =>
-        @case.Items("papers").Single(one => one.Text("id") == paper).TryGetProperty("scans", out var scans) ? [.. scans.EnumerateArray().Select(scan => scan.Text("id"))] : [];
+        @case.Items("papers").Single(one => one.Text("id") == paper).TryGetProperty("scans", out var scans)
+            ? [.. scans.EnumerateArray().Select(scan => scan.Text("id"))]
+            : [];
 }

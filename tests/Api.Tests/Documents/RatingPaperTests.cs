@@ -5,11 +5,20 @@ namespace Procedures.Api.Tests.Documents;
 /// <summary>Papers of the ratings, printed from the stories that come with their drawings.</summary>
 public sealed class RatingPaperTests
 {
-    private static readonly Lazy<IReadOnlyList<ToldPapers.Told>> Member = new(() => ToldPapers.Of("member-rating/scenarios/01-typed-three-days-later.json"));
+    private static readonly Lazy<IReadOnlyList<ToldPapers.Told>> Member = new(() =>
+        ToldPapers.Of("member-rating/scenarios/01-typed-three-days-later.json")
+    );
 
     [Theory]
     [InlineData("KĐ", "Bản kiểm điểm", "Tổng điểm tự chấm: 95")]
-    [InlineData("BB-KP", "Được tính để bỏ phiếu: 20; có mặt: 17 (cần có mặt ít nhất 14)", "Mức đạt: 11/20 phiếu", "Hoàn thành xuất sắc nhiệm vụ 12", "Hoàn thành tốt nhiệm vụ 4", "Hoàn thành nhiệm vụ 1")]
+    [InlineData(
+        "BB-KP",
+        "Được tính để bỏ phiếu: 20; có mặt: 17 (cần có mặt ít nhất 14)",
+        "Mức đạt: 11/20 phiếu",
+        "Hoàn thành xuất sắc nhiệm vụ 12",
+        "Hoàn thành tốt nhiệm vụ 4",
+        "Hoàn thành nhiệm vụ 1"
+    )]
     [InlineData("BTH", "<td>95</td>", "Hoàn thành xuất sắc nhiệm vụ 1 (100")]
     [InlineData("BC-XL", "<td>Hoàn thành xuất sắc nhiệm vụ</td>")]
     [InlineData("QĐ-XL", "<td>Hoàn thành xuất sắc nhiệm vụ</td>", "trong 30 ngày làm việc")]
@@ -17,54 +26,98 @@ public sealed class RatingPaperTests
     public void A_members_rating_is_printed(string code, params string[] words) => Carries(Member.Value, code, words);
 
     [Fact]
-    public void A_ballot_names_nobody_who_votes_and_has_a_box_for_each_grade() => Carries(Member.Value, "PXL", "Phiếu xếp loại", "<td></td><td></td><td></td><td></td>");
+    public void A_ballot_names_nobody_who_votes_and_has_a_box_for_each_grade() =>
+        Carries(Member.Value, "PXL", "Phiếu xếp loại", "<td></td><td></td><td></td><td></td>");
 
     [Fact]
     public void A_box_of_a_grade_that_is_not_open_is_grey_with_the_reason_beside_it()
     {
-        var ballot = ToldPapers.Of("member-rating/scenarios/07-disciplined-in-the-year.json").First(paper => paper.Code == "PXL");
+        var ballot = ToldPapers
+            .Of("member-rating/scenarios/07-disciplined-in-the-year.json")
+            .First(paper => paper.Code == "PXL");
         ballot.Html.ShouldContain("""<td class="shut"></td><td class="shut"></td><td class="shut"></td><td></td>""");
         ballot.Html.ShouldContain("bị kỷ luật trong năm");
     }
 
     [Fact]
     public void Scenario_9_the_report_of_the_cell_says_that_a_residence_was_asked_and_has_not_answered() =>
-        Carries([.. ToldPapers.Of("member-rating/scenarios/09-opinion-of-the-residence.json").Where(paper => paper.Code == "BC-XL")], "BC-XL", "ý kiến chi ủy nơi cư trú đã hỏi, chưa trả lời.");
+        Carries(
+            [
+                .. ToldPapers
+                    .Of("member-rating/scenarios/09-opinion-of-the-residence.json")
+                    .Where(paper => paper.Code == "BC-XL"),
+            ],
+            "BC-XL",
+            "ý kiến chi ủy nơi cư trú đã hỏi, chưa trả lời."
+        );
 
     [Fact]
     public void Who_was_right_to_complain_gets_a_new_rating_that_names_the_old_one() =>
-        Carries(ToldPapers.Of("rating-complaint/scenarios/11-from-good-to-excellent.json"), "M03", "từ <strong>Hoàn thành tốt nhiệm vụ</strong> thành <strong>Hoàn thành xuất sắc nhiệm vụ</strong>", "thay kết quả đã ghi trong quyết định số 12-QĐ/ĐU, ngày 11/12/2026.");
+        Carries(
+            ToldPapers.Of("rating-complaint/scenarios/11-from-good-to-excellent.json"),
+            "M03",
+            "từ <strong>Hoàn thành tốt nhiệm vụ</strong> thành <strong>Hoàn thành xuất sắc nhiệm vụ</strong>",
+            "thay kết quả đã ghi trong quyết định số 12-QĐ/ĐU, ngày 11/12/2026."
+        );
 
     [Fact]
     public void Scenario_14_a_decision_cites_the_text_that_holds_for_its_rating_year_whenever_it_is_signed()
     {
         // the first was signed on 5 January 2027, when 227-QĐ/TW had replaced 366-QĐ/TW
-        var signed = ToldPapers.Of("member-rating/scenarios/14-seventy-eight-points.json").Concat(ToldPapers.Of("member-rating/scenarios/19-the-year-after.json")).Where(paper => paper.Code == "QĐ-XL").ToArray();
-        signed.Select(paper => (paper.Html.Contains("366-QĐ/TW", StringComparison.Ordinal), paper.Html.Contains("227-QĐ/TW", StringComparison.Ordinal))).ShouldBe([(true, false), (false, true)]);
+        var signed = ToldPapers
+            .Of("member-rating/scenarios/14-seventy-eight-points.json")
+            .Concat(ToldPapers.Of("member-rating/scenarios/19-the-year-after.json"))
+            .Where(paper => paper.Code == "QĐ-XL")
+            .ToArray();
+        signed
+            .Select(paper =>
+                (
+                    paper.Html.Contains("366-QĐ/TW", StringComparison.Ordinal),
+                    paper.Html.Contains("227-QĐ/TW", StringComparison.Ordinal)
+                )
+            )
+            .ShouldBe([(true, false), (false, true)]);
     }
 
     [Fact]
     public void An_organisation_is_told_its_grade_and_that_of_its_committee() =>
-        Carries(ToldPapers.Of("organisation-rating/scenarios/07-a-leader-was-disciplined.json"), "TB-XL", "được xếp loại <strong>Hoàn thành xuất sắc nhiệm vụ</strong>; tập thể lãnh đạo được xếp loại <strong>Hoàn thành xuất sắc nhiệm vụ</strong>.");
+        Carries(
+            ToldPapers.Of("organisation-rating/scenarios/07-a-leader-was-disciplined.json"),
+            "TB-XL",
+            "được xếp loại <strong>Hoàn thành xuất sắc nhiệm vụ</strong>; tập thể lãnh đạo được xếp loại <strong>Hoàn thành xuất sắc nhiệm vụ</strong>."
+        );
 
     [Fact]
     public void An_exemplary_cell_is_commended_as_an_organisation() =>
-        Carries(ToldPapers.Of("organisation-commendation/scenarios/18-exemplary-cell.json"), "QĐ-KT", "<td>Giấy khen</td>", "<td>Năm năm liền, năm 2026</td>");
+        Carries(
+            ToldPapers.Of("organisation-commendation/scenarios/18-exemplary-cell.json"),
+            "QĐ-KT",
+            "<td>Giấy khen</td>",
+            "<td>Năm năm liền, năm 2026</td>"
+        );
 
-    [Theory, InlineData("organisation-rating/scenarios/07-a-leader-was-disciplined.json"), InlineData("leader-rating/scenarios/13-four-quarters.json"), InlineData("leader-rating/scenarios/04-ninety-points.json"),
-     InlineData("commendation/scenarios/12-five-years-running.json"), InlineData("organisation-commendation/scenarios/18-exemplary-cell.json")]
+    [
+        Theory,
+        InlineData("organisation-rating/scenarios/07-a-leader-was-disciplined.json"),
+        InlineData("leader-rating/scenarios/13-four-quarters.json"),
+        InlineData("leader-rating/scenarios/04-ninety-points.json"),
+        InlineData("commendation/scenarios/12-five-years-running.json"),
+        InlineData("organisation-commendation/scenarios/18-exemplary-cell.json")
+    ]
     public void Every_paper_of_the_story_is_printed(string story)
     {
         var papers = ToldPapers.Of(story);
         papers.ShouldNotBeEmpty();
-        foreach (var paper in papers) IsPrinted(paper);
+        foreach (var paper in papers)
+            IsPrinted(paper);
     }
 
     private static void Carries(IReadOnlyList<ToldPapers.Told> papers, string code, params string[] words)
     {
         var paper = papers.Last(one => one.Code == code);
         IsPrinted(paper);
-        foreach (var word in words) paper.Html.ShouldContain(word);
+        foreach (var word in words)
+            paper.Html.ShouldContain(word);
     }
 
     private static void IsPrinted(ToldPapers.Told paper)

@@ -11,37 +11,81 @@ namespace Procedures.Api.Tests.Documents;
 /// <summary>An administrator words papers and mails anew, over the same routes as every other rule.</summary>
 public sealed class TemplateTests(AnOffice office) : IClassFixture<AnOffice>
 {
-    private const string Decision = "/api/rules/template/admission-decision", Morning = "/api/rules/mail/morning";
+    private const string Decision = "/api/rules/template/admission-decision",
+        Morning = "/api/rules/mail/morning";
 
-    private static object Entered(object typed, string from = "2027-01-01") => new { from, typed, reason = "Theo hướng dẫn mới" };
+    private static object Entered(object typed, string from = "2027-01-01") =>
+        new
+        {
+            from,
+            typed,
+            reason = "Theo hướng dẫn mới",
+        };
 
-    private async Task<JsonElement> FilledAsync(string thing) => (await office.Administrator.GetAsync($"{thing}/form").JsonAsync()).GetProperty("filled");
+    private async Task<JsonElement> FilledAsync(string thing) =>
+        (await office.Administrator.GetAsync($"{thing}/form").JsonAsync()).GetProperty("filled");
 
     [Fact]
     public async Task A_template_is_tried_on_an_example_before_anything_is_saved()
     {
-        var tried = await office.Administrator.PostAsJsonAsync($"{Decision}/try", new { text = "{{> _head}}<h1>Quyết định</h1><p>Số {{cell-resolution.paper.number}}: kết nạp {{subject.name}} &lt;b&gt;</p>" }).JsonAsync();
+        var tried = await office
+            .Administrator.PostAsJsonAsync(
+                $"{Decision}/try",
+                new
+                {
+                    text = "{{> _head}}<h1>Quyết định</h1><p>Số {{cell-resolution.paper.number}}: kết nạp {{subject.name}} &lt;b&gt;</p>",
+                }
+            )
+            .JsonAsync();
         var html = tried.Text("html");
         html.ShouldContain("<p>Số 01-NQ/CB: kết nạp Người xin vào Đảng 001 &lt;b&gt;</p>");
         html.ShouldContain("ĐẢNG CỘNG SẢN VIỆT NAM");
         var number = tried.Items("fields").Single(field => field.Text("path") == "cell-resolution.paper.number");
-        (number.Text("name"), number.Text("example")).ShouldBe(("Số Nghị quyết của chi bộ đề nghị kết nạp đảng viên", "01-NQ/CB"));
-        office.Services.GetRequiredService<ReferenceDataCache>().Current.Own.Standing("template", "admission-decision").ShouldBeEmpty();
+        (number.Text("name"), number.Text("example")).ShouldBe(
+            ("Số Nghị quyết của chi bộ đề nghị kết nạp đảng viên", "01-NQ/CB")
+        );
+        office
+            .Services.GetRequiredService<ReferenceDataCache>()
+            .Current.Own.Standing("template", "admission-decision")
+            .ShouldBeEmpty();
     }
 
     [Fact]
     public async Task A_template_with_a_mistake_is_refused_with_the_line_and_what_to_do()
     {
-        var refused = await office.Administrator.PostAsJsonAsync(Decision, Entered(new { html = "<h1>Quyết định</h1>\n<p>{{#if subject.name}}</p>" })).ProblemAsync(422, "invalid");
+        var refused = await office
+            .Administrator.PostAsJsonAsync(
+                Decision,
+                Entered(new { html = "<h1>Quyết định</h1>\n<p>{{#if subject.name}}</p>" })
+            )
+            .ProblemAsync(422, "invalid");
         refused.GetRawText().ShouldContain("Dòng 2: {{#if subject.name}} chưa đóng. Thêm {{/if}} ở chỗ hết.");
     }
 
     [Fact]
     public async Task Papers_are_printed_by_the_template_of_their_own_day_and_the_shipped_one_can_come_back()
     {
-        await office.Administrator.PostAsJsonAsync("/api/rules/template/redo-letter", Entered(new { html = "<h1>Thư của xã</h1>" })).JsonAsync();
-        await office.Administrator.PostAsJsonAsync("/api/rules/template/redo-letter", new { from = "2027-06-01", shipped = true, reason = "Dùng lại bản chung" }).JsonAsync();
-        var (press, register) = (office.Services.GetRequiredService<PaperPress>(), office.Services.GetRequiredService<ReferenceDataCache>().Current);
+        await office
+            .Administrator.PostAsJsonAsync(
+                "/api/rules/template/redo-letter",
+                Entered(new { html = "<h1>Thư của xã</h1>" })
+            )
+            .JsonAsync();
+        await office
+            .Administrator.PostAsJsonAsync(
+                "/api/rules/template/redo-letter",
+                new
+                {
+                    from = "2027-06-01",
+                    shipped = true,
+                    reason = "Dùng lại bản chung",
+                }
+            )
+            .JsonAsync();
+        var (press, register) = (
+            office.Services.GetRequiredService<PaperPress>(),
+            office.Services.GetRequiredService<ReferenceDataCache>().Current
+        );
         string On(int year, int month) => press.On(register.Own, new DateOnly(year, month, 15)).TextOf("redo-letter");
         On(2026, 12).ShouldBe(register.Shipped.Templates["redo-letter"]);
         On(2027, 1).ShouldBe("<h1>Thư của xã</h1>\n");
@@ -52,14 +96,30 @@ public sealed class TemplateTests(AnOffice office) : IClassFixture<AnOffice>
     public async Task A_mail_is_worded_anew_from_a_day_and_restricted_mails_are_not_among_them()
     {
         var typed = await FilledAsync(Morning);
-        var changed = typed.EnumerateObject().ToDictionary(text => text.Name, text => text.Name == "tasks" ? "Hôm nay có {count} việc" : text.Value.GetString());
+        var changed = typed
+            .EnumerateObject()
+            .ToDictionary(
+                text => text.Name,
+                text => text.Name == "tasks" ? "Hôm nay có {count} việc" : text.Value.GetString()
+            );
         await office.Administrator.PostAsJsonAsync(Morning, Entered(changed)).JsonAsync();
         var register = office.Services.GetRequiredService<ReferenceDataCache>().Current;
-        register.Words("morning", new(2026, 12, 31), Language.Vietnamese).Say("tasks", ("count", 2)).ShouldBe("2 việc chờ đồng chí");
-        register.Words("morning", new(2027, 1, 1), Language.Vietnamese).Say("tasks", ("count", 2)).ShouldBe("Hôm nay có 2 việc");
-        register.Words("morning", new(2027, 1, 1), Language.English).Say("tasks", ("count", 2)).ShouldBe("2 tasks wait for you");
+        register
+            .Words("morning", new(2026, 12, 31), Language.Vietnamese)
+            .Say("tasks", ("count", 2))
+            .ShouldBe("2 việc chờ đồng chí");
+        register
+            .Words("morning", new(2027, 1, 1), Language.Vietnamese)
+            .Say("tasks", ("count", 2))
+            .ShouldBe("Hôm nay có 2 việc");
+        register
+            .Words("morning", new(2027, 1, 1), Language.English)
+            .Say("tasks", ("count", 2))
+            .ShouldBe("2 tasks wait for you");
 
-        await office.Administrator.PostAsJsonAsync("/api/rules/mail/restricted", Entered(new { subject = "{case}" })).ProblemAsync(404, "not-found");
+        await office
+            .Administrator.PostAsJsonAsync("/api/rules/mail/restricted", Entered(new { subject = "{case}" }))
+            .ProblemAsync(404, "not-found");
     }
 
     [Fact]

@@ -10,7 +10,13 @@ namespace Procedures.Api.Tests.Documents;
 /// <summary>Printed papers as Word files.</summary>
 public sealed class WordFileTests
 {
-    private static readonly Lazy<IReadOnlyList<ToldPapers.Told>> Admission = new(() => ToldPapers.Of("admission", """ "clock": "2026-01-05" """, """{ "do": "open" }, { "do": "go", "to": "decision-received" }"""));
+    private static readonly Lazy<IReadOnlyList<ToldPapers.Told>> Admission = new(() =>
+        ToldPapers.Of(
+            "admission",
+            """ "clock": "2026-01-05" """,
+            """{ "do": "open" }, { "do": "go", "to": "decision-received" }"""
+        )
+    );
 
     /// <summary>What is read of a file is what a reader of such files says, not what was put in.</summary>
     private static T Read<T>(Func<WordprocessingDocument, T> read, params IReadOnlyList<WordPaper> papers)
@@ -19,7 +25,10 @@ public sealed class WordFileTests
         WordFile.Write(stream, papers, "Văn bản");
         stream.Position = 0;
         using var file = WordprocessingDocument.Open(stream, isEditable: false);
-        new OpenXmlValidator(FileFormatVersions.Microsoft365).Validate(file).Select(fault => $"{fault.Path?.XPath}: {fault.Description}").ShouldBeEmpty();
+        new OpenXmlValidator(FileFormatVersions.Microsoft365)
+            .Validate(file)
+            .Select(fault => $"{fault.Path?.XPath}: {fault.Description}")
+            .ShouldBeEmpty();
         return read(file);
     }
 
@@ -32,8 +41,12 @@ public sealed class WordFileTests
     {
         var page = new HtmlParser().ParseDocument(html);
         // the style sheet draws this line below what a paper is about; a letter shows neither the line nor the name of its kind
-        foreach (var about in page.QuerySelectorAll(".about")) about.TextContent += "-----";
-        foreach (var letter in page.QuerySelectorAll(".letter")) letter.TextContent = letter.QuerySelector(".about")!.TextContent.Replace("-----", "", StringComparison.Ordinal);
+        foreach (var about in page.QuerySelectorAll(".about"))
+            about.TextContent += "-----";
+        foreach (var letter in page.QuerySelectorAll(".letter"))
+            letter.TextContent = letter
+                .QuerySelector(".about")!
+                .TextContent.Replace("-----", "", StringComparison.Ordinal);
         return Letters(page.Body!.TextContent);
     }
 
@@ -41,13 +54,20 @@ public sealed class WordFileTests
     public void Scenario_23_the_decision_of_an_admission_has_the_margins_of_the_Party_and_the_words_of_the_page()
     {
         var decision = Admission.Value.Last(paper => paper.Code == "9-KNĐ").Html;
-        var (words, margins, size) = Read(file =>
-        {
-            var section = BodyOf(file).Elements<SectionProperties>().Single();
-            var margin = section.GetFirstChild<PageMargin>()!;
-            var page = section.GetFirstChild<PageSize>()!;
-            return (BodyOf(file).InnerText, (margin.Top!.Value, margin.Bottom!.Value, margin.Left!.Value, margin.Right!.Value), (page.Width!.Value, page.Height!.Value));
-        }, new WordPaper(decision));
+        var (words, margins, size) = Read(
+            file =>
+            {
+                var section = BodyOf(file).Elements<SectionProperties>().Single();
+                var margin = section.GetFirstChild<PageMargin>()!;
+                var page = section.GetFirstChild<PageSize>()!;
+                return (
+                    BodyOf(file).InnerText,
+                    (margin.Top!.Value, margin.Bottom!.Value, margin.Left!.Value, margin.Right!.Value),
+                    (page.Width!.Value, page.Height!.Value)
+                );
+            },
+            new WordPaper(decision)
+        );
         margins.ShouldBe((1134, 1134, 1701u, 850u));
         size.ShouldBe((11906u, 16838u));
         Letters(words).ShouldBe(Printed(decision));
@@ -57,7 +77,9 @@ public sealed class WordFileTests
     public void Every_paper_of_an_admission_says_in_Word_what_it_says_on_the_page()
     {
         Admission.Value.Select(paper => paper.Code).Distinct().Count().ShouldBeGreaterThan(5);
-        foreach (var paper in Admission.Value.DistinctBy(paper => paper.Code)) Letters(Read(file => BodyOf(file).InnerText, new WordPaper(paper.Html))).ShouldBe(Printed(paper.Html), paper.Code);
+        foreach (var paper in Admission.Value.DistinctBy(paper => paper.Code))
+            Letters(Read(file => BodyOf(file).InnerText, new WordPaper(paper.Html)))
+                .ShouldBe(Printed(paper.Html), paper.Code);
     }
 
     [Theory]
@@ -65,26 +87,56 @@ public sealed class WordFileTests
     [InlineData("PaperTitle", "Times New Roman", "32", "440", "0", "0")]
     [InlineData("Letter", "Times New Roman", "24", "300", "0", "240")]
     [InlineData("Recipient", "Times New Roman", "24", "300", "0", "0")]
-    public void Letters_and_lines_are_as_the_rules_of_layout_say(string id, string letters, string size, string line, string indent, string after)
+    public void Letters_and_lines_are_as_the_rules_of_layout_say(
+        string id,
+        string letters,
+        string size,
+        string line,
+        string indent,
+        string after
+    )
     {
-        var (font, usual, style) = Read(file =>
-        {
-            var styles = file.MainDocumentPart!.StyleDefinitionsPart!.Styles!;
-            var letter = styles.DocDefaults!.RunPropertiesDefault!.RunPropertiesBaseStyle!;
-            return (letter.RunFonts!.Ascii!.Value, letter.FontSize!.Val!.Value, styles.Elements<Style>().Single(one => one.StyleId == id));
-        }, new WordPaper("<p>Chữ</p>"));
+        var (font, usual, style) = Read(
+            file =>
+            {
+                var styles = file.MainDocumentPart!.StyleDefinitionsPart!.Styles!;
+                var letter = styles.DocDefaults!.RunPropertiesDefault!.RunPropertiesBaseStyle!;
+                return (
+                    letter.RunFonts!.Ascii!.Value,
+                    letter.FontSize!.Val!.Value,
+                    styles.Elements<Style>().Single(one => one.StyleId == id)
+                );
+            },
+            new WordPaper("<p>Chữ</p>")
+        );
         var spacing = style.StyleParagraphProperties!.SpacingBetweenLines!;
-        (font, style.StyleRunProperties?.FontSize?.Val?.Value ?? usual, spacing.Line!.Value, spacing.LineRule!.Value, style.StyleParagraphProperties.Indentation!.FirstLine!.Value, spacing.After!.Value)
-            .ShouldBe((letters, size, line, LineSpacingRuleValues.Exact, indent, after));
+        (
+            font,
+            style.StyleRunProperties?.FontSize?.Val?.Value ?? usual,
+            spacing.Line!.Value,
+            spacing.LineRule!.Value,
+            style.StyleParagraphProperties.Indentation!.FirstLine!.Value,
+            spacing.After!.Value
+        ).ShouldBe((letters, size, line, LineSpacingRuleValues.Exact, indent, after));
     }
 
     [Fact]
     public void A_very_long_table_has_its_head_on_every_page_and_no_torn_row()
     {
         const int Rows = 5_000;
-        var html = $"<table><thead><tr><th>TT</th><th>Họ và tên</th></tr></thead><tbody>{string.Concat(Enumerable.Range(1, Rows).Select(number => $"<tr><td>{number}</td><td>Đảng viên {number}</td></tr>"))}</tbody></table>";
-        var (rows, heads, torn) = Read(file => BodyOf(file).Descendants<TableRow>().ToArray() is var all
-            ? (all.Length, all.Count(row => row.TableRowProperties!.Elements<TableHeader>().Any()), all.Count(row => !row.TableRowProperties!.Elements<CantSplit>().Any())) : default, new WordPaper(html));
+        var html =
+            $"<table><thead><tr><th>TT</th><th>Họ và tên</th></tr></thead><tbody>{string.Concat(Enumerable.Range(1, Rows).Select(number => $"<tr><td>{number}</td><td>Đảng viên {number}</td></tr>"))}</tbody></table>";
+        var (rows, heads, torn) = Read(
+            file =>
+                BodyOf(file).Descendants<TableRow>().ToArray() is var all
+                    ? (
+                        all.Length,
+                        all.Count(row => row.TableRowProperties!.Elements<TableHeader>().Any()),
+                        all.Count(row => !row.TableRowProperties!.Elements<CantSplit>().Any())
+                    )
+                    : default,
+            new WordPaper(html)
+        );
         (rows, heads, torn).ShouldBe((Rows + 1, 1, 0));
     }
 
@@ -92,44 +144,92 @@ public sealed class WordFileTests
     [InlineData("&lt;b&gt;An&lt;/b&gt; {{subject.name}} &amp;amp;", "<b>An</b> {{subject.name}} &amp;")]
     [InlineData("An\u0001 B\u000bình", "An Bình")]
     [InlineData("  An \n  Bình&nbsp;", "An Bình\u00a0")]
-    public void What_people_type_is_text_whatever_it_looks_like(string typed, string read) => Read(file => BodyOf(file).InnerText, new WordPaper($"<p>{typed}</p>")).ShouldBe(read);
+    public void What_people_type_is_text_whatever_it_looks_like(string typed, string read) =>
+        Read(file => BodyOf(file).InnerText, new WordPaper($"<p>{typed}</p>")).ShouldBe(read);
 
     [Fact]
-    public void A_name_with_an_emoji_is_the_same_in_Word() => Read(file => BodyOf(file).InnerText, new WordPaper("<p>Nguyễn Văn 🌸 An</p>")).ShouldBe("Nguyễn Văn 🌸 An");
+    public void A_name_with_an_emoji_is_the_same_in_Word() =>
+        Read(file => BodyOf(file).InnerText, new WordPaper("<p>Nguyễn Văn 🌸 An</p>")).ShouldBe("Nguyễn Văn 🌸 An");
 
     [Fact]
     public void A_book_lies_across_and_its_table_has_the_whole_width()
     {
-        var (size, width) = Read(file =>
-        {
-            var page = BodyOf(file).Descendants<PageSize>().Single();
-            return ((page.Width!.Value, page.Height!.Value, page.Orient!.Value), BodyOf(file).Descendants<GridColumn>().Sum(column => int.Parse(column.Width!.Value!, System.Globalization.CultureInfo.InvariantCulture)));
-        }, new WordPaper("<table><tr><td>01-QĐ/ĐU</td><td>phân công nhiệm vụ</td></tr></table>", IsAcross: true));
+        var (size, width) = Read(
+            file =>
+            {
+                var page = BodyOf(file).Descendants<PageSize>().Single();
+                return (
+                    (page.Width!.Value, page.Height!.Value, page.Orient!.Value),
+                    BodyOf(file)
+                        .Descendants<GridColumn>()
+                        .Sum(column =>
+                            int.Parse(column.Width!.Value!, System.Globalization.CultureInfo.InvariantCulture)
+                        )
+                );
+            },
+            new WordPaper("<table><tr><td>01-QĐ/ĐU</td><td>phân công nhiệm vụ</td></tr></table>", IsAcross: true)
+        );
         size.ShouldBe((16838u, 11906u, PageOrientationValues.Landscape));
         width.ShouldBe(14_287);
     }
 
     [Fact]
-    public void Half_an_emoji_is_left_out() => Read(file => BodyOf(file).InnerText, new WordPaper("<p>An " + "🌸"[0] + " Bình</p>")).ShouldBe("An Bình");
+    public void Half_an_emoji_is_left_out() =>
+        Read(file => BodyOf(file).InnerText, new WordPaper("<p>An " + "🌸"[0] + " Bình</p>")).ShouldBe("An Bình");
 
     [Fact]
     public void Lines_of_a_long_answer_stay_lines() =>
-        Read(file => BodyOf(file).Elements<Paragraph>().First().Descendants<Break>().Count(), new WordPaper("<p>Ý kiến: <span class=\"words\">Một\nHai\n\nBa\n</span></p>")).ShouldBe(3);
+        Read(
+                file => BodyOf(file).Elements<Paragraph>().First().Descendants<Break>().Count(),
+                new WordPaper("<p>Ý kiến: <span class=\"words\">Một\nHai\n\nBa\n</span></p>")
+            )
+            .ShouldBe(3);
 
     [Fact]
     public void Cells_that_reach_over_others_do_so_in_Word() =>
-        Read(file => string.Join(" | ", BodyOf(file).Descendants<TableRow>().Select(row => string.Join(" ", row.Elements<TableCell>().Select(cell =>
-            $"{cell.InnerText}{cell.TableCellProperties!.GridSpan?.Val}{(cell.TableCellProperties.VerticalMerge is { } merge ? merge.Val?.Value == MergedCellValues.Restart ? "v" : "^" : "")}")))),
-            new WordPaper("<table><tr><td rowspan=\"2\">A</td><td colspan=\"2\">B</td></tr><tr><td>C</td><td>D</td></tr><tr><td>E</td></tr></table>")).ShouldBe("Av B2 | ^ C D | E  ");
+        Read(
+                file =>
+                    string.Join(
+                        " | ",
+                        BodyOf(file)
+                            .Descendants<TableRow>()
+                            .Select(row =>
+                                string.Join(
+                                    " ",
+                                    row.Elements<TableCell>()
+                                        .Select(cell =>
+                                            $"{cell.InnerText}{cell.TableCellProperties!.GridSpan?.Val}{(cell.TableCellProperties.VerticalMerge is { } merge ? merge.Val?.Value == MergedCellValues.Restart ? "v" : "^" : "")}"
+                                        )
+                                )
+                            )
+                    ),
+                new WordPaper(
+                    "<table><tr><td rowspan=\"2\">A</td><td colspan=\"2\">B</td></tr><tr><td>C</td><td>D</td></tr><tr><td>E</td></tr></table>"
+                )
+            )
+            .ShouldBe("Av B2 | ^ C D | E  ");
 
     [Fact]
     public void Every_paper_of_a_file_begins_on_a_page_of_its_own_and_the_file_names_no_author()
     {
-        var (sections, author, title) = Read(file => (BodyOf(file).Descendants<SectionProperties>().Count(), file.PackageProperties.Creator, file.PackageProperties.Title), new WordPaper("<p>Một</p>"), new WordPaper("<p>Hai</p>"));
+        var (sections, author, title) = Read(
+            file =>
+                (
+                    BodyOf(file).Descendants<SectionProperties>().Count(),
+                    file.PackageProperties.Creator,
+                    file.PackageProperties.Title
+                ),
+            new WordPaper("<p>Một</p>"),
+            new WordPaper("<p>Hai</p>")
+        );
         (sections, author, title).ShouldBe((2, null, "Văn bản"));
     }
 
     [Fact]
     public void A_place_to_type_is_a_field_of_Word() =>
-        Read(file => BodyOf(file).Descendants<SdtRun>().Single().InnerText, new WordPaper("<p>Đánh giá: <span class=\"typed\">Nhận xét</span></p>")).ShouldBe("Nhận xét");
+        Read(
+                file => BodyOf(file).Descendants<SdtRun>().Single().InnerText,
+                new WordPaper("<p>Đánh giá: <span class=\"typed\">Nhận xét</span></p>")
+            )
+            .ShouldBe("Nhận xét");
 }

@@ -8,22 +8,41 @@ internal static class ACase
 {
     private static int people;
 
-    public static Task<HttpResponseMessage> TryOpenAdmissionAsync(this HttpClient client, int organisation, string? name = null, string birthDate = "1998-05-17") => client.PostAsJsonAsync("/api/cases", new
-    {
-        procedure = "admission",
-        organisation,
-        subject = new { kind = "applicant", name = name ?? $"Người xin vào Đảng {Interlocked.Increment(ref people):000}", birthDate },
-        data = new { },
-    });
+    public static Task<HttpResponseMessage> TryOpenAdmissionAsync(
+        this HttpClient client,
+        int organisation,
+        string? name = null,
+        string birthDate = "1998-05-17"
+    ) =>
+        client.PostAsJsonAsync(
+            "/api/cases",
+            new
+            {
+                procedure = "admission",
+                organisation,
+                subject = new
+                {
+                    kind = "applicant",
+                    name = name ?? $"Người xin vào Đảng {Interlocked.Increment(ref people):000}",
+                    birthDate,
+                },
+                data = new { },
+            }
+        );
 
-    public static async Task<JsonElement> OpenAdmissionAsync(this AHost host, string? name = null) => await (await host.AsAsync(host.Secretary)).TryOpenAdmissionAsync(host.Cell, name).JsonAsync();
+    public static async Task<JsonElement> OpenAdmissionAsync(this AHost host, string? name = null) =>
+        await (await host.AsAsync(host.Secretary)).TryOpenAdmissionAsync(host.Cell, name).JsonAsync();
 
     /// <summary>The example value of every field that has one: what the API itself says will pass.</summary>
     public static JsonObject Examples(JsonElement item)
     {
         var data = new JsonObject();
         foreach (var field in item.GetProperty("form").Items("fields"))
-            if (!field.GetProperty("readOnly").GetBoolean() && field.TryGetProperty("example", out var example) && example.ValueKind != JsonValueKind.Null)
+            if (
+                !field.GetProperty("readOnly").GetBoolean()
+                && field.TryGetProperty("example", out var example)
+                && example.ValueKind != JsonValueKind.Null
+            )
                 data[field.Text("id")] = JsonNode.Parse(example.GetRawText());
         return data;
     }
@@ -37,37 +56,82 @@ internal static class ACase
         return dossier;
     }
 
-    public static Task<HttpResponseMessage> CompleteAsync(this HttpClient client, JsonElement item, JsonObject data, string? outcome, string today = "2026-01-05", int? version = null, string? comment = null) =>
-        client.PostAsJsonAsync($"/api/work-items/{item.Text("id")}/complete", new { outcome, data, dossier = Dossier(item, today), comment, version = version ?? item.GetProperty("version").GetInt32() });
+    public static Task<HttpResponseMessage> CompleteAsync(
+        this HttpClient client,
+        JsonElement item,
+        JsonObject data,
+        string? outcome,
+        string today = "2026-01-05",
+        int? version = null,
+        string? comment = null
+    ) =>
+        client.PostAsJsonAsync(
+            $"/api/work-items/{item.Text("id")}/complete",
+            new
+            {
+                outcome,
+                data,
+                dossier = Dossier(item, today),
+                comment,
+                version = version ?? item.GetProperty("version").GetInt32(),
+            }
+        );
 
     public static string FirstItem(JsonElement @case) => @case.Items("openWorkItems")[0].Text("id");
 
     /// <summary>Drives a new admission by examples until the step waits, and gives its work item as its first assignee sees it.</summary>
-    public static async Task<(string UserName, HttpClient Client, JsonElement Item)> UntilAsync(this AHost host, string step, Func<JsonElement, string?>? outcomeOf = null) =>
-        await host.GoOnAsync((await host.OpenAdmissionAsync()).Text("id"), step, outcomeOf) ?? throw new InvalidOperationException($"{step} was never reached.");
+    public static async Task<(string UserName, HttpClient Client, JsonElement Item)> UntilAsync(
+        this AHost host,
+        string step,
+        Func<JsonElement, string?>? outcomeOf = null
+    ) =>
+        await host.GoOnAsync((await host.OpenAdmissionAsync()).Text("id"), step, outcomeOf)
+        ?? throw new InvalidOperationException($"{step} was never reached.");
 
     /// <summary>Does what waits by examples until the step waits; null when the case has come to its end.</summary>
     /// <param name="sent">told of each form that was sent</param>
-    public static async Task<(string UserName, HttpClient Client, JsonElement Item)?> GoOnAsync(this AHost host, string @case, string? step = null, Func<JsonElement, string?>? outcomeOf = null, Action<JsonElement, JsonObject>? sent = null)
+    public static async Task<(string UserName, HttpClient Client, JsonElement Item)?> GoOnAsync(
+        this AHost host,
+        string @case,
+        string? step = null,
+        Func<JsonElement, string?>? outcomeOf = null,
+        Action<JsonElement, JsonObject>? sent = null
+    )
     {
         var secretary = await host.AsAsync(host.Secretary);
         for (var i = 0; i < 80; i++)
         {
             var view = await secretary.GetAsync($"/api/cases/{@case}").JsonAsync();
-            if (view.Text("state") == "finished") return null;
+            if (view.Text("state") == "finished")
+                return null;
             var open = view.Items("openWorkItems");
             // what a secretary does not see waits with those who do
             foreach (var head in host.Accounts.Where(account => account.Text("role") == "organisation-head"))
-                if (open.Length == 0 && await (await host.AsAsync(head.Text("userName"))).GetAsync($"/api/cases/{@case}") is { IsSuccessStatusCode: true } seen) open = (await seen.JsonAsync()).Items("openWorkItems");
+                if (
+                    open.Length == 0
+                    && await (await host.AsAsync(head.Text("userName"))).GetAsync($"/api/cases/{@case}")
+                        is { IsSuccessStatusCode: true } seen
+                )
+                    open = (await seen.JsonAsync()).Items("openWorkItems");
             var next = open.FirstOrDefault(each => each.GetProperty("step").Text("id") == step);
-            if (next.ValueKind != JsonValueKind.Object) next = open[0];
-            var userName = next.Items("assignees").Select(one => one.GetProperty("userName").GetString()).First(name => name is not null)!;
+            if (next.ValueKind != JsonValueKind.Object)
+                next = open[0];
+            var userName = next.Items("assignees")
+                .Select(one => one.GetProperty("userName").GetString())
+                .First(name => name is not null)!;
             var client = await host.AsAsync(userName);
             var item = await client.GetAsync($"/api/work-items/{next.Text("id")}").JsonAsync();
-            if (next.GetProperty("step").Text("id") == step) return (userName, client, item);
+            if (next.GetProperty("step").Text("id") == step)
+                return (userName, client, item);
             var outcomes = item.Items("outcomes");
             var data = Examples(item);
-            await client.CompleteAsync(item, data, outcomeOf?.Invoke(item) ?? (outcomes.Length == 0 ? null : outcomes[0].Text("id"))).JsonAsync();
+            await client
+                .CompleteAsync(
+                    item,
+                    data,
+                    outcomeOf?.Invoke(item) ?? (outcomes.Length == 0 ? null : outcomes[0].Text("id"))
+                )
+                .JsonAsync();
             sent?.Invoke(item, data);
         }
         throw new InvalidOperationException("The case goes round in circles.");

@@ -27,10 +27,16 @@ public class AHost : IAsyncLifetime
         await PreparedDatabases.FillAsync(settings);
         factory = new WebApplicationFactory<Program>().WithWebHostBuilder(host =>
         {
-            foreach (var (name, value) in settings) host.UseSetting(name, value);
+            foreach (var (name, value) in settings)
+                host.UseSetting(name, value);
         });
         Anonymous = factory.CreateClient(new WebApplicationFactoryClientOptions { AllowAutoRedirect = false });
-        Accounts = [.. (await Anonymous.GetFromJsonAsync<JsonElement>("/api/demo/accounts")).GetProperty("items").EnumerateArray()];
+        Accounts =
+        [
+            .. (await Anonymous.GetFromJsonAsync<JsonElement>("/api/demo/accounts"))
+                .GetProperty("items")
+                .EnumerateArray(),
+        ];
     }
 
     public virtual async ValueTask DisposeAsync()
@@ -42,10 +48,18 @@ public class AHost : IAsyncLifetime
     }
 
     /// <summary>The sign-in name of the first account with a role, at an organisation when it is named.</summary>
-    public string UserWith(string role, int? organisation = null, int? notAt = null) => Accounts.First(account =>
-        account.GetProperty("role").GetString() == role
-        && (organisation is null || account.GetProperty("organisation").GetProperty("id").GetInt32() == organisation)
-        && (notAt is null || account.GetProperty("organisation").GetProperty("id").GetInt32() != notAt)).GetProperty("userName").GetString()!;
+    public string UserWith(string role, int? organisation = null, int? notAt = null) =>
+        Accounts
+            .First(account =>
+                account.GetProperty("role").GetString() == role
+                && (
+                    organisation is null
+                    || account.GetProperty("organisation").GetProperty("id").GetInt32() == organisation
+                )
+                && (notAt is null || account.GetProperty("organisation").GetProperty("id").GetInt32() != notAt)
+            )
+            .GetProperty("userName")
+            .GetString()!;
 
     /// <summary>The main scene's cell secretary and his cell.</summary>
     public string Secretary => Accounts[0].GetProperty("userName").GetString()!;
@@ -58,7 +72,9 @@ public class AHost : IAsyncLifetime
         {
             var answer = await Anonymous.PostAsJsonAsync("/api/sign-in", new { userName, password = "demo" });
             answer.IsSuccessStatusCode.ShouldBeTrue(await answer.Content.ReadAsStringAsync());
-            tokens[userName] = token = (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("accessToken").GetString()!;
+            tokens[userName] = token = (await answer.Content.ReadFromJsonAsync<JsonElement>())
+                .GetProperty("accessToken")
+                .GetString()!;
         }
         var client = factory!.CreateClient(new WebApplicationFactoryClientOptions { AllowAutoRedirect = false });
         client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
@@ -71,17 +87,21 @@ public sealed class APostgresHost(PostgresServer server) : AHost
 {
     private readonly string connection = server.NewDatabaseAsync().GetAwaiter().GetResult();
 
-    protected override IReadOnlyDictionary<string, string?> Settings => new Dictionary<string, string?> { ["Database:Postgres"] = connection };
+    protected override IReadOnlyDictionary<string, string?> Settings =>
+        new Dictionary<string, string?> { ["Database:Postgres"] = connection };
 }
 
 internal static class Answers
 {
-    public static async Task<JsonElement> JsonAsync(this Task<HttpResponseMessage> answer) => await (await answer).JsonAsync();
+    public static async Task<JsonElement> JsonAsync(this Task<HttpResponseMessage> answer) =>
+        await (await answer).JsonAsync();
 
     public static async Task<JsonElement> JsonAsync(this HttpResponseMessage answer)
     {
         var text = await answer.Content.ReadAsStringAsync();
-        answer.IsSuccessStatusCode.ShouldBeTrue($"{(int)answer.StatusCode} {answer.RequestMessage?.RequestUri}: {text}");
+        answer.IsSuccessStatusCode.ShouldBeTrue(
+            $"{(int)answer.StatusCode} {answer.RequestMessage?.RequestUri}: {text}"
+        );
         return JsonDocument.Parse(text).RootElement;
     }
 
@@ -99,5 +119,7 @@ internal static class Answers
     }
 
     public static string Text(this JsonElement json, string name) => json.GetProperty(name).GetString()!;
-    public static JsonElement[] Items(this JsonElement json, string name = "items") => [.. json.GetProperty(name).EnumerateArray()];
+
+    public static JsonElement[] Items(this JsonElement json, string name = "items") =>
+        [.. json.GetProperty(name).EnumerateArray()];
 }

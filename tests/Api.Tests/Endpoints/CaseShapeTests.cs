@@ -8,7 +8,8 @@ public sealed class CaseShapeTests(AHost host) : IClassFixture<AHost>
 {
     private static void Has(JsonElement json, params string[] names)
     {
-        foreach (var name in names) json.TryGetProperty(name, out _).ShouldBeTrue($"{name} is missing in {json}");
+        foreach (var name in names)
+            json.TryGetProperty(name, out _).ShouldBeTrue($"{name} is missing in {json}");
     }
 
     [Fact]
@@ -27,9 +28,20 @@ public sealed class CaseShapeTests(AHost host) : IClassFixture<AHost>
     public async Task A_procedure_says_how_it_is_started()
     {
         var client = await host.AsAsync(host.Secretary);
-        (await client.GetAsync("/api/procedures").JsonAsync()).Items().Select(each => each.Text("id"))
-            .ShouldBe(Directory.EnumerateFiles(Path.Combine(Repository.Root, "workflows"), "workflow.json", SearchOption.AllDirectories)
-                .Where(file => !File.ReadAllText(file).Contains("\"byOrder\": true", StringComparison.Ordinal)).Select(file => Path.GetFileName(Path.GetDirectoryName(file)!)), ignoreOrder: true);
+        (await client.GetAsync("/api/procedures").JsonAsync())
+            .Items()
+            .Select(each => each.Text("id"))
+            .ShouldBe(
+                Directory
+                    .EnumerateFiles(
+                        Path.Combine(Repository.Root, "workflows"),
+                        "workflow.json",
+                        SearchOption.AllDirectories
+                    )
+                    .Where(file => !File.ReadAllText(file).Contains("\"byOrder\": true", StringComparison.Ordinal))
+                    .Select(file => Path.GetFileName(Path.GetDirectoryName(file)!)),
+                ignoreOrder: true
+            );
         var start = (await client.GetAsync("/api/procedures/admission").JsonAsync()).GetProperty("start");
         Has(start, "roles", "subjectKind", "mayStart", "form");
         start.Text("subjectKind").ShouldBe("applicant");
@@ -41,16 +53,37 @@ public sealed class CaseShapeTests(AHost host) : IClassFixture<AHost>
     [Fact]
     public async Task A_teller_may_not_start_an_admission()
     {
-        var start = (await (await host.AsAsync(host.UserWith("teller"))).GetAsync("/api/procedures/admission").JsonAsync()).GetProperty("start");
+        var start = (
+            await (await host.AsAsync(host.UserWith("teller"))).GetAsync("/api/procedures/admission").JsonAsync()
+        ).GetProperty("start");
         start.GetProperty("mayStart").GetBoolean().ShouldBeFalse();
     }
 
-    [Theory, InlineData("rating-complaint"), InlineData("leader-rating"), InlineData("committee-congress"), InlineData("committee-supplement")]
+    [
+        Theory,
+        InlineData("rating-complaint"),
+        InlineData("leader-rating"),
+        InlineData("committee-congress"),
+        InlineData("committee-supplement")
+    ]
     public async Task The_officer_of_the_committee_that_decides_is_offered_what_he_may_start(string procedure)
     {
         var offered = new List<bool>();
-        foreach (var officer in host.Accounts.Where(account => account.Text("role").EndsWith("organisation-officer", StringComparison.Ordinal)))
-            offered.Add((await (await host.AsAsync(officer.Text("userName"))).GetAsync($"/api/procedures/{procedure}").JsonAsync()).GetProperty("start").GetProperty("mayStart").GetBoolean());
+        foreach (
+            var officer in host.Accounts.Where(account =>
+                account.Text("role").EndsWith("organisation-officer", StringComparison.Ordinal)
+            )
+        )
+            offered.Add(
+                (
+                    await (await host.AsAsync(officer.Text("userName")))
+                        .GetAsync($"/api/procedures/{procedure}")
+                        .JsonAsync()
+                )
+                    .GetProperty("start")
+                    .GetProperty("mayStart")
+                    .GetBoolean()
+            );
         offered.ShouldContain(true);
     }
 
@@ -62,12 +95,30 @@ public sealed class CaseShapeTests(AHost host) : IClassFixture<AHost>
         answer.StatusCode.ShouldBe(System.Net.HttpStatusCode.Created);
         var @case = await answer.JsonAsync();
         answer.Headers.Location!.ToString().ShouldEndWith(@case.Text("id"));
-        Has(@case, "id", "number", "version", "procedure", "organisation", "subject", "state", "faults", "outcome", "openWorkItems", "dossier", "dates", "data", "rulesUsed");
+        Has(
+            @case,
+            "id",
+            "number",
+            "version",
+            "procedure",
+            "organisation",
+            "subject",
+            "state",
+            "faults",
+            "outcome",
+            "openWorkItems",
+            "dossier",
+            "dates",
+            "data",
+            "rulesUsed"
+        );
         Has(@case.GetProperty("procedure"), "id", "version", "name");
         Has(@case.GetProperty("subject"), "kind", "id", "name");
         @case.Text("state").ShouldBe("running");
         @case.Text("number").ShouldStartWith("KN 2026/");
-        var row = (await client.GetAsync("/api/cases?q=501").JsonAsync()).Items().Single(each => each.Text("id") == @case.Text("id"));
+        var row = (await client.GetAsync("/api/cases?q=501").JsonAsync())
+            .Items()
+            .Single(each => each.Text("id") == @case.Text("id"));
         row.Text("waits").ShouldBe("Lập hồ sơ đề nghị xét kết nạp");
         var open = @case.Items("openWorkItems").ShouldHaveSingleItem();
         Has(open, "id", "step", "assignees", "deadline");
@@ -81,11 +132,26 @@ public sealed class CaseShapeTests(AHost host) : IClassFixture<AHost>
         var @case = await host.OpenAdmissionAsync("Người xin vào Đảng 502");
         var client = await host.AsAsync(host.Secretary);
         var item = await client.GetAsync($"/api/work-items/{ACase.FirstItem(@case)}").JsonAsync();
-        Has(item, "id", "version", "case", "step", "why", "state", "assignees", "form", "dossier", "outcomes", "deadline", "vote");
+        Has(
+            item,
+            "id",
+            "version",
+            "case",
+            "step",
+            "why",
+            "state",
+            "assignees",
+            "form",
+            "dossier",
+            "outcomes",
+            "deadline",
+            "vote"
+        );
         Has(item.GetProperty("case"), "id", "number", "title", "procedure");
         item.Text("why").ShouldBe("vì đồng chí là bí thư chi bộ");
         item.GetProperty("vote").ValueKind.ShouldBe(JsonValueKind.Null);
-        foreach (var field in item.GetProperty("form").Items("fields")) Has(field, "id", "type", "label", "required");
+        foreach (var field in item.GetProperty("form").Items("fields"))
+            Has(field, "id", "type", "label", "required");
         var name = item.GetProperty("form").Items("fields").Single(field => field.Text("id") == "fullName");
         name.Text("value").ShouldBe("Người xin vào Đảng 502");
         foreach (var outcome in item.Items("outcomes"))
@@ -105,12 +171,20 @@ public sealed class CaseShapeTests(AHost host) : IClassFixture<AHost>
         var answer = await client.CompleteAsync(item, ACase.Examples(item), "accept").JsonAsync();
         Has(answer, "outcome", "explanation", "case");
         answer.Text("outcome").ShouldBe("accept");
-        answer.GetProperty("case").Items("openWorkItems").Select(open => open.GetProperty("step").Text("id")).ShouldNotContain("open-dossier");
+        answer
+            .GetProperty("case")
+            .Items("openWorkItems")
+            .Select(open => open.GetProperty("step").Text("id"))
+            .ShouldNotContain("open-dossier");
 
         var past = await client.GetAsync($"/api/work-items/{item.Text("id")}").JsonAsync();
         past.Text("state").ShouldBe("done");
         var history = await client.GetAsync($"/api/cases/{@case.Text("id")}/history").JsonAsync();
-        var sentences = history.Items("entries").SelectMany(entry => entry.Items("lines")).Select(line => line.Text("sentence")).ToArray();
+        var sentences = history
+            .Items("entries")
+            .SelectMany(entry => entry.Items("lines"))
+            .Select(line => line.Text("sentence"))
+            .ToArray();
         sentences.ShouldContain(sentence => sentence.StartsWith("Mở hồ sơ KN 2026/", StringComparison.Ordinal));
         sentences.ShouldContain("2 giấy tờ (CN-NTVĐ, NQ-PC): Đã kiểm tra, ngày 05/01/2026.");
         var events = await client.GetAsync($"/api/cases/{@case.Text("id")}/events").JsonAsync();
@@ -130,7 +204,9 @@ public sealed class CaseShapeTests(AHost host) : IClassFixture<AHost>
         client.DefaultRequestHeaders.AcceptLanguage.ParseAdd("en-GB,en;q=0.9,vi;q=0.5");
         var item = await client.GetAsync($"/api/work-items/{ACase.FirstItem(@case)}").JsonAsync();
         item.Text("why").ShouldBe("because you are cell secretary");
-        (await client.GetAsync("/api/cases/00000000-0000-0000-0000-000000000001").ProblemAsync(404, "not-found")).Text("title").ShouldStartWith("Not found");
+        (await client.GetAsync("/api/cases/00000000-0000-0000-0000-000000000001").ProblemAsync(404, "not-found"))
+            .Text("title")
+            .ShouldStartWith("Not found");
     }
 
     [Fact]
@@ -138,7 +214,9 @@ public sealed class CaseShapeTests(AHost host) : IClassFixture<AHost>
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/sign-in");
         request.Headers.AcceptLanguage.ParseAdd("en-US,en;q=0.9");
-        (await (await host.Anonymous.SendAsync(request)).Content.ReadAsStringAsync()).ShouldContain("<html lang=\"vi\"");
+        (await (await host.Anonymous.SendAsync(request)).Content.ReadAsStringAsync()).ShouldContain(
+            "<html lang=\"vi\""
+        );
         (await host.Anonymous.GetStringAsync("/sign-in?lang=en")).ShouldContain("<html lang=\"en\"");
     }
 
@@ -147,9 +225,25 @@ public sealed class CaseShapeTests(AHost host) : IClassFixture<AHost>
     {
         await host.OpenAdmissionAsync("Nguyễn Thị Mẫu 505");
         var client = await host.AsAsync(host.Secretary);
-        foreach (var address in new[] { "/api/procedures", "/api/cases", "/api/work-items?box=mine", "/api/deadlines", "/api/organisations", "/api/members", "/api/demo/accounts" })
+        foreach (
+            var address in new[]
+            {
+                "/api/procedures",
+                "/api/cases",
+                "/api/work-items?box=mine",
+                "/api/deadlines",
+                "/api/organisations",
+                "/api/members",
+                "/api/demo/accounts",
+            }
+        )
             Has(await client.GetAsync(address).JsonAsync(), "items", "next");
-        (await client.GetAsync("/api/cases?q=nguyen+thi+mau+505&procedure=admission").JsonAsync()).Items().ShouldHaveSingleItem().GetProperty("subject").Text("name").ShouldBe("Nguyễn Thị Mẫu 505");
+        (await client.GetAsync("/api/cases?q=nguyen+thi+mau+505&procedure=admission").JsonAsync())
+            .Items()
+            .ShouldHaveSingleItem()
+            .GetProperty("subject")
+            .Text("name")
+            .ShouldBe("Nguyễn Thị Mẫu 505");
         var members = await client.PostAsJsonAsync("/api/members/search", new { state = "probationary" }).JsonAsync();
         members.Items().ShouldNotBeEmpty();
         members.Items().ShouldAllBe(member => member.Text("state") == "probationary");

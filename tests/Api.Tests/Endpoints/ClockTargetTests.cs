@@ -16,7 +16,16 @@ public sealed class ClockTargetTests
     [InlineData(null, "2027-01-05T09:15", "2027-01-05T09:15")]
     [InlineData(null, "2026-01-31", "2026-01-31T08:00")]
     public void A_period_or_a_day_says_where_the_clock_goes(string? advance, string? to, string there) =>
-        ClockEndpoints.Target(advance, to, Now).ShouldBe(Instant.From(new DateTimeOffset(DateTime.Parse(there, System.Globalization.CultureInfo.InvariantCulture), Instant.VietnamOffset)));
+        ClockEndpoints
+            .Target(advance, to, Now)
+            .ShouldBe(
+                Instant.From(
+                    new DateTimeOffset(
+                        DateTime.Parse(there, System.Globalization.CultureInfo.InvariantCulture),
+                        Instant.VietnamOffset
+                    )
+                )
+            );
 
     [Theory]
     [InlineData(null, null)]
@@ -27,5 +36,6 @@ public sealed class ClockTargetTests
     [InlineData("P99999D", null)]
     [InlineData("P1D", "2027-01-05")]
     [InlineData(null, "someday")]
-    public void Anything_else_is_refused(string? advance, string? to) => ClockEndpoints.Target(advance, to, Now).ShouldBeNull();
+    public void Anything_else_is_refused(string? advance, string? to) =>
+        ClockEndpoints.Target(advance, to, Now).ShouldBeNull();
 }

@@ -7,27 +7,51 @@ namespace Procedures.Api.Tests.Endpoints;
 public sealed class ContentTests(AHost host) : IClassFixture<AHost>
 {
     private static JsonElement[] Told(JsonElement content) =>
-        [.. content.Items("steps"), .. content.GetProperty("subject").GetProperty("opening") is { ValueKind: JsonValueKind.Object } opening ? [opening] : Array.Empty<JsonElement>()];
+        [
+            .. content.Items("steps"),
+            .. content.GetProperty("subject").GetProperty("opening") is { ValueKind: JsonValueKind.Object } opening
+                ? [opening]
+                : Array.Empty<JsonElement>(),
+        ];
 
-    private async Task<JsonElement> ContentAsync(string userName, string @case) => await (await host.AsAsync(userName)).GetAsync($"/api/cases/{@case}/content").JsonAsync();
+    private async Task<JsonElement> ContentAsync(string userName, string @case) =>
+        await (await host.AsAsync(userName)).GetAsync($"/api/cases/{@case}/content").JsonAsync();
 
-    private async Task<string> PageAsync(string userName, string address) => System.Net.WebUtility.HtmlDecode(await (await PortalSession.SignInAsync(host, userName)).Client.GetStringAsync(address));
+    private async Task<string> PageAsync(string userName, string address) =>
+        System.Net.WebUtility.HtmlDecode(
+            await (await PortalSession.SignInAsync(host, userName)).Client.GetStringAsync(address)
+        );
 
     [Fact]
     public async Task Every_field_of_an_admission_told_to_its_end_can_be_read()
     {
         var id = (await host.OpenAdmissionAsync()).Text("id");
         var sent = new List<(string Step, string Field)>();
-        (await host.GoOnAsync(id, sent: (item, data) => sent.AddRange(data.Select(field => (item.GetProperty("step").Text("id"), field.Key))))).ShouldBeNull();
+        (
+            await host.GoOnAsync(id, sent: (item, data) =>
+                sent.AddRange(data.Select(field => (item.GetProperty("step").Text("id"), field.Key)))
+            )
+        ).ShouldBeNull();
 
         var content = await ContentAsync(host.Secretary, id);
-        var told = Told(content).SelectMany(step => step.Items("fields").Select(field => (step.GetProperty("step").Text("id"), field.Text("id")))).ToHashSet();
+        var told = Told(content)
+            .SelectMany(step =>
+                step.Items("fields").Select(field => (step.GetProperty("step").Text("id"), field.Text("id")))
+            )
+            .ToHashSet();
         sent.Count.ShouldBeGreaterThan(60);
         sent.Where(field => !told.Contains(field)).ShouldBeEmpty();
 
         var page = await PageAsync(host.Secretary, $"/cases/{id}?tab=content");
-        foreach (var field in Told(content).SelectMany(step => step.Items("fields"))) page.ShouldContain(field.Text("label"));
-        foreach (var value in Told(content).SelectMany(step => step.Items("fields")).Select(field => field.GetProperty("value")).Where(value => value.ValueKind == JsonValueKind.Object)) page.ShouldContain(value.Text("words"));
+        foreach (var field in Told(content).SelectMany(step => step.Items("fields")))
+            page.ShouldContain(field.Text("label"));
+        foreach (
+            var value in Told(content)
+                .SelectMany(step => step.Items("fields"))
+                .Select(field => field.GetProperty("value"))
+                .Where(value => value.ValueKind == JsonValueKind.Object)
+        )
+            page.ShouldContain(value.Text("words"));
     }
 
     [Fact]
@@ -44,8 +68,19 @@ public sealed class ContentTests(AHost host) : IClassFixture<AHost>
         (await PageAsync(leader, $"/cases/{id}?tab=content")).ShouldContain(Number);
         // he sees the case, and nothing in it waits for him
         var onlooker = await host.AsAsync("quantri");
-        foreach (var address in new[] { $"/api/cases/{id}/content", $"/api/cases/{id}", $"/api/cases/{id}/events", $"/api/cases/{id}/history", $"/api/work-items/{opening.Text("id")}", $"/work-items/{opening.Text("id")}" })
-            if (await onlooker.GetAsync(address) is { IsSuccessStatusCode: true } answer) (await answer.Content.ReadAsStringAsync()).ShouldNotContain(Number, customMessage: address);
+        foreach (
+            var address in new[]
+            {
+                $"/api/cases/{id}/content",
+                $"/api/cases/{id}",
+                $"/api/cases/{id}/events",
+                $"/api/cases/{id}/history",
+                $"/api/work-items/{opening.Text("id")}",
+                $"/work-items/{opening.Text("id")}",
+            }
+        )
+            if (await onlooker.GetAsync(address) is { IsSuccessStatusCode: true } answer)
+                (await answer.Content.ReadAsStringAsync()).ShouldNotContain(Number, customMessage: address);
         (await PageAsync("quantri", $"/cases/{id}?tab=content")).ShouldContain("••••1234");
     }
 
@@ -54,23 +89,35 @@ public sealed class ContentTests(AHost host) : IClassFixture<AHost>
     {
         var (_, leader, certify) = await host.UntilAsync("certify-cv");
         // the day of a decision is today unless he says otherwise
-        certify.GetProperty("form").Items("fields").Single(field => field.Text("id") == "certifiedOn").Text("value").ShouldBe("2026-01-05");
+        certify
+            .GetProperty("form")
+            .Items("fields")
+            .Single(field => field.Text("id") == "certifiedOn")
+            .Text("value")
+            .ShouldBe("2026-01-05");
 
         var (_, head, submit) = (await host.GoOnAsync(certify.GetProperty("case").Text("id"), "submit-to-body"))!.Value;
         submit.Items("dossier").ShouldBeEmpty();
         var sent = await head.CompleteAsync(submit, ACase.Examples(submit), "submit").JsonAsync();
-        sent.GetProperty("case").Items("dossier").Single(line => line.Text("code") == "TTr").Text("state").ShouldBe("checked");
+        sent.GetProperty("case")
+            .Items("dossier")
+            .Single(line => line.Text("code") == "TTr")
+            .Text("state")
+            .ShouldBe("checked");
     }
 
     [Fact]
     public async Task A_key_fact_of_a_secret_step_is_shown_to_its_circle_alone()
     {
-        var (_, circle, review) = await host.UntilAsync("political-review", item => item.GetProperty("step").Text("id") == "verification-results" ? "political-issue" : null);
+        var (_, circle, review) = await host.UntilAsync("political-review", item =>
+            item.GetProperty("step").Text("id") == "verification-results" ? "political-issue" : null
+        );
         await circle.CompleteAsync(review, ACase.Examples(review), "eligible").JsonAsync();
         var (leader, _, item) = (await host.GoOnAsync(review.GetProperty("case").Text("id"), "certify-cv"))!.Value;
         var page = await PageAsync(leader, $"/work-items/{item.Text("id")}");
         page.ShouldContain("class=\"key\"");
-        foreach (var trace in new[] { "tiêu chuẩn chính trị", "Có vấn đề chính trị", "xem xét thêm" }) page.ShouldNotContain(trace, Case.Insensitive);
+        foreach (var trace in new[] { "tiêu chuẩn chính trị", "Có vấn đề chính trị", "xem xét thêm" })
+            page.ShouldNotContain(trace, Case.Insensitive);
     }
 
     [Fact]
@@ -78,40 +125,106 @@ public sealed class ContentTests(AHost host) : IClassFixture<AHost>
     {
         var (_, client, item) = await host.UntilAsync("cv");
         var data = ACase.Examples(item);
-        data["family"] = JsonSerializer.SerializeToNode(new object[] { new { relation = "father", fullName = "Lê Văn Mẫu 0002", birthYear = 1907 }, new { relation = "mother", fullName = "Phan Thị Mẫu 0003", birthYear = 1970 } });
+        data["family"] = JsonSerializer.SerializeToNode(
+            new object[]
+            {
+                new
+                {
+                    relation = "father",
+                    fullName = "Lê Văn Mẫu 0002",
+                    birthYear = 1907,
+                },
+                new
+                {
+                    relation = "mother",
+                    fullName = "Phan Thị Mẫu 0003",
+                    birthYear = 1970,
+                },
+            }
+        );
         await client.CompleteAsync(item, data, "complete").JsonAsync();
         var id = item.GetProperty("case").Text("id");
         var (_, secretary, certify) = (await host.GoOnAsync(id, "certify-cv"))!.Value;
-        await secretary.PostAsJsonAsync($"/api/work-items/{certify.Text("id")}/complete", new { outcome = "return", returnTo = "cv", comment = "Năm sinh của cha ghi nhầm.", data = new { }, version = certify.GetProperty("version").GetInt32() }).JsonAsync();
+        await secretary
+            .PostAsJsonAsync(
+                $"/api/work-items/{certify.Text("id")}/complete",
+                new
+                {
+                    outcome = "return",
+                    returnTo = "cv",
+                    comment = "Năm sinh của cha ghi nhầm.",
+                    data = new { },
+                    version = certify.GetProperty("version").GetInt32(),
+                }
+            )
+            .JsonAsync();
         var (_, again, second) = (await host.GoOnAsync(id, "cv"))!.Value;
         data["family"]![0]!["birthYear"] = 1967;
         await again.CompleteAsync(second, (System.Text.Json.Nodes.JsonObject)data.DeepClone(), "complete").JsonAsync();
 
         var content = await ContentAsync(host.Secretary, id);
-        var father = Told(content).Single(step => step.Text("id") == "cv").Items("fields").Single(field => field.Text("id") == "family").Items("rows")[0].Items("cells");
-        father.Select(cell => (cell.Text("words"), cell.GetProperty("before").GetString())).ShouldBe([("Cha", null), ("Lê Văn Mẫu 0002", null), ("1967", "1907")]);
-        content.Items("attention").Select(item => item.GetProperty("quote").GetString()).ShouldContain("Năm sinh của cha ghi nhầm.");
-        content.Items("attention").ShouldContain(item => item.GetProperty("step").GetString() == "cv" && item.Text("words").Contains("đã sửa", StringComparison.Ordinal));
+        var father = Told(content)
+            .Single(step => step.Text("id") == "cv")
+            .Items("fields")
+            .Single(field => field.Text("id") == "family")
+            .Items("rows")[0]
+            .Items("cells");
+        father
+            .Select(cell => (cell.Text("words"), cell.GetProperty("before").GetString()))
+            .ShouldBe([("Cha", null), ("Lê Văn Mẫu 0002", null), ("1967", "1907")]);
+        content
+            .Items("attention")
+            .Select(item => item.GetProperty("quote").GetString())
+            .ShouldContain("Năm sinh của cha ghi nhầm.");
+        content
+            .Items("attention")
+            .ShouldContain(item =>
+                item.GetProperty("step").GetString() == "cv"
+                && item.Text("words").Contains("đã sửa", StringComparison.Ordinal)
+            );
     }
 
     [Fact]
     public async Task A_political_review_and_what_led_to_it_are_told_to_its_circle_alone()
     {
-        var (reviewer, circle, review) = await host.UntilAsync("political-review", item => item.GetProperty("step").Text("id") == "verification-results" ? "political-issue" : null);
+        var (reviewer, circle, review) = await host.UntilAsync("political-review", item =>
+            item.GetProperty("step").Text("id") == "verification-results" ? "political-issue" : null
+        );
         var id = review.GetProperty("case").Text("id");
-        await circle.CompleteAsync(review, ACase.Examples(review), "eligible", comment: "Đã xem kỹ kết luận.").JsonAsync();
+        await circle
+            .CompleteAsync(review, ACase.Examples(review), "eligible", comment: "Đã xem kỹ kết luận.")
+            .JsonAsync();
         var known = await ContentAsync(reviewer, id);
         known.Items("steps").Select(step => step.Text("id")).ShouldContain("political-review");
         known.Items("attention").ShouldContain(item => item.GetProperty("quote").GetString() == "Đã xem kỹ kết luận.");
         Told(known).Single(step => step.Text("id") == "verification-results").Items("fields").ShouldNotBeEmpty();
 
-        foreach (var outsider in new[] { host.Secretary, host.UserWith("committee-secretary", organisation: 1), host.UserWith("administrator") }.Where(user => user != reviewer))
+        foreach (
+            var outsider in new[]
+            {
+                host.Secretary,
+                host.UserWith("committee-secretary", organisation: 1),
+                host.UserWith("administrator"),
+            }.Where(user => user != reviewer)
+        )
         {
             var client = await host.AsAsync(outsider);
-            foreach (var address in new[] { $"/api/cases/{id}/content", $"/cases/{id}?tab=content", $"/api/cases/{id}", $"/api/cases/{id}/events", $"/api/cases/{id}/history" })
+            foreach (
+                var address in new[]
+                {
+                    $"/api/cases/{id}/content",
+                    $"/cases/{id}?tab=content",
+                    $"/api/cases/{id}",
+                    $"/api/cases/{id}/events",
+                    $"/api/cases/{id}/history",
+                }
+            )
             {
-                var text = address.StartsWith("/api", StringComparison.Ordinal) ? await client.GetStringAsync(address) : await PageAsync(outsider, address);
-                foreach (var trace in new[] { "political", "Đã xem kỹ", "Có vấn đề chính trị", "tiêu chuẩn chính trị" }) text.ShouldNotContain(trace, Case.Insensitive, $"{outsider} at {address}");
+                var text = address.StartsWith("/api", StringComparison.Ordinal)
+                    ? await client.GetStringAsync(address)
+                    : await PageAsync(outsider, address);
+                foreach (var trace in new[] { "political", "Đã xem kỹ", "Có vấn đề chính trị", "tiêu chuẩn chính trị" })
+                    text.ShouldNotContain(trace, Case.Insensitive, $"{outsider} at {address}");
             }
             await client.GetAsync($"/api/work-items/{review.Text("id")}").ProblemAsync(404, "not-found");
             var content = await client.GetAsync($"/api/cases/{id}/content").JsonAsync();
@@ -124,16 +237,32 @@ public sealed class ContentTests(AHost host) : IClassFixture<AHost>
     {
         var (leader, _, item) = await host.UntilAsync("certify-cv");
         var page = await PageAsync(leader, $"/work-items/{item.Text("id")}");
-        page.ShouldContain($"<h1>Chứng nhận lý lịch của {item.GetProperty("case").GetProperty("subject").Text("name")}?</h1>");
+        page.ShouldContain(
+            $"<h1>Chứng nhận lý lịch của {item.GetProperty("case").GetProperty("subject").Text("name")}?</h1>"
+        );
         page.ShouldContain("<strong>1/1 Rõ</strong>");
         page.ShouldContain("Các đồng chí khác nói gì");
         // what belongs to one outcome is asked with it alone
         page.ShouldContain("Chỉ trả lời khi dừng hồ sơ.", customMessage: "with the drawing's own help");
-        item.GetProperty("form").Items("fields").Single(field => field.Text("id") == "nextList").Text("onlyWith").ShouldBe("not-certify");
-        item.GetProperty("form").Items("fields").Single(field => field.Text("id") == "certifiedOn").GetProperty("value").ValueKind.ShouldBe(JsonValueKind.String);
+        item.GetProperty("form")
+            .Items("fields")
+            .Single(field => field.Text("id") == "nextList")
+            .Text("onlyWith")
+            .ShouldBe("not-certify");
+        item.GetProperty("form")
+            .Items("fields")
+            .Single(field => field.Text("id") == "certifiedOn")
+            .GetProperty("value")
+            .ValueKind.ShouldBe(JsonValueKind.String);
         page.ShouldContain($"/cases/{item.GetProperty("case").Text("id")}?tab=content");
         var content = await ContentAsync(leader, item.GetProperty("case").Text("id"));
-        var identity = content.GetProperty("subject").GetProperty("opening").Items("fields").Single(field => field.Text("id") == "idNumber").GetProperty("value").Text("words");
+        var identity = content
+            .GetProperty("subject")
+            .GetProperty("opening")
+            .Items("fields")
+            .Single(field => field.Text("id") == "idNumber")
+            .GetProperty("value")
+            .Text("words");
         var facts = page[page.IndexOf("class=\"key\"", StringComparison.Ordinal)..];
         facts[..facts.IndexOf("</section>", StringComparison.Ordinal)].ShouldNotContain(identity);
     }
@@ -154,6 +283,8 @@ public sealed class ContentTests(AHost host) : IClassFixture<AHost>
     public async Task Who_does_not_see_the_case_finds_no_content()
     {
         var id = (await host.OpenAdmissionAsync()).Text("id");
-        await (await host.AsAsync(host.UserWith("cell-secretary", notAt: host.Cell))).GetAsync($"/api/cases/{id}/content").ProblemAsync(404, "not-found");
+        await (await host.AsAsync(host.UserWith("cell-secretary", notAt: host.Cell)))
+            .GetAsync($"/api/cases/{id}/content")
+            .ProblemAsync(404, "not-found");
     }
 }

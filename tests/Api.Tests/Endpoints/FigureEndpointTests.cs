@@ -16,9 +16,14 @@ public sealed class FigureEndpointTests(AHost host) : IClassFixture<AHost>
         var unit = board.GetProperty("unit").GetProperty("id").GetInt32();
         var members = board.Items("lines").Single(line => line.Text("id") == "members").GetProperty("n").GetInt32();
         members.ShouldBeGreaterThan(0);
-        members.ShouldBe((await officer.GetAsync($"/api/organisations/{unit}").JsonAsync()).GetProperty("members").GetInt32());
+        members.ShouldBe(
+            (await officer.GetAsync($"/api/organisations/{unit}").JsonAsync()).GetProperty("members").GetInt32()
+        );
         foreach (var by in new[] { "unit", "kind", "area" })
-            (await officer.GetAsync($"/api/figures?by={by}").JsonAsync()).Items("parts").Sum(part => part.GetProperty("members").GetInt32()).ShouldBe(members, by);
+            (await officer.GetAsync($"/api/figures?by={by}").JsonAsync())
+                .Items("parts")
+                .Sum(part => part.GetProperty("members").GetInt32())
+                .ShouldBe(members, by);
     }
 
     [Fact]
@@ -28,8 +33,11 @@ public sealed class FigureEndpointTests(AHost host) : IClassFixture<AHost>
         var (seen, next, count) = (new HashSet<int>(), (string?)"", 0);
         while (next is not null)
         {
-            var page = await officer.GetAsync($"/api/figures/list/members?period=2025&cursor={Uri.EscapeDataString(next)}").JsonAsync();
-            foreach (var row in page.Items()) seen.Add(row.GetProperty("person").GetInt32()).ShouldBeTrue("nobody stands there twice");
+            var page = await officer
+                .GetAsync($"/api/figures/list/members?period=2025&cursor={Uri.EscapeDataString(next)}")
+                .JsonAsync();
+            foreach (var row in page.Items())
+                seen.Add(row.GetProperty("person").GetInt32()).ShouldBeTrue("nobody stands there twice");
             count = page.GetProperty("count").GetInt32();
             next = page.TryGetProperty("next", out var cursor) ? cursor.GetString() : null;
         }
@@ -46,7 +54,9 @@ public sealed class FigureEndpointTests(AHost host) : IClassFixture<AHost>
         answer.StatusCode.ShouldBe(HttpStatusCode.Found);
         answer.Headers.Location!.ToString().ShouldEndWith("/work");
         await (await host.AsAsync(host.Secretary)).GetAsync("/api/home").ProblemAsync(404, "not-found");
-        (await (await host.AsAsync(Officer)).GetAsync("/api/home").JsonAsync()).Items("figures").ShouldAllBe(figure => figure.Text("address").StartsWith('/'));
+        (await (await host.AsAsync(Officer)).GetAsync("/api/home").JsonAsync())
+            .Items("figures")
+            .ShouldAllBe(figure => figure.Text("address").StartsWith('/'));
     }
 
     [Fact]
@@ -56,8 +66,47 @@ public sealed class FigureEndpointTests(AHost host) : IClassFixture<AHost>
         await secretary.GetAsync($"/api/figures?unit={province}").ProblemAsync(404, "not-found");
         await secretary.GetAsync("/api/figures/list/nothing").ProblemAsync(404, "not-found");
         await secretary.GetAsync("/api/figures/list/disciplined").ProblemAsync(404, "not-found");
-        await secretary.PostAsJsonAsync("/api/figures/entries", new { unit = province, kind = "target", figure = "admitted", period = "2026", number = 5, source = "x" }).ProblemAsync(404, "not-found");
-        await secretary.PostAsJsonAsync("/api/figures/entries", new { unit = host.Cell, kind = "target", figure = "admitted", period = "2026-13", number = 5, source = "x" }).ProblemAsync(400, "bad-request");
-        await secretary.PostAsJsonAsync("/api/figures/entries", new { unit = host.Cell, kind = "target", figure = "admitted", period = "2026", number = -5, source = "x" }).ProblemAsync(422, "invalid");
+        await secretary
+            .PostAsJsonAsync(
+                "/api/figures/entries",
+                new
+                {
+                    unit = province,
+                    kind = "target",
+                    figure = "admitted",
+                    period = "2026",
+                    number = 5,
+                    source = "x",
+                }
+            )
+            .ProblemAsync(404, "not-found");
+        await secretary
+            .PostAsJsonAsync(
+                "/api/figures/entries",
+                new
+                {
+                    unit = host.Cell,
+                    kind = "target",
+                    figure = "admitted",
+                    period = "2026-13",
+                    number = 5,
+                    source = "x",
+                }
+            )
+            .ProblemAsync(400, "bad-request");
+        await secretary
+            .PostAsJsonAsync(
+                "/api/figures/entries",
+                new
+                {
+                    unit = host.Cell,
+                    kind = "target",
+                    figure = "admitted",
+                    period = "2026",
+                    number = -5,
+                    source = "x",
+                }
+            )
+            .ProblemAsync(422, "invalid");
     }
 }

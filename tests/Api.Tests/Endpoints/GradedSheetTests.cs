@@ -33,6 +33,7 @@ public sealed class GradedSheetTests : IAsyncLifetime
     private readonly ARatingHost host = new();
 
     public ValueTask InitializeAsync() => host.InitializeAsync();
+
     public ValueTask DisposeAsync() => host.DisposeAsync();
 
     private readonly List<string> cases = [];
@@ -44,7 +45,14 @@ public sealed class GradedSheetTests : IAsyncLifetime
         var page = WebUtility.HtmlDecode(await secretary.GetAsync(Address("papers")));
         page.ShouldContain("Tất cả xong đúng hạn");
         page.ShouldContain("data-scores");
-        var after = await SendAsync(secretary, "papers", [.. await RowAsync(0, ("tasks", "all"), ("points", "91,5"), ("grade", "excellent")), .. await RowAsync(1, ("tasks", "late"), ("points", "95"), ("grade", "excellent"))]);
+        var after = await SendAsync(
+            secretary,
+            "papers",
+            [
+                .. await RowAsync(0, ("tasks", "all"), ("points", "91,5"), ("grade", "excellent")),
+                .. await RowAsync(1, ("tasks", "late"), ("points", "95"), ("grade", "excellent")),
+            ]
+        );
         after.ShouldContain("Đã ghi 1 hồ sơ.");
         after.ShouldContain("không xếp được mức Xuất sắc, vì còn nhiệm vụ chậm hạn");
         after.ShouldContain("value=\"95\"");
@@ -54,14 +62,33 @@ public sealed class GradedSheetTests : IAsyncLifetime
     public async Task Each_row_has_a_box_for_each_grade_and_a_barred_one_says_why()
     {
         var secretary = await BeginAsync("Chi", "Dung");
-        await SendAsync(secretary, "papers", [.. await RowAsync(0, ("tasks", "all"), ("points", "91"), ("grade", "excellent")), .. await RowAsync(1, ("tasks", "late"), ("points", "95"), ("grade", "good"))]);
+        await SendAsync(
+            secretary,
+            "papers",
+            [
+                .. await RowAsync(0, ("tasks", "all"), ("points", "91"), ("grade", "excellent")),
+                .. await RowAsync(1, ("tasks", "late"), ("points", "95"), ("grade", "good")),
+            ]
+        );
         var page = WebUtility.HtmlDecode(await secretary.GetAsync(Address("sitting")));
         page.ShouldContain("title=\"còn nhiệm vụ chậm hạn\"");
         var (head, came) = await HeadAsync("cell-vote");
-        var after = await SendAsync(secretary, "sitting", [.. head, .. await VotesAsync(0, came - 1, 1, 0), .. await VotesAsync(1, null, 1, came - 2)]);
+        var after = await SendAsync(
+            secretary,
+            "sitting",
+            [.. head, .. await VotesAsync(0, came - 1, 1, 0), .. await VotesAsync(1, null, 1, came - 2)]
+        );
         after.ShouldContain($"cộng các mức được {came - 1}, phải bằng {came} phiếu hợp lệ; đồng chí đếm lại.");
         await ConfirmAsync("sitting", 0);
-        (await CaseAsync(0)).GetProperty("data").GetProperty("cell-vote").GetProperty("votes").EnumerateArray().First().GetProperty("count").GetInt32().ShouldBe(came - 1);
+        (await CaseAsync(0))
+            .GetProperty("data")
+            .GetProperty("cell-vote")
+            .GetProperty("votes")
+            .EnumerateArray()
+            .First()
+            .GetProperty("count")
+            .GetInt32()
+            .ShouldBe(came - 1);
     }
 
     [Fact]
@@ -69,9 +96,34 @@ public sealed class GradedSheetTests : IAsyncLifetime
     {
         string[] names = ["Giang", "Hà", "Khôi", "Lam", "Mơ"];
         var secretary = await BeginAsync(names);
-        await SendAsync(secretary, "papers", [.. (await Task.WhenAll(names.Select((_, at) => RowAsync(at, ("tasks", "all"), ("points", $"{91 + at}"), ("grade", at == 0 ? "good" : "excellent"))))).SelectMany(row => row)]);
+        await SendAsync(
+            secretary,
+            "papers",
+            [
+                .. (
+                    await Task.WhenAll(
+                        names.Select(
+                            (_, at) =>
+                                RowAsync(
+                                    at,
+                                    ("tasks", "all"),
+                                    ("points", $"{91 + at}"),
+                                    ("grade", at == 0 ? "good" : "excellent")
+                                )
+                        )
+                    )
+                ).SelectMany(row => row),
+            ]
+        );
         var (head, came) = await HeadAsync("cell-vote");
-        await SendAsync(secretary, "sitting", [.. head, .. (await Task.WhenAll(names.Select((_, at) => VotesAsync(at, came, 0, 0)))).SelectMany(row => row)]);
+        await SendAsync(
+            secretary,
+            "sitting",
+            [
+                .. head,
+                .. (await Task.WhenAll(names.Select((_, at) => VotesAsync(at, came, 0, 0)))).SelectMany(row => row),
+            ]
+        );
         await ConfirmAsync("sitting", 0, 1, 2, 3, 4);
 
         var page = WebUtility.HtmlDecode(await secretary.GetAsync(Address("list")));
@@ -79,19 +131,43 @@ public sealed class GradedSheetTests : IAsyncLifetime
         page.ShouldContain("Đưa 4 đồng chí xuống mức dưới");
         page.ShouldContain("Khác tự nhận");
         (head, _) = await HeadAsync("decide");
-        (string, string)[] rows = [.. (await Task.WhenAll(names.Select((_, at) => RowAsync(at)))).SelectMany(row => row)];
-        var refused = await secretary.PostAsync(Address("list"), page, "together", [("act", "send"), .. head, ("f.listFor", $"{came}"), .. rows]);
-        WebUtility.HtmlDecode(await refused.Content.ReadAsStringAsync()).ShouldContain("Nhóm thôn: mức Xuất sắc tối đa 1 đồng chí, danh sách đang có 5; đồng chí đưa 4 đồng chí xuống mức dưới.");
+        (string, string)[] rows =
+        [
+            .. (await Task.WhenAll(names.Select((_, at) => RowAsync(at)))).SelectMany(row => row),
+        ];
+        var refused = await secretary.PostAsync(
+            Address("list"),
+            page,
+            "together",
+            [("act", "send"), .. head, ("f.listFor", $"{came}"), .. rows]
+        );
+        WebUtility
+            .HtmlDecode(await refused.Content.ReadAsStringAsync())
+            .ShouldContain(
+                "Nhóm thôn: mức Xuất sắc tối đa 1 đồng chí, danh sách đang có 5; đồng chí đưa 4 đồng chí xuống mức dưới."
+            );
 
-        (await FollowAsync(secretary, Address("list"), page, [("act", "down:0"), .. head, ("f.listFor", $"{came}"), .. rows])).ShouldContain("5 đồng chí từ Tốt trở lên", Case.Sensitive, "who is moved down still counts among the good");
-        var after = await SendAsync(secretary, "list", [.. head, ("f.listFor", $"{came}"), .. rows, .. items.Take(4).Select(item => ($"f.{item}.down", "true"))]);
+        (
+            await FollowAsync(
+                secretary,
+                Address("list"),
+                page,
+                [("act", "down:0"), .. head, ("f.listFor", $"{came}"), .. rows]
+            )
+        ).ShouldContain("5 đồng chí từ Tốt trở lên", Case.Sensitive, "who is moved down still counts among the good");
+        var after = await SendAsync(
+            secretary,
+            "list",
+            [.. head, ("f.listFor", $"{came}"), .. rows, .. items.Take(4).Select(item => ($"f.{item}.down", "true"))]
+        );
         after.ShouldNotContain("chưa ghi được");
         await ConfirmAsync("list", 0, 1, 2, 3, 4);
         var closed = await Task.WhenAll(names.Select((_, at) => CaseAsync(at)));
         closed.ShouldAllBe(one => one.Text("state") == "finished");
         var client = await host.AsAsync(host.Secretary);
         var told = await Task.WhenAll(cases.Select(one => client.GetStringAsync($"/api/cases/{one}/events")));
-        told.Select(events => events.Contains("\"quota\"", StringComparison.Ordinal)).ShouldBe([true, true, true, true, false]);
+        told.Select(events => events.Contains("\"quota\"", StringComparison.Ordinal))
+            .ShouldBe([true, true, true, true, false]);
     }
 
     private readonly List<string> items = [];
@@ -102,43 +178,108 @@ public sealed class GradedSheetTests : IAsyncLifetime
     {
         var client = await host.AsAsync(host.Secretary);
         foreach (var name in names)
-            cases.Add((await client.PostAsJsonAsync("/api/cases", new { procedure = SmallRating.Id, organisation = host.Cell, subject = new { kind = "applicant", name = $"Lê Thị {name}", birthDate = "1990-01-01" }, data = new { } }).JsonAsync()).Text("id"));
+            cases.Add(
+                (
+                    await client
+                        .PostAsJsonAsync(
+                            "/api/cases",
+                            new
+                            {
+                                procedure = SmallRating.Id,
+                                organisation = host.Cell,
+                                subject = new
+                                {
+                                    kind = "applicant",
+                                    name = $"Lê Thị {name}",
+                                    birthDate = "1990-01-01",
+                                },
+                                data = new { },
+                            }
+                        )
+                        .JsonAsync()
+                ).Text("id")
+            );
         return await PortalSession.SignInAsync(host, host.Secretary);
     }
 
-    private async Task<JsonElement> CaseAsync(int at) => await (await host.AsAsync(host.Secretary)).GetAsync($"/api/cases/{cases[at]}").JsonAsync();
+    private async Task<JsonElement> CaseAsync(int at) =>
+        await (await host.AsAsync(host.Secretary)).GetAsync($"/api/cases/{cases[at]}").JsonAsync();
 
     /// <summary>The row of a case as the page sends it.</summary>
     private async Task<(string, string)[]> RowAsync(int at, params (string Field, string Value)[] typed)
     {
         var open = (await CaseAsync(at)).Items("openWorkItems")[0];
         var (item, version) = (open.Text("id"), await VersionAsync(open.Text("id")));
-        lock (items) while (items.Count <= at) items.Add("");
+        lock (items)
+            while (items.Count <= at)
+                items.Add("");
         items[at] = item;
-        return [($"version.{item}", version), ($"take.{item}", "true"), .. typed.Select(one => ($"f.{item}.{one.Field}", one.Value))];
+        return
+        [
+            ($"version.{item}", version),
+            ($"take.{item}", "true"),
+            .. typed.Select(one => ($"f.{item}.{one.Field}", one.Value)),
+        ];
     }
 
-    private async Task<string> VersionAsync(string item) => (await (await host.AsAsync(host.Secretary)).GetAsync($"/api/work-items/{item}").JsonAsync()).GetProperty("version").ToString();
+    private async Task<string> VersionAsync(string item) =>
+        (await (await host.AsAsync(host.Secretary)).GetAsync($"/api/work-items/{item}").JsonAsync())
+            .GetProperty("version")
+            .ToString();
 
     private Task<(string, string)[]> VotesAsync(int at, int? excellent, int good, int completed) =>
-        RowAsync(at, [.. excellent is { } best ? [("votes.excellent", $"{best}")] : Array.Empty<(string, string)>(), ("votes.good", $"{good}"), ("votes.completed", $"{completed}")]);
+        RowAsync(
+            at,
+            [
+                .. excellent is { } best ? [("votes.excellent", $"{best}")] : Array.Empty<(string, string)>(),
+                ("votes.good", $"{good}"),
+                ("votes.completed", $"{completed}"),
+            ]
+        );
 
     /// <summary>What is typed once for all: the meeting with its people and how many came.</summary>
     private async Task<((string, string)[] Head, int Came)> HeadAsync(string step)
     {
-        var open = (await CaseAsync(0)).Items("openWorkItems").Single(item => item.GetProperty("step").Text("id") == step);
-        var example = ACase.Examples(await (await host.AsAsync(host.Secretary)).GetAsync($"/api/work-items/{open.Text("id")}").JsonAsync());
+        var open = (await CaseAsync(0))
+            .Items("openWorkItems")
+            .Single(item => item.GetProperty("step").Text("id") == step);
+        var example = ACase.Examples(
+            await (await host.AsAsync(host.Secretary)).GetAsync($"/api/work-items/{open.Text("id")}").JsonAsync()
+        );
         string[] once = ["chair", "minutesTaker", "present", "issued", "collected", "secondPerson"];
-        return ([("f.meetingDate", "05/01/2026"), .. once.Where(example.ContainsKey).Select(field => ($"f.{field}", example[field]!.ToString())), ("rows.tellers", "1"), ("f.tellers[0].member", example["tellers"]![0]!["member"]!.ToString())], (int)example["present"]!);
+        return (
+            [
+                ("f.meetingDate", "05/01/2026"),
+                .. once.Where(example.ContainsKey).Select(field => ($"f.{field}", example[field]!.ToString())),
+                ("rows.tellers", "1"),
+                ("f.tellers[0].member", example["tellers"]![0]!["member"]!.ToString()),
+            ],
+            (int)example["present"]!
+        );
     }
 
-    private async Task<string> SendAsync(PortalSession browser, string sheet, (string, string)[] typed) => await FollowAsync(browser, Address(sheet), await browser.GetAsync(Address(sheet)), [("act", "send"), .. typed]);
+    private async Task<string> SendAsync(PortalSession browser, string sheet, (string, string)[] typed) =>
+        await FollowAsync(browser, Address(sheet), await browser.GetAsync(Address(sheet)), [("act", "send"), .. typed]);
 
-    private static async Task<string> FollowAsync(PortalSession browser, string address, string page, (string, string)[] typed)
+    private static async Task<string> FollowAsync(
+        PortalSession browser,
+        string address,
+        string page,
+        (string, string)[] typed
+    )
     {
         var answer = await browser.PostAsync(address, page, "together", typed);
-        answer.StatusCode.ShouldBe(HttpStatusCode.Found, WebUtility.HtmlDecode(await answer.Content.ReadAsStringAsync()));
-        return WebUtility.HtmlDecode(await browser.GetAsync(answer.Headers.Location!.OriginalString.Replace("http://localhost", "", StringComparison.Ordinal).Split('#')[0]));
+        answer.StatusCode.ShouldBe(
+            HttpStatusCode.Found,
+            WebUtility.HtmlDecode(await answer.Content.ReadAsStringAsync())
+        );
+        return WebUtility.HtmlDecode(
+            await browser.GetAsync(
+                answer
+                    .Headers.Location!.OriginalString.Replace("http://localhost", "", StringComparison.Ordinal)
+                    .Split('#')[0]
+            )
+        );
     }
 
     /// <summary>The second person sees what was entered, and confirms it for all at once.</summary>
@@ -148,7 +289,22 @@ public sealed class GradedSheetTests : IAsyncLifetime
         var second = await PortalSession.SignInAsync(host, open.Items("assignees")[0].Text("userName"));
         var page = WebUtility.HtmlDecode(await second.GetAsync(Address(sheet)));
         page.ShouldContain("đã nhập");
-        var typed = (await Task.WhenAll(rows.Select(async at => { var item = (await CaseAsync(at)).Items("openWorkItems")[0].Text("id"); return new[] { ($"version.{item}", await VersionAsync(item)), ($"take.{item}", "true"), ($"outcome.{item}", "confirm") }; }))).SelectMany(row => row);
-        (await FollowAsync(second, Address(sheet), page, [("act", "send"), ("outcome", "confirm"), .. typed])).ShouldContain($"Đã ghi {rows.Length} hồ sơ.");
+        var typed = (
+            await Task.WhenAll(
+                rows.Select(async at =>
+                {
+                    var item = (await CaseAsync(at)).Items("openWorkItems")[0].Text("id");
+                    return new[]
+                    {
+                        ($"version.{item}", await VersionAsync(item)),
+                        ($"take.{item}", "true"),
+                        ($"outcome.{item}", "confirm"),
+                    };
+                })
+            )
+        ).SelectMany(row => row);
+        (
+            await FollowAsync(second, Address(sheet), page, [("act", "send"), ("outcome", "confirm"), .. typed])
+        ).ShouldContain($"Đã ghi {rows.Length} hồ sơ.");
     }
 }

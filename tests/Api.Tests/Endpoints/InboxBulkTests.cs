@@ -14,16 +14,53 @@ public abstract partial class InboxTests
         var deputy = host.UserWith("cell-deputy", host.Cell);
 
         var stranger = await host.AsAsync(host.UserWith("cell-secretary", notAt: host.Cell));
-        (await stranger.PostAsJsonAsync("/api/work-items/hand-over", new { items = ids, to = deputy, reason = "Thử" }).JsonAsync()).Items().ShouldAllBe(row => row.Text("code") == "not-found");
+        (
+            await stranger
+                .PostAsJsonAsync(
+                    "/api/work-items/hand-over",
+                    new
+                    {
+                        items = ids,
+                        to = deputy,
+                        reason = "Thử",
+                    }
+                )
+                .JsonAsync()
+        ).Items().ShouldAllBe(row => row.Text("code") == "not-found");
 
-        var answer = await client.PostAsJsonAsync("/api/work-items/hand-over", new { items = ids.Append("no-such"), to = deputy, reason = "Đi công tác" }).JsonAsync();
+        var answer = await client
+            .PostAsJsonAsync(
+                "/api/work-items/hand-over",
+                new
+                {
+                    items = ids.Append("no-such"),
+                    to = deputy,
+                    reason = "Đi công tác",
+                }
+            )
+            .JsonAsync();
         answer.Items().Select(row => row.GetProperty("done").GetBoolean()).ShouldBe([true, true, true, false]);
-        (await SearchAsync(await host.AsAsync(deputy), new { q = "giao viec" })).Items().Select(row => row.Text("id")).ShouldBe(ids, ignoreOrder: true);
+        (await SearchAsync(await host.AsAsync(deputy), new { q = "giao viec" }))
+            .Items()
+            .Select(row => row.Text("id"))
+            .ShouldBe(ids, ignoreOrder: true);
         (await SearchAsync(client, new { q = "giao viec" })).Items().ShouldBeEmpty();
 
-        (await client.PostAsJsonAsync("/api/work-items/release", new { items = ids }).JsonAsync()).Items().ShouldAllBe(row => row.GetProperty("done").GetBoolean());
+        (await client.PostAsJsonAsync("/api/work-items/release", new { items = ids }).JsonAsync())
+            .Items()
+            .ShouldAllBe(row => row.GetProperty("done").GetBoolean());
         (await SearchAsync(client, new { q = "giao viec" })).Items().Length.ShouldBe(3);
-        await client.PostAsJsonAsync("/api/work-items/hand-over", new { items = Array.Empty<string>(), to = deputy, reason = "x" }).ProblemAsync(422, "too-many");
+        await client
+            .PostAsJsonAsync(
+                "/api/work-items/hand-over",
+                new
+                {
+                    items = Array.Empty<string>(),
+                    to = deputy,
+                    reason = "x",
+                }
+            )
+            .ProblemAsync(422, "too-many");
     }
 
     [Fact]
@@ -39,14 +76,28 @@ public abstract partial class InboxTests
         var rows = (await SearchAsync(client, new { q = "lam cung", step = "admission/application" })).Items();
         rows.Length.ShouldBe(3);
         var first = await client.GetAsync($"/api/work-items/{rows[0].Text("id")}").JsonAsync();
-        object Body(int good) => new
-        {
-            outcome = "accept", data = ACase.Examples(first),
-            items = rows.Select((row, at) => new { id = row.Text("id"), version = row.GetProperty("version").GetInt32(), dossier = at < good ? ACase.Dossier(first, "2026-01-05") : new JsonObject() }),
-        };
+        object Body(int good) =>
+            new
+            {
+                outcome = "accept",
+                data = ACase.Examples(first),
+                items = rows.Select(
+                    (row, at) =>
+                        new
+                        {
+                            id = row.Text("id"),
+                            version = row.GetProperty("version").GetInt32(),
+                            dossier = at < good ? ACase.Dossier(first, "2026-01-05") : new JsonObject(),
+                        }
+                ),
+            };
         async Task<JsonElement[]> SendAsync(object body, string key)
         {
-            using var request = new HttpRequestMessage(HttpMethod.Post, "/api/work-items/complete") { Content = JsonContent.Create(body), Headers = { { "Idempotency-Key", key } } };
+            using var request = new HttpRequestMessage(HttpMethod.Post, "/api/work-items/complete")
+            {
+                Content = JsonContent.Create(body),
+                Headers = { { "Idempotency-Key", key } },
+            };
             return (await client.SendAsync(request).JsonAsync()).Items();
         }
 
@@ -58,8 +109,11 @@ public abstract partial class InboxTests
         var rest = await SendAsync(Body(good: 3), "rest-" + cases[0]);
         rest.Select(row => row.GetProperty("done").GetBoolean()).ShouldBe([false, false, true]);
         foreach (var id in cases)
-            (await client.GetAsync($"/api/cases/{id}/events").JsonAsync()).Items().SelectMany(entry => entry.Items("events"))
-                .Count(told => told.Text("kind") == "work-item-completed" && told.Text("step") == "application").ShouldBe(1);
+            (await client.GetAsync($"/api/cases/{id}/events").JsonAsync())
+                .Items()
+                .SelectMany(entry => entry.Items("events"))
+                .Count(told => told.Text("kind") == "work-item-completed" && told.Text("step") == "application")
+                .ShouldBe(1);
     }
 
     [Fact]
@@ -67,12 +121,30 @@ public abstract partial class InboxTests
     {
         // a cell of its own, with two secretaries: what comes is for whoever is first
         var mine = host.UserWith("cell-secretary", notAt: host.Cell);
-        var cell = host.Accounts.First(account => account.Text("userName") == mine).GetProperty("organisation").GetProperty("id").GetInt32();
+        var cell = host
+            .Accounts.First(account => account.Text("userName") == mine)
+            .GetProperty("organisation")
+            .GetProperty("id")
+            .GetInt32();
         var other = host.UserWith("cell-deputy", cell);
-        var (client, second, admin) = (await host.AsAsync(mine), await host.AsAsync(other), await host.AsAsync(host.UserWith("administrator")));
+        var (client, second, admin) = (
+            await host.AsAsync(mine),
+            await host.AsAsync(other),
+            await host.AsAsync(host.UserWith("administrator"))
+        );
         await OpenAsync(client, cell, "Hàng Đợi", 3);
         var person = (await second.GetAsync("/api/me").JsonAsync()).GetProperty("person").GetInt32();
-        await admin.PostAsJsonAsync($"/api/users/{person}/posts", new { role = "cell-secretary", organisation = cell, from = "2026-01-05" }).JsonAsync();
+        await admin
+            .PostAsJsonAsync(
+                $"/api/users/{person}/posts",
+                new
+                {
+                    role = "cell-secretary",
+                    organisation = cell,
+                    from = "2026-01-05",
+                }
+            )
+            .JsonAsync();
 
         var queued = new { box = "queue", q = "hang doi" };
         var ids = (await SearchAsync(client, queued)).Items().Select(row => row.Text("id")).ToArray();
@@ -80,12 +152,19 @@ public abstract partial class InboxTests
         var taken = await client.PostAsJsonAsync("/api/work-items/claim", new { items = ids }).JsonAsync();
         taken.Items().ShouldAllBe(row => row.GetProperty("done").GetBoolean());
         (await SearchAsync(second, queued)).Items().ShouldBeEmpty("what is taken waits for nobody else");
-        (await second.PostAsJsonAsync("/api/work-items/release", new { items = ids }).JsonAsync()).Items().ShouldAllBe(row => row.Text("code") == "not-yours");
+        (await second.PostAsJsonAsync("/api/work-items/release", new { items = ids }).JsonAsync())
+            .Items()
+            .ShouldAllBe(row => row.Text("code") == "not-yours");
         (await client.GetAsync($"/api/work-items/{ids[0]}").JsonAsync()).Text("goesBackTo").ShouldBe("queue");
 
         await client.PostAsync($"/api/work-items/{ids[0]}/release", null).JsonAsync();
-        (await client.PostAsJsonAsync("/api/work-items/release", new { items = ids }).JsonAsync()).Items().Select(row => row.GetProperty("done").GetBoolean()).ShouldBe([false, true, true]);
+        (await client.PostAsJsonAsync("/api/work-items/release", new { items = ids }).JsonAsync())
+            .Items()
+            .Select(row => row.GetProperty("done").GetBoolean())
+            .ShouldBe([false, true, true]);
         (await SearchAsync(second, queued)).Items().Select(row => row.Text("id")).ShouldBe(ids, ignoreOrder: true);
-        (await second.GetAsync($"/api/cases/{ids[1][..ids[1].LastIndexOf('-')]}/history").JsonAsync()).GetRawText().ShouldContain("về hàng đợi");
+        (await second.GetAsync($"/api/cases/{ids[1][..ids[1].LastIndexOf('-')]}/history").JsonAsync())
+            .GetRawText()
+            .ShouldContain("về hàng đợi");
     }
 }

@@ -11,7 +11,8 @@ public sealed class LateBaseTests(AHost host) : IClassFixture<AHost>
         JsonElement? counted = null;
         var (_, client, item) = await host.UntilAsync("cell-resolution", work =>
         {
-            if (work.TryGetProperty("vote", out var vote) && vote.ValueKind == JsonValueKind.Object) counted ??= vote.GetProperty("counted").Clone();
+            if (work.TryGetProperty("vote", out var vote) && vote.ValueKind == JsonValueKind.Object)
+                counted ??= vote.GetProperty("counted").Clone();
             return null;
         });
         var @case = $"/api/cases/{item.Text("id")[..32]}";
@@ -20,7 +21,9 @@ public sealed class LateBaseTests(AHost host) : IClassFixture<AHost>
 
         var officer = await host.AsAsync(host.UserWith("provincial-organisation-officer"));
         var somebody = counted!.Value.EnumerateArray().Last().GetProperty("member").GetInt32();
-        await officer.PostAsJsonAsync($"/api/members/{somebody}/end", new { state = "deceased", from = before.Text("on") }).JsonAsync();
+        await officer
+            .PostAsJsonAsync($"/api/members/{somebody}/end", new { state = "deceased", from = before.Text("on") })
+            .JsonAsync();
 
         var after = (await client.GetAsync(@case).JsonAsync()).Items("votes")[^1];
         after.GetProperty("baseChanged").GetBoolean().ShouldBeTrue();

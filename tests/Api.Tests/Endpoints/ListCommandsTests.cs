@@ -53,8 +53,24 @@ public sealed class ACountedHost : IAsyncLifetime
     {
         var by = new Actor(Secretary.Person, Secretary.Name, Roles.CellSecretary, DemoProvince.MainCell);
         for (var i = 0; i < count; i++)
-            (await Host.Get<CaseRunner>().OpenAsync("gifts", new OpenCase(CaseIds.New(), DemoProvince.MainCell, new Subject(Subject.Applicant, null, null, $"Nguyễn Thị Quà {Guid.NewGuid():n}") { Facts = new() { BirthDate = new DateOnly(1990, 1, 1) } }, CaseJson.Empty) { By = by }))
-                .ShouldBeOfType<RunResult.Done>();
+            (
+                await Host.Get<CaseRunner>()
+                    .OpenAsync(
+                        "gifts",
+                        new OpenCase(
+                            CaseIds.New(),
+                            DemoProvince.MainCell,
+                            new Subject(Subject.Applicant, null, null, $"Nguyễn Thị Quà {Guid.NewGuid():n}")
+                            {
+                                Facts = new() { BirthDate = new DateOnly(1990, 1, 1) },
+                            },
+                            CaseJson.Empty
+                        )
+                        {
+                            By = by,
+                        }
+                    )
+            ).ShouldBeOfType<RunResult.Done>();
     }
 
     private const string Gifts = """
@@ -78,7 +94,12 @@ public sealed class ListCommandsTests(ACountedHost host) : IClassFixture<ACounte
     public async Task A_page_of_the_inbox()
     {
         await host.OpenAsync(20);
-        Task<(InboxView Page, int Commands)> ReadAsync(int size) => host.Counted.OfAsync(() => host.Host.Get<InboxQueries>().InboxAsync(host.Secretary, new InboxQuery(Size: size), Language.Vietnamese));
+        Task<(InboxView Page, int Commands)> ReadAsync(int size) =>
+            host.Counted.OfAsync(() =>
+                host
+                    .Host.Get<InboxQueries>()
+                    .InboxAsync(host.Secretary, new InboxQuery(Size: size), Language.Vietnamese)
+            );
         var (one, many) = (await ReadAsync(1), await ReadAsync(50));
         one.Page.Items.Count.ShouldBe(1);
         many.Page.Items.Count.ShouldBeGreaterThan(20);
@@ -90,7 +111,12 @@ public sealed class ListCommandsTests(ACountedHost host) : IClassFixture<ACounte
     public async Task A_page_of_cases()
     {
         var province = host.Holding(Roles.ProvincialOrganisationOfficer, DemoProvince.Province);
-        Task<(Page<CaseRowView> Page, int Commands)> ReadAsync(int size) => host.Counted.OfAsync(() => host.Host.Get<CaseQueries>().ListAsync(province, new CaseQuery(Size: size, State: "running"), Language.Vietnamese));
+        Task<(Page<CaseRowView> Page, int Commands)> ReadAsync(int size) =>
+            host.Counted.OfAsync(() =>
+                host
+                    .Host.Get<CaseQueries>()
+                    .ListAsync(province, new CaseQuery(Size: size, State: "running"), Language.Vietnamese)
+            );
         var (one, many) = (await ReadAsync(1), await ReadAsync(50));
         one.Page.Items.Count.ShouldBe(1);
         many.Page.Items.Count.ShouldBe(50);
@@ -102,7 +128,10 @@ public sealed class ListCommandsTests(ACountedHost host) : IClassFixture<ACounte
     {
         var province = host.Holding(Roles.ProvincialOrganisationOfficer, DemoProvince.Province);
         var lists = host.Host.Get<RatingLists>();
-        Task<(Page<DueAwardView>? Page, int Commands)> ReadAsync(int? unit) => host.Counted.OfAsync(() => lists.DueAsync(province, new RatingQuery(2025, Unit: unit), null, Language.Vietnamese));
+        Task<(Page<DueAwardView>? Page, int Commands)> ReadAsync(int? unit) =>
+            host.Counted.OfAsync(() =>
+                lists.DueAsync(province, new RatingQuery(2025, Unit: unit), null, Language.Vietnamese)
+            );
         // the year is counted once for everybody
         var all = (await ReadAsync(null)).Page.ShouldNotBeNull().Items;
         all.Select(due => due.Cell.Id).Distinct().Count().ShouldBeGreaterThan(1);
@@ -118,9 +147,25 @@ public sealed class AgendaCommandsTests(ACountedHost host) : IClassFixture<ACoun
     [Fact]
     public async Task A_meeting_with_much_on_its_agenda()
     {
-        var meeting = (await host.Host.Get<CaseStore>().ListAsync(ReadScope.ForSystem, new CaseFilter("cell-meeting", DemoProvince.MainCell, CaseStatus.Running))).Items[0].Id;
-        var item = (await host.Host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, meeting))!.State.WorkItems.Keys.First();
-        Task<(WorkItemView? Page, int Commands)> ReadAsync() => host.Counted.OfAsync(() => host.Host.Get<WorkItemQueries>().WorkItemAsync(host.Secretary, new WorkItemKey(meeting, item), Language.Vietnamese));
+        var meeting = (
+            await host
+                .Host.Get<CaseStore>()
+                .ListAsync(
+                    ReadScope.ForSystem,
+                    new CaseFilter("cell-meeting", DemoProvince.MainCell, CaseStatus.Running)
+                )
+        )
+            .Items[0]
+            .Id;
+        var item = (
+            await host.Host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, meeting)
+        )!.State.WorkItems.Keys.First();
+        Task<(WorkItemView? Page, int Commands)> ReadAsync() =>
+            host.Counted.OfAsync(() =>
+                host
+                    .Host.Get<WorkItemQueries>()
+                    .WorkItemAsync(host.Secretary, new WorkItemKey(meeting, item), Language.Vietnamese)
+            );
         await host.OpenAsync(1);
         var few = await ReadAsync();
         await host.OpenAsync(5);

@@ -7,19 +7,38 @@ public sealed class MemberListEndpointTests(AHost host) : IClassFixture<AHost>
     public async Task A_secretary_takes_his_cell_nobody_takes_what_he_may_not_and_many_people_need_a_purpose()
     {
         var secretary = await host.AsAsync(host.Secretary);
-        var other = host.Accounts.First(account => account.Text("role") == "cell-secretary" && account.GetProperty("organisation").GetProperty("id").GetInt32() != host.Cell).GetProperty("organisation").GetProperty("id").GetInt32();
+        var other = host
+            .Accounts.First(account =>
+                account.Text("role") == "cell-secretary"
+                && account.GetProperty("organisation").GetProperty("id").GetInt32() != host.Cell
+            )
+            .GetProperty("organisation")
+            .GetProperty("id")
+            .GetInt32();
         using var taken = await secretary.PostAsJsonAsync("/api/members/excel", new { });
-        taken.Content.Headers.ContentType!.MediaType.ShouldBe("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet");
+        taken.Content.Headers.ContentType!.MediaType.ShouldBe(
+            "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+        );
         taken.Content.Headers.ContentDisposition!.FileName.ShouldStartWith("dang-vien_chi-bo-thon-1_");
-        await secretary.PostAsJsonAsync("/api/members/excel", new { organisation = other }).ProblemAsync(404, "not-found");
-        await secretary.PostAsJsonAsync("/api/members/excel", new { state = "applicant" }).ProblemAsync(404, "not-found");
-        await (await host.AsAsync(host.UserWith("teller", host.Cell))).PostAsJsonAsync("/api/members/excel", new { }).ProblemAsync(404, "not-found");
+        await secretary
+            .PostAsJsonAsync("/api/members/excel", new { organisation = other })
+            .ProblemAsync(404, "not-found");
+        await secretary
+            .PostAsJsonAsync("/api/members/excel", new { state = "applicant" })
+            .ProblemAsync(404, "not-found");
+        await (await host.AsAsync(host.UserWith("teller", host.Cell)))
+            .PostAsJsonAsync("/api/members/excel", new { })
+            .ProblemAsync(404, "not-found");
 
         var officer = await host.AsAsync(host.UserWith("provincial-organisation-officer"));
         await officer.PostAsJsonAsync("/api/members/excel", new { }).ProblemAsync(422, "required");
         using var all = await officer.PostAsJsonAsync("/api/members/excel", new { purpose = "Đại hội" });
         all.IsSuccessStatusCode.ShouldBeTrue();
-        var told = (await (await host.AsAsync(host.UserWith("administrator"))).GetAsync("/api/users/protocol?act=list-exported").JsonAsync()).Items()[0];
+        var told = (
+            await (await host.AsAsync(host.UserWith("administrator")))
+                .GetAsync("/api/users/protocol?act=list-exported")
+                .JsonAsync()
+        ).Items()[0];
         (told.Text("act"), told.Text("reason")).ShouldBe(("list-exported", "Đại hội"));
     }
 }

@@ -19,27 +19,69 @@ public sealed class MemberSanctionTests(AHost host) : IClassFixture<AHost>
         await AddAsync(member, new(2025, 6, 10), new(2026, 6, 10), new { grade = "warning", decisionNo = "31-QĐ/ĐU" });
 
         (await ReadAsync(host.Secretary)).ShouldBe(["warning in-force"]);
-        (await ReadAsync(host.UserWith(Roles.CommitteeSecretary, DemoProvince.MainCommittee.Value))).ShouldBe(["warning in-force"]);
-        (await ReadAsync(host.UserWith(Roles.InspectionHead, DemoProvince.Commune.Value))).ShouldBe(["warning in-force", "reprimand lapsed"]);
+        (await ReadAsync(host.UserWith(Roles.CommitteeSecretary, DemoProvince.MainCommittee.Value))).ShouldBe([
+            "warning in-force",
+        ]);
+        (await ReadAsync(host.UserWith(Roles.InspectionHead, DemoProvince.Commune.Value))).ShouldBe([
+            "warning in-force",
+            "reprimand lapsed",
+        ]);
         (await ReadAsync(host.UserWith(Roles.OrganisationOfficer, DemoProvince.Commune.Value))).ShouldBe([]);
 
         async Task<string[]> ReadAsync(string user) =>
-            [.. (await (await host.AsAsync(user)).GetAsync($"/api/members/{member.Id.Value}").JsonAsync()).Items("sanctions").Select(one => $"{one.Text("grade")} {one.Text("state")}")];
+            [
+                .. (await (await host.AsAsync(user)).GetAsync($"/api/members/{member.Id.Value}").JsonAsync())
+                    .Items("sanctions")
+                    .Select(one => $"{one.Text("grade")} {one.Text("state")}"),
+            ];
     }
 
     [Fact]
     public async Task Scenario_18_of_discipline_one_sanction_in_a_commune_shows_in_no_table()
     {
-        await AddAsync(Noted.Members(DemoProvince.MainCell, 2)[1], new(2025, 9, 12), new(2026, 9, 12), new { grade = "removal" });
-        var halfYear = (await (await host.AsAsync(host.UserWith(Roles.CommitteeSecretary, DemoProvince.Commune.Value))).GetAsync("/api/statistics/discipline").JsonAsync()).Items().Single(half => half.Text("name") == "6 tháng cuối năm 2025");
+        await AddAsync(
+            Noted.Members(DemoProvince.MainCell, 2)[1],
+            new(2025, 9, 12),
+            new(2026, 9, 12),
+            new { grade = "removal" }
+        );
+        var halfYear = (
+            await (await host.AsAsync(host.UserWith(Roles.CommitteeSecretary, DemoProvince.Commune.Value)))
+                .GetAsync("/api/statistics/discipline")
+                .JsonAsync()
+        )
+            .Items()
+            .Single(half => half.Text("name") == "6 tháng cuối năm 2025");
         halfYear.Items("forms").Single(form => form.Text("form") == "Cách chức").Text("members").ShouldBe("dưới 5");
-        halfYear.EnumerateObject().Select(field => field.Name).ShouldBe(["name", "forms", "total", "struckOff"], "by province and half-year alone");
+        halfYear
+            .EnumerateObject()
+            .Select(field => field.Name)
+            .ShouldBe(["name", "forms", "total", "struckOff"], "by province and half-year alone");
     }
 
     private async Task AddAsync(MemberRecord member, DateOnly from, DateOnly until, object values)
     {
         var services = host.Factory.Services;
-        var path = (await services.GetRequiredService<ReferenceDataCache>().RefreshAsync()).Directory.PathAt(member.Cell, from);
-        await services.GetRequiredService<IStore>().WriteAsync([StepStatements.AddRecord.With(RecordKinds.Sanction, member.Id, null, path, from, until, services.GetRequiredService<CaseClock>().Now, "import", null, null, JsonSerializer.Serialize(values))]);
+        var path = (await services.GetRequiredService<ReferenceDataCache>().RefreshAsync()).Directory.PathAt(
+            member.Cell,
+            from
+        );
+        await services
+            .GetRequiredService<IStore>()
+            .WriteAsync([
+                StepStatements.AddRecord.With(
+                    RecordKinds.Sanction,
+                    member.Id,
+                    null,
+                    path,
+                    from,
+                    until,
+                    services.GetRequiredService<CaseClock>().Now,
+                    "import",
+                    null,
+                    null,
+                    JsonSerializer.Serialize(values)
+                ),
+            ]);
     }
 }

@@ -12,7 +12,12 @@ namespace Procedures.Api.Tests.Endpoints;
 public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
 {
     private static readonly string Kept = Path.Combine(Repository.Root, "docs", "openapi.json");
-    private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions Indented = new()
+    {
+        WriteIndented = true,
+        NewLine = "\n",
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 
     [Fact]
     public async Task Nothing_of_the_kept_document_has_disappeared_and_all_that_is_new_is_in_it()
@@ -21,8 +26,12 @@ public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
         var kept = JsonNode.Parse(await File.ReadAllTextAsync(Kept))!;
         Promises(kept).Except(Promises(served)).ShouldBeEmpty("programs of a release rely on these");
 
-        if (Environment.GetEnvironmentVariable("OPENAPI") == "write") await File.WriteAllTextAsync(Kept, served.ToJsonString(Indented) + "\n");
-        else JsonNode.DeepEquals(kept, served).ShouldBeTrue("The API has changed. Renew the document: OPENAPI=write ./test OpenApiTests");
+        if (Environment.GetEnvironmentVariable("OPENAPI") == "write")
+            await File.WriteAllTextAsync(Kept, served.ToJsonString(Indented) + "\n");
+        else
+            JsonNode
+                .DeepEquals(kept, served)
+                .ShouldBeTrue("The API has changed. Renew the document: OPENAPI=write ./test OpenApiTests");
     }
 
     [Fact]
@@ -31,11 +40,15 @@ public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
         var options = host.Factory.Services.GetRequiredService<IOptionsMonitor<OpenApiOptions>>().Get("v1");
         var idOf = options.CreateSchemaReferenceId;
         var named = new ConcurrentDictionary<Type, string?>();
-        options.CreateSchemaReferenceId = info => named[Nullable.GetUnderlyingType(info.Type) ?? info.Type] = idOf(info);
+        options.CreateSchemaReferenceId = info =>
+            named[Nullable.GetUnderlyingType(info.Type) ?? info.Type] = idOf(info);
         await ServedAsync();
 
         named.Count.ShouldBeGreaterThan(100);
-        var shared = named.Where(type => type.Value is not null).GroupBy(type => type.Value, type => type.Key).Where(types => types.Count() > 1);
+        var shared = named
+            .Where(type => type.Value is not null)
+            .GroupBy(type => type.Value, type => type.Key)
+            .Where(types => types.Count() > 1);
         shared.Select(types => string.Join(" and ", types)).ShouldBeEmpty("rename the newer type");
     }
 
@@ -45,7 +58,9 @@ public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
         var operations = Operations(await ServedAsync()).ToList();
 
         operations.Count.ShouldBeGreaterThan(150);
-        var undescribed = operations.Where(found => found.Operation["operationId"] is null || found.Operation["summary"] is null);
+        var undescribed = operations.Where(found =>
+            found.Operation["operationId"] is null || found.Operation["summary"] is null
+        );
         undescribed.Select(found => found.Route).ShouldBeEmpty("add .Describe(id, summary)");
         operations.Select(found => (string?)found.Operation["operationId"]).ShouldBeUnique();
     }
@@ -58,7 +73,9 @@ public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
         ((string?)document["components"]!["securitySchemes"]!["bearer"]!["scheme"]).ShouldBe("bearer");
         document["security"]!.ToJsonString().ShouldBe("""[{"bearer":[]}]""");
         var anonymous = Operations(document).Where(found => found.Operation["security"]?.ToJsonString() == "[{}]");
-        anonymous.Select(found => found.Route).ShouldBe(["POST /api/sign-in", "GET /api/demo/accounts"], ignoreOrder: true);
+        anonymous
+            .Select(found => found.Route)
+            .ShouldBe(["POST /api/sign-in", "GET /api/demo/accounts"], ignoreOrder: true);
     }
 
     [Theory]
@@ -67,7 +84,8 @@ public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
     [InlineData("ActAnswer.oneTimePassword")]
     [InlineData("UnitView.path")]
     [InlineData("ReminderView.on")]
-    public async Task A_name_of_the_first_release_keeps_its_meaning(string promise) => Promises(await ServedAsync()).ShouldContain(promise);
+    public async Task A_name_of_the_first_release_keeps_its_meaning(string promise) =>
+        Promises(await ServedAsync()).ShouldContain(promise);
 
     private async Task<JsonObject> ServedAsync()
     {
@@ -88,14 +106,18 @@ public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
         foreach (var (route, operation) in Operations(document))
         {
             yield return route;
-            if (operation["operationId"] is { } id) yield return $"{route} is {id}";
-            foreach (var parameter in operation["parameters"]?.AsArray() ?? []) yield return $"{route} {parameter!["in"]} {parameter["name"]}";
+            if (operation["operationId"] is { } id)
+                yield return $"{route} is {id}";
+            foreach (var parameter in operation["parameters"]?.AsArray() ?? [])
+                yield return $"{route} {parameter!["in"]} {parameter["name"]}";
         }
         foreach (var (id, schema) in document["components"]!["schemas"]!.AsObject())
         {
             yield return id;
-            foreach (var (property, _) in schema!["properties"]?.AsObject() ?? []) yield return $"{id}.{property}";
-            foreach (var value in schema["enum"]?.AsArray() ?? []) yield return $"{id} = {value}";
+            foreach (var (property, _) in schema!["properties"]?.AsObject() ?? [])
+                yield return $"{id}.{property}";
+            foreach (var value in schema["enum"]?.AsArray() ?? [])
+                yield return $"{id} = {value}";
         }
     }
 }

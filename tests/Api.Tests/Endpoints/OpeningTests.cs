@@ -14,7 +14,9 @@ public sealed class OpeningTests(AHost host) : IClassFixture<AHost>
     [InlineData("1905-03-10", "Ngày sinh 10/03/1905: đến hôm nay đã 120 tuổi. Đề nghị kiểm tra lại năm sinh.")]
     public async Task A_date_of_birth_that_cannot_be_is_refused(string born, string sentence)
     {
-        var problem = await (await host.AsAsync(host.Secretary)).TryOpenAdmissionAsync(host.Cell, birthDate: born).ProblemAsync(422, "invalid");
+        var problem = await (await host.AsAsync(host.Secretary))
+            .TryOpenAdmissionAsync(host.Cell, birthDate: born)
+            .ProblemAsync(422, "invalid");
         problem.GetProperty("errors").GetProperty("subject.birthDate")[0].GetString().ShouldBe(sentence);
     }
 
@@ -26,20 +28,45 @@ public sealed class OpeningTests(AHost host) : IClassFixture<AHost>
         var asked = await client.TryOpenAdmissionAsync(host.Cell, "Phạm Thị Song").ProblemAsync(409, "already-open");
         asked.GetProperty("case").Text("id").ShouldBe(first.Text("id"));
         asked.GetProperty("case").GetProperty("organisation").Text("name").ShouldNotBeEmpty();
-        var other = await client.PostAsJsonAsync("/api/cases", new
-        {
-            procedure = "admission", organisation = host.Cell, subject = new { kind = "applicant", name = "Phạm Thị Song", birthDate = "1998-05-17" }, data = new { }, samePerson = false,
-        }).JsonAsync();
-        other.GetProperty("subject").GetProperty("id").GetInt32().ShouldNotBe(first.GetProperty("subject").GetProperty("id").GetInt32());
+        var other = await client
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure = "admission",
+                    organisation = host.Cell,
+                    subject = new
+                    {
+                        kind = "applicant",
+                        name = "Phạm Thị Song",
+                        birthDate = "1998-05-17",
+                    },
+                    data = new { },
+                    samePerson = false,
+                }
+            )
+            .JsonAsync();
+        other
+            .GetProperty("subject")
+            .GetProperty("id")
+            .GetInt32()
+            .ShouldNotBe(first.GetProperty("subject").GetProperty("id").GetInt32());
     }
 
     [Fact]
     public async Task The_page_asks_whether_it_is_the_same_person_and_one_click_goes_on_with_what_was_typed()
     {
-        const string Address = "/cases/start/admission", Name = "Nguyễn Văn Đôi";
+        const string Address = "/cases/start/admission",
+            Name = "Nguyễn Văn Đôi";
         var first = await host.OpenAdmissionAsync(Name);
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
-        var typed = new[] { ("organisation", $"{host.Cell}"), ("name", Name), ("birthDate", "17/5/1998"), ("once", "1") };
+        var typed = new[]
+        {
+            ("organisation", $"{host.Cell}"),
+            ("name", Name),
+            ("birthDate", "17/5/1998"),
+            ("once", "1"),
+        };
         var asked = await browser.PostAsync(Address, await browser.GetAsync(Address), "start", typed);
         asked.StatusCode.ShouldBe(HttpStatusCode.Found);
         var page = WebUtility.HtmlDecode(await browser.GetAsync(asked.Headers.Location!.OriginalString.Split('#')[0]));
@@ -50,7 +77,13 @@ public sealed class OpeningTests(AHost host) : IClassFixture<AHost>
 
         var opened = new List<string>();
         // the second click of an impatient hand opens nothing more
-        for (var click = 0; click < 2; click++) opened.Add((await browser.PostAsync(Address, browser.Page, "start", [.. typed, ("samePerson", "false")])).Headers.Location!.OriginalString);
+        for (var click = 0; click < 2; click++)
+            opened.Add(
+                (await browser.PostAsync(Address, browser.Page, "start", [.. typed, ("samePerson", "false")]))
+                    .Headers
+                    .Location!
+                    .OriginalString
+            );
         opened[0].ShouldContain("/cases/");
         opened[0].ShouldNotContain(first.Text("id"));
         opened[1].ShouldBe(opened[0]);

@@ -19,13 +19,18 @@ public sealed class OverviewTests(AHost host) : IClassFixture<AHost>
         late.ShouldNotBeEmpty();
         foreach (var unit in late)
         {
-            (await CountAsync(officer, unit.Text("address"))).ShouldBe(unit.GetProperty("late").GetInt32(), unit.Text("address"));
+            (await CountAsync(officer, unit.Text("address"))).ShouldBe(
+                unit.GetProperty("late").GetInt32(),
+                unit.Text("address")
+            );
             unit.GetProperty("days").GetInt32().ShouldBePositive();
             unit.Text("holder").ShouldNotBeEmpty();
         }
         late.Select(unit => unit.GetProperty("days").GetInt32()).ShouldBeInOrder(SortDirection.Descending);
         var all = home.Items("figures").Single(figure => figure.Text("id") == "late");
-        (await CountAsync(officer, all.Text("address"))).ToString("#,0", Vietnamese.Culture).ShouldBe(all.Text("number"));
+        (await CountAsync(officer, all.Text("address")))
+            .ToString("#,0", Vietnamese.Culture)
+            .ShouldBe(all.Text("number"));
     }
 
     /// <summary>How many deadlines the page has to which an address of the overview leads.</summary>

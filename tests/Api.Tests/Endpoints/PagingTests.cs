@@ -14,12 +14,21 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
     [InlineData("/api/members", "id", "update persons set state = 'expelled' where id = $1")]
     [InlineData("/api/users", "person", "delete from accounts where person = $1")]
     [InlineData("/api/posts", "person", "update positions set valid_to = '2020-01-01' where person = $1")]
-    public async Task Nothing_is_skipped_or_doubled_when_the_last_row_of_a_page_goes(string address, string key, string change)
+    public async Task Nothing_is_skipped_or_doubled_when_the_last_row_of_a_page_goes(
+        string address,
+        string key,
+        string change
+    )
     {
         var administrator = await host.AsAsync(host.UserWith("administrator"));
         var (first, next) = await PageAsync(null);
         var last = first.Last(row => row.GetProperty(key).ValueKind == JsonValueKind.Number);
-        await host.Factory.Services.GetRequiredService<IStore>().WriteAsync([new Statement(change, Column.Int).With(last.GetProperty(key).GetInt32()), DefinitionStore.MoveVersion.With()]);
+        await host
+            .Factory.Services.GetRequiredService<IStore>()
+            .WriteAsync([
+                new Statement(change, Column.Int).With(last.GetProperty(key).GetInt32()),
+                DefinitionStore.MoveVersion.With(),
+            ]);
 
         var seen = first.Concat(await RestAsync(next.ShouldNotBeNull("there is a second page"))).Select(Name).ToArray();
 
@@ -28,7 +37,9 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
 
         async Task<(JsonElement[] Rows, string? Next)> PageAsync(string? cursor)
         {
-            var page = await administrator.GetAsync(cursor is null ? address : $"{address}?cursor={cursor}").JsonAsync();
+            var page = await administrator
+                .GetAsync(cursor is null ? address : $"{address}?cursor={cursor}")
+                .JsonAsync();
             return (page.Items(), page.Text("next"));
         }
 
@@ -39,13 +50,15 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
             {
                 (var more, cursor) = await PageAsync(cursor);
                 rows.AddRange(more);
-            }
-            while (cursor is not null);
+            } while (cursor is not null);
             return rows;
         }
 
         // a post is one row, whoever holds it
-        string Name(JsonElement row) => address == "/api/posts" ? $"{row.GetProperty("organisation").GetProperty("id")} {row.Text("role")} {row.GetProperty(key)}" : row.GetProperty(key).ToString();
+        string Name(JsonElement row) =>
+            address == "/api/posts"
+                ? $"{row.GetProperty("organisation").GetProperty("id")} {row.Text("role")} {row.GetProperty(key)}"
+                : row.GetProperty(key).ToString();
     }
 
     [Fact]
@@ -53,20 +66,68 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
     {
         var administrator = await host.AsAsync(host.UserWith("administrator"));
         var document = await host.Anonymous.GetAsync("/openapi/v1.json").JsonAsync();
-        var lists = document.GetProperty("paths").EnumerateObject()
-            .Where(path => path.Value.TryGetProperty("get", out var get) && get.TryGetProperty("parameters", out var parameters) && parameters.EnumerateArray().Any(one => one.TryGetProperty("name", out var name) && name.GetString() == "cursor"))
-            .Select(path => path.Name.Replace("{number}", "1", StringComparison.Ordinal)).ToArray();
+        var lists = document
+            .GetProperty("paths")
+            .EnumerateObject()
+            .Where(path =>
+                path.Value.TryGetProperty("get", out var get)
+                && get.TryGetProperty("parameters", out var parameters)
+                && parameters
+                    .EnumerateArray()
+                    .Any(one => one.TryGetProperty("name", out var name) && name.GetString() == "cursor")
+            )
+            .Select(path => path.Name.Replace("{number}", "1", StringComparison.Ordinal))
+            .ToArray();
         lists.Length.ShouldBeGreaterThan(8);
-        string[] pages = ["/work", "/cases", "/deadlines", "/members", "/organisations", "/administration/users", "/administration/posts", "/administration/outbox", "/administration/protocol", "/administration/anchors"];
+        string[] pages =
+        [
+            "/work",
+            "/cases",
+            "/deadlines",
+            "/members",
+            "/organisations",
+            "/administration/users",
+            "/administration/posts",
+            "/administration/outbox",
+            "/administration/protocol",
+            "/administration/anchors",
+        ];
         // as releases before gave them out, cut off, made up, with a NUL, with numbers that are none
-        string[] cursors = ["17", "0", "-1", "99999999999999999999", "x", "a b%", Old("17"), Old("5", "17"), Old("99999999999999999999", "x"), Old("638000000000", "a\0b"), Old("3", "cell-secretary", "17"), Old("\ud800", "1", "2"), Old("1", "2", "3", "4"), new('A', 5000)];
+        string[] cursors =
+        [
+            "17",
+            "0",
+            "-1",
+            "99999999999999999999",
+            "x",
+            "a b%",
+            Old("17"),
+            Old("5", "17"),
+            Old("99999999999999999999", "x"),
+            Old("638000000000", "a\0b"),
+            Old("3", "cell-secretary", "17"),
+            Old("\ud800", "1", "2"),
+            Old("1", "2", "3", "4"),
+            new('A', 5000),
+        ];
         var browser = await PortalSession.SignInAsync(host, host.UserWith("administrator"));
         foreach (var cursor in cursors.Select(Uri.EscapeDataString))
         {
-            foreach (var list in lists) ((int)(await administrator.GetAsync($"{list}?cursor={cursor}")).StatusCode).ShouldBeOneOf([200, 404], $"{list} {cursor}");
-            foreach (var page in pages) ((int)(await browser.Client.GetAsync($"{page}?cursor={cursor}")).StatusCode).ShouldBe(200, $"{page} {cursor}");
+            foreach (var list in lists)
+                ((int)(await administrator.GetAsync($"{list}?cursor={cursor}")).StatusCode).ShouldBeOneOf(
+                    [200, 404],
+                    $"{list} {cursor}"
+                );
+            foreach (var page in pages)
+                ((int)(await browser.Client.GetAsync($"{page}?cursor={cursor}")).StatusCode).ShouldBe(
+                    200,
+                    $"{page} {cursor}"
+                );
         }
 
-        static string Old(params string[] parts) => System.Buffers.Text.Base64Url.EncodeToString(Encoding.UTF8.GetBytes(string.Concat(parts.Select(part => part + "\n"))));
+        static string Old(params string[] parts) =>
+            System.Buffers.Text.Base64Url.EncodeToString(
+                Encoding.UTF8.GetBytes(string.Concat(parts.Select(part => part + "\n")))
+            );
     }
 }

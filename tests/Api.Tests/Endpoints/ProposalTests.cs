@@ -11,8 +11,12 @@ public abstract class ProposalTests(AHost host)
         var secretary = await host.AsAsync(host.Secretary);
         var member = await MemberAsync(secretary, 3);
         var proposed = new { birthDate = "25/09/1961", reason = "Gõ nhầm năm sinh" };
-        (await secretary.PostAsJsonAsync($"/api/members/{member}/correct", proposed)).IsSuccessStatusCode.ShouldBeFalse("he may not do it himself");
-        (await secretary.PostAsJsonAsync($"/api/members/{member}/propose", proposed).JsonAsync()).Text("detail").ShouldContain("25/09/1961");
+        (await secretary.PostAsJsonAsync($"/api/members/{member}/correct", proposed)).IsSuccessStatusCode.ShouldBeFalse(
+            "he may not do it himself"
+        );
+        (await secretary.PostAsJsonAsync($"/api/members/{member}/propose", proposed).JsonAsync())
+            .Text("detail")
+            .ShouldContain("25/09/1961");
         await secretary.PostAsJsonAsync($"/api/members/{member}/propose", proposed).JsonAsync(); // pressed twice
 
         var (officer, waiting) = await AskedAsync(member);
@@ -22,9 +26,14 @@ public abstract class ProposalTests(AHost host)
         var id = proposal.GetProperty("id").GetInt64();
         await secretary.PostAsync($"/api/proposals/{id}/accept", null).ProblemAsync(404, "not-found");
         await officer.PostAsync($"/api/proposals/{id}/accept", null).JsonAsync();
-        (await officer.GetAsync($"/api/members/{member}").JsonAsync()).GetProperty("member").Text("birthDate").ShouldBe("1961-09-25");
+        (await officer.GetAsync($"/api/members/{member}").JsonAsync())
+            .GetProperty("member")
+            .Text("birthDate")
+            .ShouldBe("1961-09-25");
         await officer.PostAsync($"/api/proposals/{id}/accept", null).ProblemAsync(409, "already-done");
-        (await officer.GetAsync("/api/proposals").JsonAsync()).Items().ShouldNotContain(one => one.GetProperty("id").GetInt64() == id);
+        (await officer.GetAsync("/api/proposals").JsonAsync())
+            .Items()
+            .ShouldNotContain(one => one.GetProperty("id").GetInt64() == id);
     }
 
     [Fact]
@@ -33,21 +42,41 @@ public abstract class ProposalTests(AHost host)
         var secretary = await host.AsAsync(host.Secretary);
         var member = await MemberAsync(secretary, 4);
         var before = (await secretary.GetAsync($"/api/members/{member}").JsonAsync()).GetProperty("member").ToString();
-        await secretary.PostAsJsonAsync($"/api/members/{member}/propose", new { birthDate = "1/1/1950", reason = "Theo lời kể" }).JsonAsync();
+        await secretary
+            .PostAsJsonAsync($"/api/members/{member}/propose", new { birthDate = "1/1/1950", reason = "Theo lời kể" })
+            .JsonAsync();
         var stranger = await host.AsAsync(host.UserWith("cell-secretary", notAt: host.Cell));
-        await stranger.PostAsJsonAsync($"/api/members/{member}/propose", new { birthDate = "1/1/1950", reason = "x" }).ProblemAsync(404, "not-found");
-        await secretary.PostAsJsonAsync($"/api/members/{member}/propose", new { birthDate = "31/2/1950", reason = "x" }).ProblemAsync(422, "invalid");
+        await stranger
+            .PostAsJsonAsync($"/api/members/{member}/propose", new { birthDate = "1/1/1950", reason = "x" })
+            .ProblemAsync(404, "not-found");
+        await secretary
+            .PostAsJsonAsync($"/api/members/{member}/propose", new { birthDate = "31/2/1950", reason = "x" })
+            .ProblemAsync(422, "invalid");
 
         var (officer, waiting) = await AskedAsync(member);
-        var id = waiting.Items().Single(one => one.GetProperty("person").GetInt32() == member).GetProperty("id").GetInt64();
-        (await officer.PostAsJsonAsync($"/api/proposals/{id}/decline", new { reason = "Không có giấy tờ" })).IsSuccessStatusCode.ShouldBeTrue();
-        (await secretary.GetAsync($"/api/members/{member}").JsonAsync()).GetProperty("member").ToString().ShouldBe(before);
+        var id = waiting
+            .Items()
+            .Single(one => one.GetProperty("person").GetInt32() == member)
+            .GetProperty("id")
+            .GetInt64();
+        (
+            await officer.PostAsJsonAsync($"/api/proposals/{id}/decline", new { reason = "Không có giấy tờ" })
+        ).IsSuccessStatusCode.ShouldBeTrue();
+        (await secretary.GetAsync($"/api/members/{member}").JsonAsync())
+            .GetProperty("member")
+            .ToString()
+            .ShouldBe(before);
         await officer.PostAsJsonAsync($"/api/proposals/{id}/decline", new { }).ProblemAsync(409, "already-done");
     }
 
     /// <summary>A member of his cell who holds no post.</summary>
     private static async Task<int> MemberAsync(HttpClient secretary, int which) =>
-        (await secretary.GetAsync("/api/members").JsonAsync()).Items().Where(one => one.Items("posts").Length == 0).ElementAt(which).GetProperty("id").GetInt32();
+        (await secretary.GetAsync("/api/members").JsonAsync())
+            .Items()
+            .Where(one => one.Items("posts").Length == 0)
+            .ElementAt(which)
+            .GetProperty("id")
+            .GetInt32();
 
     /// <summary>Whose inbox has it: officers of one organisation, and of no other.</summary>
     private async Task<(HttpClient Officer, JsonElement Waiting)> AskedAsync(int member)
@@ -57,7 +86,8 @@ public abstract class ProposalTests(AHost host)
         {
             var client = await host.AsAsync(account.Text("userName"));
             var waiting = await client.GetAsync("/api/proposals").JsonAsync();
-            if (waiting.Items().Any(one => one.GetProperty("person").GetInt32() == member)) asked.Add((client, waiting, account.GetProperty("organisation").GetProperty("id").GetInt32()));
+            if (waiting.Items().Any(one => one.GetProperty("person").GetInt32() == member))
+                asked.Add((client, waiting, account.GetProperty("organisation").GetProperty("id").GetInt32()));
         }
         asked.Select(one => one.Item3).Distinct().ShouldHaveSingleItem();
         return (asked[0].Item1, asked[0].Item2);

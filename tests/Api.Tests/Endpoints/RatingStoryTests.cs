@@ -11,7 +11,9 @@ public sealed class RatingStoryTests(AHost host) : IClassFixture<AHost>
     public async Task A_complaint_changes_the_grade_and_the_page_of_the_member_says_how()
     {
         var secretary = await host.AsAsync(host.Secretary);
-        var good = (await secretary.GetAsync($"/api/ratings?year=2025&grade=good&unit={host.Cell}").JsonAsync()).Items()[^1];
+        var good = (
+            await secretary.GetAsync($"/api/ratings?year=2025&grade=good&unit={host.Cell}").JsonAsync()
+        ).Items()[^1];
         var person = good.GetProperty("person").GetInt32();
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         var before = await PageAsync(browser, person);
@@ -19,13 +21,28 @@ public sealed class RatingStoryTests(AHost host) : IClassFixture<AHost>
         before.ShouldContain("quyết định 25-QĐ/ĐU");
 
         var officer = await host.AsAsync(host.UserWith("organisation-officer", DemoProvince.Commune.Value));
-        var complaint = (await officer.PostAsJsonAsync("/api/cases", new { procedure = "rating-complaint", organisation = host.Cell, subject = new { kind = "member", id = person }, data = new { } }).JsonAsync()).Text("id");
+        var complaint = (
+            await officer
+                .PostAsJsonAsync(
+                    "/api/cases",
+                    new
+                    {
+                        procedure = "rating-complaint",
+                        organisation = host.Cell,
+                        subject = new { kind = "member", id = person },
+                        data = new { },
+                    }
+                )
+                .JsonAsync()
+        ).Text("id");
         (await host.GoOnAsync(complaint, "verify")).ShouldNotBeNull();
         var meanwhile = await PageAsync(browser, person);
         meanwhile.ShouldContain("Đang xem xét lại");
         meanwhile.ShouldContain("05/01/2026: bắt đầu xem xét lại kết quả.");
 
-        (await host.GoOnAsync(complaint)).ShouldBeNull("the example gives the best grade: the case ends with another one");
+        (await host.GoOnAsync(complaint)).ShouldBeNull(
+            "the example gives the best grade: the case ends with another one"
+        );
         var after = await PageAsync(browser, person);
         after.ShouldNotContain("Đang xem xét lại");
         after.ShouldContain("xếp loại lại Hoàn thành xuất sắc nhiệm vụ");
@@ -34,5 +51,6 @@ public sealed class RatingStoryTests(AHost host) : IClassFixture<AHost>
         (told.GetProperty("year").GetInt32(), told.Text("result")).ShouldBe((2025, "Hoàn thành xuất sắc nhiệm vụ"));
     }
 
-    private static async Task<string> PageAsync(PortalSession browser, int person) => WebUtility.HtmlDecode(await browser.GetAsync($"/members/{person}"));
+    private static async Task<string> PageAsync(PortalSession browser, int person) =>
+        WebUtility.HtmlDecode(await browser.GetAsync($"/members/{person}"));
 }

@@ -34,7 +34,9 @@ public sealed class RefusalTests(AHost host) : IClassFixture<AHost>
     public async Task A_stale_version_is_a_conflict_and_so_is_a_step_that_is_done()
     {
         var (client, item) = await IntakeAsync();
-        await client.CompleteAsync(item, ACase.Examples(item), "accept", version: item.GetProperty("version").GetInt32() + 1).ProblemAsync(409, "stale-version");
+        await client
+            .CompleteAsync(item, ACase.Examples(item), "accept", version: item.GetProperty("version").GetInt32() + 1)
+            .ProblemAsync(409, "stale-version");
         await client.CompleteAsync(item, ACase.Examples(item), "accept").JsonAsync();
         await client.CompleteAsync(item, ACase.Examples(item), "accept").ProblemAsync(409, "already-done");
     }
@@ -43,9 +45,13 @@ public sealed class RefusalTests(AHost host) : IClassFixture<AHost>
     public async Task Two_people_who_complete_at_once_do_it_once()
     {
         var (client, item) = await IntakeAsync();
-        var answers = await Task.WhenAll(Enumerable.Range(0, 6).Select(_ => client.CompleteAsync(item, ACase.Examples(item), "accept")));
+        var answers = await Task.WhenAll(
+            Enumerable.Range(0, 6).Select(_ => client.CompleteAsync(item, ACase.Examples(item), "accept"))
+        );
         answers.Count(answer => answer.IsSuccessStatusCode).ShouldBe(1);
-        answers.Where(answer => !answer.IsSuccessStatusCode).ShouldAllBe(answer => answer.StatusCode == HttpStatusCode.Conflict);
+        answers
+            .Where(answer => !answer.IsSuccessStatusCode)
+            .ShouldAllBe(answer => answer.StatusCode == HttpStatusCode.Conflict);
     }
 
     [Fact]
@@ -58,8 +64,12 @@ public sealed class RefusalTests(AHost host) : IClassFixture<AHost>
         await stranger.GetAsync($"/api/cases/{id}/events").ProblemAsync(404, "not-found");
         await stranger.GetAsync($"/api/cases/{id}/history").ProblemAsync(404, "not-found");
         await stranger.GetAsync($"/api/work-items/{ACase.FirstItem(@case)}").ProblemAsync(404, "not-found");
-        await stranger.PostAsync($"/api/work-items/{ACase.FirstItem(@case)}/claim", null).ProblemAsync(404, "not-found");
-        await stranger.PostAsJsonAsync($"/api/cases/{id}/comment", new { text = "xin chào" }).ProblemAsync(404, "not-found");
+        await stranger
+            .PostAsync($"/api/work-items/{ACase.FirstItem(@case)}/claim", null)
+            .ProblemAsync(404, "not-found");
+        await stranger
+            .PostAsJsonAsync($"/api/cases/{id}/comment", new { text = "xin chào" })
+            .ProblemAsync(404, "not-found");
         (await stranger.GetAsync("/api/cases").JsonAsync()).Items().ShouldNotContain(row => row.Text("id") == id);
         await stranger.TryOpenAdmissionAsync(host.Cell).ProblemAsync(403, "not-allowed");
     }
@@ -68,7 +78,9 @@ public sealed class RefusalTests(AHost host) : IClassFixture<AHost>
     public async Task Who_sees_a_case_but_was_not_given_the_work_is_told_so()
     {
         var (_, item) = await IntakeAsync();
-        var above = await host.AsAsync(host.Accounts.First(account => account.Text("role") == "committee-secretary").Text("userName"));
+        var above = await host.AsAsync(
+            host.Accounts.First(account => account.Text("role") == "committee-secretary").Text("userName")
+        );
         await above.GetAsync($"/api/work-items/{item.Text("id")}").JsonAsync();
         await above.CompleteAsync(item, ACase.Examples(item), "accept").ProblemAsync(403, "not-yours");
     }
@@ -79,7 +91,9 @@ public sealed class RefusalTests(AHost host) : IClassFixture<AHost>
         var (client, item) = await IntakeAsync();
         await client.CompleteAsync(item, ACase.Examples(item), "accept").JsonAsync();
         var @case = item.GetProperty("case");
-        var problem = await client.TryOpenAdmissionAsync(host.Cell, @case.GetProperty("subject").Text("name")).ProblemAsync(409, "already-open");
+        var problem = await client
+            .TryOpenAdmissionAsync(host.Cell, @case.GetProperty("subject").Text("name"))
+            .ProblemAsync(409, "already-open");
         problem.GetProperty("case").Text("id").ShouldBe(@case.Text("id"));
     }
 
@@ -91,7 +105,9 @@ public sealed class RefusalTests(AHost host) : IClassFixture<AHost>
         var first = await client.TryOpenAdmissionAsync(host.Cell, "Người xin vào Đảng 700").JsonAsync();
         var again = await client.TryOpenAdmissionAsync(host.Cell, "Người xin vào Đảng 700").JsonAsync();
         again.Text("id").ShouldBe(first.Text("id"));
-        await client.TryOpenAdmissionAsync(host.Cell, "Người xin vào Đảng 701").ProblemAsync(422, "idempotency-key-reused");
+        await client
+            .TryOpenAdmissionAsync(host.Cell, "Người xin vào Đảng 701")
+            .ProblemAsync(422, "idempotency-key-reused");
     }
 
     [Theory]
@@ -101,7 +117,9 @@ public sealed class RefusalTests(AHost host) : IClassFixture<AHost>
     public async Task A_body_that_cannot_be_read_is_a_bad_request(string body)
     {
         var client = await host.AsAsync(host.Secretary);
-        await client.PostAsync("/api/cases", new StringContent(body, Encoding.UTF8, "application/json")).ProblemAsync(400, "bad-request");
+        await client
+            .PostAsync("/api/cases", new StringContent(body, Encoding.UTF8, "application/json"))
+            .ProblemAsync(400, "bad-request");
     }
 
     [Fact]
@@ -122,12 +140,23 @@ public sealed class RefusalTests(AHost host) : IClassFixture<AHost>
         @case.GetProperty("subject").Text("name").ShouldBe(Hostile);
         var item = await client.GetAsync($"/api/work-items/{ACase.FirstItem(@case)}").JsonAsync();
         var data = ACase.Examples(item);
-        foreach (var field in item.GetProperty("form").Items("fields").Where(field => field.Text("type") is "text" or "longText" && field.Text("id") is not ("idNumber" or "certificateNo"))) data[field.Text("id")] = Hostile;
+        foreach (
+            var field in item.GetProperty("form")
+                .Items("fields")
+                .Where(field =>
+                    field.Text("type") is "text" or "longText"
+                    && field.Text("id") is not ("idNumber" or "certificateNo")
+                )
+        )
+            data[field.Text("id")] = Hostile;
         var answer = await client.CompleteAsync(item, data, "accept").JsonAsync();
         answer.GetProperty("case").GetProperty("data").GetProperty("open-dossier").Text("residence").ShouldBe(Hostile);
         await client.PostAsJsonAsync($"/api/cases/{@case.Text("id")}/comment", new { text = Hostile }).JsonAsync();
         var history = await client.GetAsync($"/api/cases/{@case.Text("id")}/history").JsonAsync();
-        history.Items("entries").SelectMany(entry => entry.Items("lines")).ShouldContain(line => line.GetProperty("note").GetString() == Hostile);
+        history
+            .Items("entries")
+            .SelectMany(entry => entry.Items("lines"))
+            .ShouldContain(line => line.GetProperty("note").GetString() == Hostile);
         (await client.GetAsync("/api/cases?q=" + Uri.EscapeDataString(Hostile)).JsonAsync()).Items().ShouldNotBeEmpty();
         (await client.GetAsync("/api/cases?q=%25&cursor=%27--").JsonAsync()).Items();
     }
@@ -136,10 +165,18 @@ public sealed class RefusalTests(AHost host) : IClassFixture<AHost>
     public async Task What_nobody_types_into_is_shown_whatever_was_typed_beside_it()
     {
         var client = await host.AsAsync(host.Secretary);
-        var item = (await client.GetAsync("/api/work-items?box=mine").JsonAsync()).Items().First(each => each.GetProperty("step").Text("id") == "open-recognition").Text("id");
+        var item = (await client.GetAsync("/api/work-items?box=mine").JsonAsync())
+            .Items()
+            .First(each => each.GetProperty("step").Text("id") == "open-recognition")
+            .Text("id");
         await client.PutAsJsonAsync($"/api/work-items/{item}/draft", new { data = new { } }).JsonAsync();
         var shown = await client.GetAsync($"/api/work-items/{item}").JsonAsync();
-        shown.GetProperty("form").Items("fields").Single(field => field.Text("id") == "joinDate").Text("value").ShouldNotBeEmpty();
+        shown
+            .GetProperty("form")
+            .Items("fields")
+            .Single(field => field.Text("id") == "joinDate")
+            .Text("value")
+            .ShouldNotBeEmpty();
     }
 
     [Fact]
@@ -147,11 +184,20 @@ public sealed class RefusalTests(AHost host) : IClassFixture<AHost>
     {
         var (client, item) = await IntakeAsync();
         var address = $"/api/work-items/{item.Text("id")}/draft";
-        var version = (await client.PutAsJsonAsync(address, new { data = new { residence = "Thôn 1" } }).JsonAsync()).GetProperty("version").GetInt32();
+        var version = (await client.PutAsJsonAsync(address, new { data = new { residence = "Thôn 1" } }).JsonAsync())
+            .GetProperty("version")
+            .GetInt32();
         var shown = await client.GetAsync($"/api/work-items/{item.Text("id")}").JsonAsync();
-        shown.GetProperty("form").Items("fields").Single(field => field.Text("id") == "residence").Text("value").ShouldBe("Thôn 1");
+        shown
+            .GetProperty("form")
+            .Items("fields")
+            .Single(field => field.Text("id") == "residence")
+            .Text("value")
+            .ShouldBe("Thôn 1");
         await client.PutAsJsonAsync(address, new { data = new { residence = "Thôn 2" }, version }).JsonAsync();
-        await client.PutAsJsonAsync(address, new { data = new { residence = "Thôn 3" }, version }).ProblemAsync(409, "stale-version");
+        await client
+            .PutAsJsonAsync(address, new { data = new { residence = "Thôn 3" }, version })
+            .ProblemAsync(409, "stale-version");
     }
 
     [Fact]
@@ -160,13 +206,40 @@ public sealed class RefusalTests(AHost host) : IClassFixture<AHost>
         var @case = await host.OpenAdmissionAsync();
         var client = await host.AsAsync(host.Secretary);
         var id = @case.Text("id");
-        (await client.PutAsJsonAsync($"/api/cases/{id}/dossier/{Uri.EscapeDataString("1-KNĐ")}", new { state = "checked", paperDate = "2026-01-04", keptAt = "Tủ số 2" }).JsonAsync())
-            .Items("dossier").Single(line => line.Text("code") == "1-KNĐ").Text("state").ShouldBe("checked");
-        await client.PutAsJsonAsync($"/api/cases/{id}/dossier/none-such", new { state = "checked" }).ProblemAsync(422, "unknown-line");
-        await client.PostAsJsonAsync($"/api/cases/{id}/suspend", new { on = "2026-01-05" }).ProblemAsync(422, "reason-missing");
-        (await client.PostAsJsonAsync($"/api/cases/{id}/suspend", new { reason = "có đơn khiếu nại", on = "2026-01-05" }).JsonAsync()).Text("state").ShouldBe("suspended");
+        (
+            await client
+                .PutAsJsonAsync(
+                    $"/api/cases/{id}/dossier/{Uri.EscapeDataString("1-KNĐ")}",
+                    new
+                    {
+                        state = "checked",
+                        paperDate = "2026-01-04",
+                        keptAt = "Tủ số 2",
+                    }
+                )
+                .JsonAsync()
+        ).Items("dossier").Single(line => line.Text("code") == "1-KNĐ").Text("state").ShouldBe("checked");
+        await client
+            .PutAsJsonAsync($"/api/cases/{id}/dossier/none-such", new { state = "checked" })
+            .ProblemAsync(422, "unknown-line");
+        await client
+            .PostAsJsonAsync($"/api/cases/{id}/suspend", new { on = "2026-01-05" })
+            .ProblemAsync(422, "reason-missing");
+        (
+            await client
+                .PostAsJsonAsync($"/api/cases/{id}/suspend", new { reason = "có đơn khiếu nại", on = "2026-01-05" })
+                .JsonAsync()
+        )
+            .Text("state")
+            .ShouldBe("suspended");
         var item = await client.GetAsync($"/api/work-items/{ACase.FirstItem(@case)}").JsonAsync();
         await client.CompleteAsync(item, ACase.Examples(item), "accept").ProblemAsync(409, "case-suspended");
-        (await client.PostAsJsonAsync($"/api/cases/{id}/resume", new { reason = "đã giải quyết", on = "2026-01-05" }).JsonAsync()).Text("state").ShouldBe("running");
+        (
+            await client
+                .PostAsJsonAsync($"/api/cases/{id}/resume", new { reason = "đã giải quyết", on = "2026-01-05" })
+                .JsonAsync()
+        )
+            .Text("state")
+            .ShouldBe("running");
     }
 }

@@ -25,7 +25,9 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
             { "source": { "activity": "hand-out", "port": "done" }, "target": { "activity": "end", "port": "In" } } ] } }
         """;
 
-    public async ValueTask InitializeAsync() => await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(Drawing, publish: true);
+    public async ValueTask InitializeAsync() =>
+        await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(Drawing, publish: true);
+
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
@@ -36,26 +38,47 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
         var client = await host.AsAsync(secretary);
         var inbox = await client.GetAsync("/api/work-items?sheets=true").JsonAsync();
         var line = inbox.Items("sheets").ShouldHaveSingleItem();
-        (line.Text("name"), line.GetProperty("count").GetInt32(), line.GetProperty("deadline").Text("due")).ShouldBe(("Phát thẻ đảng viên", 3, "2026-01-12"));
-        inbox.Items().ShouldNotContain(row => cases.Any(one => row.Text("id").StartsWith(one, StringComparison.Ordinal)));
-        (await client.GetAsync("/api/work-items").JsonAsync()).Items().Count(row => cases.Any(one => row.Text("id").StartsWith(one, StringComparison.Ordinal))).ShouldBe(3);
+        (line.Text("name"), line.GetProperty("count").GetInt32(), line.GetProperty("deadline").Text("due")).ShouldBe(
+            ("Phát thẻ đảng viên", 3, "2026-01-12")
+        );
+        inbox
+            .Items()
+            .ShouldNotContain(row => cases.Any(one => row.Text("id").StartsWith(one, StringComparison.Ordinal)));
+        (await client.GetAsync("/api/work-items").JsonAsync())
+            .Items()
+            .Count(row => cases.Any(one => row.Text("id").StartsWith(one, StringComparison.Ordinal)))
+            .ShouldBe(3);
 
         var browser = await PortalSession.SignInAsync(host, secretary);
         var address = $"/work/sheets/{line.Text("key")}";
         (await browser.GetAsync("/work")).ShouldContain(address);
         var page = await browser.GetAsync(address);
-        (string, string)[] typed = [("act", "send"), ("f.heldOn", "05/01/2026"), .. Row(cases[0], "A1"), .. Row(cases[1], "B2"), .. Row(cases[2], "")];
+        (string, string)[] typed =
+        [
+            ("act", "send"),
+            ("f.heldOn", "05/01/2026"),
+            .. Row(cases[0], "A1"),
+            .. Row(cases[1], "B2"),
+            .. Row(cases[2], ""),
+        ];
         var next = await RedirectAsync(browser.PostAsync(address, page, "together", typed));
         var after = WebUtility.HtmlDecode(await browser.GetAsync(next));
         after.ShouldContain("Đã ghi 2 hồ sơ.");
         after.ShouldContain("1 hồ sơ chưa ghi được");
         after.ShouldContain("Chi: ");
-        after.ShouldContain("value=\"05/01/2026\"", Case.Sensitive, "what was typed once is kept for the row that stays");
+        after.ShouldContain(
+            "value=\"05/01/2026\"",
+            Case.Sensitive,
+            "what was typed once is kept for the row that stays"
+        );
 
         // sent twice it is written once
         await RedirectAsync(browser.PostAsync(address, page, "together", typed));
-        foreach (var (one, times) in cases.Zip([1, 1, 0])) (await CompletedAsync(client, one)).Length.ShouldBe(times);
-        WebUtility.HtmlDecode(await client.GetStringAsync($"/api/cases/{cases[0]}/history")).ShouldContain("theo phiếu chung ngày 05/01/2026");
+        foreach (var (one, times) in cases.Zip([1, 1, 0]))
+            (await CompletedAsync(client, one)).Length.ShouldBe(times);
+        WebUtility
+            .HtmlDecode(await client.GetStringAsync($"/api/cases/{cases[0]}/history"))
+            .ShouldContain("theo phiếu chung ngày 05/01/2026");
     }
 
     [Fact]
@@ -68,11 +91,26 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
         var page = await browser.GetAsync(address);
         // the officer enters it from the paper
         var officer = await host.AsAsync(await OfficerAsync());
-        await officer.PostAsJsonAsync($"/api/work-items/{items[cases[0]]}/complete", new { outcome = "done", data = new { heldOn = "2026-01-02", number = "D9" } }).JsonAsync();
+        await officer
+            .PostAsJsonAsync(
+                $"/api/work-items/{items[cases[0]]}/complete",
+                new { outcome = "done", data = new { heldOn = "2026-01-02", number = "D9" } }
+            )
+            .JsonAsync();
 
-        var next = await RedirectAsync(browser.PostAsync(address, page, "together", [("act", "send"), ("f.heldOn", "05/01/2026"), .. Row(cases[0], "D1"), .. Row(cases[1], "G1")]));
+        var next = await RedirectAsync(
+            browser.PostAsync(
+                address,
+                page,
+                "together",
+                [("act", "send"), ("f.heldOn", "05/01/2026"), .. Row(cases[0], "D1"), .. Row(cases[1], "G1")]
+            )
+        );
         WebUtility.HtmlDecode(await browser.GetAsync(next)).ShouldContain("Đã ghi 1 hồ sơ.");
-        (await CompletedAsync(await host.AsAsync(secretary), cases[0])).ShouldHaveSingleItem().GetRawText().ShouldContain("D9");
+        (await CompletedAsync(await host.AsAsync(secretary), cases[0]))
+            .ShouldHaveSingleItem()
+            .GetRawText()
+            .ShouldContain("D9");
     }
 
     [Fact]
@@ -83,10 +121,37 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
         var browser = await PortalSession.SignInAsync(host, secretary);
         var address = $"/work/sheets/cards.{cell}";
         var item = items[cases[1]];
-        var next = await RedirectAsync(browser.PostAsync(address, await browser.GetAsync(address), "together",
-            [("act", "send"), ("f.heldOn", "05/01/2026"), .. Row(cases[0], "H1"), .. Row(cases[1], ""), ($"reason.{item}", "Đi công tác"), ($"newDate.{item}", "13/01/2026")]));
-        WebUtility.HtmlDecode(await browser.GetAsync(next)).ShouldContain("Ngày họp 13/01/2026 sau hạn của đợt là 12/01/2026; đồng chí chọn ngày sớm hơn.");
-        next = await RedirectAsync(browser.PostAsync(address, browser.Page, "together", [("act", "send"), .. Row(cases[1], ""), ($"reason.{item}", "Đi công tác"), ($"newDate.{item}", "12/01/2026")]));
+        var next = await RedirectAsync(
+            browser.PostAsync(
+                address,
+                await browser.GetAsync(address),
+                "together",
+                [
+                    ("act", "send"),
+                    ("f.heldOn", "05/01/2026"),
+                    .. Row(cases[0], "H1"),
+                    .. Row(cases[1], ""),
+                    ($"reason.{item}", "Đi công tác"),
+                    ($"newDate.{item}", "13/01/2026"),
+                ]
+            )
+        );
+        WebUtility
+            .HtmlDecode(await browser.GetAsync(next))
+            .ShouldContain("Ngày họp 13/01/2026 sau hạn của đợt là 12/01/2026; đồng chí chọn ngày sớm hơn.");
+        next = await RedirectAsync(
+            browser.PostAsync(
+                address,
+                browser.Page,
+                "together",
+                [
+                    ("act", "send"),
+                    .. Row(cases[1], ""),
+                    ($"reason.{item}", "Đi công tác"),
+                    ($"newDate.{item}", "12/01/2026"),
+                ]
+            )
+        );
         WebUtility.HtmlDecode(await browser.GetAsync(next)).ShouldContain("Hoãn đến 12/01/2026");
         WebUtility.HtmlDecode(await browser.GetAsync(address + ".2026-01-12")).ShouldContain("Khánh");
         (await browser.GetAsync(address)).ShouldNotContain("name=\"version.");
@@ -100,46 +165,98 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
         var browser = await PortalSession.SignInAsync(host, secretary);
         var address = $"/work/sheets/cards.{cell}";
         var page = await browser.GetAsync(address);
-        var saved = await browser.TypeAsync($"/api/work-items/sheets/cards.{cell}/draft", page, [("draft", "0"), ("f.heldOn", "04/01/2026"), .. Row(cases[1], "M7")]).JsonAsync();
+        var saved = await browser
+            .TypeAsync(
+                $"/api/work-items/sheets/cards.{cell}/draft",
+                page,
+                [("draft", "0"), ("f.heldOn", "04/01/2026"), .. Row(cases[1], "M7")]
+            )
+            .JsonAsync();
         saved.GetProperty("version").GetInt32().ShouldBe(1);
         var again = await browser.GetAsync(address);
         again.ShouldContain("value=\"04/01/2026\"");
         again.ShouldContain("value=\"M7\"");
-        await browser.TypeAsync($"/api/work-items/sheets/cards.{cell}/draft", page, ("draft", "0"), ("f.heldOn", "03/01/2026")).ProblemAsync(409, "stale-version");
+        await browser
+            .TypeAsync($"/api/work-items/sheets/cards.{cell}/draft", page, ("draft", "0"), ("f.heldOn", "03/01/2026"))
+            .ProblemAsync(409, "stale-version");
 
         var stranger = await host.AsAsync(host.UserWith("cell-secretary", notAt: cell));
         await stranger.GetAsync($"/api/work-items/sheets/cards.{cell}").ProblemAsync(404, "not-found");
-        (await (await host.AsAsync(secretary)).GetAsync($"/api/work-items/sheets/cards.{cell}").JsonAsync()).Items("lines").Length.ShouldBe(2);
+        (await (await host.AsAsync(secretary)).GetAsync($"/api/work-items/sheets/cards.{cell}").JsonAsync())
+            .Items("lines")
+            .Length.ShouldBe(2);
     }
 
     [Fact]
     public async Task A_meeting_shows_the_work_of_its_sheet_as_its_agenda()
     {
-        var gifts = Drawing.Replace("\"sheet\": \"cards\", \"header\": [ \"heldOn\" ]", "\"sheet\": \"cell-meeting\"", StringComparison.Ordinal).Replace("cards", "gifts", StringComparison.Ordinal).Replace("\"PT\"", "\"TQ\"", StringComparison.Ordinal);
+        var gifts = Drawing
+            .Replace(
+                "\"sheet\": \"cards\", \"header\": [ \"heldOn\" ]",
+                "\"sheet\": \"cell-meeting\"",
+                StringComparison.Ordinal
+            )
+            .Replace("cards", "gifts", StringComparison.Ordinal)
+            .Replace("\"PT\"", "\"TQ\"", StringComparison.Ordinal);
         await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(gifts, publish: true);
         var client = await host.AsAsync(host.Secretary);
-        await client.PostAsJsonAsync("/api/cases", new { procedure = "gifts", organisation = host.Cell, subject = new { kind = "applicant", name = "Nguyễn Thị Oanh", birthDate = "1990-01-01" }, data = new { } }).JsonAsync();
+        await client
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure = "gifts",
+                    organisation = host.Cell,
+                    subject = new
+                    {
+                        kind = "applicant",
+                        name = "Nguyễn Thị Oanh",
+                        birthDate = "1990-01-01",
+                    },
+                    data = new { },
+                }
+            )
+            .JsonAsync();
 
         var january = (await client.GetAsync("/api/cases?procedure=cell-meeting").JsonAsync()).Items().Single();
-        var meeting = await client.GetAsync($"/api/work-items/{ACase.FirstItem(await client.GetAsync($"/api/cases/{january.Text("id")}").JsonAsync())}").JsonAsync();
+        var meeting = await client
+            .GetAsync(
+                $"/api/work-items/{ACase.FirstItem(await client.GetAsync($"/api/cases/{january.Text("id")}").JsonAsync())}"
+            )
+            .JsonAsync();
         var waits = meeting.Items("agenda").ShouldHaveSingleItem();
         (waits.Text("key"), waits.GetProperty("count").GetInt32()).ShouldBe(($"cell-meeting.{host.Cell}", 1));
-        (await (await PortalSession.SignInAsync(host, host.Secretary)).GetAsync($"/work-items/{meeting.Text("id")}")).ShouldContain($"/work/sheets/{waits.Text("key")}");
+        (
+            await (await PortalSession.SignInAsync(host, host.Secretary)).GetAsync($"/work-items/{meeting.Text("id")}")
+        ).ShouldContain($"/work/sheets/{waits.Text("key")}");
     }
 
     /// <summary>Work of its own procedure, whose outcomes all end the case.</summary>
-    private async Task<string[]> OpenAsync(string procedure, string prefix, string step, string[] outcomes, params string[] names)
+    private async Task<string[]> OpenAsync(
+        string procedure,
+        string prefix,
+        string step,
+        string[] outcomes,
+        params string[] names
+    )
     {
-        var lines = outcomes.Select(port => $$"""{ "source": { "activity": "work", "port": "{{port}}" }, "target": { "activity": "end", "port": "In" } }""");
-        await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync($$"""
-            { "id": "{{procedure}}-1", "definitionId": "{{procedure}}", "name": "{{prefix}}", "version": 1, "isLatest": true, "isPublished": true,
-              "customProperties": { "procedure": { "en": { "name": "{{prefix}}" }, "prefix": "{{prefix}}", "subject": "applicant", "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ] } } },
-              "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1, "activities": [
-                { "id": "start", "type": "Elsa.Start" }, { "id": "work", "metadata": { "displayText": "Xét danh sách" }, "who": [ { "role": "cell-secretary", "of": "cell" } ], {{step}} },
-                { "id": "end", "type": "Elsa.Finish", "metadata": { "displayText": "Xong" } } ],
-              "connections": [ { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "work", "port": "In" } },
-                {{string.Join(", ", lines)}} ] } }
-            """, publish: true);
+        var lines = outcomes.Select(port =>
+            $$"""{ "source": { "activity": "work", "port": "{{port}}" }, "target": { "activity": "end", "port": "In" } }"""
+        );
+        await host
+            .Factory.Services.GetRequiredService<DefinitionStore>()
+            .ImportAsync(
+                $$"""
+                { "id": "{{procedure}}-1", "definitionId": "{{procedure}}", "name": "{{prefix}}", "version": 1, "isLatest": true, "isPublished": true,
+                  "customProperties": { "procedure": { "en": { "name": "{{prefix}}" }, "prefix": "{{prefix}}", "subject": "applicant", "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ] } } },
+                  "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1, "activities": [
+                    { "id": "start", "type": "Elsa.Start" }, { "id": "work", "metadata": { "displayText": "Xét danh sách" }, "who": [ { "role": "cell-secretary", "of": "cell" } ], {{step}} },
+                    { "id": "end", "type": "Elsa.Finish", "metadata": { "displayText": "Xong" } } ],
+                  "connections": [ { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "work", "port": "In" } },
+                    {{string.Join(", ", lines)}} ] } }
+                """,
+                publish: true
+            );
         return await OpenAsync(host.Secretary, host.Cell, names, procedure);
     }
 
@@ -151,66 +268,149 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
     [Fact]
     public async Task One_answer_counts_for_a_list_but_for_the_row_that_is_taken_out()
     {
-        var cases = await OpenAsync("diplomas", "GK", Granting + """, "together": { "sheet": "diplomas", "header": [ "heldOn" ], "list": true }""", ["granted", "declined"], "Phúc", "Quang", "Sơn");
+        var cases = await OpenAsync(
+            "diplomas",
+            "GK",
+            Granting + """, "together": { "sheet": "diplomas", "header": [ "heldOn" ], "list": true }""",
+            ["granted", "declined"],
+            "Phúc",
+            "Quang",
+            "Sơn"
+        );
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         var address = $"/work/sheets/diplomas.{host.Cell}";
-        await RedirectAsync(browser.PostAsync(address, await browser.GetAsync(address), "together",
-            [("act", "send"), ("f.heldOn", "05/01/2026"), ("outcome", "granted"), .. cases.SelectMany(Taken), ($"outcome.{items[cases[1]]}", "declined")]));
+        await RedirectAsync(
+            browser.PostAsync(
+                address,
+                await browser.GetAsync(address),
+                "together",
+                [
+                    ("act", "send"),
+                    ("f.heldOn", "05/01/2026"),
+                    ("outcome", "granted"),
+                    .. cases.SelectMany(Taken),
+                    ($"outcome.{items[cases[1]]}", "declined"),
+                ]
+            )
+        );
         var client = await host.AsAsync(host.Secretary);
-        foreach (var (one, outcome) in cases.Zip(["granted", "declined", "granted"])) (await CompletedAsync(client, one)).ShouldHaveSingleItem().GetRawText().ShouldContain($"\"{outcome}\"");
+        foreach (var (one, outcome) in cases.Zip(["granted", "declined", "granted"]))
+            (await CompletedAsync(client, one)).ShouldHaveSingleItem().GetRawText().ShouldContain($"\"{outcome}\"");
     }
 
     [Fact]
     public async Task Rows_of_one_group_are_one_line_and_done_at_once()
     {
-        var cases = await OpenAsync("badges", "HH", Granting + """, "together": { "sheet": "badges", "header": [ "heldOn" ], "group": "subject.birthDate" }""", ["granted", "declined"], "Tâm", "Uyên", "Vinh");
+        var cases = await OpenAsync(
+            "badges",
+            "HH",
+            Granting + """, "together": { "sheet": "badges", "header": [ "heldOn" ], "group": "subject.birthDate" }""",
+            ["granted", "declined"],
+            "Tâm",
+            "Uyên",
+            "Vinh"
+        );
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         var address = $"/work/sheets/badges.{host.Cell}";
         var page = await browser.GetAsync(address);
         cases.Count(one => page.Contains($"take.{items[one]}", StringComparison.Ordinal)).ShouldBe(1);
         var line = cases.Single(one => page.Contains($"take.{items[one]}", StringComparison.Ordinal));
-        var next = await RedirectAsync(browser.PostAsync(address, page, "together",
-            [("act", "send"), ("f.heldOn", "05/01/2026"), .. cases.Select(one => ($"version.{items[one]}", "1")), ($"take.{items[line]}", "true"), ($"outcome.{items[line]}", "granted")]));
+        var next = await RedirectAsync(
+            browser.PostAsync(
+                address,
+                page,
+                "together",
+                [
+                    ("act", "send"),
+                    ("f.heldOn", "05/01/2026"),
+                    .. cases.Select(one => ($"version.{items[one]}", "1")),
+                    ($"take.{items[line]}", "true"),
+                    ($"outcome.{items[line]}", "granted"),
+                ]
+            )
+        );
         WebUtility.HtmlDecode(await browser.GetAsync(next)).ShouldContain("Đã ghi 3 hồ sơ.");
     }
 
     [Fact]
     public async Task A_vote_on_a_list_is_counted_once_and_confirmed_once()
     {
-        var cases = await OpenAsync("praise", "KB", """
+        var cases = await OpenAsync(
+            "praise",
+            "KB",
+            """
             "type": "Procedures.Vote", "body": { "kind": "cell-meeting", "of": "cell" }, "threshold": "vote.cell.admit", "quorum": "quorum.cell", "eventDate": "meetingDate", "together": { "sheet": "praise", "list": true }
-            """, ["reached", "not-reached", "no-meeting"], "Xuân", "Yến");
+            """,
+            ["reached", "not-reached", "no-meeting"],
+            "Xuân",
+            "Yến"
+        );
         var client = await host.AsAsync(host.Secretary);
-        var counts = ACase.Examples(await client.GetAsync($"/api/work-items/{items[cases[0]]}").JsonAsync()).Where(field => field.Value is JsonValue)
+        var counts = ACase
+            .Examples(await client.GetAsync($"/api/work-items/{items[cases[0]]}").JsonAsync())
+            .Where(field => field.Value is JsonValue)
             .Select(field => ($"f.{field.Key}", field.Key == "meetingDate" ? "05/01/2026" : field.Value!.ToString()));
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         var address = $"/work/sheets/praise.{host.Cell}";
-        await RedirectAsync(browser.PostAsync(address, await browser.GetAsync(address), "together", [("act", "send"), .. counts, .. cases.SelectMany(Taken)]));
+        await RedirectAsync(
+            browser.PostAsync(
+                address,
+                await browser.GetAsync(address),
+                "together",
+                [("act", "send"), .. counts, .. cases.SelectMany(Taken)]
+            )
+        );
 
         var waits = await client.GetAsync($"/api/work-items/{items[cases[1]]}").JsonAsync();
         waits.Text("state").ShouldBe("confirm");
-        var second = await PortalSession.SignInAsync(host, waits.Items("assignees").ShouldHaveSingleItem().Text("userName"));
-        var next = await RedirectAsync(second.PostAsync(address, await second.GetAsync(address), "together",
-            [("act", "send"), ("outcome", "confirm"), .. cases.SelectMany(one => new[] { ($"version.{items[one]}", waits.GetProperty("version").ToString()), ($"take.{items[one]}", "true") })]));
+        var second = await PortalSession.SignInAsync(
+            host,
+            waits.Items("assignees").ShouldHaveSingleItem().Text("userName")
+        );
+        var next = await RedirectAsync(
+            second.PostAsync(
+                address,
+                await second.GetAsync(address),
+                "together",
+                [
+                    ("act", "send"),
+                    ("outcome", "confirm"),
+                    .. cases.SelectMany(one =>
+                        new[]
+                        {
+                            ($"version.{items[one]}", waits.GetProperty("version").ToString()),
+                            ($"take.{items[one]}", "true"),
+                        }
+                    ),
+                ]
+            )
+        );
         WebUtility.HtmlDecode(await second.GetAsync(next)).ShouldContain("Đã ghi 2 hồ sơ.");
-        foreach (var one in cases) (await client.GetAsync($"/api/cases/{one}").JsonAsync()).Items("votes").ShouldHaveSingleItem();
+        foreach (var one in cases)
+            (await client.GetAsync($"/api/cases/{one}").JsonAsync()).Items("votes").ShouldHaveSingleItem();
     }
 
     private readonly Dictionary<string, string> items = [];
 
     /// <summary>A line as the page sends it.</summary>
-    private (string, string)[] Row(string @case, string number) => [($"version.{items[@case]}", "1"), ($"take.{items[@case]}", "true"), ($"f.{items[@case]}.number", number)];
+    private (string, string)[] Row(string @case, string number) =>
+        [($"version.{items[@case]}", "1"), ($"take.{items[@case]}", "true"), ($"f.{items[@case]}.number", number)];
 
-    private (string, string)[] Taken(string @case) => [($"version.{items[@case]}", "1"), ($"take.{items[@case]}", "true")];
+    private (string, string)[] Taken(string @case) =>
+        [($"version.{items[@case]}", "1"), ($"take.{items[@case]}", "true")];
 
     /// <summary>Each test has a cell of its own.</summary>
     private (string Secretary, int Cell) CellOf(int number)
     {
-        var account = host.Accounts.Where(account => account.Text("role") == "cell-secretary").DistinctBy(account => account.GetProperty("organisation").GetProperty("id").GetInt32()).ElementAt(number);
+        var account = host
+            .Accounts.Where(account => account.Text("role") == "cell-secretary")
+            .DistinctBy(account => account.GetProperty("organisation").GetProperty("id").GetInt32())
+            .ElementAt(number);
         return (account.Text("userName"), account.GetProperty("organisation").GetProperty("id").GetInt32());
     }
 
-    private Task<string[]> OpenAsync(string secretary, int cell, params string[] names) => OpenAsync(secretary, cell, names, "cards");
+    private Task<string[]> OpenAsync(string secretary, int cell, params string[] names) =>
+        OpenAsync(secretary, cell, names, "cards");
 
     private async Task<string[]> OpenAsync(string secretary, int cell, string[] names, string procedure)
     {
@@ -218,7 +418,23 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
         var cases = new List<string>();
         foreach (var name in names)
         {
-            var opened = await client.PostAsJsonAsync("/api/cases", new { procedure, organisation = cell, subject = new { kind = "applicant", name = $"Nguyễn Thị {name}", birthDate = "1990-01-01" }, data = new { } }).JsonAsync();
+            var opened = await client
+                .PostAsJsonAsync(
+                    "/api/cases",
+                    new
+                    {
+                        procedure,
+                        organisation = cell,
+                        subject = new
+                        {
+                            kind = "applicant",
+                            name = $"Nguyễn Thị {name}",
+                            birthDate = "1990-01-01",
+                        },
+                        data = new { },
+                    }
+                )
+                .JsonAsync();
             cases.Add(opened.Text("id"));
             items[opened.Text("id")] = ACase.FirstItem(opened);
         }
@@ -229,12 +445,21 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
     private async Task<string> OfficerAsync()
     {
         foreach (var officer in host.Accounts.Where(account => account.Text("role") == "organisation-officer"))
-            if (await (await host.AsAsync(officer.Text("userName"))).GetAsync($"/api/cases/{items.Keys.First()}") is { IsSuccessStatusCode: true }) return officer.Text("userName");
+            if (
+                await (await host.AsAsync(officer.Text("userName"))).GetAsync($"/api/cases/{items.Keys.First()}") is
+                { IsSuccessStatusCode: true }
+            )
+                return officer.Text("userName");
         throw new InvalidOperationException("Nobody is above the cell.");
     }
 
     private static async Task<JsonElement[]> CompletedAsync(HttpClient client, string @case) =>
-        [.. (await client.GetAsync($"/api/cases/{@case}/events").JsonAsync()).Items().SelectMany(entry => entry.Items("events")).Where(told => told.Text("kind") == "work-item-completed")];
+        [
+            .. (await client.GetAsync($"/api/cases/{@case}/events").JsonAsync())
+                .Items()
+                .SelectMany(entry => entry.Items("events"))
+                .Where(told => told.Text("kind") == "work-item-completed"),
+        ];
 
     private static async Task<string> RedirectAsync(Task<HttpResponseMessage> post)
     {

@@ -6,12 +6,22 @@ namespace Procedures.Api.Tests.Endpoints;
 /// <summary>The cell's vote over the API: the base, the arithmetic, the second person, the confidential step beside it.</summary>
 public sealed class VoteTests(AHost host) : IClassFixture<AHost>
 {
-    private Task<(string UserName, HttpClient Client, JsonElement Item)> UntilAsync(string step, Func<JsonElement, string?>? outcomeOf = null) => host.UntilAsync(step, outcomeOf);
+    private Task<(string UserName, HttpClient Client, JsonElement Item)> UntilAsync(
+        string step,
+        Func<JsonElement, string?>? outcomeOf = null
+    ) => host.UntilAsync(step, outcomeOf);
 
     private static JsonObject Sheet(JsonElement item, int @for, int against, int valid)
     {
         var data = ACase.Examples(item);
-        (data["present"], data["issued"], data["collected"], data["valid"], data["for"], data["against"]) = (18, 18, valid, valid, @for, against);
+        (data["present"], data["issued"], data["collected"], data["valid"], data["for"], data["against"]) = (
+            18,
+            18,
+            valid,
+            valid,
+            @for,
+            against
+        );
         return data;
     }
 
@@ -45,14 +55,23 @@ public sealed class VoteTests(AHost host) : IClassFixture<AHost>
         var sheet = await teller.GetAsync($"/api/work-items/{confirm.Text("workItem")}").JsonAsync();
         sheet.Text("state").ShouldBe("confirm");
         sheet.Items("outcomes").Select(outcome => outcome.Text("id")).ShouldBe(["confirm", "dispute"]);
-        sheet.GetProperty("toConfirm").Items("sheet").Single(field => field.Text("id") == "for").GetProperty("value").GetInt32().ShouldBe(13);
+        sheet
+            .GetProperty("toConfirm")
+            .Items("sheet")
+            .Single(field => field.Text("id") == "for")
+            .GetProperty("value")
+            .GetInt32()
+            .ShouldBe(13);
         var counted = await teller.CompleteAsync(sheet, [], "confirm").JsonAsync();
         counted.Text("outcome").ShouldBe("not-reached");
         counted.Text("explanation").ShouldContain("14/20");
         counted.Text("explanation").ShouldContain("thiếu 1");
 
         var after = counted.GetProperty("case");
-        after.Items("openWorkItems").Select(open => open.GetProperty("step").Text("id")).ShouldBe(["missed-threshold-report"]);
+        after
+            .Items("openWorkItems")
+            .Select(open => open.GetProperty("step").Text("id"))
+            .ShouldBe(["missed-threshold-report"]);
         after.Items("votes").ShouldHaveSingleItem().Text("words").ShouldContain("14/20");
         after.Items("rulesUsed").Select(rule => rule.Text("id")).ShouldContain("vote.cell.admit");
     }
@@ -61,7 +80,9 @@ public sealed class VoteTests(AHost host) : IClassFixture<AHost>
     public async Task A_sheet_that_the_second_person_disputes_goes_back_with_the_reason()
     {
         var (_, client, item) = await UntilAsync("cell-vote");
-        var confirm = (await client.CompleteAsync(item, Sheet(item, 14, 3, 17), null).JsonAsync()).GetProperty("confirm");
+        var confirm = (await client.CompleteAsync(item, Sheet(item, 14, 3, 17), null).JsonAsync()).GetProperty(
+            "confirm"
+        );
         var teller = await host.AsAsync(confirm.Items("assignees")[0].Text("userName"));
         var sheet = await teller.GetAsync($"/api/work-items/{confirm.Text("workItem")}").JsonAsync();
         await teller.CompleteAsync(sheet, [], "dispute").ProblemAsync(422, "reason-missing");
@@ -90,16 +111,33 @@ public sealed class VoteTests(AHost host) : IClassFixture<AHost>
         sheet["place"] = "Nhà văn hóa thôn 1";
         var confirm = (await client.CompleteAsync(item, sheet, null).JsonAsync()).GetProperty("confirm");
         var teller = await host.AsAsync(confirm.Items("assignees")[0].Text("userName"));
-        (await teller.CompleteAsync(await teller.GetAsync($"/api/work-items/{confirm.Text("workItem")}").JsonAsync(), [], "confirm").JsonAsync()).Text("outcome").ShouldBe("reached");
+        (
+            await teller
+                .CompleteAsync(
+                    await teller.GetAsync($"/api/work-items/{confirm.Text("workItem")}").JsonAsync(),
+                    [],
+                    "confirm"
+                )
+                .JsonAsync()
+        )
+            .Text("outcome")
+            .ShouldBe("reached");
 
         var (_, _, next) = await UntilAsync("cell-vote");
         var fields = next.GetProperty("form").Items("fields").ToDictionary(field => field.Text("id"));
         fields["place"].GetProperty("value").GetString().ShouldBe("Nhà văn hóa thôn 1");
         foreach (var taken in new[] { "place", "chair", "minutesTaker", "form", "present", "secondPerson" })
-            fields[taken].Text("origin").ShouldBe($"Lấy từ phiên họp cùng ngày, hồ sơ {item.GetProperty("case").Text("number")}", taken);
-        foreach (var own in new[] { "meetingDate", "issued", "for", "against", "dissent" }) fields[own].GetProperty("origin").ValueKind.ShouldBe(System.Text.Json.JsonValueKind.Null, own);
+            fields[taken]
+                .Text("origin")
+                .ShouldBe($"Lấy từ phiên họp cùng ngày, hồ sơ {item.GetProperty("case").Text("number")}", taken);
+        foreach (var own in new[] { "meetingDate", "issued", "for", "against", "dissent" })
+            fields[own].GetProperty("origin").ValueKind.ShouldBe(System.Text.Json.JsonValueKind.Null, own);
         // the examples fit who came: as many ballots as people present
-        foreach (var count in new[] { "present", "issued", "collected", "valid", "for" }) fields[count].GetProperty("example").GetInt32().ShouldBe(fields["present"].GetProperty("value").GetInt32(), count);
+        foreach (var count in new[] { "present", "issued", "collected", "valid", "for" })
+            fields[count]
+                .GetProperty("example")
+                .GetInt32()
+                .ShouldBe(fields["present"].GetProperty("value").GetInt32(), count);
     }
 
     [Fact]
@@ -108,26 +146,56 @@ public sealed class VoteTests(AHost host) : IClassFixture<AHost>
         var (reviewer, circle, item) = await UntilReviewAsync();
         var id = item.GetProperty("case").Text("id");
         item.GetProperty("step").Text("id").ShouldBe("political-review");
-        (await circle.GetAsync($"/api/cases/{id}").JsonAsync()).Items("openWorkItems").ShouldContain(open => open.GetProperty("step").Text("id") == "political-review");
+        (await circle.GetAsync($"/api/cases/{id}").JsonAsync())
+            .Items("openWorkItems")
+            .ShouldContain(open => open.GetProperty("step").Text("id") == "political-review");
 
-        foreach (var outsider in new[] { host.Secretary, host.UserWith("organisation-officer", organisation: 3), host.UserWith("administrator") })
+        foreach (
+            var outsider in new[]
+            {
+                host.Secretary,
+                host.UserWith("organisation-officer", organisation: 3),
+                host.UserWith("administrator"),
+            }
+        )
         {
-            if (outsider == reviewer) continue;
+            if (outsider == reviewer)
+                continue;
             var client = await host.AsAsync(outsider);
             await client.GetAsync($"/api/work-items/{item.Text("id")}").ProblemAsync(404, "not-found");
             await client.PostAsync($"/api/work-items/{item.Text("id")}/claim", null).ProblemAsync(404, "not-found");
-            foreach (var address in new[] { $"/api/cases/{id}", $"/api/cases/{id}/events", $"/api/cases/{id}/history", $"/api/cases/{id}/flowchart", "/api/procedures/admission", "/api/procedures/admission/flowchart", "/api/deadlines", "/api/work-items?box=waiting" })
+            foreach (
+                var address in new[]
+                {
+                    $"/api/cases/{id}",
+                    $"/api/cases/{id}/events",
+                    $"/api/cases/{id}/history",
+                    $"/api/cases/{id}/flowchart",
+                    "/api/procedures/admission",
+                    "/api/procedures/admission/flowchart",
+                    "/api/deadlines",
+                    "/api/work-items?box=waiting",
+                }
+            )
             {
                 var text = await (await client.GetAsync(address)).Content.ReadAsStringAsync();
                 text.ShouldNotContain("political-review", Case.Insensitive, $"{outsider} at {address}");
                 text.ShouldNotContain("tiêu chuẩn chính trị", Case.Insensitive, $"{outsider} at {address}");
             }
             // where nothing else waits its neutral name says what goes on
-            (await client.GetAsync($"/api/cases/{id}").JsonAsync()).Text("meanwhile").ShouldBe("Đang hoàn thiện hồ sơ lý lịch");
-            (await client.GetAsync("/api/cases?procedure=admission").JsonAsync()).Items().Single(row => row.Text("id") == id).Text("waits").ShouldBe("Đang hoàn thiện hồ sơ lý lịch");
+            (await client.GetAsync($"/api/cases/{id}").JsonAsync())
+                .Text("meanwhile")
+                .ShouldBe("Đang hoàn thiện hồ sơ lý lịch");
+            (await client.GetAsync("/api/cases?procedure=admission").JsonAsync())
+                .Items()
+                .Single(row => row.Text("id") == id)
+                .Text("waits")
+                .ShouldBe("Đang hoàn thiện hồ sơ lý lịch");
         }
     }
 
     private Task<(string UserName, HttpClient Client, JsonElement Item)> UntilReviewAsync() =>
-        UntilAsync("political-review", item => item.GetProperty("step").Text("id") == "verification-results" ? "political-issue" : null);
+        UntilAsync("political-review", item =>
+            item.GetProperty("step").Text("id") == "verification-results" ? "political-issue" : null
+        );
 }

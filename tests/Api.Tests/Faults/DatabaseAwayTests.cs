@@ -17,7 +17,9 @@ public sealed class DatabaseAwayTests
         var file = folder.File("procedures.db");
         await RunAsync(FaultHost.Sqlite(file), async meanwhile =>
         {
-            await using var other = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = file, Pooling = false }.ConnectionString);
+            await using var other = new SqliteConnection(
+                new SqliteConnectionStringBuilder { DataSource = file, Pooling = false }.ConnectionString
+            );
             await other.OpenAsync();
             await using var command = other.CreateCommand();
             command.CommandText = "begin exclusive";
@@ -42,8 +44,13 @@ public sealed class DatabaseAwayTests
         using var http = new HttpClient { BaseAddress = new Uri(app.Url), Timeout = TimeSpan.FromSeconds(60) };
         var officials = new Officials(http);
         var accounts = await officials.AccountsAsync();
-        var (secretary, cell) = (accounts[0].Text("userName"), accounts[0].GetProperty("organisation").GetProperty("id").GetInt32());
-        await (await officials.SendAsync(Officials.Opening(secretary, "admission", cell, "Người xin vào Đảng 100"))).JsonAsync();
+        var (secretary, cell) = (
+            accounts[0].Text("userName"),
+            accounts[0].GetProperty("organisation").GetProperty("id").GetInt32()
+        );
+        await (
+            await officials.SendAsync(Officials.Opening(secretary, "admission", cell, "Người xin vào Đảng 100"))
+        ).JsonAsync();
 
         var gone = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var away = beAwayAsync(() =>
@@ -52,8 +59,18 @@ public sealed class DatabaseAwayTests
             return Task.Delay(Away);
         });
         await await Task.WhenAny(gone.Task, away);
-        var work = Enumerable.Range(1, People).Select(number => OpenAndAcceptAsync(officials, secretary, Officials.Opening(secretary, "admission", cell, $"Người xin vào Đảng {number:000}"))).ToArray();
-        using (var ready = await http.GetAsync("/health/ready")) ((int)ready.StatusCode).ShouldBeOneOf(200, 503);
+        var work = Enumerable
+            .Range(1, People)
+            .Select(number =>
+                OpenAndAcceptAsync(
+                    officials,
+                    secretary,
+                    Officials.Opening(secretary, "admission", cell, $"Người xin vào Đảng {number:000}")
+                )
+            )
+            .ToArray();
+        using (var ready = await http.GetAsync("/health/ready"))
+            ((int)ready.StatusCode).ShouldBeOneOf(200, 503);
         await away;
         await Task.WhenAll(work);
         await app.KillAsync();
@@ -61,14 +78,22 @@ public sealed class DatabaseAwayTests
         await using var after = await FaultHost.StartAsync(database);
         await after.VerifyAsync("in the end");
         (await after.CountAsync("select count(*) from cases where procedure = 'admission'")).ShouldBe(People + 1);
-        (await after.CountAsync("select count(*) from case_events e join cases c on c.id = e.case_id where c.procedure = 'admission'")).ShouldBe(People * 2 + 1, "each step once");
-        (await after.CountAsync("select count(distinct number) from cases where procedure = 'admission'")).ShouldBe(People + 1);
+        (
+            await after.CountAsync(
+                "select count(*) from case_events e join cases c on c.id = e.case_id where c.procedure = 'admission'"
+            )
+        ).ShouldBe(People * 2 + 1, "each step once");
+        (await after.CountAsync("select count(distinct number) from cases where procedure = 'admission'")).ShouldBe(
+            People + 1
+        );
     }
 
     private static async Task OpenAndAcceptAsync(Officials officials, string secretary, Act opening)
     {
         var @case = await UntilDoneAsync(() => officials.SendAsync(opening));
-        var read = await UntilDoneAsync(() => officials.SendAsync(HttpMethod.Get, secretary, $"/api/cases/{@case.Text("id")}"));
+        var read = await UntilDoneAsync(() =>
+            officials.SendAsync(HttpMethod.Get, secretary, $"/api/cases/{@case.Text("id")}")
+        );
         Act? intake = null;
         while (intake is null)
         {
@@ -90,7 +115,8 @@ public sealed class DatabaseAwayTests
         while (true)
         {
             var answer = await send();
-            if (answer.IsSuccessStatusCode) return await answer.JsonAsync();
+            if (answer.IsSuccessStatusCode)
+                return await answer.JsonAsync();
             var problem = await Task.FromResult(answer).ProblemAsync(503, "store-away");
             problem.Text("title").ShouldContain("Cơ sở dữ liệu");
             await Task.Delay(200);

@@ -20,21 +20,38 @@ public sealed class DeathAtEveryCommandTests(PostgresServer server, ITestOutputH
         var images = new ImageAtEveryCommand(file);
         await using var host = await FaultHost.StartAsync(FaultHost.Sqlite(file), images);
         var officials = new Officials(host.Http);
-        var steps = await EveryKindOfStep.WalkAsync(() => officials, async act =>
-        {
-            await officials.TokenAsync(act.User);
-            var before = await host.CountsAsync();
-            var into = folder.File(act.Step + "-" + act.Key);
-            images.Begin(into);
-            var answer = await (await officials.SendAsync(act)).JsonAsync();
-            var left = images.End();
-            output.WriteLine($"{act.Kind} {act.Step}: {images.Commands.Count} commands leave {left.Length} different disks");
-            var after = await host.CountsAsync();
-            await Parallel.ForAsync(0, left.Length, new ParallelOptions { MaxDegreeOfParallelism = 2 }, async (n, _) =>
-                await RestartAsync(FaultHost.Sqlite(left[n].File), officials, act, before, after, $"{act.Step}, dead before command {left[n].Command} of {images.Commands.Count}: {images.Commands[left[n].Command - 1]}"));
-            Directory.Delete(into, recursive: true);
-            return answer;
-        });
+        var steps = await EveryKindOfStep.WalkAsync(
+            () => officials,
+            async act =>
+            {
+                await officials.TokenAsync(act.User);
+                var before = await host.CountsAsync();
+                var into = folder.File(act.Step + "-" + act.Key);
+                images.Begin(into);
+                var answer = await (await officials.SendAsync(act)).JsonAsync();
+                var left = images.End();
+                output.WriteLine(
+                    $"{act.Kind} {act.Step}: {images.Commands.Count} commands leave {left.Length} different disks"
+                );
+                var after = await host.CountsAsync();
+                await Parallel.ForAsync(
+                    0,
+                    left.Length,
+                    new ParallelOptions { MaxDegreeOfParallelism = 2 },
+                    async (n, _) =>
+                        await RestartAsync(
+                            FaultHost.Sqlite(left[n].File),
+                            officials,
+                            act,
+                            before,
+                            after,
+                            $"{act.Step}, dead before command {left[n].Command} of {images.Commands.Count}: {images.Commands[left[n].Command - 1]}"
+                        )
+                );
+                Directory.Delete(into, recursive: true);
+                return answer;
+            }
+        );
         steps.ShouldContain(step => step.StartsWith("Vote", StringComparison.OrdinalIgnoreCase));
         await host.VerifyAsync("in the end");
     }
@@ -48,33 +65,41 @@ public sealed class DeathAtEveryCommandTests(PostgresServer server, ITestOutputH
         var officials = new Officials(host.Http);
         try
         {
-            await EveryKindOfStep.WalkAsync(() => officials, async act =>
-            {
-                await officials.TokenAsync(act.User);
-                var before = await host.CountsAsync();
-                string? after = null;
-                for (var n = 1; ; n++)
+            await EveryKindOfStep.WalkAsync(
+                () => officials,
+                async act =>
                 {
-                    watch.Arm(n);
-                    using var answer = await officials.SendAsync(act);
-                    if (!watch.Died)
+                    await officials.TokenAsync(act.User);
+                    var before = await host.CountsAsync();
+                    string? after = null;
+                    for (var n = 1; ; n++)
                     {
-                        watch.Arm(int.MaxValue);
-                        (await host.CountsAsync()).ShouldBe(after ?? await host.CountsAsync(), $"{act.Step} was done before, by {n} commands");
-                        output.WriteLine($"{act.Kind} {act.Step}: {n - 1} commands");
-                        return await answer.JsonAsync();
+                        watch.Arm(n);
+                        using var answer = await officials.SendAsync(act);
+                        if (!watch.Died)
+                        {
+                            watch.Arm(int.MaxValue);
+                            (await host.CountsAsync()).ShouldBe(
+                                after ?? await host.CountsAsync(),
+                                $"{act.Step} was done before, by {n} commands"
+                            );
+                            output.WriteLine($"{act.Kind} {act.Step}: {n - 1} commands");
+                            return await answer.JsonAsync();
+                        }
+                        await host.DisposeAsync();
+                        host = await FaultHost.StartAsync(database, watch = new DeadFromCommand(), Later * ++restarts);
+                        officials = officials.At(host.Http);
+                        var when = $"{act.Step}, dead before command {n}";
+                        await host.VerifyAsync(when);
+                        var now = await host.CountsAsync();
+                        if (act.Kind == "Wait")
+                            continue;
+                        if (now != before)
+                            after ??= now;
+                        now.ShouldBeOneOf(before, after ?? before);
                     }
-                    await host.DisposeAsync();
-                    host = await FaultHost.StartAsync(database, watch = new DeadFromCommand(), Later * ++restarts);
-                    officials = officials.At(host.Http);
-                    var when = $"{act.Step}, dead before command {n}";
-                    await host.VerifyAsync(when);
-                    var now = await host.CountsAsync();
-                    if (act.Kind == "Wait") continue;
-                    if (now != before) after ??= now;
-                    now.ShouldBeOneOf(before, after ?? before);
                 }
-            });
+            );
             await host.VerifyAsync("in the end");
         }
         finally
@@ -83,12 +108,20 @@ public sealed class DeathAtEveryCommandTests(PostgresServer server, ITestOutputH
         }
     }
 
-    private static async Task RestartAsync(Dictionary<string, string?> database, Officials people, Act act, string before, string after, string when)
+    private static async Task RestartAsync(
+        Dictionary<string, string?> database,
+        Officials people,
+        Act act,
+        string before,
+        string after,
+        string when
+    )
     {
         await using var host = await FaultHost.StartAsync(database, later: Later);
         await host.VerifyAsync(when);
         // the clock acts on many cases, each in a step of its own: some may be before and some after
-        if (act.Kind != "Wait") (await host.CountsAsync()).ShouldBeOneOf([before, after], when);
+        if (act.Kind != "Wait")
+            (await host.CountsAsync()).ShouldBeOneOf([before, after], when);
         var officials = people.At(host.Http);
         for (var i = 0; i < 2; i++)
         {

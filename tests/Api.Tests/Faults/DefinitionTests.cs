@@ -10,21 +10,53 @@ namespace Procedures.Api.Tests.Faults;
 /// <summary>A drawing that cannot run is not published, nothing can be started with it, and it says why.</summary>
 public sealed class DefinitionTests(AHost host) : IClassFixture<AHost>
 {
-    private static readonly string Another = LeaveProcedure.Json.Replace("\"leave-1\"", "\"broken-1\"", StringComparison.Ordinal).Replace("\"leave\"", "\"broken\"", StringComparison.Ordinal);
+    private static readonly string Another = LeaveProcedure
+        .Json.Replace("\"leave-1\"", "\"broken-1\"", StringComparison.Ordinal)
+        .Replace("\"leave\"", "\"broken\"", StringComparison.Ordinal);
 
     [Theory]
     [InlineData("Procedures.Notice", "Procedures.Telegram", "“Telegram”")]
     [InlineData("\"target\": { \"activity\": \"tell\"", "\"target\": { \"activity\": \"nobody\"", "nobody")]
-    [InlineData("\"source\": { \"activity\": \"decide\", \"port\": \"agree\" }", "\"source\": { \"activity\": \"decide\", \"port\": \"perhaps\" }", "perhaps")]
-    public async Task An_unknown_kind_or_a_broken_line_is_named_and_not_published(string sound, string broken, string named)
+    [InlineData(
+        "\"source\": { \"activity\": \"decide\", \"port\": \"agree\" }",
+        "\"source\": { \"activity\": \"decide\", \"port\": \"perhaps\" }",
+        "perhaps"
+    )]
+    public async Task An_unknown_kind_or_a_broken_line_is_named_and_not_published(
+        string sound,
+        string broken,
+        string named
+    )
     {
         var definitions = host.Factory.Services.GetRequiredService<DefinitionStore>();
         Another.ShouldContain(sound);
-        var refused = await Should.ThrowAsync<DefinitionRefusedException>(() => definitions.ImportAsync(Another.Replace(sound, broken, StringComparison.Ordinal), publish: true));
-        refused.Problems.ShouldContain(problem => problem.Sentence.Vi.Contains(named, StringComparison.Ordinal) && problem.Sentence.En.Length > 0, refused.Message);
+        var refused = await Should.ThrowAsync<DefinitionRefusedException>(() =>
+            definitions.ImportAsync(Another.Replace(sound, broken, StringComparison.Ordinal), publish: true)
+        );
+        refused.Problems.ShouldContain(
+            problem => problem.Sentence.Vi.Contains(named, StringComparison.Ordinal) && problem.Sentence.En.Length > 0,
+            refused.Message
+        );
         definitions.Latest("broken").ShouldBeNull();
         var client = await host.AsAsync(host.Secretary);
-        await client.PostAsync("/api/cases", JsonContent.Create(new { procedure = "broken", organisation = host.Cell, subject = new { kind = "applicant", name = "Người xin vào Đảng 014", birthDate = "1998-05-17" }, data = new { } }))
+        await client
+            .PostAsync(
+                "/api/cases",
+                JsonContent.Create(
+                    new
+                    {
+                        procedure = "broken",
+                        organisation = host.Cell,
+                        subject = new
+                        {
+                            kind = "applicant",
+                            name = "Người xin vào Đảng 014",
+                            birthDate = "1998-05-17",
+                        },
+                        data = new { },
+                    }
+                )
+            )
             .ProblemAsync(422, "unknown-procedure");
     }
 
@@ -34,23 +66,54 @@ public sealed class DefinitionTests(AHost host) : IClassFixture<AHost>
         var drawing = Editing.SmallDrawing("cycle");
         drawing["id"] = "cycle-1";
         drawing["version"] = 1;
-        drawing["customProperties"]!["procedure"]!["terms"] = JsonNode.Parse("""{ "a": { "sum": ["terms.b"] }, "b": { "sum": ["terms.a"] } }""");
+        drawing["customProperties"]!["procedure"]!["terms"] = JsonNode.Parse(
+            """{ "a": { "sum": ["terms.b"] }, "b": { "sum": ["terms.a"] } }"""
+        );
         drawing.Step("decide")["deadline"]!["from"] = "terms.a";
         var services = host.Factory.Services;
         var definitions = services.GetRequiredService<DefinitionStore>();
-        (await Should.ThrowAsync<DefinitionRefusedException>(() => definitions.ImportAsync(drawing.ToJsonString(), publish: true))).Message.ShouldContain("“a” → “b” → “a”");
+        (
+            await Should.ThrowAsync<DefinitionRefusedException>(() =>
+                definitions.ImportAsync(drawing.ToJsonString(), publish: true)
+            )
+        ).Message.ShouldContain("“a” → “b” → “a”");
 
         // as an earlier program has published it
         await definitions.ImportAsync(drawing.ToJsonString(), publish: false);
-        var publish = new Statement("update definitions set published = true, published_at = created_at where procedure = 'cycle'");
+        var publish = new Statement(
+            "update definitions set published = true, published_at = created_at where procedure = 'cycle'"
+        );
         await services.GetRequiredService<IStore>().WriteAsync([publish.With(), DefinitionStore.MoveVersion.With()]);
 
         var secretary = await host.AsAsync(host.Secretary);
-        var subject = new { kind = "applicant", name = "Người xin vào Đảng 015", birthDate = "1998-05-17" };
-        var opened = await secretary.PostAsJsonAsync("/api/cases", new { procedure = "cycle", organisation = host.Cell, subject, data = new { } }).JsonAsync();
-        await secretary.PostAsJsonAsync($"/api/work-items/{opened.Items("openWorkItems")[0].Text("id")}/complete", new { outcome = "done", data = new { reason = "Việc nhà" } }).JsonAsync();
+        var subject = new
+        {
+            kind = "applicant",
+            name = "Người xin vào Đảng 015",
+            birthDate = "1998-05-17",
+        };
+        var opened = await secretary
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure = "cycle",
+                    organisation = host.Cell,
+                    subject,
+                    data = new { },
+                }
+            )
+            .JsonAsync();
+        await secretary
+            .PostAsJsonAsync(
+                $"/api/work-items/{opened.Items("openWorkItems")[0].Text("id")}/complete",
+                new { outcome = "done", data = new { reason = "Việc nhà" } }
+            )
+            .JsonAsync();
         var @case = await (await host.AdministratorAsync()).GetAsync($"/api/cases/{opened.Text("id")}").JsonAsync();
         @case.Items("faults").ShouldHaveSingleItem().GetRawText().ShouldContain("terms.a");
-        (await (await PortalSession.SignInAsync(host, host.Secretary)).GetAsync($"/cases/{opened.Text("id")}")).ShouldContain("Người xin vào Đảng 015");
+        (
+            await (await PortalSession.SignInAsync(host, host.Secretary)).GetAsync($"/cases/{opened.Text("id")}")
+        ).ShouldContain("Người xin vào Đảng 015");
     }
 }

@@ -12,7 +12,19 @@ namespace Procedures.Api.Tests.Faults;
 /// <summary>A host in this process on a database that is told: what a restart after a fault finds and goes on with.</summary>
 internal sealed class FaultHost : IAsyncDisposable
 {
-    private static readonly string[] Tables = ["cases", "case_events", "work_items", "work_item_assignees", "deadlines", "outbox", "papers", "member_rows", "persons", "idempotency"];
+    private static readonly string[] Tables =
+    [
+        "cases",
+        "case_events",
+        "work_items",
+        "work_item_assignees",
+        "deadlines",
+        "outbox",
+        "papers",
+        "member_rows",
+        "persons",
+        "idempotency",
+    ];
 
     private readonly WebApplicationFactory<Program> factory;
 
@@ -24,24 +36,35 @@ internal sealed class FaultHost : IAsyncDisposable
 
     public HttpClient Http { get; }
 
-    public T Get<T>() where T : notnull => factory.Services.GetRequiredService<T>();
+    public T Get<T>()
+        where T : notnull => factory.Services.GetRequiredService<T>();
 
     public static Dictionary<string, string?> Sqlite(string file) => new() { ["Database:Sqlite"] = file };
-    public static Dictionary<string, string?> Postgres(string connection) => new() { ["Database:Postgres"] = connection };
+
+    public static Dictionary<string, string?> Postgres(string connection) =>
+        new() { ["Database:Postgres"] = connection };
 
     /// <param name="later">how much later than really the host starts: what a dead host had in hand may be taken again by then</param>
-    public static async Task<FaultHost> StartAsync(IReadOnlyDictionary<string, string?> database, ICommandWatch? watch = null, TimeSpan later = default)
+    public static async Task<FaultHost> StartAsync(
+        IReadOnlyDictionary<string, string?> database,
+        ICommandWatch? watch = null,
+        TimeSpan later = default
+    )
     {
         var settings = await PreparedAsync(database);
-        return new(new WebApplicationFactory<Program>().WithWebHostBuilder(host =>
-        {
-            foreach (var (name, value) in settings) host.UseSetting(name, value);
-            host.ConfigureTestServices(services =>
+        return new(
+            new WebApplicationFactory<Program>().WithWebHostBuilder(host =>
             {
-                if (watch is not null) services.AddSingleton(watch);
-                services.AddSingleton<TimeProvider>(new LaterTime(later));
-            });
-        }));
+                foreach (var (name, value) in settings)
+                    host.UseSetting(name, value);
+                host.ConfigureTestServices(services =>
+                {
+                    if (watch is not null)
+                        services.AddSingleton(watch);
+                    services.AddSingleton<TimeProvider>(new LaterTime(later));
+                });
+            })
+        );
     }
 
     /// <summary>The settings of a demo on this database, which is filled if it is new.</summary>
@@ -63,7 +86,8 @@ internal sealed class FaultHost : IAsyncDisposable
     }
 
     /// <summary>The number of the case's last entry; 0 when there is no such case.</summary>
-    public async Task<int> VersionAsync(string @case) => (await Get<CaseStore>().FindAsync(ReadScope.ForSystem, new CaseId(Guid.Parse(@case))))?.State.Version ?? 0;
+    public async Task<int> VersionAsync(string @case) =>
+        (await Get<CaseStore>().FindAsync(ReadScope.ForSystem, new CaseId(Guid.Parse(@case))))?.State.Version ?? 0;
 
     public Task<int> CountAsync(string sql) => CountAsync(Get<IStore>(), sql);
 
@@ -81,7 +105,8 @@ internal sealed class FaultHost : IAsyncDisposable
     public static async Task<string> CountsAsync(IStore store)
     {
         var counts = new List<string>();
-        foreach (var table in Tables) counts.Add($"{table} {await CountAsync(store, $"select count(*) from {table}")}");
+        foreach (var table in Tables)
+            counts.Add($"{table} {await CountAsync(store, $"select count(*) from {table}")}");
         return string.Join(", ", counts);
     }
 

@@ -8,8 +8,10 @@ namespace Procedures.Api.Tests.Faults;
 /// <summary>SQL and markup in every text field of every form of both procedures: it is text, in the database, in the API and on the pages.</summary>
 public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : IClassFixture<AHost>
 {
-    private const string Hostile = "'); drop table cases; -- <img src=x onerror=alert(1)><script>alert(1)</script> {{7*7}}";
-    private const string Markup = "<script>alert(1)", Element = "<img src=x";
+    private const string Hostile =
+        "'); drop table cases; -- <img src=x onerror=alert(1)><script>alert(1)</script> {{7*7}}";
+    private const string Markup = "<script>alert(1)",
+        Element = "<img src=x";
 
     private readonly Officials officials = new(host.Anonymous);
     private readonly Dictionary<string, HttpClient> browsers = [];
@@ -17,16 +19,29 @@ public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : ICl
     [Fact]
     public async Task It_comes_back_as_text_from_the_api_and_the_pages_of_an_admission_and_a_recognition()
     {
-        var opened = await (await officials.SendAsync(Officials.Opening(host.Secretary, "admission", host.Cell, Hostile))).JsonAsync();
+        var opened = await (
+            await officials.SendAsync(Officials.Opening(host.Secretary, "admission", host.Cell, Hostile))
+        ).JsonAsync();
         var admission = await DriveAsync(opened.Text("id"));
         admission.Text("outcome").ShouldBe("admitted");
         var person = admission.GetProperty("subject").GetProperty("id").GetInt32();
-        await (await officials.SendAsync(HttpMethod.Post, host.Secretary, "/api/simulation/clock", """{"advance":"P12M"}""")).JsonAsync();
-        var recognition = (await officials.GetAsync(host.Secretary, "/api/cases?procedure=recognition&state=running")).Items().Single(each => each.GetProperty("subject").GetProperty("id").GetInt32() == person);
+        await (
+            await officials.SendAsync(
+                HttpMethod.Post,
+                host.Secretary,
+                "/api/simulation/clock",
+                """{"advance":"P12M"}"""
+            )
+        ).JsonAsync();
+        var recognition = (await officials.GetAsync(host.Secretary, "/api/cases?procedure=recognition&state=running"))
+            .Items()
+            .Single(each => each.GetProperty("subject").GetProperty("id").GetInt32() == person);
         (await DriveAsync(recognition.Text("id"))).Text("state").ShouldBe("finished");
         await ShowsAsTextAsync(host.Secretary, $"/members/{person}");
         await ShowsAsTextAsync(host.Secretary, "/cases");
-        (await officials.GetAsync(host.Secretary, "/api/cases?q=" + Uri.EscapeDataString("'); drop"))).Items().ShouldNotBeEmpty("what was typed is found as it was typed");
+        (await officials.GetAsync(host.Secretary, "/api/cases?q=" + Uri.EscapeDataString("'); drop")))
+            .Items()
+            .ShouldNotBeEmpty("what was typed is found as it was typed");
     }
 
     private async Task<JsonElement> DriveAsync(string id)
@@ -40,13 +55,18 @@ public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : ICl
                 output.WriteLine($"{typed} texts, refused: {string.Join(", ", refused)}");
                 typed.ShouldBeGreaterThan(10);
                 @case.GetProperty("data").GetRawText().ShouldContain("drop table cases");
-                foreach (var tab in (string[])["", "?tab=history", "?tab=dossier", "?tab=votes", "?tab=papers"]) await ShowsAsTextAsync(secretary, $"/cases/{id}{tab}");
+                foreach (var tab in (string[])["", "?tab=history", "?tab=dossier", "?tab=votes", "?tab=papers"])
+                    await ShowsAsTextAsync(secretary, $"/cases/{id}{tab}");
                 return @case;
             }
-            if (@case.Items("openWorkItems") is [var open, ..]) typed += await CompleteAsync(await officials.ActAsync(open, id), refused);
+            if (@case.Items("openWorkItems") is [var open, ..])
+                typed += await CompleteAsync(await officials.ActAsync(open, id), refused);
             else
             {
-                var due = @case.Items("deadlines").Where(each => each.Text("state") == "waiting").Min(each => each.Text("due"))!;
+                var due = @case
+                    .Items("deadlines")
+                    .Where(each => each.Text("state") == "waiting")
+                    .Min(each => each.Text("due"))!;
                 await (await officials.SendAsync(Officials.Clock(secretary, due))).JsonAsync();
             }
         }
@@ -62,10 +82,19 @@ public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : ICl
         body["comment"] = Hostile;
         var examples = data.DeepClone().AsObject();
         var hostile = Spoil(form, data);
-        await (await officials.SendAsync(HttpMethod.Put, act.User, item + "/draft", new JsonObject { ["data"] = data.DeepClone() }.ToJsonString())).JsonAsync();
+        await (
+            await officials.SendAsync(
+                HttpMethod.Put,
+                act.User,
+                item + "/draft",
+                new JsonObject { ["data"] = data.DeepClone() }.ToJsonString()
+            )
+        ).JsonAsync();
         await ShowsAsTextAsync(act.User, item["/api".Length..]);
         var answer = await officials.SendAsync(act with { Body = body.ToJsonString() });
-        var errors = answer.IsSuccessStatusCode ? default : JsonDocument.Parse(await answer.Content.ReadAsStringAsync()).RootElement.GetProperty("errors");
+        var errors = answer.IsSuccessStatusCode
+            ? default
+            : JsonDocument.Parse(await answer.Content.ReadAsStringAsync()).RootElement.GetProperty("errors");
         if (errors.ValueKind == JsonValueKind.Object)
         {
             foreach (var field in errors.EnumerateObject().Select(error => error.Name.Split('.', '[')[0]).Distinct())
@@ -83,18 +112,24 @@ public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : ICl
     private static int Spoil(JsonElement[] fields, JsonObject data)
     {
         var spoiled = 0;
-        foreach (var field in fields.Where(field => !field.TryGetProperty("readOnly", out var fixedValue) || !fixedValue.GetBoolean()))
+        foreach (
+            var field in fields.Where(field =>
+                !field.TryGetProperty("readOnly", out var fixedValue) || !fixedValue.GetBoolean()
+            )
+        )
         {
             var id = field.Text("id");
             if (field.Text("type") is "text" or "longText")
             {
-                if (field.TryGetProperty("shown", out var shown) && !shown.GetBoolean()) continue;
+                if (field.TryGetProperty("shown", out var shown) && !shown.GetBoolean())
+                    continue;
                 data[id] = Hostile;
                 spoiled++;
             }
             else if (field.Text("type") == "repeat" && data[id] is JsonArray rows)
             {
-                foreach (var row in rows) spoiled += Spoil(field.Items("fields"), row!.AsObject());
+                foreach (var row in rows)
+                    spoiled += Spoil(field.Items("fields"), row!.AsObject());
             }
         }
         return spoiled;
@@ -113,10 +148,15 @@ public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : ICl
     /// <summary>Signed in as people do it, through the form.</summary>
     private async Task<HttpClient> BrowserAsync(string user)
     {
-        if (browsers.TryGetValue(user, out var known)) return known;
+        if (browsers.TryGetValue(user, out var known))
+            return known;
         var browser = host.Factory.CreateClient();
-        var form = new HtmlParser().ParseDocument(await browser.GetStringAsync("/sign-in")).QuerySelector("form input[name=userName]")!.Closest("form")!;
-        var fields = form.QuerySelectorAll("input[type=hidden]").ToDictionary(input => input.GetAttribute("name")!, input => input.GetAttribute("value") ?? "");
+        var form = new HtmlParser()
+            .ParseDocument(await browser.GetStringAsync("/sign-in"))
+            .QuerySelector("form input[name=userName]")!
+            .Closest("form")!;
+        var fields = form.QuerySelectorAll("input[type=hidden]")
+            .ToDictionary(input => input.GetAttribute("name")!, input => input.GetAttribute("value") ?? "");
         fields["userName"] = user;
         fields["password"] = "demo";
         using var content = new FormUrlEncodedContent(fields);

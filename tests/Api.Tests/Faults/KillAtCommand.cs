@@ -13,14 +13,18 @@ namespace Procedures.Api.Tests.Faults;
 /// </summary>
 internal sealed class KillAtCommand : ICommandWatch
 {
-    public const string Header = "Die-At", Commit = "commit", AfterCommit = "after-commit";
+    public const string Header = "Die-At",
+        Commit = "commit",
+        AfterCommit = "after-commit";
 
     /// <summary>In the environment: words of a command, and which time that they are said is one too many: "insert into cases:7".</summary>
     public const string Words = "DIE_BEFORE_WORDS";
 
     private readonly string[] words = Environment.GetEnvironmentVariable(Words)?.Split(':') ?? [];
     private string? at;
-    private int commits, last, said;
+    private int commits,
+        last,
+        said;
 
     /// <param name="where">"commit" or "after-commit", with ":2" when the request commits something else first</param>
     public void Arm(string where)
@@ -31,34 +35,47 @@ internal sealed class KillAtCommand : ICommandWatch
 
     public void Before(string sql)
     {
-        if (words is [var fatal, var count] && sql.Contains(fatal, StringComparison.Ordinal) && Interlocked.Increment(ref said) == int.Parse(count)) Process.GetCurrentProcess().Kill();
-        if (at is null) return;
-        if (at == AfterCommit ? commits >= last : sql == "commit" && commits == last - 1) Process.GetCurrentProcess().Kill();
-        if (sql == "commit") commits++;
+        if (
+            words is [var fatal, var count]
+            && sql.Contains(fatal, StringComparison.Ordinal)
+            && Interlocked.Increment(ref said) == int.Parse(count)
+        )
+            Process.GetCurrentProcess().Kill();
+        if (at is null)
+            return;
+        if (at == AfterCommit ? commits >= last : sql == "commit" && commits == last - 1)
+            Process.GetCurrentProcess().Kill();
+        if (sql == "commit")
+            commits++;
     }
 }
 
 internal sealed class KillStartup : IHostingStartup
 {
-    public void Configure(IWebHostBuilder builder) => builder.ConfigureServices(services =>
-    {
-        services.AddSingleton<KillAtCommand>();
-        services.AddSingleton<ICommandWatch>(provider => provider.GetRequiredService<KillAtCommand>());
-        services.AddSingleton<IStartupFilter, Arming>();
-        services.AddHostedService<SmallBlocks>();
-    });
+    public void Configure(IWebHostBuilder builder) =>
+        builder.ConfigureServices(services =>
+        {
+            services.AddSingleton<KillAtCommand>();
+            services.AddSingleton<ICommandWatch>(provider => provider.GetRequiredService<KillAtCommand>());
+            services.AddSingleton<IStartupFilter, Arming>();
+            services.AddHostedService<SmallBlocks>();
+        });
 
     private sealed class Arming(KillAtCommand kill) : IStartupFilter
     {
-        public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app =>
-        {
-            app.Use(async (HttpContext http, RequestDelegate rest) =>
+        public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
+            app =>
             {
-                if (http.Request.Headers[KillAtCommand.Header].ToString() is { Length: > 0 } where) kill.Arm(where);
-                await rest(http);
-            });
-            next(app);
-        };
+                app.Use(
+                    async (HttpContext http, RequestDelegate rest) =>
+                    {
+                        if (http.Request.Headers[KillAtCommand.Header].ToString() is { Length: > 0 } where)
+                            kill.Arm(where);
+                        await rest(http);
+                    }
+                );
+                next(app);
+            };
     }
 }
 

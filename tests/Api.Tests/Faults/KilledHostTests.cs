@@ -9,7 +9,8 @@ public sealed class KilledHostTests(ITestOutputHelper output)
 {
     /// <summary>A decision writes the most in one commit: a paper, a change of the register and a notice.</summary>
     [Fact]
-    public Task A_program_killed_at_the_commit_has_done_nothing_and_one_killed_right_after_it_has_done_it_once() => KillAsync(act => act.Step == "decision");
+    public Task A_program_killed_at_the_commit_has_done_nothing_and_one_killed_right_after_it_has_done_it_once() =>
+        KillAsync(act => act.Step == "decision");
 
     [Fact, Trait("run", "all")]
     public Task The_same_holds_at_every_other_kind_of_step() => KillAsync(act => act.Step != "decision");
@@ -24,37 +25,48 @@ public sealed class KilledHostTests(ITestOutputHelper output)
         var officials = new Officials(http);
         try
         {
-            await EveryKindOfStep.WalkAsync(() => officials, async act =>
-            {
-                if (!isFatal(act)) return await (await officials.SendAsync(act)).JsonAsync();
-                deaths++;
-                // opening a case takes the applicant's number first, in a commit of its own
-                var before = await CountsAsync(database["Database:Sqlite"]!);
-                string? after = null;
-                foreach (var where in (string[])[KillAtCommand.Commit, KillAtCommand.AfterCommit])
+            await EveryKindOfStep.WalkAsync(
+                () => officials,
+                async act =>
                 {
-                    await officials.TokenAsync(act.User);
-                    await Should.ThrowAsync<HttpRequestException>(() => officials.SendAsync(act, act.Kind == "Open" ? where + ":2" : where), $"{act.Step} should die at {where}");
-                    await app!.DisposeAsync();
-                    app = null;
-                    http.Dispose();
-                    var counts = await CountsAsync(database, $"{act.Step} killed at {where}");
-                    if (where == KillAtCommand.Commit) counts.ShouldBe(before, act.Step);
-                    else (after = counts).ShouldNotBe(before, act.Step);
-                    app = await DyingHost.StartAsync(database);
-                    officials = officials.At(http = app.Client());
-                }
-                var answer = await (await officials.SendAsync(act)).JsonAsync();
-                (await CountsAsync(database["Database:Sqlite"]!)).ShouldBe(after, $"{act.Step} sent again");
-                output.WriteLine($"{act.Kind} {act.Step}");
-                return answer;
-            }, throughTime: false);
+                    if (!isFatal(act))
+                        return await (await officials.SendAsync(act)).JsonAsync();
+                    deaths++;
+                    // opening a case takes the applicant's number first, in a commit of its own
+                    var before = await CountsAsync(database["Database:Sqlite"]!);
+                    string? after = null;
+                    foreach (var where in (string[])[KillAtCommand.Commit, KillAtCommand.AfterCommit])
+                    {
+                        await officials.TokenAsync(act.User);
+                        await Should.ThrowAsync<HttpRequestException>(
+                            () => officials.SendAsync(act, act.Kind == "Open" ? where + ":2" : where),
+                            $"{act.Step} should die at {where}"
+                        );
+                        await app!.DisposeAsync();
+                        app = null;
+                        http.Dispose();
+                        var counts = await CountsAsync(database, $"{act.Step} killed at {where}");
+                        if (where == KillAtCommand.Commit)
+                            counts.ShouldBe(before, act.Step);
+                        else
+                            (after = counts).ShouldNotBe(before, act.Step);
+                        app = await DyingHost.StartAsync(database);
+                        officials = officials.At(http = app.Client());
+                    }
+                    var answer = await (await officials.SendAsync(act)).JsonAsync();
+                    (await CountsAsync(database["Database:Sqlite"]!)).ShouldBe(after, $"{act.Step} sent again");
+                    output.WriteLine($"{act.Kind} {act.Step}");
+                    return answer;
+                },
+                throughTime: false
+            );
             deaths.ShouldBeGreaterThan(0);
         }
         finally
         {
             http.Dispose();
-            if (app is not null) await app.DisposeAsync();
+            if (app is not null)
+                await app.DisposeAsync();
         }
     }
 

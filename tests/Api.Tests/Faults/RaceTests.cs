@@ -10,13 +10,16 @@ public sealed class RaceTests(AHost host) : IClassFixture<AHost>
 {
     private readonly Officials officials = new(host.Anonymous);
 
-    private async Task<Act> FirstActAsync() => (await officials.NextAsync(host.Secretary, (await host.OpenAdmissionAsync()).Text("id")))!;
+    private async Task<Act> FirstActAsync() =>
+        (await officials.NextAsync(host.Secretary, (await host.OpenAdmissionAsync()).Text("id")))!;
 
     [Fact]
     public async Task Who_clicks_twice_with_one_key_gets_the_same_answer_twice_and_does_it_once()
     {
         var act = await FirstActAsync();
-        var answers = await Task.WhenAll(Enumerable.Range(0, 5).Select(async _ => await (await officials.SendAsync(act)).JsonAsync()));
+        var answers = await Task.WhenAll(
+            Enumerable.Range(0, 5).Select(async _ => await (await officials.SendAsync(act)).JsonAsync())
+        );
         answers.Select(answer => answer.GetProperty("case").GetProperty("version").GetInt32()).Distinct().ShouldBe([2]);
         answers.Select(answer => answer.Text("outcome")).ShouldAllBe(outcome => outcome == "accept");
     }
@@ -31,7 +34,8 @@ public sealed class RaceTests(AHost host) : IClassFixture<AHost>
         {
             open = (await officials.GetAsync(host.Secretary, $"/api/cases/{@case}")).Items("openWorkItems")[0];
             act = await officials.ActAsync(open, @case);
-            if (open.Items("assignees").Count(one => one.GetProperty("userName").ValueKind == JsonValueKind.String) > 1) break;
+            if (open.Items("assignees").Count(one => one.GetProperty("userName").ValueKind == JsonValueKind.String) > 1)
+                break;
             await (await officials.SendAsync(act)).JsonAsync();
         }
         var people = open.Items("assignees").Select(one => one.GetProperty("userName").GetString()!).Take(2);
@@ -54,7 +58,12 @@ public sealed class RaceTests(AHost host) : IClassFixture<AHost>
         await client.PutAsJsonAsync(item + "/draft", new { data = new { residence = "Thôn Bình An" } }).JsonAsync();
         await officials.SendAsync(act).ProblemAsync(409, "stale-version");
         var shown = await client.GetAsync(item).JsonAsync();
-        shown.GetProperty("form").Items("fields").Single(field => field.Text("id") == "residence").Text("value").ShouldBe("Thôn Bình An");
+        shown
+            .GetProperty("form")
+            .Items("fields")
+            .Single(field => field.Text("id") == "residence")
+            .Text("value")
+            .ShouldBe("Thôn Bình An");
         await client.CompleteAsync(shown, ACase.Examples(shown), "accept").JsonAsync();
     }
 
@@ -66,10 +75,23 @@ public sealed class RaceTests(AHost host) : IClassFixture<AHost>
             var act = await FirstActAsync();
             await (await officials.SendAsync(act)).JsonAsync();
             var next = (await officials.NextAsync(host.Secretary, act.Case!))!;
-            var back = new Act(act.User, act.Path[..act.Path.LastIndexOf('/')] + "/take-back", "{}", "take-back", act.Step);
+            var back = new Act(
+                act.User,
+                act.Path[..act.Path.LastIndexOf('/')] + "/take-back",
+                "{}",
+                "take-back",
+                act.Step
+            );
             Act[] both = round % 2 == 0 ? [back, next] : [next, back];
             var answers = await Task.WhenAll(both.Select(one => officials.SendAsync(one)));
-            var words = string.Join('\n', await Task.WhenAll(answers.Select(async answer => $"{answer.RequestMessage!.RequestUri}: {(int)answer.StatusCode} {(await answer.Content.ReadAsStringAsync())[..100]}")));
+            var words = string.Join(
+                '\n',
+                await Task.WhenAll(
+                    answers.Select(async answer =>
+                        $"{answer.RequestMessage!.RequestUri}: {(int)answer.StatusCode} {(await answer.Content.ReadAsStringAsync())[..100]}"
+                    )
+                )
+            );
             answers.Count(answer => answer.IsSuccessStatusCode).ShouldBe(1, words);
             answers.Single(answer => !answer.IsSuccessStatusCode).StatusCode.ShouldBe(HttpStatusCode.Conflict, words);
         }

@@ -33,7 +33,11 @@ internal sealed class ImageAtEveryCommand(string database) : ICommandWatch
         Before("the answer");
         lock (one)
         {
-            var images = Enumerable.Range(1, Commands.Count).Select(n => (n, File(folder!, n))).Where(image => System.IO.File.Exists(image.Item2)).ToArray();
+            var images = Enumerable
+                .Range(1, Commands.Count)
+                .Select(n => (n, File(folder!, n)))
+                .Where(image => System.IO.File.Exists(image.Item2))
+                .ToArray();
             folder = null;
             return images;
         }
@@ -43,15 +47,24 @@ internal sealed class ImageAtEveryCommand(string database) : ICommandWatch
     {
         lock (one)
         {
-            if (folder is null) return;
+            if (folder is null)
+                return;
             Commands.Add(sql);
-            var now = Convert.ToHexString(SHA256.HashData(Octets(database))) + (System.IO.File.Exists(database + "-wal") ? Convert.ToHexString(SHA256.HashData(Octets(database + "-wal"))) : "");
-            if (now == last) return;
+            var now =
+                Convert.ToHexString(SHA256.HashData(Octets(database)))
+                + (
+                    System.IO.File.Exists(database + "-wal")
+                        ? Convert.ToHexString(SHA256.HashData(Octets(database + "-wal")))
+                        : ""
+                );
+            if (now == last)
+                return;
             last = now;
             var file = File(folder, Commands.Count);
             Directory.CreateDirectory(Path.GetDirectoryName(file)!);
             System.IO.File.Copy(database, file);
-            if (System.IO.File.Exists(database + "-wal")) System.IO.File.Copy(database + "-wal", file + "-wal");
+            if (System.IO.File.Exists(database + "-wal"))
+                System.IO.File.Copy(database + "-wal", file + "-wal");
         }
     }
 
@@ -76,9 +89,11 @@ internal sealed class ImageAtCommand(string database, string into) : ICommandWat
 
     public void Before(string sql)
     {
-        if (left == int.MaxValue || Interlocked.Decrement(ref left) != 0) return;
+        if (left == int.MaxValue || Interlocked.Decrement(ref left) != 0)
+            return;
         File.Copy(database, into);
-        if (File.Exists(database + "-wal")) File.Copy(database + "-wal", into + "-wal");
+        if (File.Exists(database + "-wal"))
+            File.Copy(database + "-wal", into + "-wal");
     }
 }
 
@@ -94,7 +109,8 @@ internal sealed class DeadFromCommand : ICommandWatch
 
     public void Before(string sql)
     {
-        if (left == int.MaxValue || Interlocked.Decrement(ref left) > 0) return;
+        if (left == int.MaxValue || Interlocked.Decrement(ref left) > 0)
+            return;
         Died = true;
         throw new HostDiedException();
     }

@@ -16,12 +16,14 @@ public sealed class WrongFactsTests(AHost host) : IClassFixture<AHost>
         {
             var act = (await officials.NextAsync(host.Secretary, @case))!;
             act = Change(act, body => change?.Invoke(act.Step, body["data"]!.AsObject(), body["dossier"]!.AsObject()));
-            if (act.Step == step) return act;
+            if (act.Step == step)
+                return act;
             await (await officials.SendAsync(act)).JsonAsync();
         }
     }
 
-    private static Act With(Act act, Action<JsonObject> change) => Change(act, body => change(body["data"]!.AsObject()));
+    private static Act With(Act act, Action<JsonObject> change) =>
+        Change(act, body => change(body["data"]!.AsObject()));
 
     private static Act Change(Act act, Action<JsonObject> change)
     {
@@ -42,26 +44,34 @@ public sealed class WrongFactsTests(AHost host) : IClassFixture<AHost>
         var problem = await officials.SendAsync(act).ProblemAsync(422, "invalid");
         var errors = problem.GetProperty("errors");
         errors.TryGetProperty(path, out var said).ShouldBeTrue($"{path} in {errors}");
-        said.EnumerateArray().Select(one => one.GetString()).ShouldContain(one => one!.Contains(sentence, StringComparison.OrdinalIgnoreCase), errors.ToString());
-        var shown = (await client.GetAsync(item).JsonAsync()).GetProperty("form").Items("fields").Single(each => each.Text("id") == field);
+        said.EnumerateArray()
+            .Select(one => one.GetString())
+            .ShouldContain(one => one!.Contains(sentence, StringComparison.OrdinalIgnoreCase), errors.ToString());
+        var shown = (await client.GetAsync(item).JsonAsync())
+            .GetProperty("form")
+            .Items("fields")
+            .Single(each => each.Text("id") == field);
         shown.GetProperty("value").ToString().ShouldBe(data[field]!.ToString());
     }
 
     [Fact]
     public async Task An_applicant_of_17_years_and_11_months_is_too_young_on_the_day_of_the_meeting() =>
         await RefusedAsync(await AtAsync("cell-committee-check", (step, data, _) =>
-        {
-            if (step == "open-dossier") data["birthDate"] = "2008-01-20";
-        }), "meetingDate", "chưa đủ 18 tuổi", "meetingDate");
+            {
+                if (step == "open-dossier")
+                    data["birthDate"] = "2008-01-20";
+            }), "meetingDate", "chưa đủ 18 tuổi", "meetingDate");
 
     [Fact]
     public async Task A_certificate_that_ran_out_before_the_meeting_is_no_certificate() =>
         await RefusedAsync(await AtAsync("cell-committee-check", (step, data, dossier) =>
-        {
-            if (step == "open-dossier") data["certificateDate"] = "2019-03-04";
-            // the paper in the dossier counts too: it is as old
-            if (dossier["CN-NTVĐ"] is JsonObject line) line["paperDate"] = "2019-03-04";
-        }), "meetingDate", "hết hạn", "meetingDate");
+            {
+                if (step == "open-dossier")
+                    data["certificateDate"] = "2019-03-04";
+                // the paper in the dossier counts too: it is as old
+                if (dossier["CN-NTVĐ"] is JsonObject line)
+                    line["paperDate"] = "2019-03-04";
+            }), "meetingDate", "hết hạn", "meetingDate");
 
     [Theory]
     [InlineData("for", 1, "for")]
@@ -74,8 +84,15 @@ public sealed class WrongFactsTests(AHost host) : IClassFixture<AHost>
         await (await host.AsAsync(act.User)).PutAsJsonAsync(item + "/draft", new { data = DataOf(act) }).JsonAsync();
         var problem = await officials.SendAsync(act).ProblemAsync(422, "invalid");
         problem.GetProperty("errors").EnumerateObject().ShouldNotBeEmpty();
-        problem.GetProperty("errors").EnumerateObject().SelectMany(one => one.Value.EnumerateArray()).ShouldAllBe(sentence => sentence.GetString()!.Length > 10, path);
-        var kept = (await (await host.AsAsync(act.User)).GetAsync(item).JsonAsync()).GetProperty("form").Items("fields").Single(each => each.Text("id") == count);
+        problem
+            .GetProperty("errors")
+            .EnumerateObject()
+            .SelectMany(one => one.Value.EnumerateArray())
+            .ShouldAllBe(sentence => sentence.GetString()!.Length > 10, path);
+        var kept = (await (await host.AsAsync(act.User)).GetAsync(item).JsonAsync())
+            .GetProperty("form")
+            .Items("fields")
+            .Single(each => each.Text("id") == count);
         kept.GetProperty("value").ToString().ShouldBe(DataOf(act)[count]!.ToString());
     }
 
@@ -84,15 +101,23 @@ public sealed class WrongFactsTests(AHost host) : IClassFixture<AHost>
     {
         var act = await AtAsync("cell-vote");
         var item = await officials.GetAsync(act.User, act.Path[..act.Path.LastIndexOf('/')]);
-        var members = item.GetProperty("vote").Items("counted").Select(one => one.GetProperty("member").GetInt32()).ToArray();
+        var members = item.GetProperty("vote")
+            .Items("counted")
+            .Select(one => one.GetProperty("member").GetInt32())
+            .ToArray();
         members.Length.ShouldBeGreaterThan(3);
         Act Without(IEnumerable<int> left) => With(act, data =>
-        {
-            data["excluded"] = new JsonArray([.. left.Select(member => (JsonNode)new JsonObject { ["member"] = member, ["reason"] = "temporary-elsewhere" })]);
-            data["form"] = "member-card";
-            foreach (var ballots in (string[])["issued", "collected", "valid"]) data.Remove(ballots);
-            (data["present"], data["for"], data["against"], data["noOpinion"]) = (2, 2, 0, 0);
-        });
+            {
+                data["excluded"] = new JsonArray([
+                    .. left.Select(member =>
+                        (JsonNode)new JsonObject { ["member"] = member, ["reason"] = "temporary-elsewhere" }
+                    ),
+                ]);
+                data["form"] = "member-card";
+                foreach (var ballots in (string[])["issued", "collected", "valid"])
+                    data.Remove(ballots);
+                (data["present"], data["for"], data["against"], data["noOpinion"]) = (2, 2, 0, 0);
+            });
         var problem = await officials.SendAsync(Without(members)).ProblemAsync(422, "invalid");
         problem.GetProperty("errors").GetProperty("present")[0].GetString()!.ShouldContain("cơ sở biểu quyết");
         var answer = await (await officials.SendAsync(Without(members[2..]))).JsonAsync();
@@ -101,17 +126,37 @@ public sealed class WrongFactsTests(AHost host) : IClassFixture<AHost>
 
     [Fact]
     public async Task A_resolution_dated_before_its_meeting_is_refused() =>
-        await RefusedAsync(With(await AtAsync("cell-resolution"), data => data["resolutionDate"] = "2025-01-01"), "resolutionDate", "không được trước", "resolutionDate");
+        await RefusedAsync(
+            With(await AtAsync("cell-resolution"), data => data["resolutionDate"] = "2025-01-01"),
+            "resolutionDate",
+            "không được trước",
+            "resolutionDate"
+        );
 
     [Fact]
     public async Task A_date_in_the_future_and_a_day_that_does_not_exist_are_refused()
     {
         var act = await AtAsync("application");
-        await RefusedAsync(With(act, data => data["applicationDate"] = "2027-01-01"), "applicationDate", "tương lai", "applicationDate");
-        await RefusedAsync(With(act, data => data["applicationDate"] = "2026-02-30"), "applicationDate", "ngày", "applicationDate");
+        await RefusedAsync(
+            With(act, data => data["applicationDate"] = "2027-01-01"),
+            "applicationDate",
+            "tương lai",
+            "applicationDate"
+        );
+        await RefusedAsync(
+            With(act, data => data["applicationDate"] = "2026-02-30"),
+            "applicationDate",
+            "ngày",
+            "applicationDate"
+        );
     }
 
     [Fact]
     public async Task A_text_that_is_too_long_is_refused_and_kept() =>
-        await RefusedAsync(With(await AtAsync("open-dossier"), data => data["residence"] = new string('ă', 501)), "residence", "dài quá 500 ký tự", "residence");
+        await RefusedAsync(
+            With(await AtAsync("open-dossier"), data => data["residence"] = new string('ă', 501)),
+            "residence",
+            "dài quá 500 ký tự",
+            "residence"
+        );
 }

@@ -14,7 +14,11 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
 {
     private static async Task<FigureLineView[]> LinesAsync(Installation office, string? period = null)
     {
-        var board = (await office.Get<FigureQueries>().BoardAsync(office.Administrator, new FigureQuery(null, period), Language.Vietnamese)).ShouldNotBeNull();
+        var board = (
+            await office
+                .Get<FigureQueries>()
+                .BoardAsync(office.Administrator, new FigureQuery(null, period), Language.Vietnamese)
+        ).ShouldNotBeNull();
         return [.. board.Lines, .. board.Kinds];
     }
 
@@ -27,12 +31,17 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
         await using var office = await installations.WithMembersAsync();
         await new ABusyYear(office).FillAsync();
         var lines = (await LinesAsync(office, period)).Where(line => line.N is not null).ToArray();
-        Figure.All.Where(figure => !figure.IsTyped && !figure.IsOfKind).Select(figure => figure.Id).Except(lines.Select(line => line.Id)).ShouldBeEmpty("here is something to count for every figure");
+        Figure
+            .All.Where(figure => !figure.IsTyped && !figure.IsOfKind)
+            .Select(figure => figure.Id)
+            .Except(lines.Select(line => line.Id))
+            .ShouldBeEmpty("here is something to count for every figure");
         foreach (var line in lines)
         {
             var (counted, missing) = await CountAsync(office, line.List.ShouldNotBeNull(line.Id));
             counted.ShouldBe(line.N!.Value, line.Id);
-            if (missing is { } others) (counted + others).ShouldBe(line.Of!.Value, line.Id);
+            if (missing is { } others)
+                (counted + others).ShouldBe(line.Of!.Value, line.Id);
         }
     }
 
@@ -41,10 +50,19 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
     {
         await using var office = await installations.WithOrganisationsAsync();
         await new ABusyYear(office).FillAsync();
-        async Task<FigureListView> ListAsync(bool missing) => (await office.Get<FigureLists>().OfAsync(office.Administrator, Figure.VillageHeads, null, null, missing, null, Language.Vietnamese)).ShouldNotBeNull();
-        (await ListAsync(false)).Items.Select(row => (row.Name, row.Said)).ShouldBe([("Thôn 1", "Rơ Châm Mẫu"), ("Thôn 2", "Siu Mẫu")]);
+        async Task<FigureListView> ListAsync(bool missing) =>
+            (
+                await office
+                    .Get<FigureLists>()
+                    .OfAsync(office.Administrator, Figure.VillageHeads, null, null, missing, null, Language.Vietnamese)
+            ).ShouldNotBeNull();
+        (await ListAsync(false))
+            .Items.Select(row => (row.Name, row.Said))
+            .ShouldBe([("Thôn 1", "Rơ Châm Mẫu"), ("Thôn 2", "Siu Mẫu")]);
         (await ListAsync(true)).Items.Select(row => (row.Name, row.Said)).ShouldBe([("Thôn 3", "Kpă Mẫu")]);
-        (await LinesAsync(office)).Single(line => line.Id == Figure.VillageHeads).Before.ShouldBeNull("nobody had said it a year ago");
+        (await LinesAsync(office))
+            .Single(line => line.Id == Figure.VillageHeads)
+            .Before.ShouldBeNull("nobody had said it a year ago");
     }
 
     [Fact]
@@ -57,7 +75,19 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
         for (var task = 0; task < 12; task++)
         {
             var finished = task < 9 ? new DateOnly(2027, 6, 18) : (DateOnly?)null;
-            await year.PutAsync(programme, task, year.Cells[0], finished is null ? SubCaseRow.Open : SubCaseRow.Done, finished is null ? null : task < 7 ? "in-time" : "late", finished, null, default, new(due, finished));
+            await year.PutAsync(
+                programme,
+                task,
+                year.Cells[0],
+                finished is null ? SubCaseRow.Open : SubCaseRow.Done,
+                finished is null ? null
+                    : task < 7 ? "in-time"
+                    : "late",
+                finished,
+                null,
+                default,
+                new(due, finished)
+            );
         }
         var lines = (await LinesAsync(office, "2027-H1")).ToDictionary(line => line.Id);
         (lines[Figure.Tasks].Number, lines[Figure.Tasks].Percent).ShouldBe(("9/12", "75,00 %"));
@@ -81,7 +111,16 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
     {
         var (path, query) = (address.Split('?')[0], QueryHelpers.ParseQuery(new Uri($"http://office{address}").Query));
         int Number(string name) => int.Parse(query[name].ToString(), CultureInfo.InvariantCulture);
-        if (path == "/members") return (await office.Get<MemberStore>().CountAsync(office.Administrator.ForReads(), new MemberFilter(new OrganisationId(Number("organisation")))), null);
+        if (path == "/members")
+            return (
+                await office
+                    .Get<MemberStore>()
+                    .CountAsync(
+                        office.Administrator.ForReads(),
+                        new MemberFilter(new OrganisationId(Number("organisation")))
+                    ),
+                null
+            );
         path.ShouldStartWith("/figures/list/");
         var (counted, view) = await ReadAsync(false);
         return (counted, view.Missing is null ? null : (await ReadAsync(true)).Lines);
@@ -91,12 +130,26 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
             var (lines, cursor, first) = (0L, (string?)null, (FigureListView?)null);
             do
             {
-                var page = (await office.Get<FigureLists>().OfAsync(office.Administrator, path.Split('/')[^1], Number("unit"), query["period"], missing, cursor, Language.Vietnamese, size: 2)).ShouldNotBeNull(address);
+                var page = (
+                    await office
+                        .Get<FigureLists>()
+                        .OfAsync(
+                            office.Administrator,
+                            path.Split('/')[^1],
+                            Number("unit"),
+                            query["period"],
+                            missing,
+                            cursor,
+                            Language.Vietnamese,
+                            size: 2
+                        )
+                ).ShouldNotBeNull(address);
                 // a text counts the members who have heard it
-                lines += page.Sum is null ? page.Items.Count : page.Items.Sum(row => long.Parse(row.Said!.Split('/')[0], CultureInfo.InvariantCulture));
+                lines += page.Sum is null
+                    ? page.Items.Count
+                    : page.Items.Sum(row => long.Parse(row.Said!.Split('/')[0], CultureInfo.InvariantCulture));
                 (cursor, first) = (page.Next, first ?? page);
-            }
-            while (cursor is not null);
+            } while (cursor is not null);
             return (lines, first);
         }
     }

@@ -11,10 +11,20 @@ namespace Procedures.Api.Tests.Figures;
 /// <summary>The board of an office whose register began with two files on 17-12-2026: forty members, four of them admitted that year.</summary>
 public sealed class BoardTests(Installations installations) : IClassFixture<Installations>
 {
-    private static async Task<FigureBoardView> BoardAsync(Installation office, string? period = null, string? by = null, Viewer? viewer = null) =>
-        (await office.Get<FigureQueries>().BoardAsync(viewer ?? office.Administrator, new FigureQuery(null, period, by), Language.Vietnamese)).ShouldNotBeNull();
+    private static async Task<FigureBoardView> BoardAsync(
+        Installation office,
+        string? period = null,
+        string? by = null,
+        Viewer? viewer = null
+    ) =>
+        (
+            await office
+                .Get<FigureQueries>()
+                .BoardAsync(viewer ?? office.Administrator, new FigureQuery(null, period, by), Language.Vietnamese)
+        ).ShouldNotBeNull();
 
-    private static FigureLineView Line(FigureBoardView board, string figure) => board.Lines.Concat(board.Kinds).Single(line => line.Id == figure);
+    private static FigureLineView Line(FigureBoardView board, string figure) =>
+        board.Lines.Concat(board.Kinds).Single(line => line.Id == figure);
 
     [Fact]
     public async Task The_board_counts_members_and_organisations_and_each_number_opens_as_many_lines()
@@ -24,9 +34,23 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
         (Line(board, Figure.Members).N, Line(board, Figure.Admitted).N).ShouldBe((40, 4));
         Line(board, Figure.Admitted).Before.ShouldBeNull("the register knows nothing of 2025");
         board.Kinds.Sum(kind => kind.N).ShouldBe(Line(board, Figure.Cells).N, "the kinds add up");
-        foreach (var figure in new[] { Figure.Admitted, Figure.AdmittedDecided, Figure.Committees, Figure.Grassroots, Figure.Cells, Figure.SmallCells })
+        foreach (
+            var figure in new[]
+            {
+                Figure.Admitted,
+                Figure.AdmittedDecided,
+                Figure.Committees,
+                Figure.Grassroots,
+                Figure.Cells,
+                Figure.SmallCells,
+            }
+        )
         {
-            var list = (await office.Get<FigureLists>().OfAsync(office.Administrator, figure, null, null, false, null, Language.Vietnamese)).ShouldNotBeNull();
+            var list = (
+                await office
+                    .Get<FigureLists>()
+                    .OfAsync(office.Administrator, figure, null, null, false, null, Language.Vietnamese)
+            ).ShouldNotBeNull();
             (list.Count, list.Items.Count).ShouldBe(((int)Line(board, figure).N!, list.Count), figure);
         }
     }
@@ -56,12 +80,42 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
     {
         await using var office = await installations.WithMembersAsync();
         var entries = office.Get<FigureEntries>();
-        (await entries.AddAsync(office.Administrator, office.Directory.Root, FigureEntry.Target, Figure.Admitted, FigurePeriod.Year(2026), 9, "Nghị quyết 05")).ShouldBeNull();
-        (await entries.AddAsync(office.Administrator, office.Directory.Root, FigureEntry.Target, Figure.Admitted, FigurePeriod.Year(2026), 8, "Nghị quyết 07")).ShouldBeNull();
+        (
+            await entries.AddAsync(
+                office.Administrator,
+                office.Directory.Root,
+                FigureEntry.Target,
+                Figure.Admitted,
+                FigurePeriod.Year(2026),
+                9,
+                "Nghị quyết 05"
+            )
+        ).ShouldBeNull();
+        (
+            await entries.AddAsync(
+                office.Administrator,
+                office.Directory.Root,
+                FigureEntry.Target,
+                Figure.Admitted,
+                FigurePeriod.Year(2026),
+                8,
+                "Nghị quyết 07"
+            )
+        ).ShouldBeNull();
         var line = Line(await BoardAsync(office), Figure.Admitted);
         (line.Number, line.Percent, line.Source).ShouldBe(("4/8", "50,00 %", "Nghị quyết 07"));
         Line(await BoardAsync(office, "2026-H1"), Figure.Admitted).Of.ShouldBe(8);
-        (await entries.AddAsync(office.Administrator, office.Directory.Root, FigureEntry.Target, Figure.Admitted, FigurePeriod.Year(2026), null, "")).ShouldBeNull();
+        (
+            await entries.AddAsync(
+                office.Administrator,
+                office.Directory.Root,
+                FigureEntry.Target,
+                Figure.Admitted,
+                FigurePeriod.Year(2026),
+                null,
+                ""
+            )
+        ).ShouldBeNull();
         Line(await BoardAsync(office), Figure.Admitted).Of.ShouldBeNull("it was taken back");
     }
 
@@ -70,8 +124,29 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
     {
         await using var office = await installations.WithMembersAsync();
         var (entries, year) = (office.Get<FigureEntries>(), FigurePeriod.Year(2026));
-        (await entries.AddAsync(office.Administrator, office.Directory.Root, FigureEntry.Typed, Figure.VillageHeads, year, 1_233, " ")).ShouldNotBeNull().Errors.Keys.ShouldBe(["source"]);
-        (await entries.AddAsync(office.Administrator, office.Directory.Root, [new(FigureEntry.Typed, Figure.VillageHeads, year, 1_233, "Mặt trận tỉnh"), new(FigureEntry.Typed, Figure.Villages, year, 1_576, "Mặt trận tỉnh")])).ShouldBeNull();
+        (
+            await entries.AddAsync(
+                office.Administrator,
+                office.Directory.Root,
+                FigureEntry.Typed,
+                Figure.VillageHeads,
+                year,
+                1_233,
+                " "
+            )
+        )
+            .ShouldNotBeNull()
+            .Errors.Keys.ShouldBe(["source"]);
+        (
+            await entries.AddAsync(
+                office.Administrator,
+                office.Directory.Root,
+                [
+                    new(FigureEntry.Typed, Figure.VillageHeads, year, 1_233, "Mặt trận tỉnh"),
+                    new(FigureEntry.Typed, Figure.Villages, year, 1_576, "Mặt trận tỉnh"),
+                ]
+            )
+        ).ShouldBeNull();
         var line = Line(await BoardAsync(office), Figure.VillageHeads);
         (line.Number, line.Percent, line.Source, line.List).ShouldBe(("1.233/1.576", "78,23 %", "Mặt trận tỉnh", null));
     }
@@ -82,7 +157,19 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
         await using var office = await installations.WithMembersAsync();
         foreach (var (count, told) in new[] { (3, "dưới 5"), (129, "129") })
         {
-            (await office.Get<FigureEntries>().AddAsync(office.Administrator, office.Directory.Root, FigureEntry.Typed, Figure.Disciplined, FigurePeriod.Year(2026), count, "Ủy ban Kiểm tra Tỉnh ủy")).ShouldBeNull();
+            (
+                await office
+                    .Get<FigureEntries>()
+                    .AddAsync(
+                        office.Administrator,
+                        office.Directory.Root,
+                        FigureEntry.Typed,
+                        Figure.Disciplined,
+                        FigurePeriod.Year(2026),
+                        count,
+                        "Ủy ban Kiểm tra Tỉnh ủy"
+                    )
+            ).ShouldBeNull();
             var line = Line(await BoardAsync(office), Figure.Disciplined);
             (line.Number, line.N).ShouldBe((told, count < 5 ? null : count));
         }
@@ -96,8 +183,26 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
         await office.MoveToAsync(new(2027, 6, 30));
         await office.ImportAsync(ListKind.Members, "members-next-half-year.xlsx");
         var one = (await office.MembersAsync()).Values.First(member => member.State == MemberStates.Official);
-        (await office.Get<RegisterCommands>().DoAsync(office.Administrator, new EditMember(one, one with { Sex = one.Sex == "male" ? "female" : "male" }, null, Reason: "Gõ nhầm"))).Refusal.ShouldBeNull();
-        (Line(await BoardAsync(office, "2026"), Figure.Members).N, Line(await BoardAsync(office, "2026"), Figure.Admitted).N).ShouldBe((42, 6), "both new ones joined on 19-11-2026");
+        (
+            await office
+                .Get<RegisterCommands>()
+                .DoAsync(
+                    office.Administrator,
+                    new EditMember(
+                        one,
+                        one with
+                        {
+                            Sex = one.Sex == "male" ? "female" : "male",
+                        },
+                        null,
+                        Reason: "Gõ nhầm"
+                    )
+                )
+        ).Refusal.ShouldBeNull();
+        (
+            Line(await BoardAsync(office, "2026"), Figure.Members).N,
+            Line(await BoardAsync(office, "2026"), Figure.Admitted).N
+        ).ShouldBe((42, 6), "both new ones joined on 19-11-2026");
         Line(await BoardAsync(office, "2027-H1"), Figure.Members).N.ShouldBe((await office.MembersAsync()).Count);
     }
 
@@ -105,13 +210,47 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
     public async Task Nobody_sees_the_figures_of_an_organisation_that_is_not_his()
     {
         await using var office = await installations.WithMembersAsync();
-        var cell = office.Directory.All.First(one => OrganisationTypes.IsCell(office.Directory.TypeAt(one.Id, new(2026, 12, 17))));
-        var secretary = office.Administrator with { Administrator = false, Posts = [new(Roles.CellSecretary, cell.Id, office.Directory.PathAt(cell.Id, new(2026, 12, 17)))] };
+        var cell = office.Directory.All.First(one =>
+            OrganisationTypes.IsCell(office.Directory.TypeAt(one.Id, new(2026, 12, 17)))
+        );
+        var secretary = office.Administrator with
+        {
+            Administrator = false,
+            Posts = [new(Roles.CellSecretary, cell.Id, office.Directory.PathAt(cell.Id, new(2026, 12, 17)))],
+        };
         var figures = office.Get<FigureQueries>();
         (await BoardAsync(office, viewer: secretary)).Unit.Id.ShouldBe(cell.Id.Value);
-        (await figures.BoardAsync(secretary, new FigureQuery(office.Directory.Root.Value), Language.Vietnamese)).ShouldBeNull();
+        (
+            await figures.BoardAsync(secretary, new FigureQuery(office.Directory.Root.Value), Language.Vietnamese)
+        ).ShouldBeNull();
         (await figures.BoardAsync(secretary, new FigureQuery(999_999), Language.Vietnamese)).ShouldBeNull();
-        (await office.Get<FigureLists>().OfAsync(secretary, Figure.Admitted, office.Directory.Root.Value, null, false, null, Language.Vietnamese)).ShouldBeNull();
-        (await office.Get<FigureEntries>().AddAsync(secretary, office.Directory.Root, FigureEntry.Target, Figure.Admitted, FigurePeriod.Year(2026), 1, "x")).ShouldNotBeNull().Code.ShouldBe("not-found");
+        (
+            await office
+                .Get<FigureLists>()
+                .OfAsync(
+                    secretary,
+                    Figure.Admitted,
+                    office.Directory.Root.Value,
+                    null,
+                    false,
+                    null,
+                    Language.Vietnamese
+                )
+        ).ShouldBeNull();
+        (
+            await office
+                .Get<FigureEntries>()
+                .AddAsync(
+                    secretary,
+                    office.Directory.Root,
+                    FigureEntry.Target,
+                    Figure.Admitted,
+                    FigurePeriod.Year(2026),
+                    1,
+                    "x"
+                )
+        )
+            .ShouldNotBeNull()
+            .Code.ShouldBe("not-found");
     }
 }

@@ -21,23 +21,38 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
     {
         await using var office = await installations.WithOrganisationsAsync();
         var today = office.Get<CaseClock>().Today;
-        var cells = office.Directory.All.Where(one => OrganisationTypes.IsCell(office.Directory.TypeAt(one.Id, today))).Take(4).ToArray();
+        var cells = office
+            .Directory.All.Where(one => OrganisationTypes.IsCell(office.Directory.TypeAt(one.Id, today)))
+            .Take(4)
+            .ToArray();
         string[] months = ["2026-07", "2026-08", "2026-09", "2026-10"];
         foreach (var month in months)
         {
             await MeetAsync(office, cells[0], "cell-meeting", month, Held);
-            await MeetAsync(office, cells[1], "cell-meeting", month, month is "2026-09" or "2026-10" ? PeriodEnds.NotHeld : Held);
+            await MeetAsync(
+                office,
+                cells[1],
+                "cell-meeting",
+                month,
+                month is "2026-09" or "2026-10" ? PeriodEnds.NotHeld : Held
+            );
             // of these two nobody asked for a meeting in August
-            if (month != "2026-08") await MeetAsync(office, cells[2], "cell-meeting", month, Held);
+            if (month != "2026-08")
+                await MeetAsync(office, cells[2], "cell-meeting", month, Held);
             await MeetAsync(office, cells[3], "cell-meeting", month, month == "2026-08" ? PeriodEnds.OutOfScope : Held);
         }
-        foreach (var cell in cells) await MeetAsync(office, cell, "thematic-meeting", "2026-Q3", Held);
+        foreach (var cell in cells)
+            await MeetAsync(office, cell, "thematic-meeting", "2026-Q3", Held);
 
         var counts = await office.Get<FigureStore>().MeetingsAsync("/", FigurePeriod.Year(2026), today, default);
         counts.Keeping.ShouldBe(new(1, 2));
         (counts.Month?.Id, counts.Met, counts.Pausing).ShouldBe(("2026-10", new FigureNumber(3, 4), 1));
 
-        var page = await new MeetingFigures(office.Get<MeetingStore>(), office.Get<ReferenceDataCache>(), office.Get<Views>()).OfAsync(office.Administrator, 2026, Language.Vietnamese);
+        var page = await new MeetingFigures(
+            office.Get<MeetingStore>(),
+            office.Get<ReferenceDataCache>(),
+            office.Get<Views>()
+        ).OfAsync(office.Administrator, 2026, Language.Vietnamese);
         (page.Keeping.Part, page.Keeping.Whole).ShouldBe((1, 2));
     }
 
@@ -45,17 +60,47 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
     public async Task Where_no_cell_has_a_case_nobody_says_that_none_has_met()
     {
         await using var office = await installations.WithOrganisationsAsync();
-        var counts = await office.Get<FigureStore>().MeetingsAsync("/", FigurePeriod.Year(2026), office.Get<CaseClock>().Today, default);
+        var counts = await office
+            .Get<FigureStore>()
+            .MeetingsAsync("/", FigurePeriod.Year(2026), office.Get<CaseClock>().Today, default);
         (counts.Keeping.IsKnown, counts.Met.IsKnown, counts.Month).ShouldBe((false, false, null));
     }
 
-    private static Task MeetAsync(Installation office, Organisation cell, string procedure, string period, string outcome)
+    private static Task MeetAsync(
+        Installation office,
+        Organisation cell,
+        string procedure,
+        string period,
+        string outcome
+    )
     {
         var (at, id) = (office.Get<CaseClock>().Now, CaseIds.New());
-        return office.Store.WriteAsync(
-        [
-            StepStatements.InsertCase.With(id, $"SH-{id}", procedure, office.Get<ReferenceDataCache>().Current.Definitions.LatestDrawn(procedure)!.VersionId, cell.Id, office.Directory.PathAt(cell.Id, at.Day), Subject.OrganisationKind, null, cell.Name, "",
-                0, CaseStatus.Finished, outcome, at, at, 1, 0, new byte[32], null, null, period, null, null),
+        return office.Store.WriteAsync([
+            StepStatements.InsertCase.With(
+                id,
+                $"SH-{id}",
+                procedure,
+                office.Get<ReferenceDataCache>().Current.Definitions.LatestDrawn(procedure)!.VersionId,
+                cell.Id,
+                office.Directory.PathAt(cell.Id, at.Day),
+                Subject.OrganisationKind,
+                null,
+                cell.Name,
+                "",
+                0,
+                CaseStatus.Finished,
+                outcome,
+                at,
+                at,
+                1,
+                0,
+                new byte[32],
+                null,
+                null,
+                period,
+                null,
+                null
+            ),
         ]);
     }
 }

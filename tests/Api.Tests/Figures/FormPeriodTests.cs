@@ -22,7 +22,8 @@ public sealed class FormPeriodTests
     [InlineData("2026")]
     [InlineData("2026-H2")]
     [InlineData("2026-01-01..2026-11-20")]
-    public void A_period_is_named_as_it_is_asked_for(string id) => FormPeriods.IdOf(FormPeriods.Parse(id)!.Value).ShouldBe(id);
+    public void A_period_is_named_as_it_is_asked_for(string id) =>
+        FormPeriods.IdOf(FormPeriods.Parse(id)!.Value).ShouldBe(id);
 
     [Theory]
     [InlineData("")]

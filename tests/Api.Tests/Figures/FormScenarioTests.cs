@@ -16,7 +16,8 @@ namespace Procedures.Api.Tests.Figures;
 public sealed class FormScenarioTests(Installations installations) : IClassFixture<Installations>
 {
     private static readonly FigurePeriod Year = FigurePeriod.Year(2026);
-    private static readonly DateOnly Reporting = new(2027, 1, 5), NextHalfYear = new(2027, 6, 30);
+    private static readonly DateOnly Reporting = new(2027, 1, 5),
+        NextHalfYear = new(2027, 6, 30);
 
     [Fact]
     public async Task Scenario_24_form_3_tells_who_the_members_are()
@@ -25,8 +26,17 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
         await office.MoveToAsync(new(2026, 12, 31));
         var lines = (await FormsAsync(office)).Forms[2].Lines;
         decimal? At(string figure) => lines.First(line => line.Figure == figure).Now;
-        (At("members"), At("members.women"), At("members.probationary"), At("members.minority"), At("members.ages")).ShouldBe((40, 20, 4, 2, 49.3m));
-        lines.Where(line => line.Figure?.StartsWith("members.age-", StringComparison.Ordinal) == true).Select(line => line.Now).ShouldBe([4, 2, 5, 5, 4, 5, 5, 10]);
+        (
+            At("members"),
+            At("members.women"),
+            At("members.probationary"),
+            At("members.minority"),
+            At("members.ages")
+        ).ShouldBe((40, 20, 4, 2, 49.3m));
+        lines
+            .Where(line => line.Figure?.StartsWith("members.age-", StringComparison.Ordinal) == true)
+            .Select(line => line.Now)
+            .ShouldBe([4, 2, 5, 5, 4, 5, 5, 10]);
         At("members.work-farmer").ShouldBeNull("nobody keeps it, so it is empty and not 0");
     }
 
@@ -42,7 +52,11 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
         {
             var line = forms.Forms[0].Lines.Single(line => line.Figure == figure);
             (line.Now, line.Later).ShouldBe((locked, 2), figure);
-            var list = (await office.Get<FigureLists>().OfAsync(office.Administrator, figure, null, "2026", false, null, Language.Vietnamese)).ShouldNotBeNull();
+            var list = (
+                await office
+                    .Get<FigureLists>()
+                    .OfAsync(office.Administrator, figure, null, "2026", false, null, Language.Vietnamese)
+            ).ShouldNotBeNull();
             (list.Count, list.Locked).ShouldBe((locked + 2, locked), "the list says why it is longer");
         }
 
@@ -57,7 +71,14 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
     {
         await using var office = await LockedAsync();
         var one = (await office.MembersAsync()).Values.First(member => member.Sex == "male");
-        (await office.Get<RegisterCommands>().DoAsync(office.Administrator, new EditMember(one, one with { Sex = "female" }, null, Reason: "Gõ nhầm"))).Refusal.ShouldBeNull();
+        (
+            await office
+                .Get<RegisterCommands>()
+                .DoAsync(
+                    office.Administrator,
+                    new EditMember(one, one with { Sex = "female" }, null, Reason: "Gõ nhầm")
+                )
+        ).Refusal.ShouldBeNull();
         var women = (await FormsAsync(office)).Forms[2].Lines.Single(line => line.Figure == "members.women");
         (women.Now, women.Later).ShouldBe((20, 1));
     }
@@ -67,12 +88,15 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
     {
         await using var office = await LockedAsync();
         using var file = new MemoryStream();
-        var (name, refusal) = await office.Get<FormFiles>().WriteAsync(office.Administrator, office.Directory.Root, Year, file);
+        var (name, refusal) = await office
+            .Get<FormFiles>()
+            .WriteAsync(office.Administrator, office.Directory.Root, Year, file);
         refusal.ShouldBeNull();
         name.ShouldBe("bieu-thong-ke_dang-bo-tinh-mau_2026.xlsx");
 
         using var book = new XLWorkbook(file);
-        book.Worksheets.Select(sheet => sheet.Name).ShouldBe(["Biểu 1", "Biểu 2", "Biểu 3", "Biểu 4", "Biểu 5", "Biểu 6", "Biểu 7"]);
+        book.Worksheets.Select(sheet => sheet.Name)
+            .ShouldBe(["Biểu 1", "Biểu 2", "Biểu 3", "Biểu 4", "Biểu 5", "Biểu 6", "Biểu 7"]);
         var movement = book.Worksheet(1);
         IXLRow Row(IXLWorksheet sheet, string words) => sheet.RowsUsed().First(row => row.Cell(2).GetString() == words);
         Row(movement, "Đảng viên cuối kỳ").Cell(3).GetValue<int>().ShouldBe(40);
@@ -90,7 +114,9 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
         var (acts, root) = (office.Get<LockCommands>(), office.Directory.Root);
         (await acts.LockAsync(office.Administrator, root, Year, false)).Refusal!.Code.ShouldBe("locked");
         var commune = office.Directory.ChildrenAt(root, Year.Last).First();
-        (await acts.ReopenAsync(office.Administrator, commune, Year, "Thiếu một người")).ShouldNotBeNull().Code.ShouldBe("built-on");
+        (await acts.ReopenAsync(office.Administrator, commune, Year, "Thiếu một người"))
+            .ShouldNotBeNull()
+            .Code.ShouldBe("built-on");
         (await acts.ReopenAsync(office.Administrator, root, Year, "")).ShouldNotBeNull().Code.ShouldBe("required");
         (await acts.ReopenAsync(office.Administrator, root, Year, "Thiếu một người")).ShouldBeNull();
         (await acts.ReopenAsync(office.Administrator, commune, Year, "Thiếu một người")).ShouldBeNull();
@@ -101,12 +127,24 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
     public async Task Two_who_lock_at_once_lock_once()
     {
         await using var office = await ReadyAsync();
-        var done = await Task.WhenAll(Enumerable.Range(0, 2).Select(_ => Task.Run(() => office.Get<LockCommands>().LockAsync(office.Administrator, office.Directory.Root, Year, true))));
+        var done = await Task.WhenAll(
+            Enumerable
+                .Range(0, 2)
+                .Select(_ =>
+                    Task.Run(() =>
+                        office.Get<LockCommands>().LockAsync(office.Administrator, office.Directory.Root, Year, true)
+                    )
+                )
+        );
         done.Select(one => (one.Units, one.Refusal?.Code)).ShouldBe([(3, null), (0, "locked")], ignoreOrder: true);
     }
 
     private static async Task<FormsView> FormsAsync(Installation office, FigurePeriod? period = null) =>
-        (await office.Get<FormQueries>().OfAsync(office.Administrator, office.Directory.Root, period ?? Year, Language.Vietnamese)).ShouldNotBeNull();
+        (
+            await office
+                .Get<FormQueries>()
+                .OfAsync(office.Administrator, office.Directory.Root, period ?? Year, Language.Vietnamese)
+        ).ShouldNotBeNull();
 
     /// <summary>The members of December are in, the year is over, and each commune has said with how many it began.</summary>
     private async Task<Installation> ReadyAsync()
@@ -117,9 +155,29 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
         foreach (var below in forms.Below)
         {
             var unit = new OrganisationId(below.Unit.Id);
-            var lines = (await office.Get<FormQueries>().OfAsync(office.Administrator, unit, Year, Language.Vietnamese))!.Forms[0].Lines;
+            var lines = (
+                await office.Get<FormQueries>().OfAsync(office.Administrator, unit, Year, Language.Vietnamese)
+            )!
+                .Forms[0]
+                .Lines;
             decimal Of(string figure) => lines.Single(line => line.Figure == figure).Now ?? 0;
-            (await office.Get<FigureEntries>().AddAsync(office.Administrator, unit, [new(FigureEntry.Typed, MovementForm.Opening, Year, (long)(Of(Figure.Members) - Of(Figure.Admitted)), "Biểu 1 năm 2025")])).ShouldBeNull();
+            (
+                await office
+                    .Get<FigureEntries>()
+                    .AddAsync(
+                        office.Administrator,
+                        unit,
+                        [
+                            new(
+                                FigureEntry.Typed,
+                                MovementForm.Opening,
+                                Year,
+                                (long)(Of(Figure.Members) - Of(Figure.Admitted)),
+                                "Biểu 1 năm 2025"
+                            ),
+                        ]
+                    )
+            ).ShouldBeNull();
         }
         return office;
     }
@@ -127,7 +185,9 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
     private async Task<Installation> LockedAsync()
     {
         var office = await ReadyAsync();
-        (await office.Get<LockCommands>().LockAsync(office.Administrator, office.Directory.Root, Year, true)).ShouldBe((3, null));
+        (await office.Get<LockCommands>().LockAsync(office.Administrator, office.Directory.Root, Year, true)).ShouldBe(
+            (3, null)
+        );
         return office;
     }
 }

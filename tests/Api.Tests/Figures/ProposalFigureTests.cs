@@ -35,7 +35,9 @@ public sealed class ProposalFigureTests(Installations installations) : IClassFix
     public async Task A_copy_of_the_procedure_feeds_the_figure_by_its_own_outcomes()
     {
         await using var office = await installations.WithOrganisationsAsync();
-        var copy = Shipped("our-proposal", 1).ToJsonString().Replace("\"passed-on\"", "\"accusation\"", StringComparison.Ordinal);
+        var copy = Shipped("our-proposal", 1)
+            .ToJsonString()
+            .Replace("\"passed-on\"", "\"accusation\"", StringComparison.Ordinal);
         await office.Get<DefinitionStore>().ImportAsync(copy, publish: true);
         var year = new ABusyYear(office);
 
@@ -62,7 +64,9 @@ public sealed class ProposalFigureTests(Installations installations) : IClassFix
 
     private static JsonNode Shipped(string procedure, int version)
     {
-        var drawing = JsonNode.Parse(File.ReadAllText(Path.Combine(Repository.Root, "workflows", "proposal", "workflow.json")))!;
+        var drawing = JsonNode.Parse(
+            File.ReadAllText(Path.Combine(Repository.Root, "workflows", "proposal", "workflow.json"))
+        )!;
         drawing["definitionId"] = procedure;
         drawing["id"] = $"{procedure}-{version}";
         drawing["version"] = version;
@@ -70,5 +74,12 @@ public sealed class ProposalFigureTests(Installations installations) : IClassFix
     }
 
     private static async Task<FigureNumber> CountAsync(Installation office, int year) =>
-        FigureCaseStore.NumberOf(Figure.Proposals, (await office.Get<FigureCaseStore>().OfAsync("/", FigurePeriod.Year(year), office.Get<CaseClock>().Today, Figure.Proposals))[Figure.Proposals]);
+        FigureCaseStore.NumberOf(
+            Figure.Proposals,
+            (
+                await office
+                    .Get<FigureCaseStore>()
+                    .OfAsync("/", FigurePeriod.Year(year), office.Get<CaseClock>().Today, Figure.Proposals)
+            )[Figure.Proposals]
+        );
 }

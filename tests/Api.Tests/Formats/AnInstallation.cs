@@ -12,10 +12,16 @@ namespace Procedures.Api.Tests.Formats;
 /// </summary>
 internal static class AnInstallation
 {
-    public const string Admitted = "Người xin vào Đảng 201", Withdrawn = "Người xin vào Đảng 202", Resting = "Người xin vào Đảng 203",
-        InReview = "Người xin vào Đảng 204", Reviewed = "Người xin vào Đảng 205", Drafted = "Người xin vào Đảng 206", OfTheOffice = "Người xin vào Đảng 207";
+    public const string Admitted = "Người xin vào Đảng 201",
+        Withdrawn = "Người xin vào Đảng 202",
+        Resting = "Người xin vào Đảng 203",
+        InReview = "Người xin vào Đảng 204",
+        Reviewed = "Người xin vào Đảng 205",
+        Drafted = "Người xin vào Đảng 206",
+        OfTheOffice = "Người xin vào Đảng 207";
 
-    public const string KeptAt = "Tủ 3, ngăn 2", Scanned = "a scanned paper";
+    public const string KeptAt = "Tủ 3, ngăn 2",
+        Scanned = "a scanned paper";
 
     /// <summary>Of the case whose political review waits; he sees it.</summary>
     public const string Head = "truongban.xa01";
@@ -29,12 +35,26 @@ internal static class AnInstallation
         (await robot.DriveAsync(await OpenAsync(host, Admitted))).Text("outcome").ShouldBe("admitted");
 
         var withdrawn = await robot.DriveAsync(await OpenAsync(host, Withdrawn), until: "application");
-        await secretary.PostAsJsonAsync($"/api/cases/{withdrawn.Text("id")}/withdraw", new { reason = "Theo đơn", data = new { nextList = "keep" } }).JsonAsync();
+        await secretary
+            .PostAsJsonAsync(
+                $"/api/cases/{withdrawn.Text("id")}/withdraw",
+                new { reason = "Theo đơn", data = new { nextList = "keep" } }
+            )
+            .JsonAsync();
 
         var resting = await robot.DriveAsync(await OpenAsync(host, Resting), until: "cv");
-        await secretary.PostAsJsonAsync($"/api/cases/{resting.Text("id")}/suspend", new { reason = "Người xin vào Đảng đi học ba tháng" }).JsonAsync();
+        await secretary
+            .PostAsJsonAsync(
+                $"/api/cases/{resting.Text("id")}/suspend",
+                new { reason = "Người xin vào Đảng đi học ba tháng" }
+            )
+            .JsonAsync();
 
-        var reviewing = new Robot.Robot(host) { Reader = Head, Outcomes = new Dictionary<string, string> { ["verification-results"] = "political-issue" } };
+        var reviewing = new Robot.Robot(host)
+        {
+            Reader = Head,
+            Outcomes = new Dictionary<string, string> { ["verification-results"] = "political-issue" },
+        };
         await reviewing.DriveAsync(await OpenAsync(host, InReview), until: "political-review");
         // its vote is entered, and waits for the second person
         var reviewed = await reviewing.DriveAsync(await OpenAsync(host, Reviewed), until: "cell-vote");
@@ -44,14 +64,20 @@ internal static class AnInstallation
         await DrawAsync(host, administrator);
 
         // weeks in which reminders go out and deadlines pass
-        await secretary.PostAsJsonAsync("/api/account/absences", new { from = "2026-03-02", to = "2026-03-06" }).JsonAsync();
+        await secretary
+            .PostAsJsonAsync("/api/account/absences", new { from = "2026-03-02", to = "2026-03-06" })
+            .JsonAsync();
         await robot.MoveClockAsync(new { advance = "P3W" });
     }
 
     public static async Task<string> FindAsync(AHost host, string applicant, string reader) =>
-        (await (await host.AsAsync(reader)).GetAsync($"/api/cases?q={Uri.EscapeDataString(applicant)}").JsonAsync()).Items().First(row => row.GetProperty("subject").Text("name") == applicant).Text("id");
+        (await (await host.AsAsync(reader)).GetAsync($"/api/cases?q={Uri.EscapeDataString(applicant)}").JsonAsync())
+            .Items()
+            .First(row => row.GetProperty("subject").Text("name") == applicant)
+            .Text("id");
 
-    private static async Task<string> OpenAsync(AHost host, string applicant) => (await host.OpenAdmissionAsync(applicant)).Text("id");
+    private static async Task<string> OpenAsync(AHost host, string applicant) =>
+        (await host.OpenAdmissionAsync(applicant)).Text("id");
 
     /// <summary>A draft of a form, a ticked paper, a remark.</summary>
     private static async Task LeaveHalfDoneAsync(AHost host, JsonElement @case)
@@ -60,8 +86,15 @@ internal static class AnInstallation
         var open = @case.Items("openWorkItems").Single();
         var client = await host.AsAsync(open.Items("assignees")[0].Text("userName"));
         var item = await client.GetAsync($"/api/work-items/{open.Text("id")}").JsonAsync();
-        await client.PutAsJsonAsync($"/api/work-items/{open.Text("id")}/draft", new { data = ACase.Examples(item) }).JsonAsync();
-        await client.PutAsJsonAsync($"/api/cases/{id}/dossier/{item.Items("dossier")[0].Text("code")}", new { state = "have", keptAt = KeptAt }).JsonAsync();
+        await client
+            .PutAsJsonAsync($"/api/work-items/{open.Text("id")}/draft", new { data = ACase.Examples(item) })
+            .JsonAsync();
+        await client
+            .PutAsJsonAsync(
+                $"/api/cases/{id}/dossier/{item.Items("dossier")[0].Text("code")}",
+                new { state = "have", keptAt = KeptAt }
+            )
+            .JsonAsync();
         await client.PostAsJsonAsync($"/api/cases/{id}/comment", new { text = "Chờ bổ sung ảnh." }).JsonAsync();
     }
 
@@ -69,18 +102,41 @@ internal static class AnInstallation
     private static async Task DrawAsync(AHost host, HttpClient administrator)
     {
         var drawing = Editing.SmallDrawing("leave");
-        drawing.Step("request")["fields"]!.AsArray().Add(JsonNode.Parse("""{ "id": "scan", "type": "file", "vi": "Bản chụp", "en": "Scan" }"""));
+        drawing.Step("request")["fields"]!
+            .AsArray()
+            .Add(JsonNode.Parse("""{ "id": "scan", "type": "file", "vi": "Bản chụp", "en": "Scan" }"""));
         await administrator.SaveAsync(drawing, publish: true).SavedAsync();
 
         var secretary = await host.AsAsync(host.Secretary);
-        var @case = await secretary.PostAsJsonAsync("/api/cases", new
-        {
-            procedure = "leave", organisation = host.Cell, subject = new { kind = "applicant", name = OfTheOffice, birthDate = "1998-05-17" }, data = new { },
-        }).JsonAsync();
+        var @case = await secretary
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure = "leave",
+                    organisation = host.Cell,
+                    subject = new
+                    {
+                        kind = "applicant",
+                        name = OfTheOffice,
+                        birthDate = "1998-05-17",
+                    },
+                    data = new { },
+                }
+            )
+            .JsonAsync();
         using var scan = new ByteArrayContent(Encoding.ASCII.GetBytes($"%PDF-1.7\n% {Scanned}\n%%EOF\n"));
-        var file = await secretary.PostAsync("/api/files?name=" + Uri.EscapeDataString("Đơn xin nghỉ.pdf"), scan).JsonAsync();
+        var file = await secretary
+            .PostAsync("/api/files?name=" + Uri.EscapeDataString("Đơn xin nghỉ.pdf"), scan)
+            .JsonAsync();
         var request = await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(@case)}").JsonAsync();
-        await secretary.CompleteAsync(request, new JsonObject { ["reason"] = "Việc nhà", ["scan"] = new JsonArray(file.Text("id")) }, "done").JsonAsync();
+        await secretary
+            .CompleteAsync(
+                request,
+                new JsonObject { ["reason"] = "Việc nhà", ["scan"] = new JsonArray(file.Text("id")) },
+                "done"
+            )
+            .JsonAsync();
 
         foreach (var (name, publish) in new[] { ("Xét đơn xin nghỉ", true), ("Xét đơn xin nghỉ phép", false) })
         {
@@ -88,7 +144,12 @@ internal static class AnInstallation
             drawing["name"] = name;
             await administrator.SaveAsync(drawing, publish).SavedAsync();
         }
-        var story = new { scenario = JsonNode.Parse("""{ "given": { "clock": "2026-01-05" }, "steps": [ { "do": "open" } ] }""") };
-        (await administrator.PutAsJsonAsync("/api/procedures/leave/scenarios/Mở hồ sơ", story)).EnsureSuccessStatusCode();
+        var story = new
+        {
+            scenario = JsonNode.Parse("""{ "given": { "clock": "2026-01-05" }, "steps": [ { "do": "open" } ] }"""),
+        };
+        (
+            await administrator.PutAsJsonAsync("/api/procedures/leave/scenarios/Mở hồ sơ", story)
+        ).EnsureSuccessStatusCode();
     }
 }

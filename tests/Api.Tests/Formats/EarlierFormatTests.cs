@@ -40,9 +40,15 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
             await host.InitializeAsync();
             await VerifiesAsync(host);
             await EveryCaseIsReadAsync(host);
-            (await Faults.FaultHost.CountAsync(host.Factory.Services.GetRequiredService<IStore>(), "select count(*) from open_subjects join openings using (procedure, subject_key)")).ShouldBe(0, "one row says that a period has its case");
+            (
+                await Faults.FaultHost.CountAsync(
+                    host.Factory.Services.GetRequiredService<IStore>(),
+                    "select count(*) from open_subjects join openings using (procedure, subject_key)"
+                )
+            ).ShouldBe(0, "one row says that a period has its case");
             // what opened by itself goes on
-            (await host.Factory.Services.GetRequiredService<FirstDayStore>().AllAsync())["recognition"].ShouldBeLessThanOrEqualTo(host.Factory.Services.GetRequiredService<CaseClock>().Today);
+            (await host.Factory.Services.GetRequiredService<FirstDayStore>().AllAsync())["recognition"]
+                .ShouldBeLessThanOrEqualTo(host.Factory.Services.GetRequiredService<CaseClock>().Today);
             await WorkGoesOnAsync(host);
             await VerifiesAsync(host);
         }
@@ -61,11 +67,18 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
             var client = await host.AsAsync(user);
             var pages = (await PortalSession.SignInAsync(host, user)).Client;
             var rows = (await client.GetAsync("/api/cases").JsonAsync()).Items();
-            rows.Length.ShouldBeGreaterThanOrEqualTo(8, "seven that were opened by hand, and a recognition that the day has opened");
+            rows.Length.ShouldBeGreaterThanOrEqualTo(
+                8,
+                "seven that were opened by hand, and a recognition that the day has opened"
+            );
             foreach (var address in rows.Select(row => $"/cases/{row.Text("id")}"))
             {
-                (await client.PostAsync($"/api{address}/verify", null).JsonAsync()).GetProperty("whole").GetBoolean().ShouldBeTrue();
-                foreach (var part in (string[])["", "/events", "/history", "/flowchart"]) await client.GetAsync($"/api{address}{part}").JsonAsync();
+                (await client.PostAsync($"/api{address}/verify", null).JsonAsync())
+                    .GetProperty("whole")
+                    .GetBoolean()
+                    .ShouldBeTrue();
+                foreach (var part in (string[])["", "/events", "/history", "/flowchart"])
+                    await client.GetAsync($"/api{address}{part}").JsonAsync();
                 (await pages.GetAsync(address)).StatusCode.ShouldBe(HttpStatusCode.OK, address);
             }
         }
@@ -76,21 +89,32 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
     {
         var secretary = await host.AsAsync(host.Secretary);
         var robot = new Robot.Robot(host) { Reader = AnInstallation.Head };
-        async Task<string> FindAsync(string applicant) => await AnInstallation.FindAsync(host, applicant, AnInstallation.Head);
+        async Task<string> FindAsync(string applicant) =>
+            await AnInstallation.FindAsync(host, applicant, AnInstallation.Head);
 
         // what was typed is still there, and the case goes to its end
         var drafted = await FindAsync(AnInstallation.Drafted);
         var @case = await secretary.GetAsync($"/api/cases/{drafted}").JsonAsync();
-        @case.Items("dossier").Select(line => line.GetProperty("keptAt").GetString()).ShouldContain(AnInstallation.KeptAt);
+        @case
+            .Items("dossier")
+            .Select(line => line.GetProperty("keptAt").GetString())
+            .ShouldContain(AnInstallation.KeptAt);
         var open = @case.Items("openWorkItems").Single();
         var client = await host.AsAsync(open.Items("assignees")[0].Text("userName"));
         var form = (await client.GetAsync($"/api/work-items/{open.Text("id")}").JsonAsync()).GetProperty("form");
-        form.Items("fields").Single(field => field.Text("id") == "family").GetProperty("value").GetArrayLength().ShouldBeGreaterThan(0);
+        form.Items("fields")
+            .Single(field => field.Text("id") == "family")
+            .GetProperty("value")
+            .GetArrayLength()
+            .ShouldBeGreaterThan(0);
         (await robot.DriveAsync(drafted)).Text("outcome").ShouldBe("admitted");
 
         // one person is still one person, found and listed by the letters of today
         await secretary.TryOpenAdmissionAsync(host.Cell, AnInstallation.Resting).ProblemAsync(409, "already-open");
-        var names = (await secretary.GetAsync("/api/members").JsonAsync()).Items().Select(row => row.Text("name")).ToArray();
+        var names = (await secretary.GetAsync("/api/members").JsonAsync())
+            .Items()
+            .Select(row => row.Text("name"))
+            .ToArray();
         names.ShouldBe(names.OrderBy(NameOrder.Of, StringComparer.Ordinal));
 
         var resting = await FindAsync(AnInstallation.Resting);
@@ -104,6 +128,8 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
         var scanned = await robot.DriveAsync(await FindAsync(AnInstallation.OfTheOffice));
         scanned.Text("outcome").ShouldBe("granted");
         var scan = scanned.GetProperty("data").GetProperty("request").GetProperty("scan")[0].GetString();
-        (await (await secretary.GetAsync($"/api/files/{scan}")).Content.ReadAsStringAsync()).ShouldContain(AnInstallation.Scanned);
+        (await (await secretary.GetAsync($"/api/files/{scan}")).Content.ReadAsStringAsync()).ShouldContain(
+            AnInstallation.Scanned
+        );
     }
 }

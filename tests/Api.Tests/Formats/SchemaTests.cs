@@ -9,7 +9,8 @@ namespace Procedures.Api.Tests.Formats;
 public sealed class SchemaTests(PostgresServer postgres) : IDisposable
 {
     // EF Core kept a lock table in databases that it migrated itself
-    private const string OfSqlite = "select sql from sqlite_master where sql is not null and name not like 'sqlite%' and name <> '__EFMigrationsLock'";
+    private const string OfSqlite =
+        "select sql from sqlite_master where sql is not null and name not like 'sqlite%' and name <> '__EFMigrationsLock'";
 
     private const string OfPostgres = """
         select concat_ws(' ', table_name, column_name, data_type, character_maximum_length, is_nullable,
@@ -52,25 +53,30 @@ public sealed class SchemaTests(PostgresServer postgres) : IDisposable
     public async Task A_new_SQLite_file_has_the_columns_and_indexes_of_the_model()
     {
         await using var store = new SqliteStore(folder.File("new.db"));
-        await ShouldBeTheModelAsync(store,
+        await ShouldBeTheModelAsync(
+            store,
             "select t.name || '.' || c.name from sqlite_master t, pragma_table_xinfo(t.name) c where t.type = 'table' and t.name not like 'sqlite%'",
-            "select name from sqlite_master where type = 'index' and sql is not null");
+            "select name from sqlite_master where type = 'index' and sql is not null"
+        );
     }
 
     [Fact, Trait("needs", "postgres")]
     public async Task A_new_PostgreSQL_database_has_the_columns_and_indexes_of_the_model()
     {
         await using var store = new PostgresStore(await postgres.NewDatabaseAsync());
-        await ShouldBeTheModelAsync(store,
+        await ShouldBeTheModelAsync(
+            store,
             "select table_name || '.' || column_name from information_schema.columns where table_schema = 'public'",
-            "select indexname::text from pg_indexes where schemaname = 'public' and lower(indexname) not like 'pk%'");
+            "select indexname::text from pg_indexes where schemaname = 'public' and lower(indexname) not like 'pk%'"
+        );
     }
 
     [Fact, Trait("needs", "postgres")]
     public async Task Hosts_that_start_at_once_migrate_once()
     {
         var database = await postgres.NewDatabaseAsync();
-        await using PostgresStore first = new(database), second = new(database);
+        await using PostgresStore first = new(database),
+            second = new(database);
         await Task.WhenAll(first.MigrateAsync(default), second.MigrateAsync(default));
         (await ReadAsync(first, History)).ShouldBe(SqlMigrations.Postgres.Ids);
     }
@@ -101,9 +107,17 @@ public sealed class SchemaTests(PostgresServer postgres) : IDisposable
         await store.MigrateAsync();
         await using var db = store.Open();
         var tables = db.Model.GetRelationalModel().Tables.ToArray();
-        var ownColumns = (await ReadAsync(store, columns)).Where(column => !column.StartsWith("__EF", StringComparison.Ordinal));
-        ownColumns.ShouldBe(tables.SelectMany(table => table.Columns.Select(column => $"{table.Name}.{column.Name}")), ignoreOrder: true);
-        (await ReadAsync(store, indexes)).ShouldBe(tables.SelectMany(table => table.Indexes.Select(index => index.Name)), ignoreOrder: true);
+        var ownColumns = (await ReadAsync(store, columns)).Where(column =>
+            !column.StartsWith("__EF", StringComparison.Ordinal)
+        );
+        ownColumns.ShouldBe(
+            tables.SelectMany(table => table.Columns.Select(column => $"{table.Name}.{column.Name}")),
+            ignoreOrder: true
+        );
+        (await ReadAsync(store, indexes)).ShouldBe(
+            tables.SelectMany(table => table.Indexes.Select(index => index.Name)),
+            ignoreOrder: true
+        );
     }
 
     private static async Task<List<string>> ReadAsync(IStore store, string sql)

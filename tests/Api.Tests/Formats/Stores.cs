@@ -8,24 +8,36 @@ namespace Procedures.Api.Tests.Formats;
 /// <summary>A host on a database that was there before.</summary>
 internal sealed class HostOn(string setting, string database) : AHost
 {
-    protected override IReadOnlyDictionary<string, string?> Settings => new Dictionary<string, string?> { [setting] = database };
+    protected override IReadOnlyDictionary<string, string?> Settings =>
+        new Dictionary<string, string?> { [setting] = database };
 
     public static HostOn Sqlite(string file) => new("Database:Sqlite", file);
+
     public static HostOn Postgres(string connection) => new("Database:Postgres", connection);
 }
 
 /// <summary>The databases of earlier formats, as they lie in tests/Fixtures.</summary>
 internal static class StoredDatabases
 {
-    public const string Sqlite = "sqlite.db.gz", Postgres = "postgres.sql.gz";
+    public const string Sqlite = "sqlite.db.gz",
+        Postgres = "postgres.sql.gz";
 
     public static string Folder { get; } = Path.Combine(Repository.Root, "tests", "Fixtures");
 
-    public static TheoryData<string> Formats => [.. Directory.GetDirectories(Folder, "format-*").Select(folder => Path.GetFileName(folder)).Order(StringComparer.Ordinal)];
+    public static TheoryData<string> Formats =>
+        [
+            .. Directory
+                .GetDirectories(Folder, "format-*")
+                .Select(folder => Path.GetFileName(folder))
+                .Order(StringComparer.Ordinal),
+        ];
 
     public static void Unpack(string format, string name, string to)
     {
-        using var packed = new GZipStream(File.OpenRead(Path.Combine(Folder, format, name)), CompressionMode.Decompress);
+        using var packed = new GZipStream(
+            File.OpenRead(Path.Combine(Folder, format, name)),
+            CompressionMode.Decompress
+        );
         using var file = File.Create(to);
         packed.CopyTo(file);
     }
@@ -34,7 +46,11 @@ internal static class StoredDatabases
     {
         // one file, without the log beside it and without holes
         using var folder = new TemporaryFolder();
-        await using (var connection = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = database, Pooling = false }.ConnectionString))
+        await using (
+            var connection = new SqliteConnection(
+                new SqliteConnectionStringBuilder { DataSource = database, Pooling = false }.ConnectionString
+            )
+        )
         {
             await connection.OpenAsync();
             await using var command = connection.CreateCommand();

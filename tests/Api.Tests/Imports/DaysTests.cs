@@ -11,7 +11,8 @@ namespace Procedures.Api.Tests.Imports;
 public sealed class DaysTests
 {
     private static readonly DateOnly Today = new(2026, 12, 17);
-    private static Config Seeded => Config.QuickThrowOnFailure.WithReplay(FSharpOption<Replay>.Some(new Replay(new Rnd(17, 12_2026_1), null)));
+    private static Config Seeded =>
+        Config.QuickThrowOnFailure.WithReplay(FSharpOption<Replay>.Some(new Replay(new Rnd(17, 12_2026_1), null)));
 
     [Theory]
     [InlineData("1/5/1996", "01/05/1996")]
@@ -55,32 +56,69 @@ public sealed class DaysTests
     [Fact]
     public void A_day_is_the_same_in_every_form()
     {
-        string[] forms = ["d/M/yyyy", "dd-MM-yyyy", "dd.MM.yyyy", "ddMMyyyy", "yyyy-MM-dd", "d / M / yyyy", "'ngày' d 'tháng' M 'năm' yyyy", "dd/MM/yyyy HH:mm"];
-        Check.One(Seeded.WithMaxTest(300), Prop.ForAll(Gen.Choose(0, 55_000).ToArbitrary(), Gen.Choose(0, forms.Length - 1).ToArbitrary(), (after, form) =>
-        {
-            var day = new DateOnly(1900, 1, 1).AddDays(after);
-            return Days.Of(day.ToDateTime(default).ToString(forms[form], CultureInfo.InvariantCulture), Today) is [var read] && read == new KnownDay(day);
-        }));
+        string[] forms =
+        [
+            "d/M/yyyy",
+            "dd-MM-yyyy",
+            "dd.MM.yyyy",
+            "ddMMyyyy",
+            "yyyy-MM-dd",
+            "d / M / yyyy",
+            "'ngày' d 'tháng' M 'năm' yyyy",
+            "dd/MM/yyyy HH:mm",
+        ];
+        Check.One(
+            Seeded.WithMaxTest(300),
+            Prop.ForAll(
+                Gen.Choose(0, 55_000).ToArbitrary(),
+                Gen.Choose(0, forms.Length - 1).ToArbitrary(),
+                (after, form) =>
+                {
+                    var day = new DateOnly(1900, 1, 1).AddDays(after);
+                    return Days.Of(day.ToDateTime(default).ToString(forms[form], CultureInfo.InvariantCulture), Today)
+                            is [var read]
+                        && read == new KnownDay(day);
+                }
+            )
+        );
     }
 
     [Fact]
     public void Whatever_stands_in_a_cell_is_a_day_or_none()
     {
         const string Signs = "0123456789012345678/-. :;ngàyTthángnăm";
-        Check.One(Seeded.WithMaxTest(1_000), Prop.ForAll(Gen.Choose(0, Signs.Length - 1).ArrayOf().ToArbitrary(), letters =>
-            Days.Of(string.Concat(letters.Select(at => Signs[at])), Today) is not { } days || days.All(day => day.First.Year is >= 1900 and <= 2100)));
+        Check.One(
+            Seeded.WithMaxTest(1_000),
+            Prop.ForAll(Gen.Choose(0, Signs.Length - 1).ArrayOf().ToArbitrary(), letters =>
+                Days.Of(string.Concat(letters.Select(at => Signs[at])), Today) is not { } days
+                || days.All(day => day.First.Year is >= 1900 and <= 2100)
+            )
+        );
     }
 
     [Fact]
     public void Fields_come_back_as_they_were_written()
     {
         const string Signs = "aẫ ,;\"\n\r|";
-        Check.One(Seeded.WithMaxTest(500), Prop.ForAll(Gen.Choose(0, Signs.Length - 1).ArrayOf().Select(at => string.Concat(at.Select(i => Signs[i]))).NonEmptyListOf().ToArbitrary(), fields =>
-        {
-            var line = string.Join(';', fields.Select(field => $"\"{field.Replace("\"", "\"\"")}\""));
-            var read = DelimitedBook.Records(new StringReader($"{line}\r\n{line}"), ';').Select(record => record.ToArray()).ToList();
-            return read.Count == 2 && read.All(record => record.SequenceEqual(fields));
-        }));
+        Check.One(
+            Seeded.WithMaxTest(500),
+            Prop.ForAll(
+                Gen.Choose(0, Signs.Length - 1)
+                    .ArrayOf()
+                    .Select(at => string.Concat(at.Select(i => Signs[i])))
+                    .NonEmptyListOf()
+                    .ToArbitrary(),
+                fields =>
+                {
+                    var line = string.Join(';', fields.Select(field => $"\"{field.Replace("\"", "\"\"")}\""));
+                    var read = DelimitedBook
+                        .Records(new StringReader($"{line}\r\n{line}"), ';')
+                        .Select(record => record.ToArray())
+                        .ToList();
+                    return read.Count == 2 && read.All(record => record.SequenceEqual(fields));
+                }
+            )
+        );
     }
 
     [Fact]
@@ -89,7 +127,9 @@ public sealed class DaysTests
         foreach (var letter in Samples.Expected.GetProperty("letters").EnumerateObject())
         {
             // TCVN3 has no capitals with a tone: a font of capitals shows the small ones
-            OldFonts.Decode(letter.Value[0].GetString()!, Letters.Tcvn3).ShouldBeOneOf(letter.Name, letter.Name.ToLowerInvariant());
+            OldFonts
+                .Decode(letter.Value[0].GetString()!, Letters.Tcvn3)
+                .ShouldBeOneOf(letter.Name, letter.Name.ToLowerInvariant());
             OldFonts.Decode(letter.Value[1].GetString()!, Letters.Vni).ShouldBe(letter.Name);
         }
     }

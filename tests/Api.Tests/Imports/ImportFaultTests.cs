@@ -15,7 +15,11 @@ public sealed class ImportFaultTests(Installations installations) : IClassFixtur
     [InlineData("insert into member_rows", ImportStates.Read, 0)]
     [InlineData("update imports set state = 'confirmed'", ImportStates.Read, 0)]
     [InlineData("delete from file_parts", ImportStates.Confirmed, 40)]
-    public async Task Scenario_16_a_host_killed_on_the_way_has_written_all_or_nothing(string before, string state, int members)
+    public async Task Scenario_16_a_host_killed_on_the_way_has_written_all_or_nothing(
+        string before,
+        string state,
+        int members
+    )
     {
         using var folder = new TemporaryFolder();
         var (file, image) = (folder.File("office.db"), folder.File("image.db"));
@@ -29,7 +33,9 @@ public sealed class ImportFaultTests(Installations installations) : IClassFixtur
         death.Happened.ShouldBeTrue(before);
 
         await using var after = await Installation.StartAsync(new() { ["Database:Sqlite"] = image });
-        var import = (await after.Get<ImportQueries>().ListAsync(after.Administrator, ListKind.Members, Language.Vietnamese)).ShouldHaveSingleItem();
+        var import = (
+            await after.Get<ImportQueries>().ListAsync(after.Administrator, ListKind.Members, Language.Vietnamese)
+        ).ShouldHaveSingleItem();
         import.State.ShouldBe(state);
         (await after.MembersAsync()).Count.ShouldBe(members);
 
@@ -46,10 +52,12 @@ public sealed class ImportFaultTests(Installations installations) : IClassFixtur
 
         public void Before(string sql)
         {
-            if (Happened || At is null || !sql.TrimStart().StartsWith(At, StringComparison.Ordinal)) return;
+            if (Happened || At is null || !sql.TrimStart().StartsWith(At, StringComparison.Ordinal))
+                return;
             Happened = true;
             File.Copy(database, into);
-            if (File.Exists(database + "-wal")) File.Copy(database + "-wal", into + "-wal");
+            if (File.Exists(database + "-wal"))
+                File.Copy(database + "-wal", into + "-wal");
         }
     }
 }

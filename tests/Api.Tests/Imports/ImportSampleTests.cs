@@ -10,29 +10,40 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
 {
     private static readonly string[] Files =
     [
-        "members.xlsx", "members-merged-header.xlsx", "members-groups-subtotals.xlsx", "members-text-dates.xlsx", "members-changed-by-excel.xlsx", "members-capitals-decomposed.xlsx", "members-tcvn3.xlsx",
-        "members-vni-semicolon.csv", "members-sheets-formulas-hidden.xlsx",
+        "members.xlsx",
+        "members-merged-header.xlsx",
+        "members-groups-subtotals.xlsx",
+        "members-text-dates.xlsx",
+        "members-changed-by-excel.xlsx",
+        "members-capitals-decomposed.xlsx",
+        "members-tcvn3.xlsx",
+        "members-vni-semicolon.csv",
+        "members-sheets-formulas-hidden.xlsx",
     ];
 
     [Fact]
     public async Task Every_list_of_members_brings_in_whom_it_should()
     {
         await using var office = await installations.WithOrganisationsAsync();
-        foreach (var file in Files) Counts(await office.ReadAsync(ListKind.Members, file)).ShouldBe(Expected(file, "onEmpty"), file);
+        foreach (var file in Files)
+            Counts(await office.ReadAsync(ListKind.Members, file)).ShouldBe(Expected(file, "onEmpty"), file);
     }
 
     [Fact]
     public async Task Every_list_of_members_finds_those_who_are_there()
     {
         await using var office = await installations.WithMembersAsync();
-        foreach (var file in Files) Counts(await office.ReadAsync(ListKind.Members, file)).ShouldBe(Expected(file, "again"), file);
+        foreach (var file in Files)
+            Counts(await office.ReadAsync(ListKind.Members, file)).ShouldBe(Expected(file, "again"), file);
     }
 
     [Fact]
     public async Task Whoever_is_found_by_his_number_is_asked_nothing_about_his_cell()
     {
         await using var office = await installations.WithMembersAsync();
-        (await office.ReadAsync(ListKind.Members, "members-capitals-decomposed.xlsx")).Questions.ShouldNotContain(question => question.Id.StartsWith("cell-ambiguous", StringComparison.Ordinal));
+        (await office.ReadAsync(ListKind.Members, "members-capitals-decomposed.xlsx")).Questions.ShouldNotContain(
+            question => question.Id.StartsWith("cell-ambiguous", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -50,21 +61,35 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
             var code = expected.GetProperty("code").GetString()!;
             var one = office.Directory.All.Single(each => each.Code == code);
             (one.Name, one.NameEn, one.Area, one.Founded.ToString("yyyy-MM-dd")).ShouldBe(
-                (expected.GetProperty("name").GetString()!, expected.GetProperty("nameEn").GetString()!, expected.GetProperty("area").GetString(), expected.GetProperty("founded").GetString()!), code);
+                (
+                    expected.GetProperty("name").GetString()!,
+                    expected.GetProperty("nameEn").GetString()!,
+                    expected.GetProperty("area").GetString(),
+                    expected.GetProperty("founded").GetString()!
+                ),
+                code
+            );
             office.Directory.TypeAt(one.Id, Samples.Today).ShouldBe(expected.GetProperty("type").GetString(), code);
-            (office.Directory.ParentAt(one.Id, Samples.Today) is { } above ? office.Directory.Get(above).Code : null).ShouldBe(expected.GetProperty("parent").GetString(), code);
+            (
+                office.Directory.ParentAt(one.Id, Samples.Today) is { } above ? office.Directory.Get(above).Code : null
+            ).ShouldBe(expected.GetProperty("parent").GetString(), code);
         }
-        Counts(await office.ReadAsync(ListKind.Organisations, "organisations.xlsx")).ShouldBe(Expected("organisations.xlsx", "again"));
-        Counts(await office.ReadAsync(ListKind.Organisations, "organisations-no-codes.xlsx")).ShouldBe(Expected("organisations-no-codes.xlsx", "again"));
+        Counts(await office.ReadAsync(ListKind.Organisations, "organisations.xlsx"))
+            .ShouldBe(Expected("organisations.xlsx", "again"));
+        Counts(await office.ReadAsync(ListKind.Organisations, "organisations-no-codes.xlsx"))
+            .ShouldBe(Expected("organisations-no-codes.xlsx", "again"));
     }
 
     [Fact]
     public async Task Scenario_2_organisations_without_codes_get_provisional_ones_under_the_right_parents()
     {
         await using var office = await installations.EmptyAsync();
-        Counts(await office.ImportAsync(ListKind.Organisations, "organisations-no-codes.xlsx")).ShouldBe(Expected("organisations-no-codes.xlsx", "onEmpty"));
+        Counts(await office.ImportAsync(ListKind.Organisations, "organisations-no-codes.xlsx"))
+            .ShouldBe(Expected("organisations-no-codes.xlsx", "onEmpty"));
         office.Directory.All.Count(one => one.ProvisionalCode).ShouldBe(11);
-        office.Directory.All.Where(one => one.Name == "Chi bộ thôn 1").Select(one => office.Directory.NameOf(office.Directory.ParentAt(one.Id, Samples.Today)!.Value))
+        office
+            .Directory.All.Where(one => one.Name == "Chi bộ thôn 1")
+            .Select(one => office.Directory.NameOf(office.Directory.ParentAt(one.Id, Samples.Today)!.Value))
             .ShouldBe(["Đảng bộ khu Trung tâm xã Mẫu 201", "Đảng bộ phường Mẫu 202"], ignoreOrder: true);
         // codes come later: the same organisations, not others
         var coded = await office.ImportAsync(ListKind.Organisations, "organisations.xlsx");
@@ -76,7 +101,9 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
     public async Task Scenario_3_the_numbers_of_members_in_the_list_of_organisations_are_compared_once_there_are_members()
     {
         await using var begun = await installations.EmptyAsync();
-        (await begun.ImportAsync(ListKind.Organisations, "organisations-no-codes.xlsx")).Sums.ShouldBeNull("nobody is there yet");
+        (await begun.ImportAsync(ListKind.Organisations, "organisations-no-codes.xlsx")).Sums.ShouldBeNull(
+            "nobody is there yet"
+        );
         (await begun.ImportAsync(ListKind.Members, "members-merged-header.xlsx")).Sums!.ShouldContain("danh sách có");
 
         await using var office = await installations.WithMembersAsync();
@@ -96,10 +123,33 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
         {
             string? Text(string name) => person.GetProperty(name).GetString();
             var record = members[Text("name")!];
-            (record.BirthDate, record.Sex, record.Ethnicity, record.State, office.Directory.Get(record.Cell).Code, record.MemberNumber, record.DecisionDate, record.JoinDate, record.OfficialDate).ShouldBe(
-                (Day("birthDate"), Text("sex")!, Text("ethnicity")!, Text("state")!, Text("cell")!, Text("memberNumber"), Day("decisionDate"), Day("joinDate"), Day("officialDate")), record.Name);
+            (
+                record.BirthDate,
+                record.Sex,
+                record.Ethnicity,
+                record.State,
+                office.Directory.Get(record.Cell).Code,
+                record.MemberNumber,
+                record.DecisionDate,
+                record.JoinDate,
+                record.OfficialDate
+            ).ShouldBe(
+                (
+                    Day("birthDate"),
+                    Text("sex")!,
+                    Text("ethnicity")!,
+                    Text("state")!,
+                    Text("cell")!,
+                    Text("memberNumber"),
+                    Day("decisionDate"),
+                    Day("joinDate"),
+                    Day("officialDate")
+                ),
+                record.Name
+            );
             record.VotingFrom.ShouldBe(Day("officialDate"), record.Name);
-            if (record.State == MemberStates.Probationary) record.ProbationEnd.ShouldBe(Day("joinDate")!.Value.AddMonths(12), record.Name);
+            if (record.State == MemberStates.Probationary)
+                record.ProbationEnd.ShouldBe(Day("joinDate")!.Value.AddMonths(12), record.Name);
 
             DateOnly? Day(string name) => Text(name) is { } text ? DateOnly.Parse(text) : null;
         }
@@ -108,8 +158,14 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
         posts.ShouldAllBe(post => post.Role == Roles.CellSecretary || post.Role == Roles.CellDeputy);
     }
 
-    internal static Dictionary<string, int> Counts(ImportView import) => RowStates.All.Where(state => import.Counts.Of(state) > 0).ToDictionary(state => state.Id(), import.Counts.Of);
+    internal static Dictionary<string, int> Counts(ImportView import) =>
+        RowStates.All.Where(state => import.Counts.Of(state) > 0).ToDictionary(state => state.Id(), import.Counts.Of);
 
     private static Dictionary<string, int> Expected(string file, string when) =>
-        Samples.Expected.GetProperty("files").GetProperty(file).GetProperty(when).EnumerateObject().ToDictionary(count => count.Name, count => count.Value.GetInt32());
+        Samples
+            .Expected.GetProperty("files")
+            .GetProperty(file)
+            .GetProperty(when)
+            .EnumerateObject()
+            .ToDictionary(count => count.Name, count => count.Value.GetInt32());
 }

@@ -22,56 +22,100 @@ public sealed class Installation : IAsyncDisposable
 
     private Installation(ServiceProvider services) => this.services = services;
 
-    public T Get<T>() where T : notnull => services.GetRequiredService<T>();
+    public T Get<T>()
+        where T : notnull => services.GetRequiredService<T>();
+
     internal IStore Store => Get<IStore>();
     public OrganisationDirectory Directory => Get<ReferenceDataCache>().Current.Directory;
     public Viewer Administrator => ViewerOf("quantri");
 
     /// <param name="today">the day of the case clock, when the database is new</param>
-    internal static async Task<Installation> StartAsync(Dictionary<string, string?> database, string today = "2026-12-17", ICommandWatch? watch = null)
+    internal static async Task<Installation> StartAsync(
+        Dictionary<string, string?> database,
+        string today = "2026-12-17",
+        ICommandWatch? watch = null
+    )
     {
         await PreparedDatabases.FillAsync(database);
-        var configuration = new ConfigurationBuilder().AddInMemoryCollection(database)
-            .AddInMemoryCollection(new Dictionary<string, string?> { ["Workflows"] = Path.Combine(Repository.Root, "workflows"), ["Clock:Start"] = $"{today}T08:00" }).Build();
-        var services = new ServiceCollection().AddLogging().AddSingleton<IConfiguration>(configuration).AddStorage(configuration).AddSingleton(new DemoMode(On: false)).AddApplication(configuration);
-        if (watch is not null) services.AddSingleton(watch);
+        var configuration = new ConfigurationBuilder()
+            .AddInMemoryCollection(database)
+            .AddInMemoryCollection(
+                new Dictionary<string, string?>
+                {
+                    ["Workflows"] = Path.Combine(Repository.Root, "workflows"),
+                    ["Clock:Start"] = $"{today}T08:00",
+                }
+            )
+            .Build();
+        var services = new ServiceCollection()
+            .AddLogging()
+            .AddSingleton<IConfiguration>(configuration)
+            .AddStorage(configuration)
+            .AddSingleton(new DemoMode(On: false))
+            .AddApplication(configuration);
+        if (watch is not null)
+            services.AddSingleton(watch);
         var provider = services.BuildServiceProvider();
         await provider.PrepareStorageAsync();
         var made = new Installation(provider);
-        if (made.Directory.AllPosts.Any()) return made;
-        (await provider.GetRequiredService<UserCommands>().CreateFirstAdministratorAsync("quantri", "Trần Thị Bình")).Refusal.ShouldBeNull();
+        if (made.Directory.AllPosts.Any())
+            return made;
+        (
+            await provider.GetRequiredService<UserCommands>().CreateFirstAdministratorAsync("quantri", "Trần Thị Bình")
+        ).Refusal.ShouldBeNull();
         return made;
     }
 
     public Viewer ViewerOf(string userName)
     {
         var account = Get<AccountStore>().FindAsync(userName).GetAwaiter().GetResult()!;
-        return Viewer.Of(account.UserName, account.Person, account.UserName, account.Name, Directory, Get<CaseClock>().Today);
+        return Viewer.Of(
+            account.UserName,
+            account.Person,
+            account.UserName,
+            account.Name,
+            Directory,
+            Get<CaseClock>().Today
+        );
     }
 
-    public Task MoveToAsync(DateOnly day) => Get<CaseClock>().MoveToAsync(Instant.StartOf(day) + TimeSpan.FromHours(8), Get<SettingStore>());
+    public Task MoveToAsync(DateOnly day) =>
+        Get<CaseClock>().MoveToAsync(Instant.StartOf(day) + TimeSpan.FromHours(8), Get<SettingStore>());
 
     /// <summary>Uploads a sample and reads it, as the host does in the background.</summary>
-    public async Task<ImportView> ReadAsync(ListKind kind, string sample, params (string Question, string Answer)[] answers)
+    public async Task<ImportView> ReadAsync(
+        ListKind kind,
+        string sample,
+        params (string Question, string Answer)[] answers
+    )
     {
         await using var content = File.OpenRead(Path.Combine(Repository.Root, "tests", "Samples", sample));
         return await ReadAsync(kind, content, sample, answers);
     }
 
-    public async Task<ImportView> ReadAsync(ListKind kind, Stream content, string name, params (string Question, string Answer)[] answers)
+    public async Task<ImportView> ReadAsync(
+        ListKind kind,
+        Stream content,
+        string name,
+        params (string Question, string Answer)[] answers
+    )
     {
         var (number, refusal) = await Get<ImportCommands>().UploadAsync(Administrator, kind, content, name);
         refusal.ShouldBeNull(refusal?.Sentence.Vi);
         await Get<ImportReader>().RunAsync(default);
         if (answers.Length > 0)
         {
-            (await Get<ImportCommands>().AnswerAsync(Administrator, number, answers.ToDictionary(one => one.Question, one => one.Answer))).ShouldBeNull();
+            (
+                await Get<ImportCommands>()
+                    .AnswerAsync(Administrator, number, answers.ToDictionary(one => one.Question, one => one.Answer))
+            ).ShouldBeNull();
             await Get<ImportReader>().RunAsync(default);
         }
         return await ViewAsync(number);
     }
 
-    public async Task<ImportView> ViewAsync(int number) => (await Get<ImportQueries>().OneAsync(Administrator, number, Language.Vietnamese))!;
+    public async Task<ImportView> ViewAsync(int number) =>
+        (await Get<ImportQueries>().OneAsync(Administrator, number, Language.Vietnamese))!;
 
     public async Task<ImportView> ConfirmAsync(ImportView import)
     {
@@ -80,18 +124,34 @@ public sealed class Installation : IAsyncDisposable
         return await ViewAsync(import.Number);
     }
 
-    public async Task<ImportView> ImportAsync(ListKind kind, string sample, params (string Question, string Answer)[] answers) => await ConfirmAsync(await ReadAsync(kind, sample, answers));
+    public async Task<ImportView> ImportAsync(
+        ListKind kind,
+        string sample,
+        params (string Question, string Answer)[] answers
+    ) => await ConfirmAsync(await ReadAsync(kind, sample, answers));
 
     public async Task<ImmutableArray<ImportRowView>> RowsAsync(ImportView import, RowState state) =>
-        [.. (await Get<ImportQueries>().RowsAsync(Administrator, import.Number, state.Id(), null, Language.Vietnamese, 500))!.Items];
+        [
+            .. (
+                await Get<ImportQueries>()
+                    .RowsAsync(Administrator, import.Number, state.Id(), null, Language.Vietnamese, 500)
+            )!.Items,
+        ];
 
     /// <summary>Everybody who is a member today, by name.</summary>
     public async Task<Dictionary<string, MemberRecord>> MembersAsync()
     {
         var members = new Dictionary<string, MemberRecord>();
         var reads = Get<MemberStore>();
-        foreach (var row in (await reads.ListAsync(ReadScope.ForSystem with { UnitPaths = ["/"] }, new MemberFilter(Size: 200))).Items)
-            members.Add(row.Name, (await reads.FindAsync(ReadScope.ForSystem, row.Person, Get<CaseClock>().Today))!.Record);
+        foreach (
+            var row in (
+                await reads.ListAsync(ReadScope.ForSystem with { UnitPaths = ["/"] }, new MemberFilter(Size: 200))
+            ).Items
+        )
+            members.Add(
+                row.Name,
+                (await reads.FindAsync(ReadScope.ForSystem, row.Person, Get<CaseClock>().Today))!.Record
+            );
         return members;
     }
 
@@ -102,19 +162,26 @@ public sealed class Installation : IAsyncDisposable
 public sealed class Installations : IDisposable
 {
     private readonly TemporaryFolder folder = new();
-    private readonly Lazy<Task<string>> empty, organised, full;
+    private readonly Lazy<Task<string>> empty,
+        organised,
+        full;
     private int copies;
 
     public Installations()
     {
         empty = new(() => MakeAsync("empty.db", null, _ => Task.CompletedTask));
-        organised = new(() => MakeAsync("organised.db", empty, one => one.ImportAsync(ListKind.Organisations, "organisations.xlsx")));
+        organised = new(() =>
+            MakeAsync("organised.db", empty, one => one.ImportAsync(ListKind.Organisations, "organisations.xlsx"))
+        );
         full = new(() => MakeAsync("full.db", organised, one => one.ImportAsync(ListKind.Members, "members.xlsx")));
     }
 
     public Task<Installation> EmptyAsync() => CopyAsync(empty);
+
     public Task<Installation> WithOrganisationsAsync() => CopyAsync(organised);
+
     public Task<Installation> WithMembersAsync() => CopyAsync(full);
+
     public Task<string> OrganisedFileAsync() => organised.Value;
 
     public void Dispose() => folder.Dispose();
@@ -122,8 +189,10 @@ public sealed class Installations : IDisposable
     private async Task<string> MakeAsync(string name, Lazy<Task<string>>? from, Func<Installation, Task> fill)
     {
         var file = folder.File(name);
-        if (from is not null) File.Copy(await from.Value, file);
-        await using (var made = await Installation.StartAsync(new() { ["Database:Sqlite"] = file })) await fill(made);
+        if (from is not null)
+            File.Copy(await from.Value, file);
+        await using (var made = await Installation.StartAsync(new() { ["Database:Sqlite"] = file }))
+            await fill(made);
         // a copy takes the file alone: nothing may be left in its log
         using var connection = new Microsoft.Data.Sqlite.SqliteConnection($"Data Source={file};Pooling=false");
         connection.Open();

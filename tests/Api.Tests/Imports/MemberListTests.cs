@@ -32,9 +32,23 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
         var names = new[] { "=1+1", "<b>Mẫu</b> & \"con\"", "@Mẫu", new string('Đ', 1) + new string('ă', 299) };
         var copy = folder.File("copy.xlsx");
         await using (var to = File.Create(copy))
-        using (var sheet = new SheetWriter(to, "Mẫu", [new("Mã chi bộ"), new("Họ và tên"), new("Ngày sinh"), new("Ngày vào Đảng"), new("Ngày chính thức")]))
-            foreach (var (at, name) in names.Index()) sheet.Row(Samples.Directory.All.First(one => one.Name == "Chi bộ thôn 2").Code, name, new DateOnly(1980, 1, 20 + at), new DateOnly(2010, 5, 19), new DateOnly(2011, 5, 19));
-        await using (var content = File.OpenRead(copy)) await office.ConfirmAsync(await office.ReadAsync(ListKind.Members, content, "copy.xlsx"));
+        using (
+            var sheet = new SheetWriter(
+                to,
+                "Mẫu",
+                [new("Mã chi bộ"), new("Họ và tên"), new("Ngày sinh"), new("Ngày vào Đảng"), new("Ngày chính thức")]
+            )
+        )
+            foreach (var (at, name) in names.Index())
+                sheet.Row(
+                    Samples.Directory.All.First(one => one.Name == "Chi bộ thôn 2").Code,
+                    name,
+                    new DateOnly(1980, 1, 20 + at),
+                    new DateOnly(2010, 5, 19),
+                    new DateOnly(2011, 5, 19)
+                );
+        await using (var content = File.OpenRead(copy))
+            await office.ConfirmAsync(await office.ReadAsync(ListKind.Members, content, "copy.xlsx"));
         var again = await WriteAsync(office, office.Administrator, []);
         names.Except(Texts(again.Path)).ShouldBeEmpty();
         await SameAsync(office, again.Path, 44);
@@ -45,15 +59,38 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
     {
         await using var office = await installations.WithMembersAsync();
         var (mine, other) = (Cell(office, "Chi bộ thôn 2"), Cell(office, "Chi bộ thôn 3"));
-        var secretary = new Viewer("binh", new PersonId(9), "binh", "Trần Thị Bình", [new(Roles.CellSecretary, mine, office.Directory.PathAt(mine, Samples.Today))], false, Samples.Today);
+        var secretary = new Viewer(
+            "binh",
+            new PersonId(9),
+            "binh",
+            "Trần Thị Bình",
+            [new(Roles.CellSecretary, mine, office.Directory.PathAt(mine, Samples.Today))],
+            false,
+            Samples.Today
+        );
         var (name, path) = await WriteAsync(office, secretary, []);
         name.ShouldBe("dang-vien_chi-bo-thon-2_2026-12-17.xlsx");
         ListFiles.Open(path, "", ListKind.Members, Samples.Context()).Members().Count().ShouldBe(6);
         Texts(path).ShouldNotContain("Số thẻ đảng viên");
 
-        (await office.Get<TakenLists>().WriteAsync(secretary, MemberList.Members, new([new("organisation", $"{other}")]), null, Language.Vietnamese, Stream.Null)).Refusal!.Code.ShouldBe("not-found");
-        var told = (await new UserStore(office.Store, office.Get<ReferenceDataCache>(), office.Get<CaseClock>()).ProtocolAsync()).Items[0];
-        (told.Act, told.OtherName, told.ByName, told.Detail).ShouldBe(("list-exported", "danh sách đảng viên", "Trần Thị Bình", "Chi bộ thôn 2; 6 đảng viên"));
+        (
+            await office
+                .Get<TakenLists>()
+                .WriteAsync(
+                    secretary,
+                    MemberList.Members,
+                    new([new("organisation", $"{other}")]),
+                    null,
+                    Language.Vietnamese,
+                    Stream.Null
+                )
+        ).Refusal!.Code.ShouldBe("not-found");
+        var told = (
+            await new UserStore(office.Store, office.Get<ReferenceDataCache>(), office.Get<CaseClock>()).ProtocolAsync()
+        ).Items[0];
+        (told.Act, told.OtherName, told.ByName, told.Detail).ShouldBe(
+            ("list-exported", "danh sách đảng viên", "Trần Thị Bình", "Chi bộ thôn 2; 6 đảng viên")
+        );
     }
 
     [Fact]
@@ -63,24 +100,62 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
             foreach (var state in new[] { MemberStates.Official, MemberStates.Probationary })
             {
                 bool Has(int mark) => (marks & mark) != 0;
-                if (Has(1) && Has(2)) continue; // here for a time and elsewhere for a time: nobody is both
-                var one = new MemberRecord(new(1), "Mẫu", null, "", "", state, new(1), TemporaryHere: Has(1), TemporaryElsewhere: Has(2), Exempt: Has(4), Suspended: Has(8), TransferPending: Has(16));
+                if (Has(1) && Has(2))
+                    continue; // here for a time and elsewhere for a time: nobody is both
+                var one = new MemberRecord(
+                    new(1),
+                    "Mẫu",
+                    null,
+                    "",
+                    "",
+                    state,
+                    new(1),
+                    TemporaryHere: Has(1),
+                    TemporaryElsewhere: Has(2),
+                    Exempt: Has(4),
+                    Suspended: Has(8),
+                    TransferPending: Has(16)
+                );
                 var (read, said, gone) = MemberWords.State(MemberList.StateWords(one))!.Value;
                 var listed = new ListedMember("Mẫu", null, [], State: read, Marks: said);
                 gone.ShouldBeFalse();
-                listed.Follow(one with { TemporaryHere = false, TemporaryElsewhere = false, Exempt = false, Suspended = false, TransferPending = false }, one.Cell, 12).ShouldBe(one, MemberList.StateWords(one));
+                listed
+                    .Follow(
+                        one with
+                        {
+                            TemporaryHere = false,
+                            TemporaryElsewhere = false,
+                            Exempt = false,
+                            Suspended = false,
+                            TransferPending = false,
+                        },
+                        one.Cell,
+                        12
+                    )
+                    .ShouldBe(one, MemberList.StateWords(one));
             }
     }
 
-    private static OrganisationId Cell(Installation office, string name) => office.Directory.All.First(one => one.Name == name).Id;
+    private static OrganisationId Cell(Installation office, string name) =>
+        office.Directory.All.First(one => one.Name == name).Id;
 
-    private static IEnumerable<string> Texts(string path) => new XlsxBook(path).Rows(0).SelectMany(row => Enumerable.Range(0, row.Width).Select(column => row[column].Text).ToArray());
+    private static IEnumerable<string> Texts(string path) =>
+        new XlsxBook(path)
+            .Rows(0)
+            .SelectMany(row => Enumerable.Range(0, row.Width).Select(column => row[column].Text).ToArray());
 
-    private async Task<(string? Name, string Path)> WriteAsync(Installation office, Viewer viewer, IEnumerable<KeyValuePair<string, string?>> filter, string? purpose = null)
+    private async Task<(string? Name, string Path)> WriteAsync(
+        Installation office,
+        Viewer viewer,
+        IEnumerable<KeyValuePair<string, string?>> filter,
+        string? purpose = null
+    )
     {
         var path = folder.File($"{Guid.NewGuid():N}.xlsx");
         await using var to = File.Create(path);
-        var (name, refusal) = await office.Get<TakenLists>().WriteAsync(viewer, MemberList.Members, new(filter), purpose, Language.Vietnamese, to);
+        var (name, refusal) = await office
+            .Get<TakenLists>()
+            .WriteAsync(viewer, MemberList.Members, new(filter), purpose, Language.Vietnamese, to);
         refusal.ShouldBeNull(refusal?.Sentence.Vi);
         return (name, path);
     }
@@ -91,7 +166,11 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
         var import = await office.ReadAsync(ListKind.Members, content, "dang-vien.xlsx");
         var different = new List<string>();
         foreach (var state in RowStates.All.Where(state => state != RowState.Same))
-            different.AddRange((await office.RowsAsync(import, state)).Select(row => $"{state}: {System.Text.Json.JsonSerializer.Serialize(row)}"));
+            different.AddRange(
+                (await office.RowsAsync(import, state)).Select(row =>
+                    $"{state}: {System.Text.Json.JsonSerializer.Serialize(row)}"
+                )
+            );
         different.ShouldBeEmpty();
         (await office.RowsAsync(import, RowState.Same)).Length.ShouldBe(members);
     }

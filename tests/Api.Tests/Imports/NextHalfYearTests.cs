@@ -26,14 +26,37 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         var (office, import) = await ReadAsync();
         await using var _ = office;
         var expected = Samples.Expected.GetProperty("files").GetProperty(File);
-        ImportSampleTests.Counts(import).ShouldBe(expected.GetProperty("preview").EnumerateObject().ToDictionary(count => count.Name, count => count.Value.GetInt32()), ignoreOrder: true);
+        ImportSampleTests
+            .Counts(import)
+            .ShouldBe(
+                expected
+                    .GetProperty("preview")
+                    .EnumerateObject()
+                    .ToDictionary(count => count.Name, count => count.Value.GetInt32()),
+                ignoreOrder: true
+            );
         import.Lines.ShouldBe(41);
 
-        (await office.RowsAsync(import, RowState.Changed)).Select(row => $"{int.Parse(row.Name[^4..])}: {string.Join(' ', row.Changes.Select(change => change.Field).Order())}")
-            .ShouldBe(expected.GetProperty("changed").EnumerateObject().Select(one => $"{one.Name}: {string.Join(' ', one.Value.EnumerateObject().Select(change => change.Name).Order())}"), ignoreOrder: true);
+        (await office.RowsAsync(import, RowState.Changed))
+            .Select(row =>
+                $"{int.Parse(row.Name[^4..])}: {string.Join(' ', row.Changes.Select(change => change.Field).Order())}"
+            )
+            .ShouldBe(
+                expected
+                    .GetProperty("changed")
+                    .EnumerateObject()
+                    .Select(one =>
+                        $"{one.Name}: {string.Join(' ', one.Value.EnumerateObject().Select(change => change.Name).Order())}"
+                    ),
+                ignoreOrder: true
+            );
         (await office.RowsAsync(import, RowState.Conflict)).Select(row => int.Parse(row.Name[^4..])).ShouldBe([20, 22]);
-        (await office.RowsAsync(import, RowState.Error)).Select(row => row.Place).ShouldBe(expected.GetProperty("errors").EnumerateObject().Select(error => error.Name), ignoreOrder: true);
-        (await office.RowsAsync(import, RowState.Missing)).Select(row => int.Parse(row.Name[^4..])).ShouldBe([5, 17, 33]);
+        (await office.RowsAsync(import, RowState.Error))
+            .Select(row => row.Place)
+            .ShouldBe(expected.GetProperty("errors").EnumerateObject().Select(error => error.Name), ignoreOrder: true);
+        (await office.RowsAsync(import, RowState.Missing))
+            .Select(row => int.Parse(row.Name[^4..]))
+            .ShouldBe([5, 17, 33]);
     }
 
     [Fact]
@@ -52,7 +75,8 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         members["Ngô Thị Mẫu 0008"].VotingFrom.ShouldBe(new DateOnly(2027, 3, 25));
         members["Đỗ Văn Mẫu 0003"].OfficialDate.ShouldBe(new DateOnly(2014, 10, 24), "an empty cell wipes nothing");
         members.ShouldContainKey("Huỳnh Thị Mẫu 0020");
-        foreach (var missing in new[] { "Phạm Văn Mẫu 0005", "Hồ Văn Mẫu 0017", "Hồ Văn Mẫu 0033" }) members.ShouldContainKey(missing);
+        foreach (var missing in new[] { "Phạm Văn Mẫu 0005", "Hồ Văn Mẫu 0017", "Hồ Văn Mẫu 0033" })
+            members.ShouldContainKey(missing);
 
         // a second click gives the first answer
         (await office.ConfirmAsync(import)).Outcome!.Written.ShouldBe(5);
@@ -66,7 +90,15 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         await using var _ = office;
         var renamed = (await office.RowsAsync(import, RowState.Conflict))[0];
         renamed.Choices.Select(choice => choice.Id).ShouldBe(["keep", "follow"]);
-        (await office.Get<ImportCommands>().AnswerAsync(office.Administrator, import.Number, new Dictionary<string, string> { [renamed.Place] = "follow" })).ShouldBeNull();
+        (
+            await office
+                .Get<ImportCommands>()
+                .AnswerAsync(
+                    office.Administrator,
+                    import.Number,
+                    new Dictionary<string, string> { [renamed.Place] = "follow" }
+                )
+        ).ShouldBeNull();
         (await office.ViewAsync(import.Number)).ToWrite.ShouldBe(6);
         await office.ConfirmAsync(import);
         (await office.MembersAsync()).ShouldContainKey("Tạ Thị Mẫu 0020");
@@ -93,8 +125,15 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         var (office, import) = await ReadAsync();
         await using var _ = office;
         await office.ConfirmAsync(import);
-        var (newcomer, cell) = (await office.MembersAsync()).Values.Where(one => one.Name.EndsWith("41", StringComparison.Ordinal)).Select(one => (one.Id, one.Cell)).Single();
-        (await office.Get<UserCommands>().DoAsync(ActingUser.Of(office.Administrator), new GivePost(newcomer, Roles.Teller, cell, Then))).Refusal.ShouldBeNull();
+        var (newcomer, cell) = (await office.MembersAsync())
+            .Values.Where(one => one.Name.EndsWith("41", StringComparison.Ordinal))
+            .Select(one => (one.Id, one.Cell))
+            .Single();
+        (
+            await office
+                .Get<UserCommands>()
+                .DoAsync(ActingUser.Of(office.Administrator), new GivePost(newcomer, Roles.Teller, cell, Then))
+        ).Refusal.ShouldBeNull();
         await office.Get<ImportCommands>().UndoAsync(office.Administrator, import.Number);
         var undone = (await office.ViewAsync(import.Number)).Outcome!;
         (undone.TakenBack, undone.KeptCount).ShouldBe((4, 1));
@@ -108,7 +147,16 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         var (office, import) = await ReadAsync();
         await using var _ = office;
         var person = (await office.MembersAsync())["Đặng Thị Mẫu 0012"];
-        var other = new MemberRow(person with { MemberNumber = "900012-X" }, Then, null, office.Get<CaseClock>().Now, "act 99");
+        var other = new MemberRow(
+            person with
+            {
+                MemberNumber = "900012-X",
+            },
+            Then,
+            null,
+            office.Get<CaseClock>().Now,
+            "act 99"
+        );
         await office.Store.WriteAsync([StepRows.MemberCall(other)]);
         var done = await office.ConfirmAsync(import);
         (done.Outcome!.Written, done.Outcome.Late, done.Counts.Conflict).ShouldBe((4, 1, 3));
@@ -121,12 +169,19 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         var office = await installations.WithMembersAsync();
         await using var _ = office;
         var deputy = (await office.MembersAsync())["Bùi Thị Mẫu 0010"];
-        await office.Get<UserCommands>().DoAsync(ActingUser.Of(office.Administrator), new GivePost(deputy.Id, Roles.CellDeputy, deputy.Cell, Samples.Today));
+        await office
+            .Get<UserCommands>()
+            .DoAsync(
+                ActingUser.Of(office.Administrator),
+                new GivePost(deputy.Id, Roles.CellDeputy, deputy.Cell, Samples.Today)
+            );
         await office.MoveToAsync(Then);
         var import = await office.ReadAsync(ListKind.Members, File);
         var asked = import.Posts.ShouldHaveSingleItem();
         asked.Words.ShouldContain("phó bí thư chi bộ");
-        await office.Get<ImportCommands>().AnswerAsync(office.Administrator, import.Number, new Dictionary<string, string> { [asked.Id] = "end" });
+        await office
+            .Get<ImportCommands>()
+            .AnswerAsync(office.Administrator, import.Number, new Dictionary<string, string> { [asked.Id] = "end" });
         await office.ConfirmAsync(import);
         office.Directory.AllPostsOf(deputy.Id).ShouldHaveSingleItem().To.ShouldBe(Then.AddDays(-1));
     }
@@ -137,7 +192,11 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         var (office, import) = await ReadAsync();
         await using var _ = office;
         using var errors = new MemoryStream();
-        (await office.Get<ImportCommands>().WriteErrorsAsync(office.Administrator, import.Number, errors, Language.Vietnamese)).ShouldBeTrue();
+        (
+            await office
+                .Get<ImportCommands>()
+                .WriteErrorsAsync(office.Administrator, import.Number, errors, Language.Vietnamese)
+        ).ShouldBeTrue();
         errors.Position = 0;
         var again = await office.ReadAsync(ListKind.Members, errors, "dong-loi.xlsx");
         (again.Counts.Error, again.Lines).ShouldBe((3, 3));

@@ -18,15 +18,26 @@ public sealed class OrganisationListTests(Installations installations) : IClassF
         await using var office = await installations.WithMembersAsync();
         var path = folder.File("organisations.xlsx");
         await using (var to = File.Create(path))
-            (await office.Get<TakenLists>().WriteAsync(office.Administrator, "organisations", new([]), null, Language.English, to)).ShouldBe(("to-chuc-dang_dang-bo-tinh-mau_2026-12-17.xlsx", null));
-        string[][] rows = [.. new XlsxBook(path).Rows(0).Select(row => Enumerable.Range(0, row.Width).Select(column => row[column].Text).ToArray())];
+            (
+                await office
+                    .Get<TakenLists>()
+                    .WriteAsync(office.Administrator, "organisations", new([]), null, Language.English, to)
+            ).ShouldBe(("to-chuc-dang_dang-bo-tinh-mau_2026-12-17.xlsx", null));
+        string[][] rows =
+        [
+            .. new XlsxBook(path)
+                .Rows(0)
+                .Select(row => Enumerable.Range(0, row.Width).Select(column => row[column].Text).ToArray()),
+        ];
         var header = rows.First(row => row.Length > 1);
         header[^3..].ShouldBe(["Chính thức", "Dự bị", "Bí thư"]);
-        rows.First(row => row.Length > 1 && row[1] == "Đảng bộ tỉnh Mẫu")[(header.Length - 3)..(header.Length - 1)].ShouldBe(["36", "4"]);
+        rows.First(row => row.Length > 1 && row[1] == "Đảng bộ tỉnh Mẫu")[(header.Length - 3)..(header.Length - 1)]
+            .ShouldBe(["36", "4"]);
 
         await using var content = File.OpenRead(path);
         var import = await office.ReadAsync(ListKind.Organisations, content, "to-chuc-dang.xlsx");
-        foreach (var state in RowStates.All.Where(state => state != RowState.Same)) (await office.RowsAsync(import, state)).ShouldBeEmpty($"{state}");
+        foreach (var state in RowStates.All.Where(state => state != RowState.Same))
+            (await office.RowsAsync(import, state)).ShouldBeEmpty($"{state}");
         (await office.RowsAsync(import, RowState.Same)).Length.ShouldBe(12);
     }
 }

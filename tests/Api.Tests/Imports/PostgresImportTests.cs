@@ -12,16 +12,23 @@ public sealed class PostgresImportTests(PostgresServer server)
     [Fact]
     public async Task Lists_come_in_and_go_back_on_postgres_too()
     {
-        await using var office = await Installation.StartAsync(new() { ["Database:Postgres"] = await server.NewDatabaseAsync() });
+        await using var office = await Installation.StartAsync(
+            new() { ["Database:Postgres"] = await server.NewDatabaseAsync() }
+        );
         (await office.ImportAsync(ListKind.Organisations, "organisations.xlsx")).Outcome!.Written.ShouldBe(12);
-        var (first, second) = (await office.ReadAsync(ListKind.Members, "members.xlsx"), await office.ReadAsync(ListKind.Members, "members.xlsx"));
+        var (first, second) = (
+            await office.ReadAsync(ListKind.Members, "members.xlsx"),
+            await office.ReadAsync(ListKind.Members, "members.xlsx")
+        );
         await Task.WhenAll(new[] { first, second }.Select(import => Task.Run(() => office.ConfirmAsync(import))));
         (await office.MembersAsync()).Count.ShouldBe(40);
 
         await office.MoveToAsync(new(2027, 6, 30));
         var before = await office.MembersAsync();
         var next = await office.ReadAsync(ListKind.Members, "members-next-half-year.xlsx");
-        next.Counts.ShouldBe(new ImportCounts(New: 2, Changed: 3, Same: 30, Conflict: 2, Error: 3, Skipped: 1, Missing: 3));
+        next.Counts.ShouldBe(
+            new ImportCounts(New: 2, Changed: 3, Same: 30, Conflict: 2, Error: 3, Skipped: 1, Missing: 3)
+        );
         (await office.ConfirmAsync(next)).Outcome!.Written.ShouldBe(5);
         (await office.MembersAsync()).Count.ShouldBe(42);
         (await office.Get<ImportCommands>().UndoAsync(office.Administrator, next.Number)).Refusal.ShouldBeNull();

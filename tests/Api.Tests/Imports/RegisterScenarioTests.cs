@@ -20,13 +20,18 @@ public sealed class RegisterScenarioTests(Installations installations) : IClassF
         (read.Counts.New, read.Notes.Count, read.Questions.Count).ShouldBe((40, 0, 0));
         await office.ConfirmAsync(read);
         var members = await office.MembersAsync();
-        (members.Values.Count(one => one.State == MemberStates.Official), members.Values.Count(one => one.State == MemberStates.Probationary)).ShouldBe((36, 4));
+        (
+            members.Values.Count(one => one.State == MemberStates.Official),
+            members.Values.Count(one => one.State == MemberStates.Probationary)
+        ).ShouldBe((36, 4));
 
         var first = Samples.Today.AddDays(1);
         await office.Get<FirstDayStore>().SetAsync("recognition", first);
         await office.MoveToAsync(first);
         (await office.Get<DailyOpenings>().RunDueAsync(office.Get<CaseClock>().Now)).ShouldBe(1);
-        (await office.Get<CaseStore>().ListAsync(ReadScope.ForSystem, new CaseFilter(Size: 10))).Items.ShouldHaveSingleItem().SubjectName.ShouldBe("Lê Thị Mẫu 0014");
+        (await office.Get<CaseStore>().ListAsync(ReadScope.ForSystem, new CaseFilter(Size: 10)))
+            .Items.ShouldHaveSingleItem()
+            .SubjectName.ShouldBe("Lê Thị Mẫu 0014");
     }
 
     [Fact]
@@ -37,7 +42,9 @@ public sealed class RegisterScenarioTests(Installations installations) : IClassF
         (read.Counts.New, read.Scope).ShouldBe((27, "Đảng bộ xã Mẫu 201"));
         await office.ConfirmAsync(read);
         // the column under which a date of birth stands gives the sex; who signed the list is no member
-        await ShouldAgreeAsync(office, 27, (one, expected) => (one.Sex, office.Directory.Get(one.Cell).Code).ShouldBe((expected("sex"), expected("cell")), one.Name));
+        await ShouldAgreeAsync(office, 27, (one, expected) =>
+            (one.Sex, office.Directory.Get(one.Cell).Code).ShouldBe((expected("sex"), expected("cell")), one.Name)
+        );
     }
 
     [Fact]
@@ -45,7 +52,9 @@ public sealed class RegisterScenarioTests(Installations installations) : IClassF
     {
         await using var office = await installations.WithOrganisationsAsync();
         await office.ImportAsync(ListKind.Members, "members-groups-subtotals.xlsx");
-        await ShouldAgreeAsync(office, 40, (one, expected) => office.Directory.Get(one.Cell).Code.ShouldBe(expected("cell"), one.Name));
+        await ShouldAgreeAsync(office, 40, (one, expected) =>
+            office.Directory.Get(one.Cell).Code.ShouldBe(expected("cell"), one.Name)
+        );
     }
 
     [Fact]
@@ -54,7 +63,9 @@ public sealed class RegisterScenarioTests(Installations installations) : IClassF
         await using var office = await installations.WithOrganisationsAsync();
         var read = await office.ReadAsync(ListKind.Members, "members-text-dates.xlsx");
         (read.Counts.New, read.Counts.Error).ShouldBe((13, 1));
-        (await office.RowsAsync(read, RowState.Error)).ShouldHaveSingleItem().Reason.ShouldBe("31/02/1970 không phải là ngày.");
+        (await office.RowsAsync(read, RowState.Error))
+            .ShouldHaveSingleItem()
+            .Reason.ShouldBe("31/02/1970 không phải là ngày.");
         await office.ConfirmAsync(read);
         var members = await office.MembersAsync();
         members["Đỗ Văn Mẫu 0003"].Born.ShouldBe(new KnownDay(new(1988, 4, 1), KnownPart.Month));
@@ -65,10 +76,19 @@ public sealed class RegisterScenarioTests(Installations installations) : IClassF
     public async Task Scenario_8_days_that_Excel_exchanged_are_exchanged_back()
     {
         await using var office = await installations.WithOrganisationsAsync();
-        var read = await office.ReadAsync(ListKind.Members, "members-changed-by-excel.xlsx", (Questions.DayMonth, Questions.Exchange));
+        var read = await office.ReadAsync(
+            ListKind.Members,
+            "members-changed-by-excel.xlsx",
+            (Questions.DayMonth, Questions.Exchange)
+        );
         read.Counts.New.ShouldBe(40);
         await office.ConfirmAsync(read);
-        await ShouldAgreeAsync(office, 40, (one, expected) => $"{one.BirthDate:yyyy-MM-dd} {one.JoinDate:yyyy-MM-dd}".ShouldBe($"{expected("birthDate")} {expected("joinDate")}", one.Name));
+        await ShouldAgreeAsync(office, 40, (one, expected) =>
+            $"{one.BirthDate:yyyy-MM-dd} {one.JoinDate:yyyy-MM-dd}".ShouldBe(
+                $"{expected("birthDate")} {expected("joinDate")}",
+                one.Name
+            )
+        );
     }
 
     [Fact]
@@ -103,11 +123,16 @@ public sealed class RegisterScenarioTests(Installations installations) : IClassF
     }
 
     /// <summary>Compares whoever came in with the people of expected.json.</summary>
-    private static async Task ShouldAgreeAsync(Installation office, int count, Action<MemberRecord, Func<string, string?>> compare)
+    private static async Task ShouldAgreeAsync(
+        Installation office,
+        int count,
+        Action<MemberRecord, Func<string, string?>> compare
+    )
     {
         var members = await office.MembersAsync();
         members.Count.ShouldBe(count);
         foreach (var person in Samples.Expected.GetProperty("people").EnumerateArray())
-            if (members.TryGetValue(person.GetProperty("name").GetString()!, out var one)) compare(one, name => person.GetProperty(name).GetString());
+            if (members.TryGetValue(person.GetProperty("name").GetString()!, out var one))
+                compare(one, name => person.GetProperty(name).GetString());
     }
 }

@@ -10,7 +10,9 @@ namespace Procedures.Api.Tests.Imports;
 /// <summary>The files of tests/Samples and what must come out of them (expected.json).</summary>
 internal static class Samples
 {
-    public static readonly JsonElement Expected = JsonDocument.Parse(File.ReadAllText(PathOf("expected.json"))).RootElement;
+    public static readonly JsonElement Expected = JsonDocument
+        .Parse(File.ReadAllText(PathOf("expected.json")))
+        .RootElement;
     public static readonly DateOnly Today = DateOnly.Parse(Expected.GetProperty("today").GetString()!);
 
     /// <summary>The twelve organisations of organisations.xlsx as the register has them once they are in.</summary>
@@ -18,22 +20,58 @@ internal static class Samples
 
     public static string PathOf(string file) => Path.Combine(Repository.Root, "tests", "Samples", file);
 
-    public static ReadContext Context(DateOnly? today = null, string? scope = null, params (string Question, string Answer)[] answers) =>
-        new(Directory, today ?? Today, scope is null ? Directory.Root : Id(scope), answers.ToImmutableDictionary(a => a.Question, a => a.Answer));
+    public static ReadContext Context(
+        DateOnly? today = null,
+        string? scope = null,
+        params (string Question, string Answer)[] answers
+    ) =>
+        new(
+            Directory,
+            today ?? Today,
+            scope is null ? Directory.Root : Id(scope),
+            answers.ToImmutableDictionary(a => a.Question, a => a.Answer)
+        );
 
-    public static IListFile Open(string file, ListKind kind = ListKind.Members, ReadContext? context = null) => ListFiles.Open(PathOf(file), file, kind, context ?? Context());
+    public static IListFile Open(string file, ListKind kind = ListKind.Members, ReadContext? context = null) =>
+        ListFiles.Open(PathOf(file), file, kind, context ?? Context());
 
     public static OrganisationId Id(string code) => Directory.All.Single(o => o.Code == code).Id;
 
     private static OrganisationDirectory Register()
     {
-        var codes = Expected.GetProperty("organisations").EnumerateArray().Select(o => o.GetProperty("code").GetString()).ToList();
-        return new OrganisationDirectory(1, Expected.GetProperty("organisations").EnumerateArray().Select((o, i) =>
-        {
-            var founded = DateOnly.Parse(o.GetProperty("founded").GetString()!);
-            OrganisationId? parent = o.GetProperty("parent").GetString() is { } code ? new OrganisationId(codes.IndexOf(code) + 1) : null;
-            return new Organisation(new OrganisationId(i + 1), codes[i]!, o.GetProperty("name").GetString()!, o.GetProperty("nameEn").GetString()!,
-                Dated.Since(parent, founded), Dated.Since(o.GetProperty("type").GetString()!, founded), [], o.GetProperty("area").GetString(), founded);
-        }), [], [], []);
+        var codes = Expected
+            .GetProperty("organisations")
+            .EnumerateArray()
+            .Select(o => o.GetProperty("code").GetString())
+            .ToList();
+        return new OrganisationDirectory(
+            1,
+            Expected
+                .GetProperty("organisations")
+                .EnumerateArray()
+                .Select(
+                    (o, i) =>
+                    {
+                        var founded = DateOnly.Parse(o.GetProperty("founded").GetString()!);
+                        OrganisationId? parent = o.GetProperty("parent").GetString() is { } code
+                            ? new OrganisationId(codes.IndexOf(code) + 1)
+                            : null;
+                        return new Organisation(
+                            new OrganisationId(i + 1),
+                            codes[i]!,
+                            o.GetProperty("name").GetString()!,
+                            o.GetProperty("nameEn").GetString()!,
+                            Dated.Since(parent, founded),
+                            Dated.Since(o.GetProperty("type").GetString()!, founded),
+                            [],
+                            o.GetProperty("area").GetString(),
+                            founded
+                        );
+                    }
+                ),
+            [],
+            [],
+            []
+        );
     }
 }

@@ -58,7 +58,12 @@ public sealed class SheetWriterTests : IDisposable
         var cell = XDocument.Load(sheet).Descendants().Last(e => e.Name.LocalName == "c");
         cell.Attribute("t")!.Value.ShouldBe("inlineStr");
         using var styles = zip.GetEntry("xl/styles.xml")!.Open();
-        var style = XDocument.Load(styles).Descendants().Single(e => e.Name.LocalName == "cellXfs").Elements().ElementAt((int)cell.Attribute("s")!);
+        var style = XDocument
+            .Load(styles)
+            .Descendants()
+            .Single(e => e.Name.LocalName == "cellXfs")
+            .Elements()
+            .ElementAt((int)cell.Attribute("s")!);
         ((string?)style.Attribute("quotePrefix") == "1").ShouldBe("=+-@\t".Contains(text[0]));
     }
 
@@ -78,24 +83,33 @@ public sealed class SheetWriterTests : IDisposable
     public void Whatever_is_written_is_read_again()
     {
         string[] letters = [.. "aẫĐ =+-@'\"<&>_x0041;\n\t".Select(letter => $"{letter}"), "🙂", "_x000D_"];
-        var words = Gen.Choose(0, letters.Length - 1).ArrayOf().Select(at => string.Concat(at.Select(i => letters[i])).Trim());
-        Check.One(Config.QuickThrowOnFailure.WithReplay(FSharpOption<Replay>.Some(new Replay(new Rnd(20, 12_2026_1), null))).WithMaxTest(200), Prop.ForAll(words.Where(text => text.Length > 0).NonEmptyListOf().ToArbitrary(), texts =>
-        {
-            Write(to =>
+        var words = Gen.Choose(0, letters.Length - 1)
+            .ArrayOf()
+            .Select(at => string.Concat(at.Select(i => letters[i])).Trim());
+        Check.One(
+            Config
+                .QuickThrowOnFailure.WithReplay(FSharpOption<Replay>.Some(new Replay(new Rnd(20, 12_2026_1), null)))
+                .WithMaxTest(200),
+            Prop.ForAll(words.Where(text => text.Length > 0).NonEmptyListOf().ToArbitrary(), texts =>
             {
-                using var writer = new SheetWriter(to, "Mẫu", [.. texts.Select(_ => new SheetColumn("Tên"))]);
-                writer.Row([.. texts.Select(text => (SheetValue)text)]);
-            });
-            var row = new XlsxBook(Path).Rows(0).Last();
-            return texts.Index().All(text => row[text.Index].Text.Trim() == text.Item);
-        }));
+                Write(to =>
+                {
+                    using var writer = new SheetWriter(to, "Mẫu", [.. texts.Select(_ => new SheetColumn("Tên"))]);
+                    writer.Row([.. texts.Select(text => (SheetValue)text)]);
+                });
+                var row = new XlsxBook(Path).Rows(0).Last();
+                return texts.Index().All(text => row[text.Index].Text.Trim() == text.Item);
+            })
+        );
     }
 
     [Fact]
     public void Faulty_rows_come_back_as_they_came_with_their_reason()
     {
         var read = Samples.Open("members-next-half-year.xlsx", context: Samples.Context(new DateOnly(2027, 6, 30)));
-        var reasons = read.Members().Where(line => line.Faults.Any(fault => fault.Field is "name" or "birthDate" or "cell")).ToDictionary(line => line.At, line => line.Faults[0].Words.Vi);
+        var reasons = read.Members()
+            .Where(line => line.Faults.Any(fault => fault.Field is "name" or "birthDate" or "cell"))
+            .ToDictionary(line => line.At, line => line.Faults[0].Words.Vi);
         Write(to => FaultyRows.Write(to, read, reasons));
 
         var again = ListFiles.Open(Path, "", ListKind.Members, Samples.Context(new DateOnly(2027, 6, 30)));
@@ -109,10 +123,18 @@ public sealed class SheetWriterTests : IDisposable
     [Fact]
     public void A_day_that_is_known_in_part_comes_back_so()
     {
-        KnownDay? year = new KnownDay(new DateOnly(1961, 1, 1), KnownPart.Year), month = new KnownDay(new DateOnly(1988, 4, 1), KnownPart.Month), day = new KnownDay(new DateOnly(1988, 4, 12));
+        KnownDay? year = new KnownDay(new DateOnly(1961, 1, 1), KnownPart.Year),
+            month = new KnownDay(new DateOnly(1988, 4, 1), KnownPart.Month),
+            day = new KnownDay(new DateOnly(1988, 4, 12));
         Write(to =>
         {
-            using var writer = new SheetWriter(to, "Mẫu", [new("Mã chi bộ"), new("Họ và tên"), new("Ngày sinh")], "Danh sách đảng viên", "Tính đến ngày 17/12/2026");
+            using var writer = new SheetWriter(
+                to,
+                "Mẫu",
+                [new("Mã chi bộ"), new("Họ và tên"), new("Ngày sinh")],
+                "Danh sách đảng viên",
+                "Tính đến ngày 17/12/2026"
+            );
             foreach (var known in new[] { year, month, day })
                 writer.Row("52.202.001", "Mẫu", known);
         });
@@ -127,7 +149,11 @@ public sealed class SheetWriterTests : IDisposable
         DateTimeOffset? at = new DateTimeOffset(2026, 12, 17, 1, 15, 59, TimeSpan.Zero);
         Write(to =>
         {
-            using var writer = new SheetWriter(to, "Mẫu", [new("Lúc"), new("Tỷ lệ (%)"), new("Không có ai"), new("Ngày")]);
+            using var writer = new SheetWriter(
+                to,
+                "Mẫu",
+                [new("Lúc"), new("Tỷ lệ (%)"), new("Không có ai"), new("Ngày")]
+            );
             writer.Row(at, SheetValue.Share(1465, 1576), SheetValue.Share(0, 0), (DateOnly?)new DateOnly(2026, 12, 17));
         });
         var row = new XlsxBook(Path).Rows(0).Last();

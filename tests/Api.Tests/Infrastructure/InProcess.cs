@@ -19,7 +19,11 @@ internal static class InProcess
         using var said = new StringWriter();
         Listener.Value = said;
         var code = await Task.Factory.StartNew(
-            () => (int)typeof(Program).Assembly.EntryPoint!.Invoke(null, [arguments])!, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+            () => (int)typeof(Program).Assembly.EntryPoint!.Invoke(null, [arguments])!,
+            CancellationToken.None,
+            TaskCreationOptions.LongRunning,
+            TaskScheduler.Default
+        );
         return (code, said.ToString());
     }
 
@@ -27,7 +31,9 @@ internal static class InProcess
     private sealed class Routed(TextWriter console) : TextWriter
     {
         public override Encoding Encoding => console.Encoding;
+
         public override void Write(char value) => (Listener.Value ?? console).Write(value);
+
         public override void Write(string? value) => (Listener.Value ?? console).Write(value);
     }
 }

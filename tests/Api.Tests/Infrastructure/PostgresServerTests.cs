@@ -9,10 +9,16 @@ public sealed class PostgresServerTests(PostgresServer postgres)
     [Fact]
     public async Task Each_caller_gets_a_database_of_its_own()
     {
-        string first = await postgres.NewDatabaseAsync(), second = await postgres.NewDatabaseAsync();
-        await ExecuteAsync(first, "create table dossiers (code text); insert into dossiers values ('đơn xin vào Đảng')");
+        string first = await postgres.NewDatabaseAsync(),
+            second = await postgres.NewDatabaseAsync();
+        await ExecuteAsync(
+            first,
+            "create table dossiers (code text); insert into dossiers values ('đơn xin vào Đảng')"
+        );
         (await ExecuteAsync(first, "select code from dossiers")).ShouldBe("đơn xin vào Đảng");
-        (await ExecuteAsync(second, "select count(*) from information_schema.tables where table_name = 'dossiers'")).ShouldBe(0L);
+        (
+            await ExecuteAsync(second, "select count(*) from information_schema.tables where table_name = 'dossiers'")
+        ).ShouldBe(0L);
     }
 
     [Fact]

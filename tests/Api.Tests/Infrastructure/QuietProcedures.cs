@@ -12,7 +12,16 @@ internal static class QuietProcedures
     {
         var (shipped, folder) = (Path.Combine(Repository.Root, "workflows"), new TemporaryFolder());
         AppDomain.CurrentDomain.ProcessExit += (_, _) => folder.Dispose();
-        foreach (var file in Directory.EnumerateFiles(shipped, "*", SearchOption.AllDirectories).Where(file => !file.StartsWith(Path.Combine(shipped, "badge") + Path.DirectorySeparatorChar, StringComparison.Ordinal)))
+        foreach (
+            var file in Directory
+                .EnumerateFiles(shipped, "*", SearchOption.AllDirectories)
+                .Where(file =>
+                    !file.StartsWith(
+                        Path.Combine(shipped, "badge") + Path.DirectorySeparatorChar,
+                        StringComparison.Ordinal
+                    )
+                )
+        )
         {
             var copy = folder.File(Path.GetRelativePath(shipped, file));
             Directory.CreateDirectory(Path.GetDirectoryName(copy)!);

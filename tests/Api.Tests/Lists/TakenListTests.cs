@@ -20,7 +20,11 @@ public sealed class TakenListTests(AHost host) : IClassFixture<AHost>
     {
         var administrator = await host.AsAsync(host.UserWith(Roles.Administrator));
         await ACaseAsync();
-        foreach (var list in host.Factory.Services.GetRequiredService<TakenLists>().All.Where(list => !NotHis.Contains(list.Id)))
+        foreach (
+            var list in host
+                .Factory.Services.GetRequiredService<TakenLists>()
+                .All.Where(list => !NotHis.Contains(list.Id))
+        )
         {
             var taken = await Workbook.TakeAsync(administrator, list.Id, purpose: "Kiểm tra");
             taken.Above[0].ShouldBe(taken.Above[0].ToUpperInvariant());
@@ -38,7 +42,8 @@ public sealed class TakenListTests(AHost host) : IClassFixture<AHost>
     public async Task Cases_are_those_of_the_filter_in_the_order_of_their_page()
     {
         var secretary = await host.AsAsync(host.Secretary);
-        for (var i = 0; i < 3; i++) await ACaseAsync();
+        for (var i = 0; i < 3; i++)
+            await ACaseAsync();
         var page = (await secretary.GetAsync("/api/cases?procedure=admission&state=running").JsonAsync()).Items();
         var taken = await Workbook.TakeAsync(secretary, "cases", new { procedure = "admission", state = "running" });
         taken.Column("Số").ShouldBe(page.Select(row => row.Text("number")));
@@ -55,7 +60,9 @@ public sealed class TakenListTests(AHost host) : IClassFixture<AHost>
         var secretary = await host.AsAsync(host.Secretary);
         foreach (var list in new[] { "outbox", "protocol", "users", "nothing", "campaign" })
             await secretary.PostAsJsonAsync($"/api/lists/{list}/excel", new { }).ProblemAsync(404, "not-found");
-        (await host.Anonymous.PostAsJsonAsync("/api/lists/cases/excel", new { })).StatusCode.ShouldBe(HttpStatusCode.Unauthorized);
+        (await host.Anonymous.PostAsJsonAsync("/api/lists/cases/excel", new { })).StatusCode.ShouldBe(
+            HttpStatusCode.Unauthorized
+        );
     }
 
     [Fact]
@@ -69,38 +76,82 @@ public sealed class TakenListTests(AHost host) : IClassFixture<AHost>
 
         var address = between.Replace("/excel", "/excel/file", StringComparison.Ordinal);
         using var empty = await officer.PostAsync(address, officer.Page, "", ("purpose", " "));
-        (await officer.GetAsync(empty.Headers.Location!.ToString())).ShouldContain("Đề nghị ghi danh sách dùng vào việc gì.");
+        (await officer.GetAsync(empty.Headers.Location!.ToString())).ShouldContain(
+            "Đề nghị ghi danh sách dùng vào việc gì."
+        );
         using var file = await officer.PostAsync(address, officer.Page, "", ("purpose", "Đại hội"));
         (await Workbook.OfAsync(file, "members")).Rows.Count.ShouldBeGreaterThan(TakenLists.WithoutPurpose);
 
         var secretary = await PortalSession.SignInAsync(host, host.Secretary);
-        using var own = await secretary.PostAsync("/lists/members/excel/file", await secretary.GetAsync("/members"), "");
+        using var own = await secretary.PostAsync(
+            "/lists/members/excel/file",
+            await secretary.GetAsync("/members"),
+            ""
+        );
         (await Workbook.OfAsync(own, "members")).Rows.Count.ShouldBeLessThanOrEqualTo(TakenLists.WithoutPurpose);
     }
 
     [Fact]
     public async Task Who_takes_more_than_20000_people_in_a_day_is_a_line_for_administrators()
     {
-        var (store, clock) = (host.Factory.Services.GetRequiredService<IStore>(), host.Factory.Services.GetRequiredService<CaseClock>());
-        async Task TakenAsync(int person, string name, int people) => await store.RunAsync(async session =>
-        {
-            var number = await AuditLog.NextAsync(session);
-            await session.CommitAsync([AuditLog.Adding(number, clock.Now, new PersonId(person), name, TakenLists.Act, new(Other: "danh sách đảng viên", People: people))]);
-            return number;
-        }, alone: true);
+        var (store, clock) = (
+            host.Factory.Services.GetRequiredService<IStore>(),
+            host.Factory.Services.GetRequiredService<CaseClock>()
+        );
+        async Task TakenAsync(int person, string name, int people) =>
+            await store.RunAsync(
+                async session =>
+                {
+                    var number = await AuditLog.NextAsync(session);
+                    await session.CommitAsync([
+                        AuditLog.Adding(
+                            number,
+                            clock.Now,
+                            new PersonId(person),
+                            name,
+                            TakenLists.Act,
+                            new(Other: "danh sách đảng viên", People: people)
+                        ),
+                    ]);
+                    return number;
+                },
+                alone: true
+            );
         await TakenAsync(901, "Người tải nhiều", 15_000);
         await TakenAsync(902, "Người tải ít", 20_000);
         var taken = host.Factory.Services.GetRequiredService<TakenPeople>();
         (await taken.ManySinceAsync(clock.Today)).ShouldBeEmpty();
 
         await TakenAsync(901, "Người tải nhiều", 5_001);
-        (await taken.ManySinceAsync(clock.Today)).ShouldHaveSingleItem().ShouldBe(new(new PersonId(901), "Người tải nhiều", clock.Today, 20_001, 2));
+        (await taken.ManySinceAsync(clock.Today))
+            .ShouldHaveSingleItem()
+            .ShouldBe(new(new PersonId(901), "Người tải nhiều", clock.Today, 20_001, 2));
         var administrator = await PortalSession.SignInAsync(host, host.UserWith(Roles.Administrator));
         foreach (var page in new[] { "/work?box=mine", "/administration/protocol?act=list-exported" })
-            (await administrator.Client.GetStringAsync(page)).ShouldContain("Người tải nhiều đã tải về danh sách có 20.001 người");
-        (await (await PortalSession.SignInAsync(host, host.Secretary)).Client.GetStringAsync("/work?box=mine")).ShouldNotContain("đã tải về danh sách");
+            (await administrator.Client.GetStringAsync(page)).ShouldContain(
+                "Người tải nhiều đã tải về danh sách có 20.001 người"
+            );
+        (
+            await (await PortalSession.SignInAsync(host, host.Secretary)).Client.GetStringAsync("/work?box=mine")
+        ).ShouldNotContain("đã tải về danh sách");
     }
 
     private async Task ACaseAsync() =>
-        await (await host.AsAsync(host.Secretary)).PostAsJsonAsync("/api/cases", new { procedure = "admission", organisation = host.Cell, subject = new { kind = "applicant", name = $"Người xin vào Đảng {Guid.NewGuid().ToString()[..4]}", birthDate = "1996-03-10" }, data = new { } }).JsonAsync();
+        await (await host.AsAsync(host.Secretary))
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure = "admission",
+                    organisation = host.Cell,
+                    subject = new
+                    {
+                        kind = "applicant",
+                        name = $"Người xin vào Đảng {Guid.NewGuid().ToString()[..4]}",
+                        birthDate = "1996-03-10",
+                    },
+                    data = new { },
+                }
+            )
+            .JsonAsync();
 }

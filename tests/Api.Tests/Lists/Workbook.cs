@@ -4,12 +4,23 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Lists;
 
 /// <summary>A list as somebody opens it: what stands above the header, the header, and the lines.</summary>
-internal sealed record Workbook(string FileName, IReadOnlyList<string> Above, IReadOnlyList<string> Header, IReadOnlyList<IReadOnlyList<string>> Rows)
+internal sealed record Workbook(
+    string FileName,
+    IReadOnlyList<string> Above,
+    IReadOnlyList<string> Header,
+    IReadOnlyList<IReadOnlyList<string>> Rows
+)
 {
-    public IReadOnlyList<string> Column(string title) => [.. Rows.Select(row => row[Header.Index().First(one => one.Item == title).Index])];
+    public IReadOnlyList<string> Column(string title) =>
+        [.. Rows.Select(row => row[Header.Index().First(one => one.Item == title).Index])];
 
     /// <summary>Takes a list over the API.</summary>
-    public static async Task<Workbook> TakeAsync(HttpClient by, string list, object? filter = null, string? purpose = null)
+    public static async Task<Workbook> TakeAsync(
+        HttpClient by,
+        string list,
+        object? filter = null,
+        string? purpose = null
+    )
     {
         using var answer = await by.PostAsJsonAsync($"/api/lists/{list}/excel", new { filter, purpose });
         return await OfAsync(answer, list);
@@ -17,13 +28,31 @@ internal sealed record Workbook(string FileName, IReadOnlyList<string> Above, IR
 
     public static async Task<Workbook> OfAsync(HttpResponseMessage answer, string list)
     {
-        answer.IsSuccessStatusCode.ShouldBeTrue($"{list}: {(int)answer.StatusCode} {(answer.IsSuccessStatusCode ? "" : await answer.Content.ReadAsStringAsync())}");
+        answer.IsSuccessStatusCode.ShouldBeTrue(
+            $"{list}: {(int)answer.StatusCode} {(answer.IsSuccessStatusCode ? "" : await answer.Content.ReadAsStringAsync())}"
+        );
         using var folder = new TemporaryFolder();
         var path = folder.File("list.xlsx");
-        await using (var to = File.Create(path)) await answer.Content.CopyToAsync(to);
-        string[][] rows = [.. new XlsxBook(path).Rows(0).Select(row => Enumerable.Range(0, row.Width).Select(column => row[column].Text).ToArray())];
+        await using (var to = File.Create(path))
+            await answer.Content.CopyToAsync(to);
+        string[][] rows =
+        [
+            .. new XlsxBook(path)
+                .Rows(0)
+                .Select(row => Enumerable.Range(0, row.Width).Select(column => row[column].Text).ToArray()),
+        ];
         // the header is the first row with more than one cell
         var header = Array.FindIndex(rows, row => row.Length > 1);
-        return new(answer.Content.Headers.ContentDisposition!.FileName!.Trim('"'), [.. rows[..header].Select(row => row[0])], rows[header], [.. rows[(header + 1)..].Select(row => (IReadOnlyList<string>)[.. row, .. Enumerable.Repeat("", rows[header].Length - row.Length)])]);
+        return new(
+            answer.Content.Headers.ContentDisposition!.FileName!.Trim('"'),
+            [.. rows[..header].Select(row => row[0])],
+            rows[header],
+            [
+                .. rows[(header + 1)..]
+                    .Select(row =>
+                        (IReadOnlyList<string>)[.. row, .. Enumerable.Repeat("", rows[header].Length - row.Length)]
+                    ),
+            ]
+        );
     }
 }

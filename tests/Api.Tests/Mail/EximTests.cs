@@ -16,13 +16,18 @@ public sealed class EximTests
     public async Task Exim_takes_the_mail_in_every_way(string security, bool password, string protocol)
     {
         await using var server = await EximPeer.StartAsync();
-        var sent = AMail.InFull() with { To = [new("unknown@tinhuy.example"), new("dangvien0123@tinhuy.example"), new("busy@tinhuy.example")] };
+        var sent = AMail.InFull() with
+        {
+            To = [new("unknown@tinhuy.example"), new("dangvien0123@tinhuy.example"), new("busy@tinhuy.example")],
+        };
 
         // more than the ten after which Exim, left to itself, asks for a new connection
         var results = await SendAsync(server.SettingsFor(security, password), [.. Enumerable.Repeat(sent, 12)]);
 
         foreach (var result in results)
-            result.Recipients.Select(one => (one.Verdict, one.Code)).ShouldBe([(MailVerdict.Permanent, 550), (MailVerdict.Accepted, 250), (MailVerdict.Temporary, 451)]);
+            result
+                .Recipients.Select(one => (one.Verdict, one.Code))
+                .ShouldBe([(MailVerdict.Permanent, 550), (MailVerdict.Accepted, 250), (MailVerdict.Temporary, 451)]);
         var head = server.HeadOf(results[^1].Recipients[1].Text);
         head.ShouldContain($"-received_protocol {protocol}\n");
         head.ShouldContain($"Message-Id: <{sent.MessageId}>\n");
@@ -31,9 +36,13 @@ public sealed class EximTests
 
     private static async Task<List<MailResult>> SendAsync(Dictionary<string, string?> settings, MailMessage[] mails)
     {
-        var transport = new ServiceCollection().AddProceduresMail(new ConfigurationBuilder().AddInMemoryCollection(settings).Build()).BuildServiceProvider().GetRequiredService<IMailTransport>();
+        var transport = new ServiceCollection()
+            .AddProceduresMail(new ConfigurationBuilder().AddInMemoryCollection(settings).Build())
+            .BuildServiceProvider()
+            .GetRequiredService<IMailTransport>();
         var results = new List<MailResult>();
-        await foreach (var result in transport.SendAsync(mails, TestContext.Current.CancellationToken)) results.Add(result);
+        await foreach (var result in transport.SendAsync(mails, TestContext.Current.CancellationToken))
+            results.Add(result);
         return results;
     }
 }

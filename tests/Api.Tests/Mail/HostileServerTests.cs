@@ -15,8 +15,14 @@ public sealed class HostileServerTests
     [Fact]
     public async Task Replies_slipped_in_before_the_handshake_do_not_pass_for_protected_ones()
     {
-        var result = await SendAsync(SmtpSecurity.StartTls,
-            "> 220 mail.example ESMTP", "<", "> 250-mail.example\r\n250 STARTTLS", "<", "> 220 go ahead\r\n250 injected");
+        var result = await SendAsync(
+            SmtpSecurity.StartTls,
+            "> 220 mail.example ESMTP",
+            "<",
+            "> 250-mail.example\r\n250 STARTTLS",
+            "<",
+            "> 220 go ahead\r\n250 injected"
+        );
         (result.Verdict, result.Stage).ShouldBe((MailVerdict.Temporary, MailStage.Secure)); // CVE-2011-0411: they are thrown away, and the handshake that was promised does not come
     }
 
@@ -31,14 +37,22 @@ public sealed class HostileServerTests
     [Fact]
     public async Task A_server_that_hangs_up_after_the_content_leaves_the_mail_to_be_sent_again()
     {
-        var result = await SendAsync(SmtpSecurity.None, [.. Plain, "<", "> 250 ok", "<", "> 250 ok", "<", "> 354 go ahead", "<"]);
-        (result.Verdict, result.Stage, result.Code, result.IsInDoubt).ShouldBe((MailVerdict.Temporary, MailStage.Content, 0, true));
+        var result = await SendAsync(
+            SmtpSecurity.None,
+            [.. Plain, "<", "> 250 ok", "<", "> 250 ok", "<", "> 354 go ahead", "<"]
+        );
+        (result.Verdict, result.Stage, result.Code, result.IsInDoubt).ShouldBe(
+            (MailVerdict.Temporary, MailStage.Content, 0, true)
+        );
     }
 
     [Fact]
     public async Task A_server_may_think_long_about_a_mail_that_it_has()
     {
-        var result = await SendAsync(SmtpSecurity.None, [.. Plain, "<", "> 250 ok", "<", "> 250 ok", "<", "> 354 go ahead", ".", "…", "> 250 queued at last"]);
+        var result = await SendAsync(
+            SmtpSecurity.None,
+            [.. Plain, "<", "> 250 ok", "<", "> 250 ok", "<", "> 354 go ahead", ".", "…", "> 250 queued at last"]
+        );
         (result.Verdict, result.Code, result.Text).ShouldBe((MailVerdict.Accepted, 250, "queued at last"));
         SmtpSession.ForTheWholeMail.ShouldBe(TimeSpan.FromMinutes(10), "RFC 5321 4.5.3.2.6");
     }
@@ -47,7 +61,9 @@ public sealed class HostileServerTests
     public async Task A_server_that_refuses_the_sender_refuses_everybody()
     {
         var result = await SendAsync(SmtpSecurity.None, [.. Plain, "<", "> 550 not from here", "<", "> 250 ok"]);
-        (result.Verdict, result.Stage, result.Code, result.Text).ShouldBe((MailVerdict.Permanent, MailStage.Sender, 550, "not from here"));
+        (result.Verdict, result.Stage, result.Code, result.Text).ShouldBe(
+            (MailVerdict.Permanent, MailStage.Sender, 550, "not from here")
+        );
     }
 
     [Fact]
@@ -61,7 +77,9 @@ public sealed class HostileServerTests
     public async Task Something_that_is_not_a_mail_server_is_recognised()
     {
         var result = await SendAsync(SmtpSecurity.None, "> HTTP/1.1 400 Bad Request");
-        (result.Verdict, result.Stage, result.Text).ShouldBe((MailVerdict.Temporary, MailStage.Connect, "Unable to parse status code returned by the server."));
+        (result.Verdict, result.Stage, result.Text).ShouldBe(
+            (MailVerdict.Temporary, MailStage.Connect, "Unable to parse status code returned by the server.")
+        );
     }
 
     private static async Task<RecipientResult> SendAsync(SmtpSecurity security, params string[] script)
@@ -71,12 +89,17 @@ public sealed class HostileServerTests
         var server = PlayAsync(listener, script);
         var options = new SmtpOptions
         {
-            Host = "127.0.0.1", Port = ((IPEndPoint)listener.LocalEndpoint).Port, Security = security, From = "quytrinh@tinhuy.example", Timeout = Patience,
+            Host = "127.0.0.1",
+            Port = ((IPEndPoint)listener.LocalEndpoint).Port,
+            Security = security,
+            From = "quytrinh@tinhuy.example",
+            Timeout = Patience,
         };
         options.Problems().ShouldBeEmpty();
         RecipientResult? result = null;
         using var transport = new SmtpTransport(options, TimeProvider.System);
-        await foreach (var mail in transport.SendAsync([AMail.To()], TestContext.Current.CancellationToken)) result = mail.Recipients[0];
+        await foreach (var mail in transport.SendAsync([AMail.To()], TestContext.Current.CancellationToken))
+            result = mail.Recipients[0];
         await server;
         return result!;
     }
@@ -90,16 +113,19 @@ public sealed class HostileServerTests
         {
             foreach (var line in script)
             {
-                if (line == "…") await Task.Delay(Patience * 1.5);
+                if (line == "…")
+                    await Task.Delay(Patience * 1.5);
                 else if (line == ".")
                 {
                     while (await reader.ReadLineAsync() is not (null or ".")) { }
                 }
                 else if (line == "<")
                 {
-                    if (await reader.ReadLineAsync() is null) return;
+                    if (await reader.ReadLineAsync() is null)
+                        return;
                 }
-                else await stream.WriteAsync(Encoding.ASCII.GetBytes(line[2..] + "\r\n"));
+                else
+                    await stream.WriteAsync(Encoding.ASCII.GetBytes(line[2..] + "\r\n"));
             }
         }
         catch (IOException)

@@ -5,7 +5,8 @@ namespace Procedures.Api.Tests.Mail;
 /// <summary>Mails lead to where people really find the pages.</summary>
 public sealed class MailAddressesTests
 {
-    private static IConfiguration Settings(string? url = null) => new ConfigurationBuilder().AddInMemoryCollection([new("Public:Url", url)]).Build();
+    private static IConfiguration Settings(string? url = null) =>
+        new ConfigurationBuilder().AddInMemoryCollection([new("Public:Url", url)]).Build();
 
     [Fact]
     public void A_mail_written_before_the_host_listens_settles_nothing_for_the_later_ones()
@@ -19,5 +20,7 @@ public sealed class MailAddressesTests
 
     [Fact]
     public void The_public_address_comes_first() =>
-        new MailAddresses(Settings("https://quytrinh.tinhuy.example/"), () => "http://localhost:5801").OfWork.ShouldBe("https://quytrinh.tinhuy.example/work");
+        new MailAddresses(Settings("https://quytrinh.tinhuy.example/"), () => "http://localhost:5801").OfWork.ShouldBe(
+            "https://quytrinh.tinhuy.example/work"
+        );
 }

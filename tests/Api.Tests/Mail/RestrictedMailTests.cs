@@ -8,25 +8,32 @@ namespace Procedures.Api.Tests.Mail;
 public sealed class RestrictedMailTests
 {
     private static readonly CaseId Case = new(Guid.Parse("0193f0c1-2f3a-7c44-9d11-aa55aa55aa55"));
-    private static readonly MailAddresses Addresses = new(new ConfigurationBuilder().AddInMemoryCollection([new("Public:Url", "https://quytrinh.tinhuy.example")]).Build(), () => null);
+    private static readonly MailAddresses Addresses = new(
+        new ConfigurationBuilder()
+            .AddInMemoryCollection([new("Public:Url", "https://quytrinh.tinhuy.example")])
+            .Build(),
+        () => null
+    );
 
     [Fact]
     public void Its_words_are_a_number_a_day_and_the_way_to_ones_own_work()
     {
         var mail = RestrictedContent.Of(new RestrictedMail(new(2026, 11, 9), 1), Addresses, Language.Vietnamese);
         mail.Subject.ShouldBe("Đồng chí có 1 việc cần xử lý");
-        mail.ToPlainText().ShouldBe(
-            """
-            Thứ Hai 09/11/2026
+        mail.ToPlainText()
+            .ShouldBe(
+                """
+                Thứ Hai 09/11/2026
 
-            Đồng chí có 1 việc cần xử lý.
+                Đồng chí có 1 việc cần xử lý.
 
-            Mở Việc của tôi: https://quytrinh.tinhuy.example/work
+                Mở Việc của tôi: https://quytrinh.tinhuy.example/work
 
-            --
-            Nội dung chỉ xem được sau khi đăng nhập.
+                --
+                Nội dung chỉ xem được sau khi đăng nhập.
 
-            """);
+                """
+            );
     }
 
     [Fact]
@@ -41,5 +48,21 @@ public sealed class RestrictedMailTests
     }
 
     private static OutboxMail Mail(int entry, Confidentiality @class) =>
-        new(entry, $"{Case}/{entry}.0/17", MailKinds.Notice, Case, @class, new PersonId(17), "Trần Thị Bình", "binh@tinhuy.example", entry, null, default, 0, null, "queued", null);
+        new(
+            entry,
+            $"{Case}/{entry}.0/17",
+            MailKinds.Notice,
+            Case,
+            @class,
+            new PersonId(17),
+            "Trần Thị Bình",
+            "binh@tinhuy.example",
+            entry,
+            null,
+            default,
+            0,
+            null,
+            "queued",
+            null
+        );
 }

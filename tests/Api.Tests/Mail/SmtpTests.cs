@@ -52,7 +52,9 @@ public sealed class SmtpTests
     public async Task A_server_that_asks_for_no_password_gets_none(string mode, string security)
     {
         await using var server = await SmtpPeer.StartAsync(mode);
-        (await SendAsync(server, server.OpenSettings(security), AMail.To())).ShouldHaveSingleItem().IsAccepted.ShouldBeTrue();
+        (await SendAsync(server, server.OpenSettings(security), AMail.To()))
+            .ShouldHaveSingleItem()
+            .IsAccepted.ShouldBeTrue();
         var mail = (await server.MailsAsync(1))[0];
         (mail.User, mail.Secure).ShouldBe((null, security != "None"));
     }
@@ -61,7 +63,9 @@ public sealed class SmtpTests
     public async Task A_mailbox_without_a_password_is_opened_by_an_access_token()
     {
         await using var server = await SmtpPeer.StartAsync("tokens");
-        (await SendAsync(server, server.TokenSettings(), AMail.To(), AMail.To())).ShouldAllBe(result => result.IsAccepted);
+        (await SendAsync(server, server.TokenSettings(), AMail.To(), AMail.To())).ShouldAllBe(result =>
+            result.IsAccepted
+        );
         (await server.MailsAsync(2)).ShouldAllBe(mail => mail.User == SmtpPeer.UserName);
     }
 
@@ -82,7 +86,9 @@ public sealed class SmtpTests
     {
         await using var server = await SmtpPeer.StartAsync();
         var result = (await SendAsync(server, server.OpenSettings("StartTls"), AMail.To()))[0].Recipients[0];
-        (result.Verdict, result.Stage, result.Code, result.ConcernsServer).ShouldBe((MailVerdict.Permanent, MailStage.SignIn, 530, true));
+        (result.Verdict, result.Stage, result.Code, result.ConcernsServer).ShouldBe(
+            (MailVerdict.Permanent, MailStage.SignIn, 530, true)
+        );
     }
 
     [Fact]
@@ -102,7 +108,9 @@ public sealed class SmtpTests
     {
         await using var server = await SmtpPeer.StartAsync("no-tls");
         var result = (await SendAsync(server, AMail.To()))[0].Recipients[0];
-        (result.Verdict, result.Stage, result.Text).ShouldBe((MailVerdict.Permanent, MailStage.Secure, "The server offers no STARTTLS."));
+        (result.Verdict, result.Stage, result.Text).ShouldBe(
+            (MailVerdict.Permanent, MailStage.Secure, "The server offers no STARTTLS.")
+        );
         server.Mails.ShouldBeEmpty();
     }
 
@@ -137,12 +145,17 @@ public sealed class SmtpTests
     public async Task Each_recipient_has_his_own_result_and_the_others_get_the_mail(string mode)
     {
         await using var server = await SmtpPeer.StartAsync(mode);
-        var results = await SendAsync(server, AMail.To("unknown@tinhuy.example", "dangvien0123@tinhuy.example", "busy@tinhuy.example"));
-        results[0].Recipients.Select(r => (r.Address, r.Verdict, r.Stage, r.Code)).ShouldBe([
-            ("unknown@tinhuy.example", MailVerdict.Permanent, MailStage.Recipient, 550),
-            ("dangvien0123@tinhuy.example", MailVerdict.Accepted, MailStage.Content, 250),
-            ("busy@tinhuy.example", MailVerdict.Temporary, MailStage.Recipient, 451),
-        ]);
+        var results = await SendAsync(
+            server,
+            AMail.To("unknown@tinhuy.example", "dangvien0123@tinhuy.example", "busy@tinhuy.example")
+        );
+        results[0]
+            .Recipients.Select(r => (r.Address, r.Verdict, r.Stage, r.Code))
+            .ShouldBe([
+                ("unknown@tinhuy.example", MailVerdict.Permanent, MailStage.Recipient, 550),
+                ("dangvien0123@tinhuy.example", MailVerdict.Accepted, MailStage.Content, 250),
+                ("busy@tinhuy.example", MailVerdict.Temporary, MailStage.Recipient, 451),
+            ]);
         results[0].ToTryAgain.ShouldHaveSingleItem().Address.ShouldBe("busy@tinhuy.example");
         (await server.MailsAsync(1))[0].EnvelopeTo.ShouldBe(["dangvien0123@tinhuy.example"]);
     }
@@ -153,8 +166,15 @@ public sealed class SmtpTests
     public async Task After_a_mail_that_nobody_may_have_the_next_one_goes_over_the_same_connection(string mode)
     {
         await using var server = await SmtpPeer.StartAsync(mode);
-        var results = await SendAsync(server, AMail.To("unknown@tinhuy.example"), AMail.To("busy@tinhuy.example"), AMail.To());
-        results.Select(r => r.Recipients[0].Verdict).ShouldBe([MailVerdict.Permanent, MailVerdict.Temporary, MailVerdict.Accepted]);
+        var results = await SendAsync(
+            server,
+            AMail.To("unknown@tinhuy.example"),
+            AMail.To("busy@tinhuy.example"),
+            AMail.To()
+        );
+        results
+            .Select(r => r.Recipients[0].Verdict)
+            .ShouldBe([MailVerdict.Permanent, MailVerdict.Temporary, MailVerdict.Accepted]);
         server.Connections.ShouldBe(1);
     }
 
@@ -197,10 +217,14 @@ public sealed class SmtpTests
     {
         var settings = new Dictionary<string, string?>
         {
-            ["Smtp:Host"] = "localhost", ["Smtp:Port"] = $"{Repository.FreePort()}", ["Smtp:From"] = "quytrinh@tinhuy.example",
+            ["Smtp:Host"] = "localhost",
+            ["Smtp:Port"] = $"{Repository.FreePort()}",
+            ["Smtp:From"] = "quytrinh@tinhuy.example",
         };
         var results = await SendAsync(settings, AMail.To(), AMail.To());
-        results.Select(r => (r.Recipients[0].Verdict, r.Recipients[0].Stage)).ShouldBe([(MailVerdict.Temporary, MailStage.Connect), (MailVerdict.Temporary, MailStage.Connect)]);
+        results
+            .Select(r => (r.Recipients[0].Verdict, r.Recipients[0].Stage))
+            .ShouldBe([(MailVerdict.Temporary, MailStage.Connect), (MailVerdict.Temporary, MailStage.Connect)]);
     }
 
     [Fact]
@@ -213,17 +237,29 @@ public sealed class SmtpTests
         result.ToTryAgain.Count().ShouldBe(1);
     }
 
-    private static Task<List<MailResult>> SendAsync(SmtpPeer server, params MailMessage[] mails) => SendAsync(server.Settings(), mails);
-    private static Task<List<MailResult>> SendAsync(SmtpPeer _, Dictionary<string, string?> settings, params MailMessage[] mails) => SendAsync(settings, mails);
+    private static Task<List<MailResult>> SendAsync(SmtpPeer server, params MailMessage[] mails) =>
+        SendAsync(server.Settings(), mails);
 
-    private static async Task<List<MailResult>> SendAsync(Dictionary<string, string?> settings, params MailMessage[] mails)
+    private static Task<List<MailResult>> SendAsync(
+        SmtpPeer _,
+        Dictionary<string, string?> settings,
+        params MailMessage[] mails
+    ) => SendAsync(settings, mails);
+
+    private static async Task<List<MailResult>> SendAsync(
+        Dictionary<string, string?> settings,
+        params MailMessage[] mails
+    )
     {
         var results = new List<MailResult>();
-        await foreach (var result in Transport(settings).SendAsync(mails, TestContext.Current.CancellationToken)) results.Add(result);
+        await foreach (var result in Transport(settings).SendAsync(mails, TestContext.Current.CancellationToken))
+            results.Add(result);
         return results;
     }
 
-    private static IMailTransport Transport(Dictionary<string, string?> settings) => new ServiceCollection()
-        .AddProceduresMail(new ConfigurationBuilder().AddInMemoryCollection(settings).Build())
-        .BuildServiceProvider().GetRequiredService<IMailTransport>();
+    private static IMailTransport Transport(Dictionary<string, string?> settings) =>
+        new ServiceCollection()
+            .AddProceduresMail(new ConfigurationBuilder().AddInMemoryCollection(settings).Build())
+            .BuildServiceProvider()
+            .GetRequiredService<IMailTransport>();
 }

@@ -15,24 +15,64 @@ public sealed class CombinedMeetingTests(AHost host) : IClassFixture<AHost>
         var secretary = await host.AsAsync(host.Secretary);
         var quarter = await CaseAsync(secretary, "thematic-meeting");
         var choose = await ItemAsync(secretary, quarter);
-        var writer = choose.GetProperty("form").Items("fields").Single(field => field.Text("id") == "writer").Items("options")[0].Text("id");
-        (await secretary.CompleteAsync(choose, new JsonObject { ["topic"] = "Học tập, làm theo Bác", ["month"] = "0", ["writer"] = int.Parse(writer) }, "done")).StatusCode.ShouldBe(HttpStatusCode.OK);
+        var writer = choose
+            .GetProperty("form")
+            .Items("fields")
+            .Single(field => field.Text("id") == "writer")
+            .Items("options")[0]
+            .Text("id");
+        (
+            await secretary.CompleteAsync(
+                choose,
+                new JsonObject
+                {
+                    ["topic"] = "Học tập, làm theo Bác",
+                    ["month"] = "0",
+                    ["writer"] = int.Parse(writer),
+                },
+                "done"
+            )
+        ).StatusCode.ShouldBe(HttpStatusCode.OK);
 
         var regular = await ItemAsync(secretary, await CaseAsync(secretary, "cell-meeting"));
         var line = regular.Items("lines").ShouldHaveSingleItem();
         line.Text("item").ShouldStartWith("Sinh hoạt chuyên đề: ");
         line.GetProperty("asks").Text("id").ShouldBe("actions");
-        var page = WebUtility.HtmlDecode(await (await PortalSession.SignInAsync(host, host.Secretary)).GetAsync($"/work-items/{regular.Text("id")}"));
+        var page = WebUtility.HtmlDecode(
+            await (await PortalSession.SignInAsync(host, host.Secretary)).GetAsync($"/work-items/{regular.Text("id")}")
+        );
         page.ShouldContain(line.Text("item"));
         page.ShouldContain("Việc sẽ làm theo chuyên đề");
 
-        var absent = regular.GetProperty("sheet").Items("rows").Single(rows => rows.Text("id") == "counted").Items("rows")[3].GetProperty("person").GetInt32();
+        var absent = regular
+            .GetProperty("sheet")
+            .Items("rows")
+            .Single(rows => rows.Text("id") == "counted")
+            .Items("rows")[3]
+            .GetProperty("person")
+            .GetInt32();
         var result = new JsonObject
         {
-            ["length"] = "90", ["way"] = "in-person", ["rest"] = "present", ["roll"] = new JsonArray(new JsonObject { ["member"] = absent, ["state"] = "absent" }),
-            ["lines"] = new JsonArray(new JsonObject { ["item"] = line.Text("item"), ["done"] = true, ["note"] = "Mỗi đảng viên giúp một hộ" }),
+            ["length"] = "90",
+            ["way"] = "in-person",
+            ["rest"] = "present",
+            ["roll"] = new JsonArray(new JsonObject { ["member"] = absent, ["state"] = "absent" }),
+            ["lines"] = new JsonArray(
+                new JsonObject
+                {
+                    ["item"] = line.Text("item"),
+                    ["done"] = true,
+                    ["note"] = "Mỗi đảng viên giúp một hộ",
+                }
+            ),
         };
-        foreach (var field in regular.GetProperty("form").Items("fields").Where(field => field.Text("id") is "meetingDate" or "chair" or "minutesTaker")) result[field.Text("id")] = JsonNode.Parse(field.GetProperty("value").GetRawText());
+        foreach (
+            var field in regular
+                .GetProperty("form")
+                .Items("fields")
+                .Where(field => field.Text("id") is "meetingDate" or "chair" or "minutesTaker")
+        )
+            result[field.Text("id")] = JsonNode.Parse(field.GetProperty("value").GetRawText());
         (await secretary.CompleteAsync(regular, result, null)).StatusCode.ShouldBe(HttpStatusCode.OK);
 
         var thematic = await secretary.GetAsync($"/api/cases/{quarter}").JsonAsync();
@@ -42,8 +82,11 @@ public sealed class CombinedMeetingTests(AHost host) : IClassFixture<AHost>
         history.ShouldContain("theo phiếu chung");
     }
 
-    private static async Task<string> CaseAsync(HttpClient client, string procedure) => (await client.GetAsync($"/api/cases?procedure={procedure}").JsonAsync()).Items().Single().Text("id");
+    private static async Task<string> CaseAsync(HttpClient client, string procedure) =>
+        (await client.GetAsync($"/api/cases?procedure={procedure}").JsonAsync()).Items().Single().Text("id");
 
     private static async Task<JsonElement> ItemAsync(HttpClient client, string @case) =>
-        await client.GetAsync($"/api/work-items/{ACase.FirstItem(await client.GetAsync($"/api/cases/{@case}").JsonAsync())}").JsonAsync();
+        await client
+            .GetAsync($"/api/work-items/{ACase.FirstItem(await client.GetAsync($"/api/cases/{@case}").JsonAsync())}")
+            .JsonAsync();
 }

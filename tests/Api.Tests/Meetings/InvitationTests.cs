@@ -21,10 +21,26 @@ public sealed class InvitationTests
         var meeting = await MeetingAsync(host);
         server.Mails.SelectMany(mail => mail.Parts).ShouldNotContain(part => part.Type == "text/calendar");
 
-        meeting = await host.CompleteAsync(meeting, "meeting", null, new { plannedOn = "2026-02-03", time = "19 giờ 30", place = "Nhà văn hóa thôn 1" });
+        meeting = await host.CompleteAsync(
+            meeting,
+            "meeting",
+            null,
+            new
+            {
+                plannedOn = "2026-02-03",
+                time = "19 giờ 30",
+                place = "Nhà văn hóa thôn 1",
+            }
+        );
         var invited = await CalendarAsync(host, server, "Mời họp thứ Ba 03/02/2026");
         (invited.Method, invited.On).ShouldBe(("REQUEST", new DateOnly(2026, 2, 3)));
-        meeting = await host.CompleteAsync(meeting, "meeting", Meeting.Postpone, new { newDate = "2026-02-10" }, "Mưa lũ");
+        meeting = await host.CompleteAsync(
+            meeting,
+            "meeting",
+            Meeting.Postpone,
+            new { newDate = "2026-02-10" },
+            "Mưa lũ"
+        );
         var moved = await CalendarAsync(host, server, "Hoãn họp đến thứ Ba 10/02/2026");
         (moved.Method, moved.On).ShouldBe(("REQUEST", new DateOnly(2026, 2, 10)));
         await host.CompleteAsync(meeting, "meeting", Meeting.NotHeld, new { }, "Cả chi bộ đi chống lũ");
@@ -34,16 +50,29 @@ public sealed class InvitationTests
         (invited.Sequence < moved.Sequence && moved.Sequence < calledOff.Sequence).ShouldBeTrue();
     }
 
-    private static async Task<CaseState> MeetingAsync(TimersHost host) => await host.StateAsync((await host.CasesAsync("cell-meeting")).Single(row => row.Organisation == DemoProvince.MainCell && row.SubjectName.EndsWith("tháng 2/2026", StringComparison.Ordinal)).Id);
+    private static async Task<CaseState> MeetingAsync(TimersHost host) =>
+        await host.StateAsync(
+            (await host.CasesAsync("cell-meeting"))
+                .Single(row =>
+                    row.Organisation == DemoProvince.MainCell
+                    && row.SubjectName.EndsWith("tháng 2/2026", StringComparison.Ordinal)
+                )
+                .Id
+        );
 
-    private static async Task<(string? Method, int Sequence, DateOnly On)> CalendarAsync(TimersHost host, SmtpPeer server, string subject)
+    private static async Task<(string? Method, int Sequence, DateOnly On)> CalendarAsync(
+        TimersHost host,
+        SmtpPeer server,
+        string subject
+    )
     {
         await host.Sender.SendDueAsync();
         ReceivedMail? mail = null;
         for (var i = 0; i < 100 && mail is null; i++)
         {
             mail = server.Mails.FirstOrDefault(mail => mail.Subject.StartsWith(subject, StringComparison.Ordinal));
-            if (mail is null) await Task.Delay(50);
+            if (mail is null)
+                await Task.Delay(50);
         }
         mail.ShouldNotBeNull(string.Join('\n', server.Mails.Select(mail => mail.Subject)));
         var calendar = Calendar.Load(mail.Parts.First(part => part.Type == "text/calendar").Content)!;

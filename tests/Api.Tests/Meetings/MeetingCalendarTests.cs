@@ -7,15 +7,27 @@ namespace Procedures.Api.Tests.Meetings;
 
 public sealed class MeetingCalendarTests
 {
-    private static readonly CalendarMeeting January = new("meeting.17@tinhuy.example", 0, Instant.StartOf(new(2026, 12, 31)), new(2027, 1, 3), new(19, 30), "Sinh hoạt chi bộ tháng 01/2027", "Nhà văn hóa thôn 3", "1. Thời sự\n2. Nghị quyết tháng 12; bàn làm đường");
-    private static readonly Mailbox Sender = new("quytrinh@tinhuy.example", "Quy trình công tác Đảng"), Member = new("binh@tinhuy.example", "Rơ Châm Bình");
+    private static readonly CalendarMeeting January = new(
+        "meeting.17@tinhuy.example",
+        0,
+        Instant.StartOf(new(2026, 12, 31)),
+        new(2027, 1, 3),
+        new(19, 30),
+        "Sinh hoạt chi bộ tháng 01/2027",
+        "Nhà văn hóa thôn 3",
+        "1. Thời sự\n2. Nghị quyết tháng 12; bàn làm đường"
+    );
+    private static readonly Mailbox Sender = new("quytrinh@tinhuy.example", "Quy trình công tác Đảng"),
+        Member = new("binh@tinhuy.example", "Rơ Châm Bình");
 
     [Fact]
     public void A_calendar_reads_day_hour_place_and_agenda()
     {
         var (calendar, meeting) = Read(January);
         calendar.Method.ShouldBe("REQUEST");
-        (meeting.Summary, meeting.Location, meeting.Description).ShouldBe((January.Title, January.Place, January.Agenda));
+        (meeting.Summary, meeting.Location, meeting.Description).ShouldBe(
+            (January.Title, January.Place, January.Agenda)
+        );
         meeting.Start!.AsUtc.ShouldBe(new DateTime(2027, 1, 3, 12, 30, 0, DateTimeKind.Utc));
         meeting.End!.AsUtc.ShouldBe(new DateTime(2027, 1, 3, 14, 0, 0, DateTimeKind.Utc));
         meeting.Organizer!.CommonName.ShouldBe("Quy trình công tác Đảng");
@@ -29,7 +41,9 @@ public sealed class MeetingCalendarTests
         var (_, moved) = Read(January with { Sequence = 1, On = new(2027, 1, 5) });
         var (calendar, cancelled) = Read(January with { Sequence = 2, IsCancelled = true });
         (moved.Uid, moved.Sequence).ShouldBe((first.Uid, 1));
-        (cancelled.Uid, cancelled.Sequence, cancelled.Status, calendar.Method).ShouldBe((first.Uid, 2, "CANCELLED", "CANCEL"));
+        (cancelled.Uid, cancelled.Sequence, cancelled.Status, calendar.Method).ShouldBe(
+            (first.Uid, 2, "CANCELLED", "CANCEL")
+        );
     }
 
     [Fact]

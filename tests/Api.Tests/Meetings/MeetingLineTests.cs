@@ -9,7 +9,8 @@ namespace Procedures.Api.Tests.Meetings;
 /// <summary>On 5-1-2026 a member of the main cell leaves for a neighbouring one, and the meeting of January is still to be entered.</summary>
 public sealed class MeetingLineTests(AHost host) : IClassFixture<AHost>
 {
-    private const int Member = 18, Neighbour = 6;
+    private const int Member = 18,
+        Neighbour = 6;
 
     [Fact]
     public async Task A_member_who_leaves_is_reviewed_at_the_meeting_with_one_tick()
@@ -17,18 +18,52 @@ public sealed class MeetingLineTests(AHost host) : IClassFixture<AHost>
         var secretary = await host.AsAsync(host.Secretary);
         var transfer = await OpenAsync(secretary);
         var request = await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(transfer)}").JsonAsync();
-        await secretary.CompleteAsync(request, new JsonObject { ["kind"] = "official", ["ground"] = "new-job", ["effectiveOn"] = "2026-01-05", ["toCell"] = Neighbour, ["feesPaidTo"] = "1/2026" }, "accept").JsonAsync();
+        await secretary
+            .CompleteAsync(
+                request,
+                new JsonObject
+                {
+                    ["kind"] = "official",
+                    ["ground"] = "new-job",
+                    ["effectiveOn"] = "2026-01-05",
+                    ["toCell"] = Neighbour,
+                    ["feesPaidTo"] = "1/2026",
+                },
+                "accept"
+            )
+            .JsonAsync();
 
         var meetings = await secretary.GetAsync("/api/cases?procedure=cell-meeting").JsonAsync();
-        var meeting = await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(await secretary.GetAsync($"/api/cases/{meetings.Items().Single().Text("id")}").JsonAsync())}").JsonAsync();
-        var line = meeting.Items("lines").Single(one => one.Text("item").StartsWith("Tự kiểm điểm, nhận xét của chi bộ: ", StringComparison.Ordinal));
-        (line.Text("paper"), line.GetProperty("isAlone").GetBoolean()).ShouldBe(("Bản tự kiểm điểm của đảng viên khi chuyển sinh hoạt", false));
+        var meeting = await secretary
+            .GetAsync(
+                $"/api/work-items/{ACase.FirstItem(await secretary.GetAsync($"/api/cases/{meetings.Items().Single().Text("id")}").JsonAsync())}"
+            )
+            .JsonAsync();
+        var line = meeting
+            .Items("lines")
+            .Single(one =>
+                one.Text("item").StartsWith("Tự kiểm điểm, nhận xét của chi bộ: ", StringComparison.Ordinal)
+            );
+        (line.Text("paper"), line.GetProperty("isAlone").GetBoolean()).ShouldBe(
+            ("Bản tự kiểm điểm của đảng viên khi chuyển sinh hoạt", false)
+        );
 
-        var result = new JsonObject { ["length"] = "90", ["rest"] = "present", ["lines"] = new JsonArray(new JsonObject { ["item"] = line.Text("item"), ["done"] = true }) };
+        var result = new JsonObject
+        {
+            ["length"] = "90",
+            ["rest"] = "present",
+            ["lines"] = new JsonArray(new JsonObject { ["item"] = line.Text("item"), ["done"] = true }),
+        };
         foreach (var field in meeting.GetProperty("form").Items("fields"))
-            if (field.TryGetProperty("value", out var value) && value.ValueKind != JsonValueKind.Null) result[field.Text("id")] ??= JsonNode.Parse(value.GetRawText());
+            if (field.TryGetProperty("value", out var value) && value.ValueKind != JsonValueKind.Null)
+                result[field.Text("id")] ??= JsonNode.Parse(value.GetRawText());
         await secretary.CompleteAsync(meeting, result, null).JsonAsync();
-        (await secretary.GetAsync($"/api/cases/{transfer.Text("id")}").JsonAsync()).Items("openWorkItems").Single().GetProperty("step").Text("id").ShouldBe("letter");
+        (await secretary.GetAsync($"/api/cases/{transfer.Text("id")}").JsonAsync())
+            .Items("openWorkItems")
+            .Single()
+            .GetProperty("step")
+            .Text("id")
+            .ShouldBe("letter");
     }
 
     [Fact]
@@ -46,5 +81,16 @@ public sealed class MeetingLineTests(AHost host) : IClassFixture<AHost>
     }
 
     private Task<JsonElement> OpenAsync(HttpClient secretary, int member = Member) =>
-        secretary.PostAsJsonAsync("/api/cases", new { procedure = "transfer", organisation = host.Cell, subject = new { kind = "member", id = member }, data = new { } }).JsonAsync();
+        secretary
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure = "transfer",
+                    organisation = host.Cell,
+                    subject = new { kind = "member", id = member },
+                    data = new { },
+                }
+            )
+            .JsonAsync();
 }

@@ -17,7 +17,9 @@ public sealed class MeetingSheetTests(AHost host) : IClassFixture<AHost>
         var item = await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync();
         item.GetProperty("sheet").GetProperty("part").Text("id").ShouldBe("hold");
         opened.Items("openWorkItems")[0].Text("part").ShouldBe("Kết quả buổi họp");
-        var waits = (await secretary.GetAsync("/api/work-items?box=mine&q=ket+qua+buoi+hop").JsonAsync()).Items().Single(row => row.GetProperty("case").Text("id") == january.Text("id"));
+        var waits = (await secretary.GetAsync("/api/work-items?box=mine&q=ket+qua+buoi+hop").JsonAsync())
+            .Items()
+            .Single(row => row.GetProperty("case").Text("id") == january.Text("id"));
         waits.Text("part").ShouldBe("Kết quả buổi họp");
 
         var nobody = await secretary.CompleteAsync(item, Sheet(item), null);
@@ -26,11 +28,17 @@ public sealed class MeetingSheetTests(AHost host) : IClassFixture<AHost>
         result["rest"] = "present";
         // the first outcome there is, which README's script takes, holds the meeting
         var first = item.Items("outcomes")[0].Text("id");
-        var both = await Task.WhenAll(secretary.CompleteAsync(item, (JsonObject)result.DeepClone(), null), secretary.CompleteAsync(item, result, first));
+        var both = await Task.WhenAll(
+            secretary.CompleteAsync(item, (JsonObject)result.DeepClone(), null),
+            secretary.CompleteAsync(item, result, first)
+        );
         both.Count(answer => answer.IsSuccessStatusCode).ShouldBe(1);
 
         var figures = await FiguresAsync(secretary);
-        (figures.GetProperty("held").GetProperty("part").GetInt32(), figures.GetProperty("held").GetProperty("whole").GetInt32()).ShouldBe((1, 1));
+        (
+            figures.GetProperty("held").GetProperty("part").GetInt32(),
+            figures.GetProperty("held").GetProperty("whole").GetInt32()
+        ).ShouldBe((1, 1));
     }
 
     /// <summary>What stands in the form already, and how long it took.</summary>
@@ -38,9 +46,13 @@ public sealed class MeetingSheetTests(AHost host) : IClassFixture<AHost>
     {
         var data = new JsonObject { ["length"] = "90" };
         foreach (var field in item.GetProperty("form").Items("fields"))
-            if (field.TryGetProperty("value", out var value) && value.ValueKind != JsonValueKind.Null) data[field.Text("id")] = JsonNode.Parse(value.GetRawText());
+            if (field.TryGetProperty("value", out var value) && value.ValueKind != JsonValueKind.Null)
+                data[field.Text("id")] = JsonNode.Parse(value.GetRawText());
         return data;
     }
 
-    private static async Task<JsonElement> FiguresAsync(HttpClient client) => (await client.GetAsync("/api/meetings/figures?year=2026").JsonAsync()).Items("periods").Single(period => period.Text("period") == "2026-01");
+    private static async Task<JsonElement> FiguresAsync(HttpClient client) =>
+        (await client.GetAsync("/api/meetings/figures?year=2026").JsonAsync())
+            .Items("periods")
+            .Single(period => period.Text("period") == "2026-01");
 }

@@ -16,12 +16,39 @@ public sealed class UnrecordedLineTests(AHost host) : IClassFixture<AHost>
     {
         var secretary = await host.AsAsync(host.Secretary);
         var choose = await FirstItemAsync(secretary, "thematic-meeting");
-        var writer = choose.GetProperty("form").Items("fields").Single(field => field.Text("id") == "writer").Items("options")[0].Text("id");
-        await secretary.CompleteAsync(choose, new JsonObject { ["topic"] = "Học tập, làm theo Bác", ["month"] = "0", ["writer"] = int.Parse(writer) }, "done").JsonAsync();
+        var writer = choose
+            .GetProperty("form")
+            .Items("fields")
+            .Single(field => field.Text("id") == "writer")
+            .Items("options")[0]
+            .Text("id");
+        await secretary
+            .CompleteAsync(
+                choose,
+                new JsonObject
+                {
+                    ["topic"] = "Học tập, làm theo Bác",
+                    ["month"] = "0",
+                    ["writer"] = int.Parse(writer),
+                },
+                "done"
+            )
+            .JsonAsync();
         var meeting = await FirstItemAsync(secretary, "cell-meeting");
         var line = meeting.Items("lines").ShouldHaveSingleItem();
-        var typed = new JsonObject { ["length"] = "90", ["way"] = "in-person", ["rest"] = "present", ["lines"] = new JsonArray(new JsonObject { ["item"] = line.Text("item"), ["done"] = true }) };
-        foreach (var field in meeting.GetProperty("form").Items("fields").Where(field => field.Text("id") is "meetingDate" or "chair" or "minutesTaker"))
+        var typed = new JsonObject
+        {
+            ["length"] = "90",
+            ["way"] = "in-person",
+            ["rest"] = "present",
+            ["lines"] = new JsonArray(new JsonObject { ["item"] = line.Text("item"), ["done"] = true }),
+        };
+        foreach (
+            var field in meeting
+                .GetProperty("form")
+                .Items("fields")
+                .Where(field => field.Text("id") is "meetingDate" or "chair" or "minutesTaker")
+        )
             typed[field.Text("id")] = JsonNode.Parse(field.GetProperty("value").GetRawText());
 
         var answer = await secretary.CompleteAsync(meeting, typed, null).JsonAsync();
@@ -34,7 +61,11 @@ public sealed class UnrecordedLineTests(AHost host) : IClassFixture<AHost>
 
         WorkItemKey.TryParse(line.Text("id"), out var key).ShouldBeTrue();
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
-        var page = WebUtility.HtmlDecode(await browser.GetAsync($"/cases/{answer.GetProperty("case").Text("id")}?done=completed&unrecorded={PickedItems.Write([key])}"));
+        var page = WebUtility.HtmlDecode(
+            await browser.GetAsync(
+                $"/cases/{answer.GetProperty("case").Text("id")}?done=completed&unrecorded={PickedItems.Write([key])}"
+            )
+        );
         page.ShouldContain("chưa ghi được cùng cuộc họp");
         page.ShouldContain($"href=\"/work-items/{key}\"");
     }

@@ -20,11 +20,18 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
 
     [Fact]
     public async Task A_SQLite_file_that_was_lost_comes_back_as_it_was_while_people_worked() =>
-        await LoseAndRestoreAsync(new Database("Database:Sqlite", folder.File("office/procedures.db")), new Database("Database:Sqlite", folder.File("again/procedures.db")));
+        await LoseAndRestoreAsync(
+            new Database("Database:Sqlite", folder.File("office/procedures.db")),
+            new Database("Database:Sqlite", folder.File("again/procedures.db"))
+        );
 
     [Fact, Trait("needs", "postgres")]
     public async Task A_PostgreSQL_database_that_was_lost_comes_back_in_a_new_one_and_in_a_SQLite_file() =>
-        await LoseAndRestoreAsync(await PostgresAsync(), await PostgresAsync(), new Database("Database:Sqlite", folder.File("again/procedures.db")));
+        await LoseAndRestoreAsync(
+            await PostgresAsync(),
+            await PostgresAsync(),
+            new Database("Database:Sqlite", folder.File("again/procedures.db"))
+        );
 
     [Theory, MemberData(nameof(Formats))]
     public async Task A_backup_of_an_earlier_version_is_verified_and_restored_and_stays_as_it_is(string format)
@@ -49,13 +56,20 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
     [Fact]
     public async Task Where_there_is_nothing_to_verify_or_to_back_up_that_is_said_and_nothing_is_made()
     {
-        var (absent, empty, letter) = (folder.File("absent/procedures.db"), folder.File("empty.db"), folder.File("letter.txt"));
+        var (absent, empty, letter) = (
+            folder.File("absent/procedures.db"),
+            folder.File("empty.db"),
+            folder.File("letter.txt")
+        );
         await File.WriteAllBytesAsync(empty, []);
         await File.WriteAllTextAsync(letter, new string('x', 5000));
         foreach (var database in (string[])[absent, empty])
         {
             (await RunAsync("verify", $"--Database:Sqlite={database}")).ShouldSay(1, "There is no database");
-            (await RunAsync("backup", folder.File("backup.db"), $"--Database:Sqlite={database}")).ShouldSay(1, "There is no database");
+            (await RunAsync("backup", folder.File("backup.db"), $"--Database:Sqlite={database}")).ShouldSay(
+                1,
+                "There is no database"
+            );
             (await RunAsync("verify", database)).ShouldSay(1, database == absent ? "There is no file" : "is no backup");
         }
         (await RunAsync("verify", letter)).ShouldSay(1, "is no backup");
@@ -70,7 +84,8 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
     public async Task A_SQLite_file_that_was_put_aside_after_a_power_cut_is_restored_with_its_last_steps()
     {
         var office = new Database("Database:Sqlite", folder.File("procedures.db"));
-        string user, @case;
+        string user,
+            @case;
         Dictionary<string, string> tokens = [];
         await using (var app = await StartAsync(office))
         {
@@ -78,7 +93,18 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
             var officials = new Officials(http, tokens);
             var account = (await officials.AccountsAsync())[0];
             user = account.Text("userName");
-            @case = (await (await officials.SendAsync(Officials.Opening(user, "admission", account.GetProperty("organisation").GetProperty("id").GetInt32(), "Người xin vào Đảng 100"))).JsonAsync()).Text("id");
+            @case = (
+                await (
+                    await officials.SendAsync(
+                        Officials.Opening(
+                            user,
+                            "admission",
+                            account.GetProperty("organisation").GetProperty("id").GetInt32(),
+                            "Người xin vào Đảng 100"
+                        )
+                    )
+                ).JsonAsync()
+            ).Text("id");
             await app.KillAsync();
         }
         new FileInfo(office.Value + "-wal").Length.ShouldBeGreaterThan(0);
@@ -92,39 +118,74 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
     public async Task Nothing_that_is_there_is_written_over()
     {
         var office = folder.File("office");
-        (await RunAsync("create-administrator", "--user-name", "quantri", "--name", "Trần Thị Bình", "--data", office)).ShouldSay(0, "quantri");
+        (
+            await RunAsync(
+                "create-administrator",
+                "--user-name",
+                "quantri",
+                "--name",
+                "Trần Thị Bình",
+                "--data",
+                office
+            )
+        ).ShouldSay(0, "quantri");
         (await RunAsync("backup", folder.File("one.db"), "--data", office)).ShouldSay(0, "Backed up");
         (await RunAsync("backup", folder.File("one.db"), "--data", office)).ShouldSay(1, "There is a file");
-        (await RunAsync("restore", folder.File("one.db"), "--data", office)).ShouldSay(1, "There is a database already");
-        if (!OperatingSystem.IsWindows()) File.GetUnixFileMode(folder.File("one.db")).ShouldBe(UnixFileMode.UserRead | UnixFileMode.UserWrite);
+        (await RunAsync("restore", folder.File("one.db"), "--data", office)).ShouldSay(
+            1,
+            "There is a database already"
+        );
+        if (!OperatingSystem.IsWindows())
+            File.GetUnixFileMode(folder.File("one.db")).ShouldBe(UnixFileMode.UserRead | UnixFileMode.UserWrite);
         Directory.GetFiles(folder.Path).ShouldBe([folder.File("one.db")]);
     }
 
     [Fact]
     public async Task With_a_key_of_the_settings_a_backup_is_read_by_who_has_the_key_and_a_lost_key_is_spoken_of_before_it_matters()
     {
-        const string key = "--Backup:Key=khoa-cua-nam-2026-0123456789", next = "--Backup:Key=khoa-cua-nam-2027-0123456789";
+        const string key = "--Backup:Key=khoa-cua-nam-2026-0123456789",
+            next = "--Backup:Key=khoa-cua-nam-2027-0123456789";
         var (office, backup, later) = (folder.File("office"), folder.File("kept/one.db"), folder.File("kept/two.db"));
-        (await RunAsync("create-administrator", "--user-name", "quantri", "--name", "Trần Thị Bình", "--data", office)).ShouldSay(0, "quantri");
+        (
+            await RunAsync(
+                "create-administrator",
+                "--user-name",
+                "quantri",
+                "--name",
+                "Trần Thị Bình",
+                "--data",
+                office
+            )
+        ).ShouldSay(0, "quantri");
         (await RunAsync("backup", folder.File("plain.db"), "--data", office)).ShouldSay(0, "It is not encrypted");
         (await RunAsync("backup", backup, "--data", office, key)).ShouldSay(0, "Without the key nobody can restore it");
         (await File.ReadAllBytesAsync(folder.File("plain.db"))).AsSpan().IndexOf("quantri"u8).ShouldBeGreaterThan(0);
         (await File.ReadAllBytesAsync(backup)).AsSpan().IndexOf("quantri"u8).ShouldBe(-1);
-        (await RunAsync("backup", later, "--data", office, next)).ShouldSay(0, "1 other files in this folder need an earlier key");
+        (await RunAsync("backup", later, "--data", office, next)).ShouldSay(
+            0,
+            "1 other files in this folder need an earlier key"
+        );
 
         (await RunAsync("verify", backup)).ShouldSay(1, "is encrypted");
-        (await RunAsync("restore", backup, "--data", folder.File("new"), next)).ShouldSay(1, "cannot be read with the Backup:Key of the settings");
+        (await RunAsync("restore", backup, "--data", folder.File("new"), next)).ShouldSay(
+            1,
+            "cannot be read with the Backup:Key of the settings"
+        );
         File.Exists(folder.File("new/procedures.db")).ShouldBeFalse();
         (await RunAsync("verify", backup, key)).ShouldSay(0, "everything agrees");
         (await RunAsync("restore", backup, "--data", folder.File("new"), key)).ShouldSay(0, "everything agrees");
-        (await RunAsync("backup", folder.File("short.db"), "--data", office, "--Backup:Key=ngắn")).ShouldSay(1, "Backup:Key");
+        (await RunAsync("backup", folder.File("short.db"), "--data", office, "--Backup:Key=ngắn")).ShouldSay(
+            1,
+            "Backup:Key"
+        );
         Directory.GetFiles(folder.File("kept")).ShouldBe([backup, later], ignoreOrder: true);
     }
 
     private async Task LoseAndRestoreAsync(Database office, params Database[] targets)
     {
         var backup = folder.File("backup.db");
-        string @case, user;
+        string @case,
+            user;
         string before;
         Dictionary<string, string> tokens = [];
         await using (var app = await StartAsync(office))
@@ -132,22 +193,43 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
             using var http = app.Client();
             var officials = new Officials(http, tokens);
             var accounts = await officials.AccountsAsync();
-            (user, var cell) = (accounts[0].Text("userName"), accounts[0].GetProperty("organisation").GetProperty("id").GetInt32());
-            @case = (await (await officials.SendAsync(Officials.Opening(user, "admission", cell, "Người xin vào Đảng 100"))).JsonAsync()).Text("id");
+            (user, var cell) = (
+                accounts[0].Text("userName"),
+                accounts[0].GetProperty("organisation").GetProperty("id").GetInt32()
+            );
+            @case = (
+                await (
+                    await officials.SendAsync(Officials.Opening(user, "admission", cell, "Người xin vào Đảng 100"))
+                ).JsonAsync()
+            ).Text("id");
             await (await officials.SendAsync((await officials.NextAsync(user, @case))!)).JsonAsync();
             before = await HistoryAsync(officials, user, @case);
 
             using var enough = new CancellationTokenSource();
             var steps = 0;
-            var work = Enumerable.Range(1, People).Select(async person =>
-            {
-                for (var number = 0; !enough.IsCancellationRequested; number++)
+            var work = Enumerable
+                .Range(1, People)
+                .Select(async person =>
                 {
-                    var opened = (await (await officials.SendAsync(Officials.Opening(user, "admission", cell, $"Người xin vào Đảng {person}{number:000}"))).JsonAsync()).Text("id");
-                    await (await officials.SendAsync((await officials.NextAsync(user, opened))!)).JsonAsync();
-                    Interlocked.Increment(ref steps);
-                }
-            }).ToArray();
+                    for (var number = 0; !enough.IsCancellationRequested; number++)
+                    {
+                        var opened = (
+                            await (
+                                await officials.SendAsync(
+                                    Officials.Opening(
+                                        user,
+                                        "admission",
+                                        cell,
+                                        $"Người xin vào Đảng {person}{number:000}"
+                                    )
+                                )
+                            ).JsonAsync()
+                        ).Text("id");
+                        await (await officials.SendAsync((await officials.NextAsync(user, opened))!)).JsonAsync();
+                        Interlocked.Increment(ref steps);
+                    }
+                })
+                .ToArray();
             (await RunBesideAsync("backup", backup, office.Argument)).ShouldSay(0, "Backed up");
             await enough.CancelAsync();
             await Task.WhenAll(work);
@@ -171,24 +253,46 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
         await using var host = await RestartAsync(database);
         var officials = new Officials(host.Http);
         var account = (await officials.AccountsAsync())[0];
-        var opened = await (await officials.SendAsync(Officials.Opening(account.Text("userName"), "admission", account.GetProperty("organisation").GetProperty("id").GetInt32(), "Người xin vào Đảng 999"))).JsonAsync();
+        var opened = await (
+            await officials.SendAsync(
+                Officials.Opening(
+                    account.Text("userName"),
+                    "admission",
+                    account.GetProperty("organisation").GetProperty("id").GetInt32(),
+                    "Người xin vào Đảng 999"
+                )
+            )
+        ).JsonAsync();
         await WorksAsync(officials, account.Text("userName"), opened.Text("id"));
     }
 
-    private static async Task WorksAsync(Officials officials, string user, string @case) => await (await officials.SendAsync((await officials.NextAsync(user, @case))!)).JsonAsync();
+    private static async Task WorksAsync(Officials officials, string user, string @case) =>
+        await (await officials.SendAsync((await officials.NextAsync(user, @case))!)).JsonAsync();
 
-    private static async Task<string> HistoryAsync(Officials officials, string user, string @case) => (await officials.GetAsync(user, $"/api/cases/{@case}/history")).GetRawText();
+    private static async Task<string> HistoryAsync(Officials officials, string user, string @case) =>
+        (await officials.GetAsync(user, $"/api/cases/{@case}/history")).GetRawText();
 
     private static async Task<AppProcess> StartAsync(Database database)
     {
-        var settings = new Dictionary<string, string?> { [database.Setting] = database.Value, ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-01-05T08:00" };
+        var settings = new Dictionary<string, string?>
+        {
+            [database.Setting] = database.Value,
+            ["Demo:Enabled"] = "true",
+            ["Clock:Start"] = "2026-01-05T08:00",
+        };
         await PreparedDatabases.FillAsync(settings);
         return await AppProcess.StartAsync(settings);
     }
 
     /// <summary>A host that nobody kills needs no process of its own.</summary>
     private static Task<FaultHost> RestartAsync(Database database) =>
-        FaultHost.StartAsync(new Dictionary<string, string?> { [database.Setting] = database.Value, ["Workflows"] = Path.Combine(Repository.Root, "workflows") });
+        FaultHost.StartAsync(
+            new Dictionary<string, string?>
+            {
+                [database.Setting] = database.Value,
+                ["Workflows"] = Path.Combine(Repository.Root, "workflows"),
+            }
+        );
 
     private async Task<Database> PostgresAsync() => new("Database:Postgres", await postgres.NewDatabaseAsync());
 

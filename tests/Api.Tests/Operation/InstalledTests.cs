@@ -16,14 +16,21 @@ public sealed class InstalledTests : IDisposable
     public async Task The_package_runs_the_demo_in_an_empty_folder_as_another_user()
     {
         var archive = (await Bash.RunAsync("./package")).Trim();
-        await Bash.RunAsync($"""
+        await Bash.RunAsync(
+            $"""
             tar -xzf "$archive" -C "$folder"
             chmod 755 "$folder"
             mkdir "$folder/office"
             if [ "$(id -u)" = 0 ]; then chown nobody "$folder/office"; fi
-            """, environment: new Dictionary<string, string?> { ["archive"] = archive, ["folder"] = folder.Path });
-        string[] another = Environment.UserName == "root" ? ["setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups"] : [];
-        await CarryAsync([.. another, "env", "-i", folder.File("procedures/procedures"), "demo"], folder.File("office"));
+            """,
+            environment: new Dictionary<string, string?> { ["archive"] = archive, ["folder"] = folder.Path }
+        );
+        string[] another =
+            Environment.UserName == "root" ? ["setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups"] : [];
+        await CarryAsync(
+            [.. another, "env", "-i", folder.File("procedures/procedures"), "demo"],
+            folder.File("office")
+        );
         Directory.GetFileSystemEntries(folder.File("office")).ShouldBe([folder.File("office/data")]);
     }
 
@@ -32,18 +39,27 @@ public sealed class InstalledTests : IDisposable
     {
         Directory.CreateDirectory(folder.File("office"));
         // the first command builds the program
-        (await Bash.RunAsync("""
-            git clone -q "file://$PWD" "$folder/clone"
-            cd "$folder/office"
-            ../clone/run verify 2>&1 || true
-            """, environment: new Dictionary<string, string?> { ["folder"] = folder.Path })).ShouldContain("There is no database");
+        (
+            await Bash.RunAsync(
+                """
+                git clone -q "file://$PWD" "$folder/clone"
+                cd "$folder/office"
+                ../clone/run verify 2>&1 || true
+                """,
+                environment: new Dictionary<string, string?> { ["folder"] = folder.Path }
+            )
+        ).ShouldContain("There is no database");
         await CarryAsync([folder.File("clone/run")], folder.File("office"));
     }
 
     private static async Task CarryAsync(string[] program, string office)
     {
         var port = Repository.FreePort();
-        await using var demo = ChildProcess.StartGuarded(program[0], [.. program[1..], "--empty", "--port", $"{port}"], office);
+        await using var demo = ChildProcess.StartGuarded(
+            program[0],
+            [.. program[1..], "--empty", "--port", $"{port}"],
+            office
+        );
         await demo.LinesAsync(line => line.Contains("demo:", StringComparison.Ordinal));
         await ReadmeJourneyTests.CarryAsync($"http://localhost:{port}");
     }

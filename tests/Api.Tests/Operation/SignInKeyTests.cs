@@ -21,7 +21,8 @@ public sealed class SignInKeyTests(PostgresServer postgres) : IDisposable
         union all select stamp from accounts where stamp <> ''
         """;
 
-    private const string Passwords = "select password_hash from accounts where password_hash is not null union all select sub from accounts where sub is not null";
+    private const string Passwords =
+        "select password_hash from accounts where password_hash is not null union all select sub from accounts where sub is not null";
 
     private readonly TemporaryFolder folder = new();
 
@@ -68,7 +69,14 @@ public sealed class SignInKeyTests(PostgresServer postgres) : IDisposable
         await services.GetRequiredService<PersonNumbers>().LoadAsync();
         var accounts = services.GetRequiredService<AccountStore>();
         var secretary = (await accounts.FindAsync(office.Secretary))!;
-        await accounts.SaveAsync(secretary with { Issuer = "https://id.example", Sub = "subject-at-the-provider", Stamp = "stamp-of-the-office" });
+        await accounts.SaveAsync(
+            secretary with
+            {
+                Issuer = "https://id.example",
+                Sub = "subject-at-the-provider",
+                Stamp = "stamp-of-the-office",
+            }
+        );
         string[] secrets = [.. await ReadAsync(office, Keys), .. (await ReadAsync(office, Passwords)).Distinct()];
         secrets.Length.ShouldBe(6, "three keys, a stamp, the demo's one hash and a link");
 
@@ -82,7 +90,9 @@ public sealed class SignInKeyTests(PostgresServer postgres) : IDisposable
         (await ReadAsync(copy, Passwords)).ShouldBeEmpty();
         (await AskAsync(copy, token)).ShouldBe(HttpStatusCode.Unauthorized);
         var password = (await RunAsync(copy, CommandLine.ResetAdministrator)).Trim().Split(' ')[^1];
-        var signedIn = await copy.Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = copy.UserWith("administrator"), password }).JsonAsync();
+        var signedIn = await copy
+            .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = copy.UserWith("administrator"), password })
+            .JsonAsync();
         (await AskAsync(office, new("Bearer", signedIn.Text("accessToken")))).ShouldBe(HttpStatusCode.Unauthorized);
         (await AskAsync(office, token)).ShouldBe(HttpStatusCode.OK);
     }
@@ -105,7 +115,9 @@ public sealed class SignInKeyTests(PostgresServer postgres) : IDisposable
     private static async Task<List<string>> ReadAsync(AHost host, string sql)
     {
         var rows = new List<string>();
-        await host.Factory.Services.GetRequiredService<IStore>().ReadAsync(default, new Query(new Statement(sql).With(), row => rows.Add(row.Text(0))));
+        await host
+            .Factory.Services.GetRequiredService<IStore>()
+            .ReadAsync(default, new Query(new Statement(sql).With(), row => rows.Add(row.Text(0))));
         return rows;
     }
 }

@@ -30,9 +30,12 @@ public sealed class StartTests : IDisposable
     public async Task A_setting_that_cannot_be_is_named_with_what_to_write(string setting, string value, string wanted)
     {
         var settings = new Dictionary<string, string?> { [setting] = value };
-        if (setting.StartsWith("Smtp:", StringComparison.Ordinal)) settings["Smtp:Host"] = "mail.example";
-        if (setting.StartsWith("OpenIdConnect:", StringComparison.Ordinal)) (settings["OpenIdConnect:Authority"], settings["OpenIdConnect:ClientSecret"]) = ("https://id.example", "x");
-        if (setting == "Clock:Start") settings["Demo:Enabled"] = "true";
+        if (setting.StartsWith("Smtp:", StringComparison.Ordinal))
+            settings["Smtp:Host"] = "mail.example";
+        if (setting.StartsWith("OpenIdConnect:", StringComparison.Ordinal))
+            (settings["OpenIdConnect:Authority"], settings["OpenIdConnect:ClientSecret"]) = ("https://id.example", "x");
+        if (setting == "Clock:Start")
+            settings["Demo:Enabled"] = "true";
         await RefusesAsync(settings, setting, wanted);
     }
 
@@ -41,7 +44,11 @@ public sealed class StartTests : IDisposable
     {
         using var other = new TcpListener(IPAddress.Loopback, 0);
         other.Start();
-        await RefusesAsync(new() { ["urls"] = $"http://localhost:{((IPEndPoint)other.LocalEndpoint).Port}" }, "urls", "another program has this port");
+        await RefusesAsync(
+            new() { ["urls"] = $"http://localhost:{((IPEndPoint)other.LocalEndpoint).Port}" },
+            "urls",
+            "another program has this port"
+        );
     }
 
     [Fact]
@@ -49,7 +56,11 @@ public sealed class StartTests : IDisposable
     {
         await File.WriteAllTextAsync(folder.File("letter.db"), new string('x', 5000));
         await RefusesAsync(new() { ["Database:Sqlite"] = folder.File("letter.db") }, "Database:Sqlite", "no database");
-        await RefusesAsync(new() { ["Database:Sqlite"] = folder.File("letter.db/procedures.db") }, "Database:Sqlite", "Name a file in a folder");
+        await RefusesAsync(
+            new() { ["Database:Sqlite"] = folder.File("letter.db/procedures.db") },
+            "Database:Sqlite",
+            "Name a file in a folder"
+        );
     }
 
     [Fact]
@@ -68,10 +79,16 @@ public sealed class StartTests : IDisposable
     public async Task A_database_of_a_newer_program_is_left_alone()
     {
         var settings = new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("procedures.db") };
-        await using (await AppProcess.StartAsync(settings))
-        {
-        }
-        await using (var file = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = folder.File("procedures.db"), Pooling = false }.ConnectionString))
+        await using (await AppProcess.StartAsync(settings)) { }
+        await using (
+            var file = new SqliteConnection(
+                new SqliteConnectionStringBuilder
+                {
+                    DataSource = folder.File("procedures.db"),
+                    Pooling = false,
+                }.ConnectionString
+            )
+        )
         {
             await file.OpenAsync();
             await using var command = file.CreateCommand();
@@ -84,11 +101,23 @@ public sealed class StartTests : IDisposable
     [Fact]
     public async Task Dates_are_written_alike_whatever_language_the_host_speaks()
     {
-        await using var german = await AppProcess.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true" }, environment: new Dictionary<string, string?> { ["LC_ALL"] = "de_DE.UTF-8" });
+        await using var german = await AppProcess.StartAsync(
+            new Dictionary<string, string?> { ["Demo:Enabled"] = "true" },
+            environment: new Dictionary<string, string?> { ["LC_ALL"] = "de_DE.UTF-8" }
+        );
         using var http = new HttpClient { BaseAddress = new Uri(german.Url) };
         var user = (await http.GetAsync("/api/demo/accounts").JsonAsync()).Items()[0].Text("userName");
-        http.DefaultRequestHeaders.Authorization = new("Bearer", (await http.PostAsJsonAsync("/api/sign-in", new { userName = user, password = "demo" }).JsonAsync()).Text("accessToken"));
-        var cell = (await http.GetAsync("/api/me").JsonAsync()).Items("posts")[0].GetProperty("organisation").GetProperty("id").GetInt32();
+        http.DefaultRequestHeaders.Authorization = new(
+            "Bearer",
+            (await http.PostAsJsonAsync("/api/sign-in", new { userName = user, password = "demo" }).JsonAsync()).Text(
+                "accessToken"
+            )
+        );
+        var cell = (await http.GetAsync("/api/me").JsonAsync())
+            .Items("posts")[0]
+            .GetProperty("organisation")
+            .GetProperty("id")
+            .GetInt32();
         var problem = await http.TryOpenAdmissionAsync(cell, birthDate: "2030-03-10").ProblemAsync(422, "invalid");
         problem.GetProperty("errors").GetProperty("subject.birthDate")[0].GetString()!.ShouldContain("10/03/2030");
     }
@@ -97,19 +126,32 @@ public sealed class StartTests : IDisposable
     public async Task A_demo_keeps_real_time_where_it_is_told_to()
     {
         var before = Today();
-        await using var demo = ChildProcess.StartGuarded("dotnet", [AppProcess.Program, "demo", "--empty", "--clock", "now", "--port", $"{Repository.FreePort()}"], folder.Path);
+        await using var demo = ChildProcess.StartGuarded(
+            "dotnet",
+            [AppProcess.Program, "demo", "--empty", "--clock", "now", "--port", $"{Repository.FreePort()}"],
+            folder.Path
+        );
         var greeting = (await demo.LinesAsync(line => line.Contains("clock:", StringComparison.Ordinal)))[0];
         // a midnight may pass
         ((string[])[before, Today()]).ShouldContain(day => greeting.Contains(day, StringComparison.Ordinal), greeting);
     }
 
-    private static string Today() => Instant.From(TimeProvider.System.GetUtcNow()).Day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
+    private static string Today() =>
+        Instant.From(TimeProvider.System.GetUtcNow()).Day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
 
     private async Task RefusesAsync(Dictionary<string, string?> settings, string setting, string wanted)
     {
-        List<string> arguments = [AppProcess.Program, "--environment", "Production", .. settings.Select(one => $"--{one.Key}={one.Value}")];
-        if (!settings.Keys.Any(key => key.StartsWith("Database:", StringComparison.Ordinal))) arguments.Add($"--Database:Sqlite={folder.File("new.db")}");
-        if (!settings.ContainsKey("urls")) arguments.Add($"--urls=http://localhost:{Repository.FreePort()}");
+        List<string> arguments =
+        [
+            AppProcess.Program,
+            "--environment",
+            "Production",
+            .. settings.Select(one => $"--{one.Key}={one.Value}"),
+        ];
+        if (!settings.Keys.Any(key => key.StartsWith("Database:", StringComparison.Ordinal)))
+            arguments.Add($"--Database:Sqlite={folder.File("new.db")}");
+        if (!settings.ContainsKey("urls"))
+            arguments.Add($"--urls=http://localhost:{Repository.FreePort()}");
         await using var program = ChildProcess.StartGuarded("dotnet", arguments, folder.Path);
         await program.EndAsync();
         var said = string.Join('\n', program.Lines);

@@ -12,6 +12,10 @@ public sealed class VersionTests
         using var line = CommandLine.Read(["--version"]);
 
         line.Command.ShouldBe(CommandLine.Version);
-        ProgramVersion.Describe().ShouldMatch($@"^Procedures \d+\.\d+\.\d+, commit ([0-9a-f]{{40}}|unknown), data format {fixtures.Length}$");
+        ProgramVersion
+            .Describe()
+            .ShouldMatch(
+                $@"^Procedures \d+\.\d+\.\d+, commit ([0-9a-f]{{40}}|unknown), data format {fixtures.Length}$"
+            );
     }
 }

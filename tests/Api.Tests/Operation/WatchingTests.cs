@@ -11,12 +11,15 @@ namespace Procedures.Api.Tests.Operation;
 /// <summary>What whoever keeps the server sees from outside: whether a host can work, how much it does, who asks it.</summary>
 public sealed class WatchingTests
 {
-    private const string Key = "a key of this test", Applicant = "Người xin vào Đảng Qxw";
+    private const string Key = "a key of this test",
+        Applicant = "Người xin vào Đảng Qxw";
 
     [Fact]
     public async Task Numbers_are_for_who_has_the_key_and_name_nobody()
     {
-        await using var app = await AppProcess.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Metrics:Key"] = Key });
+        await using var app = await AppProcess.StartAsync(
+            new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Metrics:Key"] = Key }
+        );
         using var http = app.Client();
         await OpenACaseAsync(http);
         (await http.GetAsync("/metrics")).StatusCode.ShouldBe(HttpStatusCode.Unauthorized);
@@ -24,7 +27,15 @@ public sealed class WatchingTests
         (await http.GetAsync("/metrics")).IsSuccessStatusCode.ShouldBeFalse();
         http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", Key);
         var numbers = await http.GetStringAsync("/metrics");
-        foreach (var name in (string[])["procedures_step_duration_seconds_count", "procedures_mails_waiting", "http_server_request_duration_seconds_count"]) numbers.ShouldContain(name);
+        foreach (
+            var name in (string[])
+                [
+                    "procedures_step_duration_seconds_count",
+                    "procedures_mails_waiting",
+                    "http_server_request_duration_seconds_count",
+                ]
+        )
+            numbers.ShouldContain(name);
         numbers.ShouldContain("http_route=\"/api/cases");
         numbers.ShouldNotContain("Qxw");
     }
@@ -32,7 +43,9 @@ public sealed class WatchingTests
     [Fact]
     public async Task Numbers_are_not_there_until_somebody_asks_for_them()
     {
-        await using var app = await AppProcess.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true" });
+        await using var app = await AppProcess.StartAsync(
+            new Dictionary<string, string?> { ["Demo:Enabled"] = "true" }
+        );
         using var http = app.Client();
         (await http.GetAsync("/metrics")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
     }
@@ -41,10 +54,16 @@ public sealed class WatchingTests
     public async Task A_collector_is_sent_numbers_and_traces_without_addresses_and_names()
     {
         await using var collector = ACollector.Start();
-        await using var app = await AppProcess.StartAsync(new Dictionary<string, string?>
-        {
-            ["Demo:Enabled"] = "true", ["OTEL_EXPORTER_OTLP_ENDPOINT"] = collector.Url, ["OTEL_EXPORTER_OTLP_PROTOCOL"] = "http/protobuf", ["OTEL_BSP_SCHEDULE_DELAY"] = "200", ["OTEL_METRIC_EXPORT_INTERVAL"] = "500",
-        });
+        await using var app = await AppProcess.StartAsync(
+            new Dictionary<string, string?>
+            {
+                ["Demo:Enabled"] = "true",
+                ["OTEL_EXPORTER_OTLP_ENDPOINT"] = collector.Url,
+                ["OTEL_EXPORTER_OTLP_PROTOCOL"] = "http/protobuf",
+                ["OTEL_BSP_SCHEDULE_DELAY"] = "200",
+                ["OTEL_METRIC_EXPORT_INTERVAL"] = "500",
+            }
+        );
         using var http = app.Client();
         var @case = await OpenACaseAsync(http);
         await collector.HeardAsync("/v1/metrics", "procedures.step.duration");
@@ -57,7 +76,15 @@ public sealed class WatchingTests
     [Fact]
     public async Task A_host_without_room_on_its_disk_is_not_ready_and_lives()
     {
-        await using var app = await AppProcess.StartAsync(new Dictionary<string, string?> { ["Health:LeastFreeMegabytes"] = int.MaxValue.ToString(System.Globalization.CultureInfo.InvariantCulture) }, ready: "/health/live");
+        await using var app = await AppProcess.StartAsync(
+            new Dictionary<string, string?>
+            {
+                ["Health:LeastFreeMegabytes"] = int.MaxValue.ToString(
+                    System.Globalization.CultureInfo.InvariantCulture
+                ),
+            },
+            ready: "/health/live"
+        );
         using var http = app.Client();
         using var ready = await http.GetAsync("/health/ready");
         ready.StatusCode.ShouldBe(HttpStatusCode.ServiceUnavailable);
@@ -78,14 +105,25 @@ public sealed class WatchingTests
         using var http = app.Client();
         http.DefaultRequestHeaders.Add("X-Forwarded-Proto", scheme);
         using var answer = await http.GetAsync("/sign-in");
-        return answer.Headers.GetValues("Set-Cookie").First(cookie => cookie.StartsWith("form=", StringComparison.Ordinal));
+        return answer
+            .Headers.GetValues("Set-Cookie")
+            .First(cookie => cookie.StartsWith("form=", StringComparison.Ordinal));
     }
 
     private static async Task<string> OpenACaseAsync(HttpClient http)
     {
         var officials = new Officials(http);
         var account = (await officials.AccountsAsync())[0];
-        var opened = await (await officials.SendAsync(Officials.Opening(account.Text("userName"), "admission", account.GetProperty("organisation").GetProperty("id").GetInt32(), Applicant))).JsonAsync();
+        var opened = await (
+            await officials.SendAsync(
+                Officials.Opening(
+                    account.Text("userName"),
+                    "admission",
+                    account.GetProperty("organisation").GetProperty("id").GetInt32(),
+                    Applicant
+                )
+            )
+        ).JsonAsync();
         await officials.GetAsync(account.Text("userName"), $"/api/cases/{opened.Text("id")}");
         return opened.Text("id");
     }
@@ -113,7 +151,8 @@ public sealed class WatchingTests
         public async Task HeardAsync(string path, string words)
         {
             using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-            while (!heard.Any(one => one.Path == path && one.Body.Contains(words, StringComparison.Ordinal))) await Task.Delay(50, patience.Token);
+            while (!heard.Any(one => one.Path == path && one.Body.Contains(words, StringComparison.Ordinal)))
+                await Task.Delay(50, patience.Token);
         }
 
         public async ValueTask DisposeAsync()

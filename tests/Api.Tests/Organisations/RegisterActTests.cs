@@ -24,62 +24,139 @@ public sealed class RegisterActTests(RegisterActTests.Host host) : IClassFixture
     private Task<HttpClient> OfficerAsync() => host.AsAsync(host.UserWith("provincial-organisation-officer"));
 
     private static object Somebody(string name, int cell, string born = "25/09/1961") =>
-        new { name, birthDate = born, sex = "male", ethnicity = "kinh", cell, state = "official", joinDate = "4/1988", officialDate = "" };
+        new
+        {
+            name,
+            birthDate = born,
+            sex = "male",
+            ethnicity = "kinh",
+            cell,
+            state = "official",
+            joinDate = "4/1988",
+            officialDate = "",
+        };
 
     private static async Task<string> SentenceAsync(Task<HttpResponseMessage> answer, string field) =>
-        (await answer.ProblemAsync(422, "invalid")).GetProperty("errors").EnumerateObject().Single(error => error.Name == field).Value[0].GetString()!;
+        (await answer.ProblemAsync(422, "invalid"))
+            .GetProperty("errors")
+            .EnumerateObject()
+            .Single(error => error.Name == field)
+            .Value[0]
+            .GetString()!;
 
     [Fact]
     public async Task Scenario_27_a_cell_with_members_is_not_dissolved_and_a_commune_does_not_hang_below_its_own_cell()
     {
         var http = await OfficerAsync();
         var cell = await NewCellAsync(http, "Chi bộ thôn 27");
-        foreach (var number in new[] { 1, 2, 3 }) await http.PostAsJsonAsync("/api/members", Somebody($"Hồ Văn Mẫu 270{number}", cell)).JsonAsync();
+        foreach (var number in new[] { 1, 2, 3 })
+            await http.PostAsJsonAsync("/api/members", Somebody($"Hồ Văn Mẫu 270{number}", cell)).JsonAsync();
 
-        (await SentenceAsync(http.PostAsJsonAsync($"/api/organisations/{cell}/end", new { lastDay = "04/01/2026" }), "members")).ShouldBe("Còn 3 đảng viên chưa có nơi sinh hoạt mới.");
-        (await SentenceAsync(http.PostAsJsonAsync($"/api/organisations/{DemoProvince.Commune}/move", new { parent = cell, from = "05/01/2026" }), "parent")).ShouldStartWith("Chi bộ thôn 27 nằm trong chính ");
+        (
+            await SentenceAsync(
+                http.PostAsJsonAsync($"/api/organisations/{cell}/end", new { lastDay = "04/01/2026" }),
+                "members"
+            )
+        ).ShouldBe("Còn 3 đảng viên chưa có nơi sinh hoạt mới.");
+        (
+            await SentenceAsync(
+                http.PostAsJsonAsync(
+                    $"/api/organisations/{DemoProvince.Commune}/move",
+                    new { parent = cell, from = "05/01/2026" }
+                ),
+                "parent"
+            )
+        ).ShouldStartWith("Chi bộ thôn 27 nằm trong chính ");
     }
 
     [Fact]
     public async Task Somebody_is_added_once_and_what_is_known_of_his_days_stands_there()
     {
         var http = await OfficerAsync();
-        var added = await http.PostAsJsonAsync("/api/members", Somebody("Trần Văn Mẫu 2801", host.Cell, "1961")).JsonAsync();
+        var added = await http.PostAsJsonAsync("/api/members", Somebody("Trần Văn Mẫu 2801", host.Cell, "1961"))
+            .JsonAsync();
 
         var person = added.GetProperty("person").GetInt32();
         var member = (await http.GetAsync($"/api/members/{person}").JsonAsync()).GetProperty("member");
         (member.Text("birthKnown"), member.Text("joinKnown")).ShouldBe(("year", "month"));
-        (await http.PostAsJsonAsync("/api/members", Somebody("TRẦN VĂN MẪU 2801", host.Cell)).ProblemAsync(409, "person-exists")).Text("title").ShouldStartWith("Đã có Trần Văn Mẫu 2801, sinh 1961, ở ");
+        (
+            await http.PostAsJsonAsync("/api/members", Somebody("TRẦN VĂN MẪU 2801", host.Cell))
+                .ProblemAsync(409, "person-exists")
+        )
+            .Text("title")
+            .ShouldStartWith("Đã có Trần Văn Mẫu 2801, sinh 1961, ở ");
     }
 
     [Fact]
     public async Task A_correction_needs_a_reason_and_its_history_says_who_and_why()
     {
         var http = await OfficerAsync();
-        var person = (await http.PostAsJsonAsync("/api/members", Somebody("Lê Văn Mẫu 2901", host.Cell)).JsonAsync()).GetProperty("person").GetInt32();
+        var person = (await http.PostAsJsonAsync("/api/members", Somebody("Lê Văn Mẫu 2901", host.Cell)).JsonAsync())
+            .GetProperty("person")
+            .GetInt32();
 
-        await http.PostAsJsonAsync($"/api/members/{person}/correct", new { birthDate = "25/09/1962" }).ProblemAsync(422, "invalid");
-        var seen = await http.PostAsJsonAsync($"/api/members/{person}/correct?preview=true", new { birthDate = "25/09/1962", reason = "gõ nhầm năm sinh" }).JsonAsync();
+        await http.PostAsJsonAsync($"/api/members/{person}/correct", new { birthDate = "25/09/1962" })
+            .ProblemAsync(422, "invalid");
+        var seen = await http.PostAsJsonAsync(
+                $"/api/members/{person}/correct?preview=true",
+                new { birthDate = "25/09/1962", reason = "gõ nhầm năm sinh" }
+            )
+            .JsonAsync();
         seen.Text("detail").ShouldBe("Ngày sinh: 25/09/1961 → 25/09/1962");
-        await http.PostAsJsonAsync($"/api/members/{person}/correct", new { birthDate = "25/09/1962", reason = "gõ nhầm năm sinh" }).JsonAsync();
+        await http.PostAsJsonAsync(
+                $"/api/members/{person}/correct",
+                new { birthDate = "25/09/1962", reason = "gõ nhầm năm sinh" }
+            )
+            .JsonAsync();
 
         var page = await http.GetAsync($"/api/members/{person}").JsonAsync();
         page.GetProperty("member").Text("birthDate").ShouldBe("1962-09-25");
-        page.Items("history").Select(row => row.Text("cause")).ShouldContain(cause => cause.StartsWith("Sửa ngày 05/01/2026, ", StringComparison.Ordinal) && cause.EndsWith(": gõ nhầm năm sinh", StringComparison.Ordinal));
+        page.Items("history")
+            .Select(row => row.Text("cause"))
+            .ShouldContain(cause =>
+                cause.StartsWith("Sửa ngày 05/01/2026, ", StringComparison.Ordinal)
+                && cause.EndsWith(": gõ nhầm năm sinh", StringComparison.Ordinal)
+            );
     }
 
     [Fact]
     public async Task Nobody_moves_or_leaves_without_a_paper_and_a_death_needs_none()
     {
         var http = await OfficerAsync();
-        var (cell, person) = (await NewCellAsync(http, "Chi bộ thôn 30"), (await http.PostAsJsonAsync("/api/members", Somebody("Bùi Văn Mẫu 3001", host.Cell)).JsonAsync()).GetProperty("person").GetInt32());
+        var (cell, person) = (
+            await NewCellAsync(http, "Chi bộ thôn 30"),
+            (await http.PostAsJsonAsync("/api/members", Somebody("Bùi Văn Mẫu 3001", host.Cell)).JsonAsync())
+                .GetProperty("person")
+                .GetInt32()
+        );
 
-        await http.PostAsJsonAsync($"/api/members/{person}/move", new { to = cell, from = "05/01/2026" }).ProblemAsync(422, "invalid");
-        await http.PostAsJsonAsync($"/api/members/{person}/end", new { state = "expelled", from = "05/01/2026" }).ProblemAsync(422, "invalid");
-        await http.PostAsJsonAsync($"/api/members/{person}/move", new { to = cell, from = "05/01/2026", paperNumber = "12-QĐ/ĐU", paperDate = "05/01/2026" }).JsonAsync();
-        (await http.GetAsync($"/api/members/{person}").JsonAsync()).GetProperty("member").GetProperty("cell").GetProperty("id").GetInt32().ShouldBe(cell);
-        await http.PostAsJsonAsync($"/api/members/{person}/end", new { state = "deceased", from = "05/01/2026" }).JsonAsync();
-        (await http.GetAsync($"/api/members/{person}").JsonAsync()).GetProperty("member").Text("state").ShouldBe("deceased");
+        await http.PostAsJsonAsync($"/api/members/{person}/move", new { to = cell, from = "05/01/2026" })
+            .ProblemAsync(422, "invalid");
+        await http.PostAsJsonAsync($"/api/members/{person}/end", new { state = "expelled", from = "05/01/2026" })
+            .ProblemAsync(422, "invalid");
+        await http.PostAsJsonAsync(
+                $"/api/members/{person}/move",
+                new
+                {
+                    to = cell,
+                    from = "05/01/2026",
+                    paperNumber = "12-QĐ/ĐU",
+                    paperDate = "05/01/2026",
+                }
+            )
+            .JsonAsync();
+        (await http.GetAsync($"/api/members/{person}").JsonAsync())
+            .GetProperty("member")
+            .GetProperty("cell")
+            .GetProperty("id")
+            .GetInt32()
+            .ShouldBe(cell);
+        await http.PostAsJsonAsync($"/api/members/{person}/end", new { state = "deceased", from = "05/01/2026" })
+            .JsonAsync();
+        (await http.GetAsync($"/api/members/{person}").JsonAsync())
+            .GetProperty("member")
+            .Text("state")
+            .ShouldBe("deceased");
     }
 
     [Fact]
@@ -87,14 +164,49 @@ public sealed class RegisterActTests(RegisterActTests.Host host) : IClassFixture
     {
         var http = await OfficerAsync();
         var taken = (await http.GetAsync($"/api/organisations/{host.Cell}").JsonAsync()).Text("code");
-        var body = new { name = "Chi bộ thôn 31", type = "cell", parent = DemoProvince.MainCommittee.Value, from = "05/01/2026" };
-        (await SentenceAsync(http.PostAsJsonAsync("/api/organisations", new { body.name, body.type, body.parent, code = taken }), "code")).ShouldStartWith($"Mã {taken} đã dùng cho ");
-        (await SentenceAsync(http.PostAsJsonAsync("/api/organisations", new { body.name, body.type, parent = host.Cell }), "parent")).ShouldBe("Chi bộ không có tổ chức trực thuộc.");
+        var body = new
+        {
+            name = "Chi bộ thôn 31",
+            type = "cell",
+            parent = DemoProvince.MainCommittee.Value,
+            from = "05/01/2026",
+        };
+        (
+            await SentenceAsync(
+                http.PostAsJsonAsync(
+                    "/api/organisations",
+                    new
+                    {
+                        body.name,
+                        body.type,
+                        body.parent,
+                        code = taken,
+                    }
+                ),
+                "code"
+            )
+        ).ShouldStartWith($"Mã {taken} đã dùng cho ");
+        (
+            await SentenceAsync(
+                http.PostAsJsonAsync(
+                    "/api/organisations",
+                    new
+                    {
+                        body.name,
+                        body.type,
+                        parent = host.Cell,
+                    }
+                ),
+                "parent"
+            )
+        ).ShouldBe("Chi bộ không có tổ chức trực thuộc.");
 
         http.DefaultRequestHeaders.Add("Idempotency-Key", "thon-31");
         var first = await http.PostAsJsonAsync("/api/organisations", body).JsonAsync();
         var again = await http.PostAsJsonAsync("/api/organisations", body).JsonAsync();
-        (again.GetProperty("organisation").GetInt32(), again.GetProperty("repeated").GetBoolean()).ShouldBe((first.GetProperty("organisation").GetInt32(), true));
+        (again.GetProperty("organisation").GetInt32(), again.GetProperty("repeated").GetBoolean()).ShouldBe(
+            (first.GetProperty("organisation").GetInt32(), true)
+        );
     }
 
     [Fact]
@@ -102,15 +214,30 @@ public sealed class RegisterActTests(RegisterActTests.Host host) : IClassFixture
     {
         var secretary = await host.AsAsync(host.Secretary);
         var person = (await secretary.GetAsync("/api/members").JsonAsync()).Items()[0].GetProperty("id").GetInt32();
-        await secretary.PostAsJsonAsync($"/api/members/{person}/correct", new { name = "Khác", reason = "thử" }).ProblemAsync(403, "not-allowed");
+        await secretary
+            .PostAsJsonAsync($"/api/members/{person}/correct", new { name = "Khác", reason = "thử" })
+            .ProblemAsync(403, "not-allowed");
 
         var officer = await OfficerAsync();
         var own = (await officer.GetAsync("/api/me").JsonAsync()).GetProperty("person").GetInt32();
-        await officer.PostAsJsonAsync($"/api/members/{own}/correct", new { name = "Khác", reason = "thử" }).ProblemAsync(409, "own-record");
+        await officer
+            .PostAsJsonAsync($"/api/members/{own}/correct", new { name = "Khác", reason = "thử" })
+            .ProblemAsync(409, "own-record");
     }
 
-    private static async Task<int> NewCellAsync(HttpClient http, string name) =>
-        (await http.PostAsJsonAsync("/api/organisations", new { name, type = "cell", parent = DemoProvince.MainCommittee.Value, from = "01/01/2026" }).JsonAsync()).GetProperty("organisation").GetInt32();
+    private static async Task<int> NewCellAsync(HttpClient http, string name) => (
+            await http.PostAsJsonAsync(
+                    "/api/organisations",
+                    new
+                    {
+                        name,
+                        type = "cell",
+                        parent = DemoProvince.MainCommittee.Value,
+                        from = "01/01/2026",
+                    }
+                )
+                .JsonAsync()
+        ).GetProperty("organisation").GetInt32();
 }
 
 /// <summary>What an act writes, on both databases.</summary>
@@ -119,18 +246,52 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
     [Fact]
     public async Task A_merged_cell_hands_its_members_and_open_cases_to_the_other()
     {
-        using var rerouting = new Rerouting(store.Runner, store.Get<ReferenceDataCache>(), store.Get<ReroutingStore>(), store.Get<ScheduleStore>(), store.Get<UnitPathStore>(), store.Get<CaseClock>(), Microsoft.Extensions.Logging.Abstractions.NullLogger<Rerouting>.Instance);
-        var acts = new RegisterCommands(store.Get<RegisterEditStore>(), store.Get<OpenCaseStore>(), store.Store, store.Get<ReferenceDataCache>(), store.Get<CaseClock>(), store.Looks, rerouting,
-            new CampaignFollowing(store.Get<OpenCaseStore>(), store.Runner, store.Looks, store.Get<ReferenceDataCache>(), store.Get<CaseClock>(), Microsoft.Extensions.Logging.Abstractions.NullLogger<CampaignFollowing>.Instance), store.Runner);
+        using var rerouting = new Rerouting(
+            store.Runner,
+            store.Get<ReferenceDataCache>(),
+            store.Get<ReroutingStore>(),
+            store.Get<ScheduleStore>(),
+            store.Get<UnitPathStore>(),
+            store.Get<CaseClock>(),
+            Microsoft.Extensions.Logging.Abstractions.NullLogger<Rerouting>.Instance
+        );
+        var acts = new RegisterCommands(
+            store.Get<RegisterEditStore>(),
+            store.Get<OpenCaseStore>(),
+            store.Store,
+            store.Get<ReferenceDataCache>(),
+            store.Get<CaseClock>(),
+            store.Looks,
+            rerouting,
+            new CampaignFollowing(
+                store.Get<OpenCaseStore>(),
+                store.Runner,
+                store.Looks,
+                store.Get<ReferenceDataCache>(),
+                store.Get<CaseClock>(),
+                Microsoft.Extensions.Logging.Abstractions.NullLogger<CampaignFollowing>.Instance
+            ),
+            store.Runner
+        );
         var holder = StoreUnderTest.Holder(Roles.ProvincialOrganisationOfficer, store.Directory.Root);
         var officer = Viewer.Of("", holder.Person, "", holder.Name, store.Directory, DemoProvince.Start);
         var @case = await store.OpenAsync();
-        var (from, into) = (StoreUnderTest.Cell, store.Directory.ChildrenAt(DemoProvince.MainCommittee, DemoProvince.Start).First(id => id != StoreUnderTest.Cell && OrganisationTypes.IsCell(store.Directory.TypeAt(id, DemoProvince.Start))));
+        var (from, into) = (
+            StoreUnderTest.Cell,
+            store
+                .Directory.ChildrenAt(DemoProvince.MainCommittee, DemoProvince.Start)
+                .First(id =>
+                    id != StoreUnderTest.Cell
+                    && OrganisationTypes.IsCell(store.Directory.TypeAt(id, DemoProvince.Start))
+                )
+        );
         var members = store.Get<MemberStore>();
         var (before, there) = (await members.CountAsync(from), await members.CountAsync(into));
 
         var act = new EndOrganisation(from, DemoProvince.Start.AddDays(-1), into);
-        (await acts.LookAsync(officer, act)).Touches[0].Vi.ShouldStartWith($"{before} đảng viên, 1 hồ sơ đang mở chuyển theo");
+        (await acts.LookAsync(officer, act))
+            .Touches[0]
+            .Vi.ShouldStartWith($"{before} đảng viên, 1 hồ sơ đang mở chuyển theo");
         (await acts.DoAsync(officer, act)).Refusal.ShouldBeNull();
 
         (await members.CountAsync(from), await members.CountAsync(into)).ShouldBe((0, before + there));
@@ -139,6 +300,11 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
     }
 }
 
-public sealed class SqliteRegisterRowsTests(SqliteUnderTest store) : RegisterRowsTests(store), IClassFixture<SqliteUnderTest>;
+public sealed class SqliteRegisterRowsTests(SqliteUnderTest store)
+    : RegisterRowsTests(store),
+        IClassFixture<SqliteUnderTest>;
+
 [Trait("needs", "postgres")]
-public sealed class PostgresRegisterRowsTests(PostgresUnderTest store) : RegisterRowsTests(store), IClassFixture<PostgresUnderTest>;
+public sealed class PostgresRegisterRowsTests(PostgresUnderTest store)
+    : RegisterRowsTests(store),
+        IClassFixture<PostgresUnderTest>;

@@ -16,20 +16,23 @@ public class MailBodyTests
     {
         var (handler, above, @case) = await LateAsync(SmallProcedures.Ceremony);
         var text = above.Text;
-        foreach (var said in new[]
-        {
-            $"Kính gửi đồng chí {TimersHost.Officer.Name},",
-            "Việc “Lễ kết nạp” về Người xin vào Đảng 014 tại",
-            "đã quá hạn 1 ngày làm việc và chưa xong.",
-            "Hồ sơ: TL 2026/0001 · Lễ kết nạp (thử)",
-            $"Người xử lý: {TimersHost.Secretary.Name} (bí thư chi bộ)",
-            "Hạn: thứ Sáu 03/04/2026 (30 ngày làm việc kể từ 13/02/2026, bỏ 16/2–20/2)",
-            "Đã quá hạn: 1 ngày làm việc",
-            "Loại thời hạn: Pháp định",
-            "Căn cứ: Lễ kết nạp trong 30 ngày làm việc kể từ ngày chi bộ nhận quyết định (quyết định ký đến 25-7-2026) – 294-QĐ/TW, 26-5-2025",
-            "Đề nghị đồng chí đôn đốc.",
-            $"Mở hồ sơ: https://quytrinh.example/cases/{@case}",
-        }) text.ShouldContain(said);
+        foreach (
+            var said in new[]
+            {
+                $"Kính gửi đồng chí {TimersHost.Officer.Name},",
+                "Việc “Lễ kết nạp” về Người xin vào Đảng 014 tại",
+                "đã quá hạn 1 ngày làm việc và chưa xong.",
+                "Hồ sơ: TL 2026/0001 · Lễ kết nạp (thử)",
+                $"Người xử lý: {TimersHost.Secretary.Name} (bí thư chi bộ)",
+                "Hạn: thứ Sáu 03/04/2026 (30 ngày làm việc kể từ 13/02/2026, bỏ 16/2–20/2)",
+                "Đã quá hạn: 1 ngày làm việc",
+                "Loại thời hạn: Pháp định",
+                "Căn cứ: Lễ kết nạp trong 30 ngày làm việc kể từ ngày chi bộ nhận quyết định (quyết định ký đến 25-7-2026) – 294-QĐ/TW, 26-5-2025",
+                "Đề nghị đồng chí đôn đốc.",
+                $"Mở hồ sơ: https://quytrinh.example/cases/{@case}",
+            }
+        )
+            text.ShouldContain(said);
 
         handler.Text.ShouldContain("Việc “Lễ kết nạp” về Người xin vào Đảng 014 đã quá hạn 1 ngày làm việc.");
         handler.Text.ShouldContain("Lễ tổ chức trong thời hạn; quá hạn phải có văn bản đồng ý của cấp ủy cấp trên.");
@@ -44,9 +47,12 @@ public class MailBodyTests
         foreach (var mail in new[] { handler, above })
         {
             var page = new HtmlParser().ParseDocument(mail.Html!);
-            foreach (var link in page.QuerySelectorAll("a")) link.TextContent = $"{link.TextContent}: {link.GetAttribute("href")}";
-            foreach (var label in page.QuerySelectorAll("th")) label.TextContent += ":";
-            Words(string.Join(' ', page.QuerySelectorAll("p, th, td:not(:has(p))").Select(one => one.TextContent))).ShouldBe(Words(mail.Text.Replace("\n--\n", "\n", StringComparison.Ordinal)));
+            foreach (var link in page.QuerySelectorAll("a"))
+                link.TextContent = $"{link.TextContent}: {link.GetAttribute("href")}";
+            foreach (var label in page.QuerySelectorAll("th"))
+                label.TextContent += ":";
+            Words(string.Join(' ', page.QuerySelectorAll("p, th, td:not(:has(p))").Select(one => one.TextContent)))
+                .ShouldBe(Words(mail.Text.Replace("\n--\n", "\n", StringComparison.Ordinal)));
             page.QuerySelectorAll("img, link, script, style").ShouldBeEmpty();
             page.QuerySelectorAll("a").Length.ShouldBe(1);
             page.QuerySelector("table")!.GetAttribute("width").ShouldBe("600");
@@ -61,8 +67,8 @@ public class MailBodyTests
         var (handler, above, _) = await LateAsync(SmallProcedures.SecretCeremony);
         handler.Subject.ShouldBe("Quá hạn 1 ngày làm việc: Bước nội bộ (TM 2026/0001)");
         foreach (var mail in new[] { handler, above })
-            foreach (var secret in new[] { "Lễ kết nạp", "Người xin vào Đảng 014", "quá hạn phải có văn bản" })
-                (mail.Subject + mail.Text + mail.Html).ShouldNotContain(secret);
+        foreach (var secret in new[] { "Lễ kết nạp", "Người xin vào Đảng 014", "quá hạn phải có văn bản" })
+            (mail.Subject + mail.Text + mail.Html).ShouldNotContain(secret);
     }
 
     [Fact]
@@ -88,7 +94,10 @@ public class MailBodyTests
     }
 
     /// <summary>As it stands in the outbox before a morning's mail tells it.</summary>
-    private static async Task<RenderedMail> ReadAsync(TimersHost host, OutboxEnvelope mail) => (await host.Get<OutboxPreview>().FindAsync(ReadScope.ForSystem, mail.Id, Language.Vietnamese)).ShouldNotBeNull();
+    private static async Task<RenderedMail> ReadAsync(TimersHost host, OutboxEnvelope mail) =>
+        (
+            await host.Get<OutboxPreview>().FindAsync(ReadScope.ForSystem, mail.Id, Language.Vietnamese)
+        ).ShouldNotBeNull();
 
     private static string[] Words(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 }

@@ -30,16 +30,22 @@ public class OutboxSenderTests(ITestOutputHelper log)
             (await host.Sender.SendDueAsync()).ShouldBe(new OutboxRun(0, 0, Waiting: 4, 0));
             host.Time.Pass(TimeSpan.FromMinutes(1));
         }
-        (await SinglesAsync(host)).ShouldAllBe(one => one.State == "queued" && one.Attempts == 0 && one.LastAnswer != null);
+        (await SinglesAsync(host)).ShouldAllBe(one =>
+            one.State == "queued" && one.Attempts == 0 && one.LastAnswer != null
+        );
 
         await using var back = await SmtpPeer.StartAsync(port: port);
         File.Copy(back.Authority, folder.File("authority.pem"), overwrite: true);
         (await host.Sender.SendDueAsync()).ShouldBe(new OutboxRun(Sent: 4, 0, 0, 0));
         (await host.Sender.SendDueAsync()).ShouldBe(OutboxRun.Nothing);
 
-        (await back.MailsAsync(4)).Select(mail => mail.Subject).ShouldBe(["Thông báo 0000", "Thông báo 0001", "Thông báo 0002", "Thông báo 0003"]);
+        (await back.MailsAsync(4))
+            .Select(mail => mail.Subject)
+            .ShouldBe(["Thông báo 0000", "Thông báo 0001", "Thông báo 0002", "Thông báo 0003"]);
         back.Connections.ShouldBe(1);
-        (await SinglesAsync(host)).ShouldAllBe(one => one.State == "accepted" && one.Attempts == 1 && one.SentAt != null);
+        (await SinglesAsync(host)).ShouldAllBe(one =>
+            one.State == "accepted" && one.Attempts == 1 && one.SentAt != null
+        );
     }
 
     [Fact]
@@ -66,9 +72,11 @@ public class OutboxSenderTests(ITestOutputHelper log)
         await using var host = await TimersHost.StartAsync(Start, server.Settings());
         var @case = await host.ReceivedAsync(ReceivedOn);
         await host.QueueAsync(@case, 1);
-        await host.Get<AccountStore>().SaveAsync(await OfficersAccountAsync(host) with { Email = "unknown.officer@demo.example" });
+        await host.Get<AccountStore>()
+            .SaveAsync(await OfficersAccountAsync(host) with { Email = "unknown.officer@demo.example" });
         await host.QueueAsync(await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 015"), 1);
-        await host.Get<AccountStore>().SaveAsync(await OfficersAccountAsync(host) with { Email = "không phải địa chỉ" });
+        await host.Get<AccountStore>()
+            .SaveAsync(await OfficersAccountAsync(host) with { Email = "không phải địa chỉ" });
         await host.QueueAsync(await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 016"), 1);
 
         (await host.Sender.SendDueAsync()).ShouldBe(new OutboxRun(Sent: 1, 0, 0, Failed: 2));
@@ -85,7 +93,8 @@ public class OutboxSenderTests(ITestOutputHelper log)
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync(Start, server.Settings());
-        await host.Get<AccountStore>().SaveAsync(await OfficersAccountAsync(host) with { Email = "busy.officer@demo.example" });
+        await host.Get<AccountStore>()
+            .SaveAsync(await OfficersAccountAsync(host) with { Email = "busy.officer@demo.example" });
         await host.QueueAsync(await host.ReceivedAsync(ReceivedOn), 1);
 
         (await host.Sender.SendDueAsync()).Waiting.ShouldBe(1);
@@ -119,7 +128,11 @@ public class OutboxSenderTests(ITestOutputHelper log)
         host.Time.Pass(TimeSpan.FromMinutes(16));
         (await host.Sender.SendDueAsync()).Sent.ShouldBe(1);
 
-        (await server.MailsAsync(1))[0].MessageId.ShouldBe($"<{@case.Id}.test.0.{lost.Person}@tinhuy.example>", "the key of the mail, and nothing of the try");
+        (await server.MailsAsync(1))[0]
+            .MessageId.ShouldBe(
+                $"<{@case.Id}.test.0.{lost.Person}@tinhuy.example>",
+                "the key of the mail, and nothing of the try"
+            );
         (await SinglesAsync(host)).Single().Attempts.ShouldBe(2);
     }
 
@@ -128,7 +141,8 @@ public class OutboxSenderTests(ITestOutputHelper log)
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync(Start, server.Settings());
-        await host.Get<AccountStore>().SaveAsync(await OfficersAccountAsync(host) with { Email = "lost.officer@demo.example" });
+        await host.Get<AccountStore>()
+            .SaveAsync(await OfficersAccountAsync(host) with { Email = "lost.officer@demo.example" });
         await host.QueueAsync(await host.ReceivedAsync(ReceivedOn), 1);
 
         (await host.Sender.SendDueAsync()).Waiting.ShouldBe(1);
@@ -142,7 +156,9 @@ public class OutboxSenderTests(ITestOutputHelper log)
         (await server.MailsAsync(2)).Select(mail => mail.MessageId).Distinct().ShouldHaveSingleItem();
         server.Mails.Count.ShouldBe(2);
         var envelope = (await SinglesAsync(host)).Single();
-        (envelope.State, envelope.LastAnswer).ShouldBe(("given-up", "Máy chủ thư không trả lời: không rõ thư đã đến hay chưa"));
+        (envelope.State, envelope.LastAnswer).ShouldBe(
+            ("given-up", "Máy chủ thư không trả lời: không rõ thư đã đến hay chưa")
+        );
     }
 
     [Fact]
@@ -151,8 +167,21 @@ public class OutboxSenderTests(ITestOutputHelper log)
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync(Start, server.Settings(), probationers: true);
         var @case = await host.ReceivedAsync(ReceivedOn);
-        var nobody = TimersHost.Demo.Members().First(row => TimersHost.Demo.Accounts.All(account => account.Person != row.Person)).Person;
-        await host.Get<Outbox>().QueueAsync("one", MailKinds.Notice, @case.Id, Procedures.Definitions.Confidentiality.B, nobody, "Đảng viên 0999", MailJson.Write(new NoticeMail("told", "", new Text("a"), new Text("b"))), host.Clock.Now);
+        var nobody = TimersHost
+            .Demo.Members()
+            .First(row => TimersHost.Demo.Accounts.All(account => account.Person != row.Person))
+            .Person;
+        await host.Get<Outbox>()
+            .QueueAsync(
+                "one",
+                MailKinds.Notice,
+                @case.Id,
+                Procedures.Definitions.Confidentiality.B,
+                nobody,
+                "Đảng viên 0999",
+                MailJson.Write(new NoticeMail("told", "", new Text("a"), new Text("b"))),
+                host.Clock.Now
+            );
         (await host.Sender.SendDueAsync()).Sent.ShouldBe(0);
         (await SinglesAsync(host)).Select(one => one.State).ShouldBe(["no-address"]);
     }
@@ -167,16 +196,20 @@ public class OutboxSenderTests(ITestOutputHelper log)
 
         var clock = Stopwatch.StartNew();
         (await host.Sender.SendDueAsync()).ShouldBe(new OutboxRun(500, 0, 0, 0));
-        log.WriteLine($"500 mails in {clock.Elapsed.TotalSeconds:0.00} s, {500 / clock.Elapsed.TotalSeconds:0} a second");
+        log.WriteLine(
+            $"500 mails in {clock.Elapsed.TotalSeconds:0.00} s, {500 / clock.Elapsed.TotalSeconds:0} a second"
+        );
 
         (await server.MailsAsync(500)).Select(mail => mail.MessageId).Distinct().Count().ShouldBe(500);
         server.Connections.ShouldBe(3);
     }
 
     /// <summary>Without the notice of the case's own step, which waits for the morning.</summary>
-    private static async Task<OutboxEnvelope[]> SinglesAsync(TimersHost host) => [.. (await host.EnvelopesAsync()).Where(mail => mail.State != "gathering")];
+    private static async Task<OutboxEnvelope[]> SinglesAsync(TimersHost host) =>
+        [.. (await host.EnvelopesAsync()).Where(mail => mail.State != "gathering")];
 
-    private static async Task<Account> OfficersAccountAsync(TimersHost host) => (await host.Get<AccountStore>().OfAsync(TimersHost.Officer.Person!.Value))!;
+    private static async Task<Account> OfficersAccountAsync(TimersHost host) =>
+        (await host.Get<AccountStore>().OfAsync(TimersHost.Officer.Person!.Value))!;
 }
 
 [Trait("needs", "postgres")]
@@ -188,11 +221,19 @@ public class TwoSendersTests(PostgresServer postgres)
         await using var server = await SmtpPeer.StartAsync();
         var database = await postgres.NewDatabaseAsync();
         await using var one = await TimersHost.StartAsync("2026-02-13T08:00", server.Settings(), database);
-        await using var other = await TimersHost.StartAsync("2026-02-13T08:00", server.Settings(), database, join: true);
+        await using var other = await TimersHost.StartAsync(
+            "2026-02-13T08:00",
+            server.Settings(),
+            database,
+            join: true
+        );
         var @case = await one.ReceivedAsync(new DateOnly(2026, 2, 13));
         await one.QueueAsync(@case, 600);
 
-        var runs = await Task.WhenAll(Task.Run(() => one.Sender.SendDueAsync()), Task.Run(() => other.Sender.SendDueAsync()));
+        var runs = await Task.WhenAll(
+            Task.Run(() => one.Sender.SendDueAsync()),
+            Task.Run(() => other.Sender.SendDueAsync())
+        );
 
         runs.Sum(run => run.Sent).ShouldBe(600);
         (await server.MailsAsync(600)).Select(mail => mail.MessageId).Distinct().Count().ShouldBe(600);

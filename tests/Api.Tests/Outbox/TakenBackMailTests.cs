@@ -13,19 +13,45 @@ public abstract class TakenBackMailTests(AHost host)
     private async Task<JsonElement> OpenAsync(string procedure)
     {
         var secretary = await host.AsAsync(host.Secretary);
-        var opened = await secretary.PostAsJsonAsync("/api/cases", new
-        {
-            procedure, organisation = host.Cell, data = new { }, subject = new { kind = "applicant", name = $"Người đổi ý {Interlocked.Increment(ref people):000}", birthDate = "1990-01-01" },
-        }).JsonAsync();
-        await secretary.CompleteAsync(await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync(), new JsonObject { ["reason"] = "Việc nhà" }, "done").JsonAsync();
+        var opened = await secretary
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure,
+                    organisation = host.Cell,
+                    data = new { },
+                    subject = new
+                    {
+                        kind = "applicant",
+                        name = $"Người đổi ý {Interlocked.Increment(ref people):000}",
+                        birthDate = "1990-01-01",
+                    },
+                }
+            )
+            .JsonAsync();
+        await secretary
+            .CompleteAsync(
+                await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync(),
+                new JsonObject { ["reason"] = "Việc nhà" },
+                "done"
+            )
+            .JsonAsync();
         return opened;
     }
 
     /// <summary>What became of the notices of a case, the oldest first; the same to several people once.</summary>
     private async Task<string[]> NoticesAsync(JsonElement @case) =>
-    [
-        .. (await (await host.AdministratorAsync()).GetAsync("/api/outbox").JsonAsync()).Items().Where(mail => mail.Text("kind") == "notice" && mail.GetProperty("case").GetString() == @case.Text("id")).Reverse().Select(mail => mail.Text("state")).Distinct(),
-    ];
+        [
+            .. (await (await host.AdministratorAsync()).GetAsync("/api/outbox").JsonAsync())
+                .Items()
+                .Where(mail =>
+                    mail.Text("kind") == "notice" && mail.GetProperty("case").GetString() == @case.Text("id")
+                )
+                .Reverse()
+                .Select(mail => mail.Text("state"))
+                .Distinct(),
+        ];
 
     /// <summary>Publishes a shorter deadline, and carries the case over to it.</summary>
     private async Task<(HttpClient Administrator, JsonElement Case)> ShortenedAsync(string id)
@@ -37,14 +63,36 @@ public abstract class TakenBackMailTests(AHost host)
         var @case = await OpenAsync(id);
         drawing.Step("decide")["deadline"]!["rule"] = "sla.admission.cell-comment";
         var revision = (int)(await administrator.SaveAsync(drawing).SavedAsync())["revision"]!;
-        var group = (await administrator.PostAsJsonAsync($"/api/designer/procedures/{id}/publication-preview", new { }).JsonAsync()).Items("cases").Single();
+        var group = (
+            await administrator
+                .PostAsJsonAsync($"/api/designer/procedures/{id}/publication-preview", new { })
+                .JsonAsync()
+        )
+            .Items("cases")
+            .Single();
         var move = new[] { new { version = group.Text("version"), step = group.GetProperty("step").Text("id") } };
-        (await administrator.PostAsJsonAsync($"/api/designer/procedures/{id}/publications", new { revision, reason = "Rút ngắn", move, mapping = new { } }).JsonAsync()).GetProperty("moved").GetInt32().ShouldBe(1);
+        (
+            await administrator
+                .PostAsJsonAsync(
+                    $"/api/designer/procedures/{id}/publications",
+                    new
+                    {
+                        revision,
+                        reason = "Rút ngắn",
+                        move,
+                        mapping = new { },
+                    }
+                )
+                .JsonAsync()
+        ).GetProperty("moved").GetInt32().ShouldBe(1);
         return (administrator, @case);
     }
 
     private static async Task UndoAsync(HttpClient administrator, string id) =>
-        (await administrator.PostAsJsonAsync($"/api/designer/procedures/{id}/publications/undo", new { }).JsonAsync()).GetProperty("moved").GetInt32().ShouldBe(1);
+        (await administrator.PostAsJsonAsync($"/api/designer/procedures/{id}/publications/undo", new { }).JsonAsync())
+            .GetProperty("moved")
+            .GetInt32()
+            .ShouldBe(1);
 
     [Fact]
     public async Task The_deadline_of_a_publication_that_was_undone_leaves_the_outbox()
@@ -63,12 +111,19 @@ public abstract class TakenBackMailTests(AHost host)
         (await NoticesAsync(@case)).ShouldBe(["gathered"]);
         await UndoAsync(administrator, "undone-later");
         (await NoticesAsync(@case)).ShouldBe(["gathered", "gathering"]);
-        (await administrator.GetAsync($"/api/cases/{@case.Text("id")}/events").JsonAsync()).Items().SelectMany(entry => entry.Items("events")).Last(@event => @event.Text("kind") == "notice-sent")
-            .GetProperty("subject").Sentence().ShouldEndWith("hạn vẫn là 16/01/2026");
+        (await administrator.GetAsync($"/api/cases/{@case.Text("id")}/events").JsonAsync())
+            .Items()
+            .SelectMany(entry => entry.Items("events"))
+            .Last(@event => @event.Text("kind") == "notice-sent")
+            .GetProperty("subject")
+            .Sentence()
+            .ShouldEndWith("hạn vẫn là 16/01/2026");
     }
 }
 
 public sealed class TakenBackMailOnSqliteTests(AHost host) : TakenBackMailTests(host), IClassFixture<AHost>;
 
 [Trait("needs", "postgres")]
-public sealed class TakenBackMailOnPostgresTests(APostgresHost host) : TakenBackMailTests(host), IClassFixture<APostgresHost>;
+public sealed class TakenBackMailOnPostgresTests(APostgresHost host)
+    : TakenBackMailTests(host),
+        IClassFixture<APostgresHost>;

@@ -9,7 +9,9 @@ namespace Procedures.Api.Tests.Own;
 /// </summary>
 public abstract class NewShareTests(AHost host)
 {
-    private const string Rule = "rule/vote.cell.admit", Before = "2026-01-09", From = "2026-01-12";
+    private const string Rule = "rule/vote.cell.admit",
+        Before = "2026-01-09",
+        From = "2026-01-12";
 
     [Fact]
     public async Task A_vote_counts_by_the_share_of_its_own_day_and_its_paper_cites_the_document_of_that_share()
@@ -22,8 +24,11 @@ public abstract class NewShareTests(AHost host)
         var preview = await keeper.PreviewedAsync(Rule, asked);
         preview.Text("before").ShouldBe("Kết nạp: ít nhất 2/3 đảng viên chính thức của chi bộ tán thành");
         preview.Text("after").ShouldBe("Kết nạp: ít nhất 3/4 đảng viên chính thức của chi bộ tán thành");
-        var reached = preview.Items("cases").ToDictionary(one => one.Text("number"), one => one.GetProperty("step").GetString());
-        foreach (var @case in new[] { early, late, more }) reached[@case.Text("number")].ShouldBe("Chi bộ xét, biểu quyết từng người một");
+        var reached = preview
+            .Items("cases")
+            .ToDictionary(one => one.Text("number"), one => one.GetProperty("step").GetString());
+        foreach (var @case in new[] { early, late, more })
+            reached[@case.Text("number")].ShouldBe("Chi bộ xét, biểu quyết từng người một");
         (await NeededAsync(early)).ShouldBe(14, "a preview changes nothing");
 
         await keeper.EnteredAsync(Rule, asked);
@@ -49,21 +54,44 @@ public abstract class NewShareTests(AHost host)
         return opened;
     }
 
-    private async Task<(HttpClient Client, JsonElement Item)> OpenAsync(JsonElement @case, string step) => (await host.GoOnAsync(@case.Text("id"), step)) is var (_, client, item) ? (client, item) : throw new InvalidOperationException($"{step} does not wait.");
+    private async Task<(HttpClient Client, JsonElement Item)> OpenAsync(JsonElement @case, string step) =>
+        (await host.GoOnAsync(@case.Text("id"), step)) is var (_, client, item)
+            ? (client, item)
+            : throw new InvalidOperationException($"{step} does not wait.");
 
-    private async Task<int> NeededAsync(JsonElement @case) => (await OpenAsync(@case, "cell-vote")).Item.GetProperty("vote").GetProperty("needed").GetInt32();
+    private async Task<int> NeededAsync(JsonElement @case) =>
+        (await OpenAsync(@case, "cell-vote")).Item.GetProperty("vote").GetProperty("needed").GetInt32();
 
     /// <summary>The tellers' sheet of a meeting on a day, confirmed; what came of it and how many votes it took.</summary>
     private async Task<(string Outcome, string Needed)> VoteAsync(JsonElement @case, string day, int @for)
     {
         var (client, item) = await OpenAsync(@case, "cell-vote");
         var sheet = ACase.Examples(item);
-        (sheet["meetingDate"], sheet["present"], sheet["issued"], sheet["collected"], sheet["valid"], sheet["for"], sheet["against"]) = (day, 20, 20, 20, 20, @for, 20 - @for);
+        (
+            sheet["meetingDate"],
+            sheet["present"],
+            sheet["issued"],
+            sheet["collected"],
+            sheet["valid"],
+            sheet["for"],
+            sheet["against"]
+        ) = (day, 20, 20, 20, 20, @for, 20 - @for);
         var confirm = (await client.CompleteAsync(item, sheet, null).JsonAsync()).GetProperty("confirm");
         var teller = await host.AsAsync(confirm.Items("assignees")[0].Text("userName"));
-        var counted = await teller.CompleteAsync(await teller.GetAsync($"/api/work-items/{confirm.Text("workItem")}").JsonAsync(), [], "confirm").JsonAsync();
+        var counted = await teller
+            .CompleteAsync(
+                await teller.GetAsync($"/api/work-items/{confirm.Text("workItem")}").JsonAsync(),
+                [],
+                "confirm"
+            )
+            .JsonAsync();
         var told = counted.Text("explanation");
-        return (counted.Text("outcome"), told.Contains("15/20", StringComparison.Ordinal) ? "15/20" : told.Contains("14/20", StringComparison.Ordinal) ? "14/20" : told);
+        return (
+            counted.Text("outcome"),
+            told.Contains("15/20", StringComparison.Ordinal) ? "15/20"
+            : told.Contains("14/20", StringComparison.Ordinal) ? "14/20"
+            : told
+        );
     }
 
     /// <summary>The cell's resolution of a day, as it is printed.</summary>
@@ -74,7 +102,9 @@ public abstract class NewShareTests(AHost host)
         data["resolutionDate"] = day;
         var issued = (await client.CompleteAsync(item, data, "issued", day).JsonAsync()).GetProperty("case");
         var paper = issued.Items("papers").Single(paper => paper.Text("code") == "6-KNĐ");
-        return await (await PortalSession.SignInAsync(host, host.Secretary)).GetAsync($"/cases/{@case.Text("id")}/papers/{Uri.EscapeDataString(paper.Text("id"))}");
+        return await (await PortalSession.SignInAsync(host, host.Secretary)).GetAsync(
+            $"/cases/{@case.Text("id")}/papers/{Uri.EscapeDataString(paper.Text("id"))}"
+        );
     }
 }
 

@@ -8,41 +8,125 @@ namespace Procedures.Api.Tests.Own;
 /// <summary>Posts and competence as an administrator keeps them: by forms, at once wherever they are chosen, from a day on.</summary>
 public sealed class OwnPostTests(AHost host) : IClassFixture<AHost>
 {
-    private static object Entered(object? typed, string from = "2026-01-05") => new { from, typed, reason = "Kiện toàn bộ máy" };
+    private static object Entered(object? typed, string from = "2026-01-05") =>
+        new
+        {
+            from,
+            typed,
+            reason = "Kiện toàn bộ máy",
+        };
 
     [Fact]
     public async Task A_post_that_an_office_adds_by_a_form_is_offered_drawn_given_and_held()
     {
         var administrator = await host.AdministratorAsync();
-        var post = await administrator.PostAsJsonAsync("/api/rules/post", Entered(new
-        {
-            vi = "Phó trưởng ban tuyên giáo", en = "Deputy head of propaganda", at = new[] { "grassroots-committee" }, does = "Soạn chương trình học tập", may = new[] { "lead" },
-            standIns = new[] { new { post = "propaganda-officer", deputy = true } },
-        })).JsonAsync();
+        var post = await administrator
+            .PostAsJsonAsync(
+                "/api/rules/post",
+                Entered(
+                    new
+                    {
+                        vi = "Phó trưởng ban tuyên giáo",
+                        en = "Deputy head of propaganda",
+                        at = new[] { "grassroots-committee" },
+                        does = "Soạn chương trình học tập",
+                        may = new[] { "lead" },
+                        standIns = new[] { new { post = "propaganda-officer", deputy = true } },
+                    }
+                )
+            )
+            .JsonAsync();
         var id = post.GetProperty("item").Text("key");
         id.ShouldBe("pho-truong-ban-tuyen-giao");
-        post.Items("stretches")[0].Text("words").ShouldBe("Phó trưởng ban tuyên giáo. Có ở: đảng bộ cơ sở. Soạn chương trình học tập. Làm thay khi vắng: cán bộ tuyên giáo và dân vận."
-            + " Xem được hồ sơ của tổ chức mình và cấp dưới, trừ hồ sơ hạn chế. Mỗi sáng được báo việc chậm của tổ chức mình và cấp dưới trực tiếp, nhắc được người đang giữ việc.");
+        post.Items("stretches")[0]
+            .Text("words")
+            .ShouldBe(
+                "Phó trưởng ban tuyên giáo. Có ở: đảng bộ cơ sở. Soạn chương trình học tập. Làm thay khi vắng: cán bộ tuyên giáo và dân vận."
+                    + " Xem được hồ sơ của tổ chức mình và cấp dưới, trừ hồ sơ hạn chế. Mỗi sáng được báo việc chậm của tổ chức mình và cấp dưới trực tiếp, nhắc được người đang giữ việc."
+            );
 
-        (await administrator.GetAsync("/api/designer/vocabulary").JsonAsync()).Items("roles").ShouldContain(role => role.Text("id") == id);
-        var officer = host.Accounts.First(account => account.Text("role") == "organisation-officer" && account.GetProperty("organisation").Text("type") == "grassroots-committee");
-        var person = (await (await host.AsAsync(officer.Text("userName"))).GetAsync("/api/me").JsonAsync()).GetProperty("person").GetInt32();
+        (await administrator.GetAsync("/api/designer/vocabulary").JsonAsync())
+            .Items("roles")
+            .ShouldContain(role => role.Text("id") == id);
+        var officer = host.Accounts.First(account =>
+            account.Text("role") == "organisation-officer"
+            && account.GetProperty("organisation").Text("type") == "grassroots-committee"
+        );
+        var person = (await (await host.AsAsync(officer.Text("userName"))).GetAsync("/api/me").JsonAsync())
+            .GetProperty("person")
+            .GetInt32();
         var at = officer.GetProperty("organisation").GetProperty("id").GetInt32();
-        await administrator.PostAsJsonAsync($"/api/users/{person}/posts", new { role = id, organisation = at, from = "2026-01-05" }).JsonAsync();
-        var held = (await administrator.GetAsync($"/api/organisations/{at}").JsonAsync()).Items("posts").Single(one => one.Text("role") == id);
+        await administrator
+            .PostAsJsonAsync(
+                $"/api/users/{person}/posts",
+                new
+                {
+                    role = id,
+                    organisation = at,
+                    from = "2026-01-05",
+                }
+            )
+            .JsonAsync();
+        var held = (await administrator.GetAsync($"/api/organisations/{at}").JsonAsync())
+            .Items("posts")
+            .Single(one => one.Text("role") == id);
         (held.Text("name"), held.Text("holder")).ShouldBe(("Phó trưởng ban tuyên giáo", officer.Text("name")));
 
         // there is no such post in a cell
-        await administrator.PostAsJsonAsync($"/api/users/{person}/posts", new { role = id, organisation = host.Cell, from = "2026-01-05" }).ProblemAsync(422, "invalid");
+        await administrator
+            .PostAsJsonAsync(
+                $"/api/users/{person}/posts",
+                new
+                {
+                    role = id,
+                    organisation = host.Cell,
+                    from = "2026-01-05",
+                }
+            )
+            .ProblemAsync(422, "invalid");
     }
 
     [Fact]
     public async Task A_post_gets_no_right_that_its_form_does_not_offer()
     {
         var administrator = await host.AdministratorAsync();
-        var content = new { id = "tro-ly", vi = "Trợ lý", en = "Assistant", at = new[] { "province" }, standIns = Array.Empty<string>(), may = new[] { "administer" } };
-        var file = new { formatVersion = 1, office = "Nơi khác", written = "2026-01-05", entries = new[] { new { kind = "post", key = "tro-ly", from = "2026-01-05", state = "confirmed", reason = "x", content } } };
-        var line = (await administrator.PostAsJsonAsync("/api/rules/import/preview", new { name = "quy-dinh.json", text = JsonSerializer.Serialize(file) }).JsonAsync()).EnumerateArray().ShouldHaveSingleItem();
+        var content = new
+        {
+            id = "tro-ly",
+            vi = "Trợ lý",
+            en = "Assistant",
+            at = new[] { "province" },
+            standIns = Array.Empty<string>(),
+            may = new[] { "administer" },
+        };
+        var file = new
+        {
+            formatVersion = 1,
+            office = "Nơi khác",
+            written = "2026-01-05",
+            entries = new[]
+            {
+                new
+                {
+                    kind = "post",
+                    key = "tro-ly",
+                    from = "2026-01-05",
+                    state = "confirmed",
+                    reason = "x",
+                    content,
+                },
+            },
+        };
+        var line = (
+            await administrator
+                .PostAsJsonAsync(
+                    "/api/rules/import/preview",
+                    new { name = "quy-dinh.json", text = JsonSerializer.Serialize(file) }
+                )
+                .JsonAsync()
+        )
+            .EnumerateArray()
+            .ShouldHaveSingleItem();
         line.GetRawText().ShouldContain("Chức danh này có quyền mà không giao ở đây được.");
     }
 
@@ -51,11 +135,22 @@ public sealed class OwnPostTests(AHost host) : IClassFixture<AHost>
     {
         var administrator = await host.AdministratorAsync();
         var opened = await host.OpenAdmissionAsync();
-        var form = JsonNode.Parse((await administrator.GetAsync("/api/rules/competence/admission/form?from=2026-01-12").JsonAsync()).GetProperty("filled").GetRawText())!;
+        var form = JsonNode.Parse(
+            (await administrator.GetAsync("/api/rules/competence/admission/form?from=2026-01-12").JsonAsync())
+                .GetProperty("filled")
+                .GetRawText()
+        )!;
         foreach (var row in form["rows"]!.AsArray())
-            foreach (var body in row!["bodies"]!.AsArray().Where(body => (string?)body!["body"] == "standing-committee")) (body!["body"], body["rule"]) = ("full-committee", "vote.full-committee");
-        var preview = await administrator.PostAsJsonAsync("/api/rules/competence/admission/preview", Entered(form, "2026-01-12")).JsonAsync();
+        foreach (var body in row!["bodies"]!.AsArray().Where(body => (string?)body!["body"] == "standing-committee"))
+            (body!["body"], body["rule"]) = ("full-committee", "vote.full-committee");
+        var preview = await administrator
+            .PostAsJsonAsync("/api/rules/competence/admission/preview", Entered(form, "2026-01-12"))
+            .JsonAsync();
         preview.Text("until").ShouldBe("2026-07-25", "the law changes then, as it is known to");
-        preview.Items("cases").Single(one => one.Text("number") == opened.Text("number")).Text("change").ShouldMatch("^Ban chấp hành .+ quyết định, thay vì ban thường vụ .+$");
+        preview
+            .Items("cases")
+            .Single(one => one.Text("number") == opened.Text("number"))
+            .Text("change")
+            .ShouldMatch("^Ban chấp hành .+ quyết định, thay vì ban thường vụ .+$");
     }
 }

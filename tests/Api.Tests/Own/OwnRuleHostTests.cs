@@ -20,26 +20,60 @@ namespace Procedures.Api.Tests.Own;
 public abstract class OwnRuleHostTests
 {
     private const string Hold = "ceremony.hold";
-    private static readonly DateOnly ReceivedOn = new(2026, 1, 5), Due = new(2026, 2, 13), Earlier = new(2026, 1, 30);
+    private static readonly DateOnly ReceivedOn = new(2026, 1, 5),
+        Due = new(2026, 2, 13),
+        Earlier = new(2026, 1, 30);
 
     private protected abstract Task<TimersHost> StartAsync();
 
     private protected static Viewer As(TimersHost host, string role, OrganisationId? organisation = null)
     {
         var post = TimersHost.As(role, organisation ?? DemoProvince.Province);
-        return Viewer.Of("-", post.Person!.Value, "-", post.Name, host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
+        return Viewer.Of(
+            "-",
+            post.Person!.Value,
+            "-",
+            post.Name,
+            host.Get<ReferenceDataCache>().Current.Directory,
+            host.Clock.Today
+        );
     }
 
     /// <summary>What somebody sends who opens the form of a rule, changes a field and gives the document.</summary>
-    private protected static OverrideRequest Changed(TimersHost host, string rule, string field, JsonNode value, string from, string? reason = "Văn bản mới")
+    private protected static OverrideRequest Changed(
+        TimersHost host,
+        string rule,
+        string field,
+        JsonNode value,
+        string from,
+        string? reason = "Văn bản mới"
+    )
     {
-        var (_, filled) = host.Get<OverrideCommands>().Form(OwnKinds.Find("rule")!, rule, "", DateOnly.Parse(from, System.Globalization.CultureInfo.InvariantCulture))!.Value;
+        var (_, filled) = host.Get<OverrideCommands>()
+            .Form(
+                OwnKinds.Find("rule")!,
+                rule,
+                "",
+                DateOnly.Parse(from, System.Globalization.CultureInfo.InvariantCulture)
+            )!
+            .Value;
         var form = JsonObject.Create(filled!.Value)!;
         form[field] = value;
-        return new(from, null, false, false, JsonSerializer.SerializeToElement(form), new("Quy định", "Ban Chấp hành Trung ương", "300-QĐ/TW", "2026-01-02", "điểm 5"), "confirmed", reason, null);
+        return new(
+            from,
+            null,
+            false,
+            false,
+            JsonSerializer.SerializeToElement(form),
+            new("Quy định", "Ban Chấp hành Trung ương", "300-QĐ/TW", "2026-01-02", "điểm 5"),
+            "confirmed",
+            reason,
+            null
+        );
     }
 
-    private static async Task<DateOnly> DueAsync(TimersHost host, CaseState @case) => (await host.StateAsync(@case.Id)).Deadlines.Values.Single(one => one.Of == "ceremony").Due;
+    private static async Task<DateOnly> DueAsync(TimersHost host, CaseState @case) =>
+        (await host.StateAsync(@case.Id)).Deadlines.Values.Single(one => one.Of == "ceremony").Due;
 
     [Fact]
     public async Task A_new_length_is_seen_before_it_is_entered_and_moves_the_deadlines_that_it_reaches()
@@ -50,9 +84,12 @@ public abstract class OwnRuleHostTests
         var request = Changed(host, Hold, "amount", 20, "2026-01-05");
         var keeper = As(host, Roles.ProvincialOrganisationHead);
 
-        var (preview, refused) = await host.Get<OverridePreviews>().OfAsync(keeper, "rule", Hold, "", request, Language.Vietnamese);
+        var (preview, refused) = await host.Get<OverridePreviews>()
+            .OfAsync(keeper, "rule", Hold, "", request, Language.Vietnamese);
         refused.ShouldBeNull();
-        preview!.After.ShouldBe("Lễ kết nạp trong 20 ngày làm việc kể từ ngày chi bộ nhận quyết định (quyết định ký đến 25-7-2026)");
+        preview!.After.ShouldBe(
+            "Lễ kết nạp trong 20 ngày làm việc kể từ ngày chi bộ nhận quyết định (quyết định ký đến 25-7-2026)"
+        );
         preview.Until.ShouldBe(new DateOnly(2026, 7, 25), "what is known to begin then begins");
         preview.MovedDeadlines.ShouldBe(1, "the need-to-know one moves too, but is shown to nobody");
         var move = preview.Moves.ShouldHaveSingleItem();
@@ -75,10 +112,34 @@ public abstract class OwnRuleHostTests
         await using var host = await StartAsync();
         var acts = host.Get<OverrideCommands>();
         var request = Changed(host, Hold, "amount", 20, "2026-02-01") with { Seen = 0 };
-        (await acts.EnterAsync(As(host, Roles.CellSecretary, DemoProvince.MainCell), "rule", Hold, "", request)).Refusal!.Code.ShouldBe("not-allowed");
+        (
+            await acts.EnterAsync(As(host, Roles.CellSecretary, DemoProvince.MainCell), "rule", Hold, "", request)
+        ).Refusal!.Code.ShouldBe("not-allowed");
         (await acts.EnterAsync(As(host, Roles.Administrator), "rule", Hold, "", request)).Refusal.ShouldBeNull();
-        (await acts.EnterAsync(As(host, Roles.Administrator), "rule", Hold, "", Changed(host, Hold, "amount", 25, "2026-02-01") with { Seen = 0 })).Refusal!.Code.ShouldBe("changed-meanwhile");
-        var bare = (await acts.EnterAsync(As(host, Roles.Administrator), "rule", Hold, "", Changed(host, Hold, "amount", 25, "2026-03-01", reason: null) with { Basis = null })).Refusal!;
+        (
+            await acts.EnterAsync(
+                As(host, Roles.Administrator),
+                "rule",
+                Hold,
+                "",
+                Changed(host, Hold, "amount", 25, "2026-02-01") with
+                {
+                    Seen = 0,
+                }
+            )
+        ).Refusal!.Code.ShouldBe("changed-meanwhile");
+        var bare = (
+            await acts.EnterAsync(
+                As(host, Roles.Administrator),
+                "rule",
+                Hold,
+                "",
+                Changed(host, Hold, "amount", 25, "2026-03-01", reason: null) with
+                {
+                    Basis = null,
+                }
+            )
+        ).Refusal!;
         bare.Errors.Keys.ShouldBe(["basis.number", "reason"]);
     }
 
@@ -87,16 +148,29 @@ public abstract class OwnRuleHostTests
     {
         await using var host = await StartAsync();
         var keeper = As(host, Roles.Administrator);
-        await host.Get<OverrideCommands>().EnterAsync(keeper, "rule", Hold, "", Changed(host, Hold, "amount", 20, "2026-02-01"));
+        await host.Get<OverrideCommands>()
+            .EnterAsync(keeper, "rule", Hold, "", Changed(host, Hold, "amount", 20, "2026-02-01"));
         var file = OwnFile.Write(host.Get<ReferenceDataCache>().Current.Own, "Tỉnh ủy", host.Clock.Today);
 
         await using var commune = await StartAsync();
         var exchange = commune.Get<OverrideExchange>();
-        (await exchange.LookAsync(keeper, "quy-dinh.json", file, Language.Vietnamese)).Lines!.ShouldHaveSingleItem().Known.ShouldBeFalse();
+        (await exchange.LookAsync(keeper, "quy-dinh.json", file, Language.Vietnamese))
+            .Lines!.ShouldHaveSingleItem()
+            .Known.ShouldBeFalse();
         (await exchange.TakeAsync(keeper, "quy-dinh.json", file, null, null)).ShouldBe((1, null));
         commune.Get<ReferenceDataCache>().Current.Rules.At(Hold, new(2026, 2, 1)).Duration.Duration.Amount.ShouldBe(20);
 
-        (await commune.Get<OverrideCommands>().EnterAsync(keeper, "rule", Hold, "", new("2026-03-01", null, false, true, null, null, null, "Theo bản kèm hệ thống", null))).Refusal.ShouldBeNull();
+        (
+            await commune
+                .Get<OverrideCommands>()
+                .EnterAsync(
+                    keeper,
+                    "rule",
+                    Hold,
+                    "",
+                    new("2026-03-01", null, false, true, null, null, null, "Theo bản kèm hệ thống", null)
+                )
+        ).Refusal.ShouldBeNull();
         var rules = commune.Get<ReferenceDataCache>().Current.Rules;
         rules.At(Hold, new(2026, 2, 28)).Duration.Duration.Amount.ShouldBe(20);
         rules.At(Hold, new(2026, 3, 1)).Duration.Duration.Amount.ShouldBe(30);
@@ -118,7 +192,8 @@ public sealed class SqliteOwnRuleHostTests : OwnRuleHostTests
 [Trait("needs", "postgres")]
 public sealed class PostgresOwnRuleHostTests(PostgresServer server) : OwnRuleHostTests
 {
-    private protected override async Task<TimersHost> StartAsync() => await TimersHost.StartAsync(postgres: await server.NewDatabaseAsync());
+    private protected override async Task<TimersHost> StartAsync() =>
+        await TimersHost.StartAsync(postgres: await server.NewDatabaseAsync());
 
     [Fact]
     public async Task Every_host_counts_by_it_from_the_next_step_on_and_the_protocol_says_who_entered_it()
@@ -129,12 +204,16 @@ public sealed class PostgresOwnRuleHostTests(PostgresServer server) : OwnRuleHos
         var keeper = As(host, Roles.Administrator);
         var request = Changed(host, "vote.cell.admit", "part", 3, "2026-02-01");
         request = request with { Typed = With(request.Typed!.Value, "whole", 4) };
-        (await host.Get<OverrideCommands>().EnterAsync(keeper, "rule", "vote.cell.admit", "", request)).Refusal.ShouldBeNull();
+        (
+            await host.Get<OverrideCommands>().EnterAsync(keeper, "rule", "vote.cell.admit", "", request)
+        ).Refusal.ShouldBeNull();
 
         var rules = (await other.Get<ReferenceDataCache>().RefreshAsync()).Rules;
         rules.At("vote.cell.admit", new(2026, 1, 31)).Threshold.Threshold.Vi.ShouldBe("ít nhất 2/3");
         rules.At("vote.cell.admit", new(2026, 2, 1)).Threshold.Threshold.Vi.ShouldBe("ít nhất 3/4");
-        var thing = (await other.Get<OverrideQueries>().FindAsync(keeper, "rule", "vote.cell.admit", Language.Vietnamese))!;
+        var thing = (
+            await other.Get<OverrideQueries>().FindAsync(keeper, "rule", "vote.cell.admit", Language.Vietnamese)
+        )!;
         thing.Stretches[0].Entry!.By.ShouldBe(keeper.Name);
         thing.Stretches[0].Basis.ShouldBe("Quy định, Ban Chấp hành Trung ương: điểm 5, 300-QĐ/TW, 2-1-2026");
     }

@@ -14,7 +14,8 @@ public sealed class AddressesTests
     [InlineData("/a\r\nSet-Cookie: x", "/work")]
     [InlineData("javascript:alert(1)", "/work")]
     [InlineData(null, "/work")]
-    public void Nobody_is_sent_to_another_host_after_signing_in(string? asked, string led) => Addresses.Local(asked).ShouldBe(led);
+    public void Nobody_is_sent_to_another_host_after_signing_in(string? asked, string led) =>
+        Addresses.Local(asked).ShouldBe(led);
 
     [Fact]
     public void Words_searched_for_travel_sealed_and_only_this_host_opens_them()

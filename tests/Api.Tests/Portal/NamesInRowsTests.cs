@@ -10,13 +10,39 @@ public sealed class NamesInRowsTests(AHost host) : IClassFixture<AHost>
     [Fact]
     public async Task Whoever_was_looked_up_for_a_row_stands_there_by_name_and_nobody_else_is_told()
     {
-        const int Cell = 5, Near = 19, Far = 140_000;
+        const int Cell = 5,
+            Near = 19,
+            Far = 140_000;
         var officer = await host.AsAsync("tochuc.xa01");
-        var opened = await officer.PostAsJsonAsync("/api/cases", new { procedure = "cell-establish", organisation = 2, data = new { } }).JsonAsync();
+        var opened = await officer
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure = "cell-establish",
+                    organisation = 2,
+                    data = new { },
+                }
+            )
+            .JsonAsync();
         var item = ACase.FirstItem(opened);
-        await officer.PutAsJsonAsync($"/api/work-items/{item}/draft", new { data = new { cells = new[] { new { organisation = Cell } }, committee = new[] { new { member = Near }, new { member = Far } } } }).JsonAsync();
+        await officer
+            .PutAsJsonAsync(
+                $"/api/work-items/{item}/draft",
+                new
+                {
+                    data = new
+                    {
+                        cells = new[] { new { organisation = Cell } },
+                        committee = new[] { new { member = Near }, new { member = Far } },
+                    },
+                }
+            )
+            .JsonAsync();
 
-        var page = WebUtility.HtmlDecode(await (await PortalSession.SignInAsync(host, "tochuc.xa01")).GetAsync($"/work-items/{item}"));
+        var page = WebUtility.HtmlDecode(
+            await (await PortalSession.SignInAsync(host, "tochuc.xa01")).GetAsync($"/work-items/{item}")
+        );
         page.ShouldContain("<strong>Chi bộ thôn 2</strong>");
         page.ShouldContain("<strong>Đặng Văn Mẫu 0019</strong>");
         page.ShouldContain($"<strong>#{Far}</strong>");

@@ -13,22 +13,43 @@ public sealed class OldPageTests(AHost host) : IClassFixture<AHost>
         var browser = await PortalSession.OpenAsync(host, "/sign-in?to=%2Fcases");
         var old = browser.Page;
         await browser.SignInAsync(host.Secretary);
-        var answer = await browser.PostAsync("/sign-in?to=%2Fcases", old, "sign-in", ("userName", host.Secretary), ("password", "demo"));
+        var answer = await browser.PostAsync(
+            "/sign-in?to=%2Fcases",
+            old,
+            "sign-in",
+            ("userName", host.Secretary),
+            ("password", "demo")
+        );
         answer.StatusCode.ShouldBe(HttpStatusCode.Found);
         answer.Headers.Location!.ToString().ShouldEndWith("/cases");
-        (await browser.PostAsync("/language", old, "", ("language", "vi"), ("back", "/cases"))).StatusCode.ShouldBe(HttpStatusCode.Found);
+        (await browser.PostAsync("/language", old, "", ("language", "vi"), ("back", "/cases"))).StatusCode.ShouldBe(
+            HttpStatusCode.Found
+        );
     }
 
     [Fact]
     public async Task Two_tabs_that_open_the_sign_in_page_at_once_both_sign_in()
     {
         // each got the page without knowing of the other, and one form's cookie has replaced the other's
-        PortalSession one = await PortalSession.OpenAsync(host, "/sign-in"), two = await PortalSession.OpenAsync(host, "/sign-in?to=%2Fcases");
+        PortalSession one = await PortalSession.OpenAsync(host, "/sign-in"),
+            two = await PortalSession.OpenAsync(host, "/sign-in?to=%2Fcases");
         two.Client.DefaultRequestHeaders.Add("Origin", "http://localhost");
-        (await two.PostAsync("/sign-in?to=%2Fcases", one.Page, "sign-in", ("userName", host.Secretary), ("password", "demo"))).Headers.Location!.ToString().ShouldEndWith("/cases");
+        (
+            await two.PostAsync(
+                "/sign-in?to=%2Fcases",
+                one.Page,
+                "sign-in",
+                ("userName", host.Secretary),
+                ("password", "demo")
+            )
+        )
+            .Headers.Location!.ToString()
+            .ShouldEndWith("/cases");
         two.Client.DefaultRequestHeaders.Remove("Origin");
         two.Client.DefaultRequestHeaders.Add("Origin", "http://elsewhere.example");
-        (await two.PostAsync("/sign-in", one.Page, "sign-in", ("userName", host.Secretary), ("password", "demo"))).Headers.Location!.ToString().ShouldEndWith("/sign-in?old=1");
+        (await two.PostAsync("/sign-in", one.Page, "sign-in", ("userName", host.Secretary), ("password", "demo")))
+            .Headers.Location!.ToString()
+            .ShouldEndWith("/sign-in?old=1");
     }
 
     [Fact]
@@ -38,9 +59,13 @@ public sealed class OldPageTests(AHost host) : IClassFixture<AHost>
         var old = await browser.GetAsync("/deadlines");
         browser.Client.DefaultRequestHeaders.Referrer = new Uri("http://localhost/deadlines?state=late");
         await browser.PostAsync("/sign-out", old, "sign-out");
-        (await browser.PostAsync("/search", old, "", ("q", "mai"))).Headers.Location!.OriginalString.ShouldEndWith("/sign-in?to=%2Fdeadlines%3Fstate%3Dlate&old=1");
+        (await browser.PostAsync("/search", old, "", ("q", "mai"))).Headers.Location!.OriginalString.ShouldEndWith(
+            "/sign-in?to=%2Fdeadlines%3Fstate%3Dlate&old=1"
+        );
         await browser.SignInAsync(host.UserWith("administrator"));
-        (await browser.PostAsync("/search", old, "", ("q", "mai"))).Headers.Location!.OriginalString.ShouldEndWith("/sign-in?to=%2Fdeadlines%3Fstate%3Dlate&old=1");
+        (await browser.PostAsync("/search", old, "", ("q", "mai"))).Headers.Location!.OriginalString.ShouldEndWith(
+            "/sign-in?to=%2Fdeadlines%3Fstate%3Dlate&old=1"
+        );
     }
 
     [Fact]
@@ -49,11 +74,15 @@ public sealed class OldPageTests(AHost host) : IClassFixture<AHost>
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         var old = await browser.GetAsync("/work");
         await browser.SignInAsync(host.UserWith("administrator"));
-        (await browser.PostAsync("/sign-out", old, "sign-out")).Headers.Location!.OriginalString.ShouldEndWith("/sign-out");
+        (await browser.PostAsync("/sign-out", old, "sign-out")).Headers.Location!.OriginalString.ShouldEndWith(
+            "/sign-out"
+        );
         (await browser.Client.GetAsync("/api/me")).StatusCode.ShouldBe(HttpStatusCode.OK);
         // the browser says that the page is ours
         browser.Client.DefaultRequestHeaders.Add("Sec-Fetch-Site", "same-origin");
-        (await browser.PostAsync("/sign-out", old, "sign-out")).Headers.Location!.OriginalString.ShouldEndWith("/sign-in");
+        (await browser.PostAsync("/sign-out", old, "sign-out")).Headers.Location!.OriginalString.ShouldEndWith(
+            "/sign-in"
+        );
         (await browser.Client.GetAsync("/api/me")).StatusCode.ShouldBe(HttpStatusCode.Unauthorized);
     }
 
@@ -62,12 +91,22 @@ public sealed class OldPageTests(AHost host) : IClassFixture<AHost>
     {
         var browser = await PortalSession.SignInAsync(host, host.UserWith("teller"));
         var page = await browser.GetAsync("/work");
-        var answer = await browser.PostAsync("/work", page, "ticked", ("act", "claim"), ("pick", "00000000000000000000000000000000-1"));
+        var answer = await browser.PostAsync(
+            "/work",
+            page,
+            "ticked",
+            ("act", "claim"),
+            ("pick", "00000000000000000000000000000000-1")
+        );
         answer.StatusCode.ShouldBe(HttpStatusCode.OK);
         (await answer.Content.ReadAsStringAsync()).ShouldContain("1 việc không nhận được");
         (await browser.PostAsync("/work", page, "filter", ("q", "mai"))).StatusCode.ShouldBe(HttpStatusCode.Found);
-        (await browser.PostAsync("/work/together", page, "together", ("outcome", "accept"))).StatusCode.ShouldBe(HttpStatusCode.OK);
-        (await browser.PostAsync("/work/hand-over", page, "hand-over", ("reason", "x"))).StatusCode.ShouldBe(HttpStatusCode.OK);
+        (await browser.PostAsync("/work/together", page, "together", ("outcome", "accept"))).StatusCode.ShouldBe(
+            HttpStatusCode.OK
+        );
+        (await browser.PostAsync("/work/hand-over", page, "hand-over", ("reason", "x"))).StatusCode.ShouldBe(
+            HttpStatusCode.OK
+        );
     }
 
     [Fact]
@@ -77,7 +116,11 @@ public sealed class OldPageTests(AHost host) : IClassFixture<AHost>
         var old = await browser.GetAsync("/account/absence");
         await browser.PostAsync("/sign-out", old, "sign-out");
         await browser.SignInAsync(host.Secretary);
-        (await (await browser.PostAsync("/account/absence", old, "act", ("from", "31/2"))).Content.ReadAsStringAsync()).ShouldContain("value=\"31/2\"");
+        (
+            await (
+                await browser.PostAsync("/account/absence", old, "act", ("from", "31/2"))
+            ).Content.ReadAsStringAsync()
+        ).ShouldContain("value=\"31/2\"");
     }
 
     [Fact]

@@ -11,16 +11,49 @@ public sealed class PostedFormTests
     public void A_post_becomes_the_same_data_as_json_would_bring()
     {
         var data = PostedForm.Read(
-            [Field("name", "text"), Field("on", "date"), Field("oath", "yesNo"), Field("helper", "member"), Field("kinds", "multiChoice"), Field("count", "number")],
-            Post(("f.name", " Nguyễn Văn Mẫu "), ("f.on", "5/1/2026"), ("f.oath", "true"), ("f.helper", "17"), ("f.kinds", "a"), ("f.kinds", "b"), ("f.count", "1.950")));
-        data.GetRawText().ShouldBe(JsonSerializer.SerializeToElement(new { name = "Nguyễn Văn Mẫu", on = "2026-01-05", oath = true, helper = 17, kinds = new[] { "a", "b" }, count = "1.950" }).GetRawText());
+            [
+                Field("name", "text"),
+                Field("on", "date"),
+                Field("oath", "yesNo"),
+                Field("helper", "member"),
+                Field("kinds", "multiChoice"),
+                Field("count", "number"),
+            ],
+            Post(
+                ("f.name", " Nguyễn Văn Mẫu "),
+                ("f.on", "5/1/2026"),
+                ("f.oath", "true"),
+                ("f.helper", "17"),
+                ("f.kinds", "a"),
+                ("f.kinds", "b"),
+                ("f.count", "1.950")
+            )
+        );
+        data.GetRawText()
+            .ShouldBe(
+                JsonSerializer
+                    .SerializeToElement(
+                        new
+                        {
+                            name = "Nguyễn Văn Mẫu",
+                            on = "2026-01-05",
+                            oath = true,
+                            helper = 17,
+                            kinds = new[] { "a", "b" },
+                            count = "1.950",
+                        }
+                    )
+                    .GetRawText()
+            );
     }
 
     [Fact]
     public void Rows_keep_their_places_and_what_cannot_be_read_stays_as_it_was_typed()
     {
-        var data = PostedForm.Read([Field("sponsors", "repeat", Field("member", "member"), Field("since", "date"))],
-            Post(("rows.sponsors", "2"), ("f.sponsors[1].member", "ai đó"), ("f.sponsors[1].since", "31/02/2026")));
+        var data = PostedForm.Read(
+            [Field("sponsors", "repeat", Field("member", "member"), Field("since", "date"))],
+            Post(("rows.sponsors", "2"), ("f.sponsors[1].member", "ai đó"), ("f.sponsors[1].since", "31/02/2026"))
+        );
         var rows = data.GetProperty("sponsors");
         rows.GetArrayLength().ShouldBe(2);
         rows[0].EnumerateObject().ShouldBeEmpty();
@@ -31,7 +64,10 @@ public sealed class PostedFormTests
     [Fact]
     public void What_the_form_does_not_ask_for_is_not_read()
     {
-        var data = PostedForm.Read([Field("name", "text"), Field("number", "text") with { ReadOnly = true }], Post(("f.name", ""), ("f.number", "01"), ("f.admin", "true")));
+        var data = PostedForm.Read(
+            [Field("name", "text"), Field("number", "text") with { ReadOnly = true }],
+            Post(("f.name", ""), ("f.number", "01"), ("f.admin", "true"))
+        );
         data.EnumerateObject().ShouldBeEmpty();
     }
 
@@ -41,7 +77,8 @@ public sealed class PostedFormTests
     [InlineData("05012026")]
     [InlineData("5.1.2026")]
     [InlineData("2026-01-05")]
-    public void A_day_is_read_as_people_write_it(string typed) => PostedForm.ParseDate(typed).ShouldBe(new DateOnly(2026, 1, 5));
+    public void A_day_is_read_as_people_write_it(string typed) =>
+        PostedForm.ParseDate(typed).ShouldBe(new DateOnly(2026, 1, 5));
 
     [Theory]
     [InlineData("29/02/2026")]
@@ -62,8 +99,21 @@ public sealed class PostedFormTests
     }
 
     private static FieldView Field(string id, string type, params FieldView[] inside) =>
-        new() { Id = id, Type = type, Label = id, Required = false, Shown = true, Conditional = false, Fields = inside.Length > 0 ? inside : null };
+        new()
+        {
+            Id = id,
+            Type = type,
+            Label = id,
+            Required = false,
+            Shown = true,
+            Conditional = false,
+            Fields = inside.Length > 0 ? inside : null,
+        };
 
     private static FormCollection Post(params (string Name, string Value)[] inputs) =>
-        new(inputs.GroupBy(input => input.Name).ToDictionary(group => group.Key, group => new StringValues([.. group.Select(input => input.Value)])));
+        new(
+            inputs
+                .GroupBy(input => input.Name)
+                .ToDictionary(group => group.Key, group => new StringValues([.. group.Select(input => input.Value)]))
+        );
 }

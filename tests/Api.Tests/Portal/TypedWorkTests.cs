@@ -15,7 +15,17 @@ public sealed partial class TypedWorkTests(AHost host) : IClassFixture<AHost>
     {
         var (browser, item) = await IntakeAsync();
         var history = await HistoryAsync(item);
-        var answer = await browser.TypeAsync(Draft(item) + "?lang=vi", browser.Page, ("draft", "0"), ("f.residence", "Thôn Bình An"), ("comment", "đang xem"), ($"d.{Letter}.state", "checked"), ($"d.{Letter}.paperDate", "31/2")).JsonAsync();
+        var answer = await browser
+            .TypeAsync(
+                Draft(item) + "?lang=vi",
+                browser.Page,
+                ("draft", "0"),
+                ("f.residence", "Thôn Bình An"),
+                ("comment", "đang xem"),
+                ($"d.{Letter}.state", "checked"),
+                ($"d.{Letter}.paperDate", "31/2")
+            )
+            .JsonAsync();
         answer.Text("words").ShouldMatch("^Đã lưu nháp [0-9]{2}:[0-9]{2}$");
 
         var page = WebUtility.HtmlDecode(await browser.GetAsync(item));
@@ -31,9 +41,29 @@ public sealed partial class TypedWorkTests(AHost host) : IClassFixture<AHost>
     {
         var (browser, item) = await IntakeAsync();
         var history = await HistoryAsync(item);
-        await RedirectAsync(browser.PostAsync(item, browser.Page, "step", ("act", "draft"), ("d.CN-NTVĐ.state", "have"), ($"d.{Letter}.state", "have")));
+        await RedirectAsync(
+            browser.PostAsync(
+                item,
+                browser.Page,
+                "step",
+                ("act", "draft"),
+                ("d.CN-NTVĐ.state", "have"),
+                ($"d.{Letter}.state", "have")
+            )
+        );
         (await HistoryAsync(item)).ShouldBe(history + 1);
-        var back = await RedirectAsync(browser.PostAsync(item, await browser.GetAsync(item), "step", ("act", "draft"), ("outcome", "accept"), ("d.CN-NTVĐ.state", "checked"), ($"d.{Letter}.state", "checked"), ($"d.{Letter}.paperDate", "06/01/2026")));
+        var back = await RedirectAsync(
+            browser.PostAsync(
+                item,
+                await browser.GetAsync(item),
+                "step",
+                ("act", "draft"),
+                ("outcome", "accept"),
+                ("d.CN-NTVĐ.state", "checked"),
+                ($"d.{Letter}.state", "checked"),
+                ($"d.{Letter}.paperDate", "06/01/2026")
+            )
+        );
         back.ShouldContain("checked=papers");
         (await HistoryAsync(item)).ShouldBe(history + 2);
         WebUtility.HtmlDecode(await browser.GetAsync(back)).ShouldContain("ở sau hôm nay (05/01/2026)");
@@ -44,14 +74,22 @@ public sealed partial class TypedWorkTests(AHost host) : IClassFixture<AHost>
     {
         var (browser, item) = await IntakeAsync();
         var old = browser.Page;
-        await host.Anonymous.PostAsync(Draft(item), new FormUrlEncodedContent([new("f.residence", "x")])).ProblemAsync(401, "signed-out");
+        await host
+            .Anonymous.PostAsync(Draft(item), new FormUrlEncodedContent([new("f.residence", "x")]))
+            .ProblemAsync(401, "signed-out");
         await browser.TypeAsync(Draft(item), "", ("f.residence", "x")).ProblemAsync(400, "form-expired");
-        await browser.TypeAsync(Draft(item), old, ("f.residence", new string('x', 600_000))).ProblemAsync(413, "too-large");
-        await browser.TypeAsync("/api/work-items/nothing/draft", old, ("f.residence", "x")).ProblemAsync(404, "not-found");
+        await browser
+            .TypeAsync(Draft(item), old, ("f.residence", new string('x', 600_000)))
+            .ProblemAsync(413, "too-large");
+        await browser
+            .TypeAsync("/api/work-items/nothing/draft", old, ("f.residence", "x"))
+            .ProblemAsync(404, "not-found");
 
         await browser.SignInAsync(host.UserWith("administrator"));
         await browser.TypeAsync(Draft(item), old, ("f.residence", "của người trước")).ProblemAsync(400, "form-expired");
-        await browser.TypeAsync(Draft(item), await browser.GetAsync("/work"), ("f.residence", "x")).ProblemAsync(403, "not-yours");
+        await browser
+            .TypeAsync(Draft(item), await browser.GetAsync("/work"), ("f.residence", "x"))
+            .ProblemAsync(403, "not-yours");
 
         await browser.SignInAsync(host.Secretary);
         var client = await host.AsAsync(host.Secretary);
@@ -66,18 +104,25 @@ public sealed partial class TypedWorkTests(AHost host) : IClassFixture<AHost>
         var (browser, item) = await IntakeAsync();
         var page = browser.Page;
         await browser.TypeAsync(Draft(item), page, ("draft", "0"), ("f.residence", "cửa sổ một")).JsonAsync();
-        var refused = await browser.TypeAsync(Draft(item) + "?lang=vi", page, ("draft", "0"), ("f.residence", "cửa sổ hai")).ProblemAsync(409, "stale-version");
+        var refused = await browser
+            .TypeAsync(Draft(item) + "?lang=vi", page, ("draft", "0"), ("f.residence", "cửa sổ hai"))
+            .ProblemAsync(409, "stale-version");
         refused.Text("detail").ShouldContain("ở cửa sổ khác lúc");
         // the same text once more is no other text
         await browser.TypeAsync(Draft(item), page, ("draft", "0"), ("f.residence", "cửa sổ một")).JsonAsync();
 
-        var back = await RedirectAsync(browser.PostAsync(item, page, "step", ("act", "draft"), ("draft", "0"), ("f.residence", "cửa sổ hai")));
+        var back = await RedirectAsync(
+            browser.PostAsync(item, page, "step", ("act", "draft"), ("draft", "0"), ("f.residence", "cửa sổ hai"))
+        );
         var shown = WebUtility.HtmlDecode(await browser.GetAsync(back));
         shown.ShouldContain("ở cửa sổ khác lúc");
         shown.ShouldContain("value=\"cửa sổ hai\"");
         WebUtility.HtmlDecode(await browser.GetAsync(item)).ShouldContain("value=\"cửa sổ một\"");
 
-        var version = refused.GetProperty("version").GetInt32().ToString(System.Globalization.CultureInfo.InvariantCulture);
+        var version = refused
+            .GetProperty("version")
+            .GetInt32()
+            .ToString(System.Globalization.CultureInfo.InvariantCulture);
         await browser.TypeAsync(Draft(item), page, ("draft", version), ("f.residence", "cửa sổ hai")).JsonAsync();
         WebUtility.HtmlDecode(await browser.GetAsync(item)).ShouldContain("value=\"cửa sổ hai\"");
     }
@@ -86,8 +131,23 @@ public sealed partial class TypedWorkTests(AHost host) : IClassFixture<AHost>
     public async Task A_form_with_errors_is_answered_by_a_redirect_and_keeps_everything()
     {
         var (browser, item) = await IntakeAsync();
-        var back = await RedirectAsync(browser.PostAsync(item, browser.Page, "step", ("act", "send"), ("outcome", "accept"), ("f.residence", "Thôn 1"), ("f.certificateDate", "31/02/2026"), ($"d.{Letter}.state", "have"), ($"d.{Letter}.paperDate", "32/1/2026")));
-        var (first, again) = (WebUtility.HtmlDecode(await browser.GetAsync(back)), WebUtility.HtmlDecode(await browser.GetAsync(back)));
+        var back = await RedirectAsync(
+            browser.PostAsync(
+                item,
+                browser.Page,
+                "step",
+                ("act", "send"),
+                ("outcome", "accept"),
+                ("f.residence", "Thôn 1"),
+                ("f.certificateDate", "31/02/2026"),
+                ($"d.{Letter}.state", "have"),
+                ($"d.{Letter}.paperDate", "32/1/2026")
+            )
+        );
+        var (first, again) = (
+            WebUtility.HtmlDecode(await browser.GetAsync(back)),
+            WebUtility.HtmlDecode(await browser.GetAsync(back))
+        );
         foreach (var page in new[] { first, again, WebUtility.HtmlDecode(await browser.GetAsync(item)) })
         {
             page.ShouldContain("value=\"Thôn 1\"");
@@ -108,7 +168,16 @@ public sealed partial class TypedWorkTests(AHost host) : IClassFixture<AHost>
     {
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         var form = await browser.GetAsync("/cases/start/admission");
-        var back = await RedirectAsync(browser.PostAsync("/cases/start/admission", form, "start", ("organisation", $"{host.Cell}"), ("name", "Người xin vào Đảng \"Mauthu901\""), ("birthDate", "31/2/1998")));
+        var back = await RedirectAsync(
+            browser.PostAsync(
+                "/cases/start/admission",
+                form,
+                "start",
+                ("organisation", $"{host.Cell}"),
+                ("name", "Người xin vào Đảng \"Mauthu901\""),
+                ("birthDate", "31/2/1998")
+            )
+        );
         back.ShouldNotContain("Mauthu901");
         var page = WebUtility.HtmlDecode(await browser.GetAsync(back));
         page.ShouldContain("Người xin vào Đảng \"Mauthu901\"");
@@ -124,10 +193,14 @@ public sealed partial class TypedWorkTests(AHost host) : IClassFixture<AHost>
         var (browser, item) = await IntakeAsync();
         var old = browser.Page;
         await browser.SignInAsync(host.UserWith("administrator"));
-        (await RedirectAsync(browser.PostAsync(item, old, "step", ("act", "draft"), ("f.residence", "x")))).ShouldBe($"/sign-in?to={Uri.EscapeDataString(item)}&old=1");
+        (await RedirectAsync(browser.PostAsync(item, old, "step", ("act", "draft"), ("f.residence", "x")))).ShouldBe(
+            $"/sign-in?to={Uri.EscapeDataString(item)}&old=1"
+        );
         (await browser.GetAsync($"/sign-in?to={Uri.EscapeDataString(item)}&old=1")).ShouldContain("chưa được ghi");
         await browser.PostAsync("/sign-out", await browser.GetAsync("/work"), "sign-out");
-        (await RedirectAsync(browser.PostAsync(item, old, "step", ("act", "draft")))).ShouldEndWith($"/sign-in?to={Uri.EscapeDataString(item)}&old=1");
+        (await RedirectAsync(browser.PostAsync(item, old, "step", ("act", "draft")))).ShouldEndWith(
+            $"/sign-in?to={Uri.EscapeDataString(item)}&old=1"
+        );
     }
 
     [Fact]
@@ -135,19 +208,41 @@ public sealed partial class TypedWorkTests(AHost host) : IClassFixture<AHost>
     {
         var @case = (await host.OpenAdmissionAsync()).Text("id");
         // one branch goes ahead; the sponsors and the opinions wait in theirs
-        foreach (var step in new[] { "plan-verification", "verification-letters", "verification-results", "cell-comment" })
+        foreach (
+            var step in new[] { "plan-verification", "verification-letters", "verification-results", "cell-comment" }
+        )
         {
             var (_, colleague, waiting) = (await host.GoOnAsync(@case, step)).ShouldNotBeNull();
-            await colleague.CompleteAsync(waiting, ACase.Examples(waiting), waiting.Items("outcomes")[0].Text("id")).JsonAsync();
+            await colleague
+                .CompleteAsync(waiting, ACase.Examples(waiting), waiting.Items("outcomes")[0].Text("id"))
+                .JsonAsync();
         }
         var (userName, client, view) = (await host.GoOnAsync(@case, "certify-cv")).ShouldNotBeNull();
-        var others = (await client.GetAsync($"/api/cases/{@case}").JsonAsync()).Items("openWorkItems").Where(open => open.Text("id") != view.Text("id") && open.Items("assignees").All(one => one.GetProperty("userName").GetString() != userName)).ToArray();
+        var others = (await client.GetAsync($"/api/cases/{@case}").JsonAsync())
+            .Items("openWorkItems")
+            .Where(open =>
+                open.Text("id") != view.Text("id")
+                && open.Items("assignees").All(one => one.GetProperty("userName").GetString() != userName)
+            )
+            .ToArray();
         others.ShouldNotBeEmpty();
 
         var browser = await PortalSession.SignInAsync(host, userName);
         var item = "/work-items/" + view.Text("id");
-        var back = view.Items("outcomes").First(outcome => outcome.Items("returnsTo").Any(step => step.Text("id") == "cv")).Text("id");
-        var next = await RedirectAsync(browser.PostAsync(item, await browser.GetAsync(item), "step", ("act", "send"), ("outcome", back), ($"returnTo.{back}", "cv"), ("comment", "Khai thiếu")));
+        var back = view.Items("outcomes")
+            .First(outcome => outcome.Items("returnsTo").Any(step => step.Text("id") == "cv"))
+            .Text("id");
+        var next = await RedirectAsync(
+            browser.PostAsync(
+                item,
+                await browser.GetAsync(item),
+                "step",
+                ("act", "send"),
+                ("outcome", back),
+                ($"returnTo.{back}", "cv"),
+                ("comment", "Khai thiếu")
+            )
+        );
         next.ShouldContain("/check?draft=");
         var page = WebUtility.HtmlDecode(await browser.GetAsync(next));
         page.ShouldContain("Việc đang mở của người khác sẽ dừng lại");
@@ -160,9 +255,21 @@ public sealed partial class TypedWorkTests(AHost host) : IClassFixture<AHost>
         var withdraw = $"/cases/{@case}/withdraw";
         var secretary = await PortalSession.SignInAsync(host, host.Secretary);
         var form = await secretary.GetAsync(withdraw);
-        next = await RedirectAsync(secretary.PostAsync(withdraw, form, "act", ("reason", "Việc nhà"), ("on", "05/01/2026"), ("f.nextList", "remove"), ("asked", Asked().Match(form).Groups[1].Value)));
+        next = await RedirectAsync(
+            secretary.PostAsync(
+                withdraw,
+                form,
+                "act",
+                ("reason", "Việc nhà"),
+                ("on", "05/01/2026"),
+                ("f.nextList", "remove"),
+                ("asked", Asked().Match(form).Groups[1].Value)
+            )
+        );
         WebUtility.HtmlDecode(await secretary.GetAsync(next)).ShouldContain("Việc đang mở của người khác sẽ dừng lại");
-        (await client.GetAsync($"/api/cases/{@case}").JsonAsync()).Items("openWorkItems").Length.ShouldBe(others.Length + 1);
+        (await client.GetAsync($"/api/cases/{@case}").JsonAsync())
+            .Items("openWorkItems")
+            .Length.ShouldBe(others.Length + 1);
     }
 
     private static string Draft(string item) => $"/api{item}/draft";
@@ -177,7 +284,13 @@ public sealed partial class TypedWorkTests(AHost host) : IClassFixture<AHost>
     }
 
     private async Task<int> HistoryAsync(string item) =>
-        (await (await host.AsAsync(host.Secretary)).GetAsync($"/api/cases/{item["/work-items/".Length..item.LastIndexOf('-')]}/history").JsonAsync()).Items("entries").Length;
+        (
+            await (await host.AsAsync(host.Secretary))
+                .GetAsync($"/api/cases/{item["/work-items/".Length..item.LastIndexOf('-')]}/history")
+                .JsonAsync()
+        )
+            .Items("entries")
+            .Length;
 
     private static async Task<string> RedirectAsync(Task<HttpResponseMessage> post)
     {
@@ -186,7 +299,19 @@ public sealed partial class TypedWorkTests(AHost host) : IClassFixture<AHost>
         return answer.Headers.Location!.OriginalString.Replace("http://localhost", "", StringComparison.Ordinal);
     }
 
-    private static string[] Links(string page) => [.. ErrorLink().Matches(page[page.IndexOf("class=\"errors\"", StringComparison.Ordinal)..page.IndexOf("<h1", StringComparison.Ordinal)]).Select(match => match.Groups[1].Value)];
+    private static string[] Links(string page) =>
+        [
+            .. ErrorLink()
+                .Matches(
+                    page[
+                        page.IndexOf("class=\"errors\"", StringComparison.Ordinal)..page.IndexOf(
+                            "<h1",
+                            StringComparison.Ordinal
+                        )
+                    ]
+                )
+                .Select(match => match.Groups[1].Value),
+        ];
 
     [GeneratedRegex("name=\"asked\" value=\"([^\"]+)\"")]
     private static partial Regex Asked();

@@ -13,8 +13,21 @@ public sealed class BoardScenarioTests
     public void Scenario_17_of_147994_members_6002_are_not_rated_and_121374_decided_are_85_47_per_cent_cut_off()
     {
         var board = new Tally(new(2026, 12, 17));
-        foreach (var (counted, members) in new[] { ("open", 20_618), ("done", 121_374), ("excluded", 6_002), ("x.exempt", 4_120), ("x.suspended", 37), ("x.new", 1_845) }) board.Add(counted, members);
-        (board.Scope, board.Scope + board.Excluded, board.Reasons.Values.Sum()).ShouldBe((141_992, 147_994, board.Excluded));
+        foreach (
+            var (counted, members) in new[]
+            {
+                ("open", 20_618),
+                ("done", 121_374),
+                ("excluded", 6_002),
+                ("x.exempt", 4_120),
+                ("x.suspended", 37),
+                ("x.new", 1_845),
+            }
+        )
+            board.Add(counted, members);
+        (board.Scope, board.Scope + board.Excluded, board.Reasons.Values.Sum()).ShouldBe(
+            (141_992, 147_994, board.Excluded)
+        );
         board.Share.Percent.ShouldBe("85,47 %");
     }
 
@@ -23,21 +36,36 @@ public sealed class BoardScenarioTests
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
-        var (waiting, voted) = (rating.WithoutPosts(DemoProvince.MainCell)[0], rating.WithoutPosts(DemoProvince.DelegatedCell)[0]);
+        var (waiting, voted) = (
+            rating.WithoutPosts(DemoProvince.MainCell)[0],
+            rating.WithoutPosts(DemoProvince.DelegatedCell)[0]
+        );
         await rating.PrepareAsync(waiting.Id);
         await rating.MoveToAsync("2026-11-22T19:00");
         await rating.ReportAsync(voted.Id);
         // a small cell is decided but for its own grade
-        foreach (var member in TheRatingOf2026.MembersOf(DemoProvince.OneAccountCell)) await rating.ReportAsync(member.Id);
+        foreach (var member in TheRatingOf2026.MembersOf(DemoProvince.OneAccountCell))
+            await rating.ReportAsync(member.Id);
         await rating.Forms.BringAsync(rating.Of(DemoProvince.OneAccountCell), "decision-vote");
         await rating.MoveToAsync("2026-12-10T08:00");
         await rating.Forms.DoAsync(rating.Of(voted.Id), "appraisal");
-        foreach (var member in TheRatingOf2026.MembersOf(DemoProvince.OneAccountCell)) await rating.Forms.BringAsync(rating.Of(member.Id), "notify");
+        foreach (var member in TheRatingOf2026.MembersOf(DemoProvince.OneAccountCell))
+            await rating.Forms.BringAsync(rating.Of(member.Id), "notify");
 
         await rating.MoveToAsync("2026-12-17T08:00");
-        (await rating.Campaign.ListAsync("late", DemoProvince.MainCell, RatingProcedures.Member)).Single(row => row.Name == TheRatingOf2026.Called(waiting)).Words.ShouldBe("Chưa họp, quá hạn 12 ngày");
-        var committee = await host.Get<InboxQueries>().InboxAsync(rating.Campaign.As(Roles.StandingDeputySecretary, DemoProvince.Commune), new InboxQuery(InboxQueries.Queue), Language.Vietnamese);
-        committee.Items.Where(item => item.Step.Id == "decision-vote").Select(item => (item.Case.Procedure, item.Deadline?.Words)).ShouldBe([(RatingProcedures.Member, "Quá hạn 4 ngày"), (RatingProcedures.Organisation, "Hôm nay")]);
+        (await rating.Campaign.ListAsync("late", DemoProvince.MainCell, RatingProcedures.Member))
+            .Single(row => row.Name == TheRatingOf2026.Called(waiting))
+            .Words.ShouldBe("Chưa họp, quá hạn 12 ngày");
+        var committee = await host.Get<InboxQueries>()
+            .InboxAsync(
+                rating.Campaign.As(Roles.StandingDeputySecretary, DemoProvince.Commune),
+                new InboxQuery(InboxQueries.Queue),
+                Language.Vietnamese
+            );
+        committee
+            .Items.Where(item => item.Step.Id == "decision-vote")
+            .Select(item => (item.Case.Procedure, item.Deadline?.Words))
+            .ShouldBe([(RatingProcedures.Member, "Quá hạn 4 ngày"), (RatingProcedures.Organisation, "Hôm nay")]);
         var board = await rating.Campaign.BoardAsync(RatingProcedures.Organisation);
         board.Total.LateAt.ShouldAllBe(late => late == 0);
     }

@@ -20,30 +20,99 @@ namespace Procedures.Api.Tests.Ratings;
 public sealed class DeciderTests
 {
     [Theory, InlineData(false), InlineData(true)]
-    public async Task The_officer_of_who_decides_starts_the_case_and_steers_it_while_others_work_on_it(bool managedAbove)
+    public async Task The_officer_of_who_decides_starts_the_case_and_steers_it_while_others_work_on_it(
+        bool managedAbove
+    )
     {
         var (cell, since) = (DemoProvince.MainCell, new DateOnly(2025, 7, 1));
         var leader = TheRatingOf2026.MembersOf(cell)[10];
-        await using var host = await TimersHost.StartAsync("2026-12-10T08:00", register: seed => seed with
-        {
-            Positions = [.. seed.Positions, new Position(900_000, leader.Id, leader.Name, cell, Roles.OrganisationHead, since)],
-            MemberRecords = managedAbove ? [(leader, new(0, RecordKinds.PostManagement, since, null, JsonSerializer.SerializeToElement(new { by = "Tỉnh ủy" })))] : [],
-        });
-        var (commune, province) = (TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune), TimersHost.As(Roles.ProvincialOrganisationOfficer, DemoProvince.Province));
+        await using var host = await TimersHost.StartAsync("2026-12-10T08:00", register: seed =>
+            seed with
+            {
+                Positions =
+                [
+                    .. seed.Positions,
+                    new Position(900_000, leader.Id, leader.Name, cell, Roles.OrganisationHead, since),
+                ],
+                MemberRecords = managedAbove
+                    ?
+                    [
+                        (
+                            leader,
+                            new(
+                                0,
+                                RecordKinds.PostManagement,
+                                since,
+                                null,
+                                JsonSerializer.SerializeToElement(new { by = "Tỉnh ủy" })
+                            )
+                        ),
+                    ]
+                    : [],
+            }
+        );
+        var (commune, province) = (
+            TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune),
+            TimersHost.As(Roles.ProvincialOrganisationOfficer, DemoProvince.Province)
+        );
         var (officer, other) = managedAbove ? (province, commune) : (commune, province);
-        Starters.PlacesOf(host.Get<DefinitionStore>().Latest("leader-rating")!, host.Get<Views>().Context(As(officer), Language.Vietnamese)).ShouldContain(cell);
+        Starters
+            .PlacesOf(
+                host.Get<DefinitionStore>().Latest("leader-rating")!,
+                host.Get<Views>().Context(As(officer), Language.Vietnamese)
+            )
+            .ShouldContain(cell);
 
-        var (forms, open) = (new ByExample(host), new OpenCase(CaseIds.New(), cell, new Subject(Subject.Member, leader.Id, null, ""), CaseJson.Empty) { By = officer });
+        var (forms, open) = (
+            new ByExample(host),
+            new OpenCase(CaseIds.New(), cell, new Subject(Subject.Member, leader.Id, null, ""), CaseJson.Empty)
+            {
+                By = officer,
+            }
+        );
         (await host.Runner.OpenAsync("leader-rating", open)).ShouldBeOfType<RunResult.Done>();
-        await forms.DoAsync(open.Id, "open", new { firstQuarter = "4", posts = new[] { new { post = "Hiệu trưởng", collective = "Ban giám hiệu", highest = true, outside = true } } });
+        await forms.DoAsync(
+            open.Id,
+            "open",
+            new
+            {
+                firstQuarter = "4",
+                posts = new[]
+                {
+                    new
+                    {
+                        post = "Hiệu trưởng",
+                        collective = "Ban giám hiệu",
+                        highest = true,
+                        outside = true,
+                    },
+                },
+            }
+        );
         await forms.BringAsync(open.Id, "decision");
-        (await host.StateAsync(open.Id)).WorkItems.Values.SelectMany(item => item.Assignees).ShouldNotContain(one => one.Person == officer.Person);
+        (await host.StateAsync(open.Id))
+            .WorkItems.Values.SelectMany(item => item.Assignees)
+            .ShouldNotContain(one => one.Person == officer.Person);
         ((await CaseAsync(officer)).May.Suspend, (await CaseAsync(other)).May.Suspend).ShouldBe((true, false));
-        var then = PaperQueries.AsOf((await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, open.Id))!.Entries, int.MaxValue);
-        (await host.Get<CaseDryRun>().CompetenceOfPaperAsync(then, host.Clock.Today)).ShouldNotBeNull().Decider.ShouldBe(managedAbove ? DemoProvince.Province : DemoProvince.Commune);
+        var then = PaperQueries.AsOf(
+            (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, open.Id))!.Entries,
+            int.MaxValue
+        );
+        (await host.Get<CaseDryRun>().CompetenceOfPaperAsync(then, host.Clock.Today))
+            .ShouldNotBeNull()
+            .Decider.ShouldBe(managedAbove ? DemoProvince.Province : DemoProvince.Commune);
 
-        Viewer As(Actor one) => Viewer.Of("", one.Person!.Value, "", "", host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
-        async Task<CaseView> CaseAsync(Actor one) => (await host.Get<CaseQueries>().CaseAsync(As(one), open.Id, Language.Vietnamese)).ShouldNotBeNull();
+        Viewer As(Actor one) =>
+            Viewer.Of(
+                "",
+                one.Person!.Value,
+                "",
+                "",
+                host.Get<ReferenceDataCache>().Current.Directory,
+                host.Clock.Today
+            );
+        async Task<CaseView> CaseAsync(Actor one) =>
+            (await host.Get<CaseQueries>().CaseAsync(As(one), open.Id, Language.Vietnamese)).ShouldNotBeNull();
     }
 
     [Theory, InlineData("leader-rating"), InlineData("member-rating")]
@@ -51,12 +120,33 @@ public sealed class DeciderTests
     {
         foreach (var vacant in (bool[])[false, true])
         {
-            await using var host = await TimersHost.StartAsync("2026-12-10T08:00", register: seed => seed with
-            {
-                Positions = [.. seed.Positions.Where(post => !vacant || (post.Role, post.Organisation) != (Roles.OrganisationOfficer, DemoProvince.Commune))],
-            });
-            var head = Viewer.Of("", TimersHost.As(Roles.OrganisationHead, DemoProvince.Commune).Person!.Value, "", "", host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
-            Starters.PlacesOf(host.Get<DefinitionStore>().Latest(procedure)!, host.Get<Views>().Context(head, Language.Vietnamese)).Contains(DemoProvince.MainCell).ShouldBe(vacant);
+            await using var host = await TimersHost.StartAsync("2026-12-10T08:00", register: seed =>
+                seed with
+                {
+                    Positions =
+                    [
+                        .. seed.Positions.Where(post =>
+                            !vacant
+                            || (post.Role, post.Organisation) != (Roles.OrganisationOfficer, DemoProvince.Commune)
+                        ),
+                    ],
+                }
+            );
+            var head = Viewer.Of(
+                "",
+                TimersHost.As(Roles.OrganisationHead, DemoProvince.Commune).Person!.Value,
+                "",
+                "",
+                host.Get<ReferenceDataCache>().Current.Directory,
+                host.Clock.Today
+            );
+            Starters
+                .PlacesOf(
+                    host.Get<DefinitionStore>().Latest(procedure)!,
+                    host.Get<Views>().Context(head, Language.Vietnamese)
+                )
+                .Contains(DemoProvince.MainCell)
+                .ShouldBe(vacant);
         }
     }
 }

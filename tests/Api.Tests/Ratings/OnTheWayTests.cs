@@ -19,7 +19,8 @@ public sealed class OnTheWayTests
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
         var members = rating.WithoutPosts(DemoProvince.MainCell)[..3];
-        foreach (var member in members) await rating.PrepareAsync(member.Id);
+        foreach (var member in members)
+            await rating.PrepareAsync(member.Id);
         await rating.MoveToAsync("2026-11-22T19:00");
         var sheet = await rating.SheetAsync("cell-sitting", Roles.CellSecretary, DemoProvince.MainCell);
 
@@ -31,17 +32,26 @@ public sealed class OnTheWayTests
         // the secretary has had the page open since before
         var roll = TheRatingOf2026.MembersOf(DemoProvince.MainCell);
         sheet.Meet("22/11/2026", present: 17, roll[0].Id, roll[3].Id, roll[4].Id, roll[1].Id, roll[5].Id);
-        foreach (var member in members) sheet.Type(rating.Of(member.Id), "f.votes.excellent", 17);
+        foreach (var member in members)
+            sheet.Type(rating.Of(member.Id), "f.votes.excellent", 17);
         (await sheet.SendAsync()).ShouldHaveSingleItem();
         (await sheet.ConfirmAsync(rating.Campaign.As(Roles.CellDeputy, DemoProvince.MainCell))).ShouldBeEmpty();
-        foreach (var member in members[1..]) (await host.StateAsync(rating.Of(member.Id))).WorkItems.Values.Single().Step.ShouldBe("cell-report");
+        foreach (var member in members[1..])
+            (await host.StateAsync(rating.Of(member.Id))).WorkItems.Values.Single().Step.ShouldBe("cell-report");
 
-        async Task DoAsync(MemberAct act) => (await host.Get<RegisterCommands>().DoAsync(rating.Campaign.Province, act)).Refusal.ShouldBeNull();
+        async Task DoAsync(MemberAct act) =>
+            (await host.Get<RegisterCommands>().DoAsync(rating.Campaign.Province, act)).Refusal.ShouldBeNull();
 
         async Task<JsonElement> RatingAsync(PersonId person)
         {
             var found = new List<JsonElement>();
-            await host.Get<IStore>().ReadAsync(default, new Query(StepStatements.ReadRecordsOfPerson.With(person, RecordKinds.Rating), row => found.Add(JsonElement.Parse(row.Text(3)))));
+            await host.Get<IStore>()
+                .ReadAsync(
+                    default,
+                    new Query(StepStatements.ReadRecordsOfPerson.With(person, RecordKinds.Rating), row =>
+                        found.Add(JsonElement.Parse(row.Text(3)))
+                    )
+                );
             return found.ShouldHaveSingleItem();
         }
     }
@@ -53,14 +63,27 @@ public sealed class OnTheWayTests
         var rating = await TheRatingOf2026.LaunchedAsync(host);
         var member = rating.WithoutPosts(DemoProvince.MainCell)[0].Id;
         await rating.MoveToAsync("2026-11-05T08:00");
-        (await host.Get<RegisterCommands>().DoAsync(rating.Campaign.Province, new MoveMember(member, DemoProvince.OneAccountCell, new(2026, 11, 5), new PaperMark("12-QĐ/ĐU", new(2026, 11, 5))))).Refusal.ShouldBeNull();
+        (
+            await host.Get<RegisterCommands>()
+                .DoAsync(
+                    rating.Campaign.Province,
+                    new MoveMember(
+                        member,
+                        DemoProvince.OneAccountCell,
+                        new(2026, 11, 5),
+                        new PaperMark("12-QĐ/ĐU", new(2026, 11, 5))
+                    )
+                )
+        ).Refusal.ShouldBeNull();
 
         var state = await host.StateAsync(rating.Of(member));
         state.Organisation.ShouldBe(DemoProvince.OneAccountCell);
         var asked = state.WorkItems.Values.Single(item => item.Step == "former-cell-comment");
         asked.Assignees.ShouldAllBe(one => one.Organisation == DemoProvince.MainCell);
         state.Deadlines[asked.Deadline!.Value].Due.ShouldBe(new(2026, 11, 12));
-        (await rating.Campaign.ListAsync("all", DemoProvince.OneAccountCell, "member-rating")).ShouldContain(row => row.Case == rating.Of(member).ToString());
+        (await rating.Campaign.ListAsync("all", DemoProvince.OneAccountCell, "member-rating")).ShouldContain(row =>
+            row.Case == rating.Of(member).ToString()
+        );
     }
 
     [Fact]
@@ -74,8 +97,22 @@ public sealed class OnTheWayTests
         await rating.Forms.BringAsync(rating.Of(member.Id), "decision-vote");
 
         await rating.MoveToAsync("2026-12-10T08:00");
-        await Noted.AddAsync(host, RecordKinds.Sanction, member, new(2026, 12, 1), new { grade = "reprimand", signedOn = "2026-12-01" });
-        ByExample.Errors(await rating.Forms.TryAsync(rating.Of(member.Id), "decision-vote", new { listed = "excellent", listFor = 9 })).ShouldBe([$"{member.Name} không xếp được mức Hoàn thành xuất sắc nhiệm vụ, vì bị kỷ luật trong năm."]);
+        await Noted.AddAsync(
+            host,
+            RecordKinds.Sanction,
+            member,
+            new(2026, 12, 1),
+            new { grade = "reprimand", signedOn = "2026-12-01" }
+        );
+        ByExample
+            .Errors(
+                await rating.Forms.TryAsync(
+                    rating.Of(member.Id),
+                    "decision-vote",
+                    new { listed = "excellent", listFor = 9 }
+                )
+            )
+            .ShouldBe([$"{member.Name} không xếp được mức Hoàn thành xuất sắc nhiệm vụ, vì bị kỷ luật trong năm."]);
         await rating.Forms.DoAsync(rating.Of(member.Id), "decision-vote");
         (await rating.FoundAsync(member.Id)).Grade.ShouldBe("not-completed");
     }
@@ -85,7 +122,10 @@ public sealed class OnTheWayTests
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
-        var (leader, member) = (rating.Campaign.As(Roles.CommitteeSecretary, DemoProvince.Commune).Person, rating.WithoutPosts(DemoProvince.MainCell)[0].Id);
+        var (leader, member) = (
+            rating.Campaign.As(Roles.CommitteeSecretary, DemoProvince.Commune).Person,
+            rating.WithoutPosts(DemoProvince.MainCell)[0].Id
+        );
         await rating.MoveToAsync("2026-11-22T19:00");
         foreach (var one in (PersonId[])[leader, member])
         {
@@ -93,8 +133,12 @@ public sealed class OnTheWayTests
             await rating.Forms.DoAsync(rating.Of(one), "appraisal");
         }
         await rating.MoveToAsync("2026-12-14T08:00");
-        (await rating.Campaign.ListAsync("late.members", DemoProvince.Commune, RatingProcedures.Member)).Select(row => row.Case).ShouldBe([rating.Of(member).ToString()]);
-        (await host.StateAsync(rating.Of(leader))).Deadlines.Values.Single(one => one.Of == "decision-vote").Due.ShouldBe(new(2026, 12, 31));
+        (await rating.Campaign.ListAsync("late.members", DemoProvince.Commune, RatingProcedures.Member))
+            .Select(row => row.Case)
+            .ShouldBe([rating.Of(member).ToString()]);
+        (await host.StateAsync(rating.Of(leader)))
+            .Deadlines.Values.Single(one => one.Of == "decision-vote")
+            .Due.ShouldBe(new(2026, 12, 31));
     }
 
     [Fact]
@@ -102,14 +146,26 @@ public sealed class OnTheWayTests
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
-        var (cell, members) = (rating.Of(DemoProvince.OneAccountCell), TheRatingOf2026.MembersOf(DemoProvince.OneAccountCell));
+        var (cell, members) = (
+            rating.Of(DemoProvince.OneAccountCell),
+            TheRatingOf2026.MembersOf(DemoProvince.OneAccountCell)
+        );
         await rating.MoveToAsync("2026-11-22T19:00");
         await rating.Forms.BringAsync(cell, "organisation-vote");
         var open = (await rating.Campaign.ListAsync("all", DemoProvince.OneAccountCell, "member-rating")).Count;
-        ByExample.Errors(await rating.Forms.TryAsync(cell, "organisation-vote")).ShouldBe([$"Chi bộ thôn 3 còn {open} đảng viên chưa được bỏ phiếu xếp loại; đồng chí làm xong phần đảng viên trước."]);
+        ByExample
+            .Errors(await rating.Forms.TryAsync(cell, "organisation-vote"))
+            .ShouldBe([
+                $"Chi bộ thôn 3 còn {open} đảng viên chưa được bỏ phiếu xếp loại; đồng chí làm xong phần đảng viên trước.",
+            ]);
 
-        foreach (var member in members.Take(open)) await rating.ReportAsync(member.Id);
+        foreach (var member in members.Take(open))
+            await rating.ReportAsync(member.Id);
         await rating.Forms.BringAsync(cell, "decision-vote");
-        ByExample.Errors(await rating.Forms.TryAsync(cell, "decision-vote")).ShouldBe([$"Chi bộ thôn 3 còn {open} đảng viên chưa có quyết định xếp loại; đồng chí làm xong phần đảng viên trước."]);
+        ByExample
+            .Errors(await rating.Forms.TryAsync(cell, "decision-vote"))
+            .ShouldBe([
+                $"Chi bộ thôn 3 còn {open} đảng viên chưa có quyết định xếp loại; đồng chí làm xong phần đảng viên trước.",
+            ]);
     }
 }

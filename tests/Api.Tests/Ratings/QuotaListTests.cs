@@ -14,7 +14,8 @@ namespace Procedures.Api.Tests.Ratings;
 /// <summary>Ten who are all proposed as excellent have two places, however and whenever their rows are decided.</summary>
 public abstract class QuotaListTests : IAsyncDisposable
 {
-    private const string OneTooMany = "mức Xuất sắc tối đa 2 đồng chí, danh sách đang có 3; đồng chí đưa 1 đồng chí xuống mức dưới.";
+    private const string OneTooMany =
+        "mức Xuất sắc tối đa 2 đồng chí, danh sách đang có 3; đồng chí đưa 1 đồng chí xuống mức dưới.";
 
     private TimersHost host = null!;
     private TheRatingOf2026 rating = null!;
@@ -30,7 +31,8 @@ public abstract class QuotaListTests : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);
-        if (host is not null) await host.DisposeAsync();
+        if (host is not null)
+            await host.DisposeAsync();
     }
 
     [Fact]
@@ -45,8 +47,18 @@ public abstract class QuotaListTests : IAsyncDisposable
         (await sheet.ConfirmAsync(SecondPerson)).ShouldBeEmpty();
         (await acts.CompleteAsync(Deputy, rows[1].Key, rows[1].Completion!)).Refusal.ShouldBeNull();
 
-        foreach (var refusal in new[] { await acts.CheckAsync(Deputy, rows[2].Key, rows[2].Completion!), (await acts.CompleteAsync(Deputy, rows[2].Key, rows[2].Completion!)).Refusal })
-            refusal.ShouldNotBeNull().Errors["down"].Single().Vi.ShouldBe($"Nhóm ngoài hệ thống chính trị: {OneTooMany}");
+        foreach (
+            var refusal in new[]
+            {
+                await acts.CheckAsync(Deputy, rows[2].Key, rows[2].Completion!),
+                (await acts.CompleteAsync(Deputy, rows[2].Key, rows[2].Completion!)).Refusal,
+            }
+        )
+            refusal
+                .ShouldNotBeNull()
+                .Errors["down"]
+                .Single()
+                .Vi.ShouldBe($"Nhóm ngoài hệ thống chính trị: {OneTooMany}");
         sheet.Type(rows[2].Key.Case, "f.down", "true");
         (await acts.CompleteAsync(Deputy, rows[2].Key, sheet.Requests()[2].Completion!)).Refusal.ShouldBeNull();
     }
@@ -103,29 +115,54 @@ public abstract class QuotaListTests : IAsyncDisposable
         var second = await MeetAsync(list);
         second.LeaveOut(cases[3..]);
         Words(await second.QuotaAsync()).ShouldBe(("3/2", OneTooMany));
-        (await second.SendAsync(cases[2])).ShouldHaveSingleItem().Errors["down"].Single().Vi.ShouldBe($"Nhóm lãnh đạo, quản lý: {OneTooMany}");
+        (await second.SendAsync(cases[2]))
+            .ShouldHaveSingleItem()
+            .Errors["down"]
+            .Single()
+            .Vi.ShouldBe($"Nhóm lãnh đạo, quản lý: {OneTooMany}");
     }
 
     [Fact]
     public async Task Members_who_follow_their_collective_on_one_sheet_are_held_to_the_quota()
     {
         var cell = TheRatingOf2026.CellOf13;
-        rating = await TheRatingOf2026.LaunchedAsync(host = await TheRatingOf2026.StartAsync(seed => TheRatingOf2026.WithCommittees(seed, cell), await DatabaseAsync()));
+        rating = await TheRatingOf2026.LaunchedAsync(
+            host = await TheRatingOf2026.StartAsync(
+                seed => TheRatingOf2026.WithCommittees(seed, cell),
+                await DatabaseAsync()
+            )
+        );
         var members = TheRatingOf2026.MembersOf(cell)[3..8];
         await rating.MoveToAsync("2026-11-22T19:00");
         await rating.Forms.BringAsync(rating.Of(cell), "collective-vote");
         await rating.Forms.DoAsync(rating.Of(cell), "collective-vote");
-        foreach (var member in TheRatingOf2026.MembersOf(cell)) await rating.ReportAsync(member.Id);
+        foreach (var member in TheRatingOf2026.MembersOf(cell))
+            await rating.ReportAsync(member.Id);
         await rating.Forms.BringAsync(rating.Of(cell), "appraisal");
         await rating.MoveToAsync("2026-12-10T08:00");
-        await rating.Forms.DoAsync(rating.Of(cell), "appraisal", new { collectivePoints = new { general = 30, results = 50 }, collectiveProposed = "good", reason = "Lý do mẫu" });
-        foreach (var member in members) await rating.Forms.DoAsync(rating.Of(member.Id), "appraisal");
+        await rating.Forms.DoAsync(
+            rating.Of(cell),
+            "appraisal",
+            new
+            {
+                collectivePoints = new { general = 30, results = 50 },
+                collectiveProposed = "good",
+                reason = "Lý do mẫu",
+            }
+        );
+        foreach (var member in members)
+            await rating.Forms.DoAsync(rating.Of(member.Id), "appraisal");
 
         // five are equal for one place; nothing but their collective's row has kept them waiting
         await (await MeetAsync(OfMembers)).SendAsync();
-        (await host.StateAsync(rating.Of(cell))).WorkItems.Values.Single(item => item.Step == "collective-decision").Pending.ShouldNotBeNull();
-        foreach (var member in members) (await host.StateAsync(rating.Of(member.Id))).WorkItems.Values.Single().Pending.ShouldBeNull();
-        (await (await MeetAsync(OfMembers)).SendAsync([.. members.Select(member => rating.Of(member.Id))])).Select(refusal => refusal.Code).ShouldBe(Enumerable.Repeat("over-quota", 5));
+        (await host.StateAsync(rating.Of(cell)))
+            .WorkItems.Values.Single(item => item.Step == "collective-decision")
+            .Pending.ShouldNotBeNull();
+        foreach (var member in members)
+            (await host.StateAsync(rating.Of(member.Id))).WorkItems.Values.Single().Pending.ShouldBeNull();
+        (await (await MeetAsync(OfMembers)).SendAsync([.. members.Select(member => rating.Of(member.Id))]))
+            .Select(refusal => refusal.Code)
+            .ShouldBe(Enumerable.Repeat("over-quota", 5));
     }
 
     [Fact]
@@ -137,19 +174,34 @@ public abstract class QuotaListTests : IAsyncDisposable
         await ProposeAsync();
         var rows = (await MeetAsync(OfMembers)).Requests();
         await using var second = other is null ? null : await other();
-        var results = await Task.WhenAll(rows.Select((row, at) => Task.Run(async () => at % 2 == 0
-            ? (await host.Get<WorkItemCommands>().CompleteAsync(Deputy, row.Key, row.Completion!)).Refusal
-            : (await (second ?? host).Get<SheetCommands>().WriteAsync(Deputy, OfMembers, [row])).Single())));
+        var results = await Task.WhenAll(
+            rows.Select(
+                (row, at) =>
+                    Task.Run(async () =>
+                        at % 2 == 0
+                            ? (
+                                await host.Get<WorkItemCommands>().CompleteAsync(Deputy, row.Key, row.Completion!)
+                            ).Refusal
+                            : (
+                                await (second ?? host).Get<SheetCommands>().WriteAsync(Deputy, OfMembers, [row])
+                            ).Single()
+                    )
+            )
+        );
         results.Select(refusal => refusal?.Code).Order().ShouldBe([null, null, .. Enumerable.Repeat("over-quota", 8)]);
     }
 
     private async Task<CaseId[]> ProposeAsync()
     {
-        rating = await TheRatingOf2026.LaunchedAsync(host = await TheRatingOf2026.StartAsync(postgres: await DatabaseAsync()));
+        rating = await TheRatingOf2026.LaunchedAsync(
+            host = await TheRatingOf2026.StartAsync(postgres: await DatabaseAsync())
+        );
         await rating.MoveToAsync("2026-11-22T19:00");
-        foreach (var member in Ten) await rating.ReportAsync(member.Id);
+        foreach (var member in Ten)
+            await rating.ReportAsync(member.Id);
         await rating.MoveToAsync("2026-12-10T08:00");
-        foreach (var member in Ten) await rating.Forms.DoAsync(rating.Of(member.Id), "appraisal");
+        foreach (var member in Ten)
+            await rating.Forms.DoAsync(rating.Of(member.Id), "appraisal");
         return [.. Ten.Select(member => rating.Of(member.Id))];
     }
 
@@ -158,25 +210,80 @@ public abstract class QuotaListTests : IAsyncDisposable
     {
         var cell = DemoProvince.GrassrootsCell;
         var leaders = TheRatingOf2026.MembersOf(cell)[..10];
-        host = await TimersHost.StartAsync("2026-12-10T08:00", postgres: await DatabaseAsync(), register: seed => seed with
-        {
-            Positions = [.. seed.Positions, .. leaders.Select((member, at) => new Position(900_000 + at, member.Id, member.Name, cell, Roles.OrganisationHead, new(2025, 7, 1)))],
-        });
+        host = await TimersHost.StartAsync("2026-12-10T08:00", postgres: await DatabaseAsync(), register: seed =>
+            seed with
+            {
+                Positions =
+                [
+                    .. seed.Positions,
+                    .. leaders.Select(
+                        (member, at) =>
+                            new Position(
+                                900_000 + at,
+                                member.Id,
+                                member.Name,
+                                cell,
+                                Roles.OrganisationHead,
+                                new(2025, 7, 1)
+                            )
+                    ),
+                ],
+            }
+        );
         var (forms, cases) = (new ByExample(host), new List<CaseId>());
         foreach (var member in leaders)
         {
-            var open = new OpenCase(CaseIds.New(), cell, new Subject(Subject.Member, member.Id, null, ""), CaseJson.Empty) { By = TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune) };
+            var open = new OpenCase(
+                CaseIds.New(),
+                cell,
+                new Subject(Subject.Member, member.Id, null, ""),
+                CaseJson.Empty
+            )
+            {
+                By = TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune),
+            };
             var opened = await host.Runner.OpenAsync("leader-rating", open);
-            cases.Add(opened.ShouldBeOfType<RunResult.Done>((opened as RunResult.Refused)?.Refusal.Sentence.Vi).Case.Id);
-            await forms.DoAsync(open.Id, "open", new { firstQuarter = "4", posts = new[] { new { post = "Hiệu trưởng", collective = "Ban giám hiệu", highest = true, outside = true } } });
-            await forms.DoAsync(open.Id, "self-review", new { points = new { general = 30, results = 65 }, selfGrade = "excellent" });
+            cases.Add(
+                opened.ShouldBeOfType<RunResult.Done>((opened as RunResult.Refused)?.Refusal.Sentence.Vi).Case.Id
+            );
+            await forms.DoAsync(
+                open.Id,
+                "open",
+                new
+                {
+                    firstQuarter = "4",
+                    posts = new[]
+                    {
+                        new
+                        {
+                            post = "Hiệu trưởng",
+                            collective = "Ban giám hiệu",
+                            highest = true,
+                            outside = true,
+                        },
+                    },
+                }
+            );
+            await forms.DoAsync(
+                open.Id,
+                "self-review",
+                new { points = new { general = 30, results = 65 }, selfGrade = "excellent" }
+            );
             await forms.BringAsync(open.Id, "appraisal");
             await forms.DoAsync(open.Id, "appraisal", new { proposed = "excellent", reason = "Lý do mẫu" });
         }
         return [.. cases];
     }
 
-    private Viewer As(string role) => Viewer.Of("", TimersHost.As(role, DemoProvince.Commune).Person!.Value, "", "", host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
+    private Viewer As(string role) =>
+        Viewer.Of(
+            "",
+            TimersHost.As(role, DemoProvince.Commune).Person!.Value,
+            "",
+            "",
+            host.Get<ReferenceDataCache>().Current.Directory,
+            host.Clock.Today
+        );
 
     private async Task<ASheet> MeetAsync(SheetKey key, string on = "10/12/2026")
     {
@@ -207,5 +314,6 @@ public sealed class PostgresQuotaListTests(PostgresServer server) : QuotaListTes
     private protected override async Task<string?> DatabaseAsync() => database = await server.NewDatabaseAsync();
 
     [Fact]
-    public Task Two_hosts_give_no_place_twice() => AllAtOnceAsync(() => TimersHost.StartAsync("2026-12-10T08:00", postgres: database, join: true));
+    public Task Two_hosts_give_no_place_twice() =>
+        AllAtOnceAsync(() => TimersHost.StartAsync("2026-12-10T08:00", postgres: database, join: true));
 }

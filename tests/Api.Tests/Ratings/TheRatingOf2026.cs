@@ -17,10 +17,12 @@ namespace Procedures.Api.Tests.Ratings;
 /// </summary>
 internal sealed class TheRatingOf2026
 {
-    public const string Outside = "ngoài hệ thống chính trị", Officers = "cán bộ, công chức, viên chức";
+    public const string Outside = "ngoài hệ thống chính trị",
+        Officers = "cán bộ, công chức, viên chức";
 
     /// <summary>24 official members and a probationer.</summary>
     public static readonly OrganisationId CellOf25 = new(30);
+
     /// <summary>12 official members and a probationer.</summary>
     public static readonly OrganisationId CellOf13 = new(21);
 
@@ -28,7 +30,12 @@ internal sealed class TheRatingOf2026
     private readonly Dictionary<PersonId, CaseId> members;
     private readonly Dictionary<OrganisationId, CaseId> organisations;
 
-    private TheRatingOf2026(TimersHost host, ARatingYear campaign, IEnumerable<CaseListRow> members, IEnumerable<CaseListRow> organisations)
+    private TheRatingOf2026(
+        TimersHost host,
+        ARatingYear campaign,
+        IEnumerable<CaseListRow> members,
+        IEnumerable<CaseListRow> organisations
+    )
     {
         (this.host, Campaign, Forms) = (host, campaign, new ByExample(host));
         this.members = members.ToDictionary(row => row.SubjectPerson!.Value, row => row.Id);
@@ -38,49 +45,101 @@ internal sealed class TheRatingOf2026
     public ARatingYear Campaign { get; }
     public ByExample Forms { get; }
 
-    public static Task<TimersHost> StartAsync(Func<RegisterSeed, RegisterSeed>? register = null, string? postgres = null) =>
-        TimersHost.StartAsync("2026-11-02T08:00", postgres: postgres, probationers: true, register: register);
+    public static Task<TimersHost> StartAsync(
+        Func<RegisterSeed, RegisterSeed>? register = null,
+        string? postgres = null
+    ) => TimersHost.StartAsync("2026-11-02T08:00", postgres: postgres, probationers: true, register: register);
 
     public static async Task<TheRatingOf2026> LaunchedAsync(TimersHost host)
     {
-        var campaign = await ARatingYear.PlannedAsync(host, new
-        {
-            name = "Kiểm điểm, xếp loại năm 2026", launchOn = "2026-11-02", countingDay = "2026-12-01",
-            papersBy = "2026-11-16", cellsBy = "2026-12-01", membersBy = "2026-12-11", organisationsBy = "2026-12-17", provinceBy = "2026-12-31",
-        });
+        var campaign = await ARatingYear.PlannedAsync(
+            host,
+            new
+            {
+                name = "Kiểm điểm, xếp loại năm 2026",
+                launchOn = "2026-11-02",
+                countingDay = "2026-12-01",
+                papersBy = "2026-11-16",
+                cellsBy = "2026-12-01",
+                membersBy = "2026-12-11",
+                organisationsBy = "2026-12-17",
+                provinceBy = "2026-12-31",
+            }
+        );
         await campaign.LaunchAsync();
-        return new(host, campaign, await host.CasesAsync(RatingProcedures.Member), await host.CasesAsync(RatingProcedures.Organisation));
+        return new(
+            host,
+            campaign,
+            await host.CasesAsync(RatingProcedures.Member),
+            await host.CasesAsync(RatingProcedures.Organisation)
+        );
     }
 
     public CaseId Of(PersonId member) => members[member];
+
     public CaseId Of(OrganisationId organisation) => organisations[organisation];
 
     /// <summary>As lists of cases call a member.</summary>
     public static string Called(MemberRecord member) => $"{member.Name}, năm 2026";
 
     /// <summary>The members of a cell, the official ones first.</summary>
-    public static MemberRecord[] MembersOf(OrganisationId cell) => [.. TimersHost.Demo.Members().Select(row => row.Record).Where(record => record.Cell == cell)];
+    public static MemberRecord[] MembersOf(OrganisationId cell) =>
+        [.. TimersHost.Demo.Members().Select(row => row.Record).Where(record => record.Cell == cell)];
 
     /// <summary>Official members of the cells below who lead, decide and enter nothing.</summary>
     public MemberRecord[] WithoutPosts(OrganisationId within)
     {
         var (demo, tree) = (TimersHost.Demo, host.Get<ReferenceDataCache>().Current.Directory);
-        HashSet<PersonId> busy = [.. demo.Positions.Select(post => post.Person), .. demo.BodyMembers.Select(seat => seat.Person), .. demo.Accounts.Select(account => account.Person)];
-        return [.. demo.Members().Select(row => row.Record).Where(record => record.State == MemberStates.Official && !busy.Contains(record.Id) && tree.IsWithin(record.Cell, within, host.Clock.Today))];
+        HashSet<PersonId> busy =
+        [
+            .. demo.Positions.Select(post => post.Person),
+            .. demo.BodyMembers.Select(seat => seat.Person),
+            .. demo.Accounts.Select(account => account.Person),
+        ];
+        return
+        [
+            .. demo.Members()
+                .Select(row => row.Record)
+                .Where(record =>
+                    record.State == MemberStates.Official
+                    && !busy.Contains(record.Id)
+                    && tree.IsWithin(record.Cell, within, host.Clock.Today)
+                ),
+        ];
     }
 
     /// <summary>The clock alone: what runs in the mornings is not asked for here.</summary>
     public Task MoveToAsync(string to) => host.Clock.MoveToAsync(CaseClock.Parse(to)!.Value, host.Get<SettingStore>());
 
     /// <summary>The member hands in his review, and the committee of his cell proposes the same.</summary>
-    public async Task PrepareAsync(PersonId member, decimal points = 95, string grade = "excellent", string group = Outside)
+    public async Task PrepareAsync(
+        PersonId member,
+        decimal points = 95,
+        string grade = "excellent",
+        string group = Outside
+    )
     {
-        await Forms.DoAsync(Of(member), "self-review", new { points, selfGrade = grade, group });
+        await Forms.DoAsync(
+            Of(member),
+            "self-review",
+            new
+            {
+                points,
+                selfGrade = grade,
+                group,
+            }
+        );
         await Forms.DoAsync(Of(member), "cell-proposal", new { points, proposed = grade });
     }
 
     /// <summary>From the review to the report of the cell, in whose ballot all agree unless it is told.</summary>
-    public async Task ReportAsync(PersonId member, decimal points = 95, string grade = "excellent", string group = Outside, object? votes = null)
+    public async Task ReportAsync(
+        PersonId member,
+        decimal points = 95,
+        string grade = "excellent",
+        string group = Outside,
+        object? votes = null
+    )
     {
         await PrepareAsync(member, points, grade, group);
         await Forms.DoAsync(Of(member), "cell-vote", votes is null ? null : new { votes });
@@ -88,14 +147,32 @@ internal sealed class TheRatingOf2026
     }
 
     /// <summary>The open rows that a post has on a shared sheet of the campaign.</summary>
-    public Task<ASheet> SheetAsync(string sheet, string role, OrganisationId organisation) => ASheet.ReadAsync(host, Campaign.As(role, organisation), new SheetKey(sheet, organisation, null) { Campaign = Campaign.Id });
+    public Task<ASheet> SheetAsync(string sheet, string role, OrganisationId organisation) =>
+        ASheet.ReadAsync(
+            host,
+            Campaign.As(role, organisation),
+            new SheetKey(sheet, organisation, null) { Campaign = Campaign.Id }
+        );
 
     /// <summary>All nine of the commune's standing committee agree to the list.</summary>
     public static void AgreeToTheList(ASheet sheet, string on)
     {
-        BodyMember[] seats = [.. TimersHost.Demo.BodyMembers.Where(seat => seat.Organisation == DemoProvince.Commune && seat.Body == Bodies.StandingCommittee)];
+        BodyMember[] seats =
+        [
+            .. TimersHost.Demo.BodyMembers.Where(seat =>
+                seat.Organisation == DemoProvince.Commune && seat.Body == Bodies.StandingCommittee
+            ),
+        ];
         seats.Length.ShouldBe(9);
-        sheet.Meet(on, seats.Length, seats[0].Person, seats[3].Person, seats[5].Person, seats[2].Person, seats[4].Person);
+        sheet.Meet(
+            on,
+            seats.Length,
+            seats[0].Person,
+            seats[3].Person,
+            seats[5].Person,
+            seats[2].Person,
+            seats[4].Person
+        );
         sheet.Type("f.listFor", seats.Length);
     }
 
@@ -107,8 +184,23 @@ internal sealed class TheRatingOf2026
     }
 
     /// <summary>The first official members of these cells are their committees.</summary>
-    public static RegisterSeed WithCommittees(RegisterSeed seed, params OrganisationId[] cells) => seed with
-    {
-        BodyMembers = [.. seed.BodyMembers, .. cells.SelectMany(cell => MembersOf(cell).Take(3).Select(member => new BodyMember(cell, Bodies.CellCommittee, member.Id, member.Name, new(2025, 7, 1))))],
-    };
+    public static RegisterSeed WithCommittees(RegisterSeed seed, params OrganisationId[] cells) =>
+        seed with
+        {
+            BodyMembers =
+            [
+                .. seed.BodyMembers,
+                .. cells.SelectMany(cell =>
+                    MembersOf(cell)
+                        .Take(3)
+                        .Select(member => new BodyMember(
+                            cell,
+                            Bodies.CellCommittee,
+                            member.Id,
+                            member.Name,
+                            new(2025, 7, 1)
+                        ))
+                ),
+            ],
+        };
 }

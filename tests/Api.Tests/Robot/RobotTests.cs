@@ -11,7 +11,8 @@ public sealed class RobotTests(AHost host) : IClassFixture<AHost>
     {
         var administrator = await host.AdministratorAsync();
         var drawing = await administrator.DrawingAsync("admission");
-        foreach (var stamp in new[] { "id", "version", "links" }) drawing.Remove(stamp);
+        foreach (var stamp in new[] { "id", "version", "links" })
+            drawing.Remove(stamp);
         (drawing["definitionId"], drawing["name"]) = ("admission-of-officers", "Kết nạp cán bộ");
         await administrator.SaveAsync(drawing, publish: true).SavedAsync();
         var robot = new Robot(host);
@@ -35,10 +36,24 @@ public sealed class RobotTests(AHost host) : IClassFixture<AHost>
         var probationEnd = member.Text("probationEnd");
 
         var run = (await robot.MoveClockAsync(new { advance = "P12M" })).GetProperty("ran");
-        run.GetProperty("opened").GetInt32().ShouldBeGreaterThan(0, "the daily job opens the recognitions that the register calls for");
-        var recognition = (await secretary.GetAsync("/api/cases?procedure=recognition&state=running").JsonAsync()).Items().Single(each => each.GetProperty("subject").GetProperty("id").GetInt32() == person);
+        run.GetProperty("opened")
+            .GetInt32()
+            .ShouldBeGreaterThan(0, "the daily job opens the recognitions that the register calls for");
+        var recognition = (await secretary.GetAsync("/api/cases?procedure=recognition&state=running").JsonAsync())
+            .Items()
+            .Single(each => each.GetProperty("subject").GetProperty("id").GetInt32() == person);
         // by hand there is no second one
-        var problem = await secretary.PostAsJsonAsync("/api/cases", new { procedure = "recognition", organisation = host.Cell, subject = new { kind = "member", id = person } }).ProblemAsync(409, "already-open");
+        var problem = await secretary
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure = "recognition",
+                    organisation = host.Cell,
+                    subject = new { kind = "member", id = person },
+                }
+            )
+            .ProblemAsync(409, "already-open");
         problem.GetProperty("case").Text("id").ShouldBe(recognition.Text("id"));
 
         var recognised = await robot.DriveAsync(recognition.Text("id"));
@@ -51,7 +66,10 @@ public sealed class RobotTests(AHost host) : IClassFixture<AHost>
 
         // nobody has touched a history, and every case replays to what is stored
         foreach (var row in (await secretary.GetAsync("/api/cases").JsonAsync()).Items())
-            (await secretary.PostAsync($"/api/cases/{row.Text("id")}/verify", null).JsonAsync()).GetProperty("whole").GetBoolean().ShouldBeTrue();
+            (await secretary.PostAsync($"/api/cases/{row.Text("id")}/verify", null).JsonAsync())
+                .GetProperty("whole")
+                .GetBoolean()
+                .ShouldBeTrue();
         using var report = new StringWriter();
         (await host.Factory.Services.VerifyAsync(report)).ShouldBe(0, report.ToString());
     }

@@ -22,13 +22,19 @@ internal sealed record Scene(Guid Case, int Item, int Deadline)
     public int SecretItem { get; init; } = 90_001;
     public int SecretDeadline { get; init; } = 90_002;
     public int SecretToken { get; init; } = 90_003;
+
     /// <summary>A case that is secret as a whole; else the one in which a step is.</summary>
-    public Guid SecretCase { get => field == default ? Case : field; init; }
+    public Guid SecretCase
+    {
+        get => field == default ? Case : field;
+        init;
+    }
 
     public Guid CaseOf(Names names) => names == Names.Known ? Case : SecretCase;
 
     /// <summary>The name of its open work in addresses, or of the secret one.</summary>
-    public string KeyOf(Names names) => new WorkItemKey(new CaseId(CaseOf(names)), names == Names.Known ? Item : SecretItem).ToString();
+    public string KeyOf(Names names) =>
+        new WorkItemKey(new CaseId(CaseOf(names)), names == Names.Known ? Item : SecretItem).ToString();
 }
 
 /// <param name="Scene">a case of his own to act on, so that nobody finds what another has done</param>
@@ -44,11 +50,13 @@ internal sealed class AnOffice : IAsyncDisposable
     public const string Kept = "zq7vongtrong";
     private const string Typed = "Kín " + Kept;
 
-    private bool hasSecret, hasCase;
+    private bool hasSecret,
+        hasCase;
 
     private sealed class Quiet : AHost
     {
-        protected override IReadOnlyDictionary<string, string?> Settings => new Dictionary<string, string?> { ["Workflows"] = QuietProcedures.Folder };
+        protected override IReadOnlyDictionary<string, string?> Settings =>
+            new Dictionary<string, string?> { ["Workflows"] = QuietProcedures.Folder };
     }
 
     public AHost Host { get; } = new Quiet();
@@ -56,8 +64,10 @@ internal sealed class AnOffice : IAsyncDisposable
 
     /// <summary>Somebody of the cell about whom nothing is known.</summary>
     public int Somebody { get; private set; }
+
     /// <summary>The case in which the secret is past.</summary>
     public Scene Past { get; private set; } = new(default, 0, 0);
+
     /// <summary>A campaign over all cells.</summary>
     public string Campaign { get; private set; } = "";
     public string SecretFile { get; private set; } = Guid.CreateVersion7().ToString("N");
@@ -86,10 +96,20 @@ internal sealed class AnOffice : IAsyncDisposable
 
     private async Task PrepareAsync(bool wholeCase)
     {
-        await Host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(CircleProcedure.Json, publish: true);
-        var (secretary, administrator) = (await Host.AsAsync(Host.Secretary), await Host.AsAsync(Host.UserWith(Roles.Administrator)));
+        await Host
+            .Factory.Services.GetRequiredService<DefinitionStore>()
+            .ImportAsync(CircleProcedure.Json, publish: true);
+        var (secretary, administrator) = (
+            await Host.AsAsync(Host.Secretary),
+            await Host.AsAsync(Host.UserWith(Roles.Administrator))
+        );
         var officials = Host.Accounts.Select(account => account.Text("name")).ToHashSet();
-        var members = (await secretary.GetAsync($"/api/members?organisation={Host.Cell}").JsonAsync()).Items().Where(member => !officials.Contains(member.Text("name"))).Select(member => member.GetProperty("id").GetInt32()).Take(4).ToArray();
+        var members = (await secretary.GetAsync($"/api/members?organisation={Host.Cell}").JsonAsync())
+            .Items()
+            .Where(member => !officials.Contains(member.Text("name")))
+            .Select(member => member.GetProperty("id").GetInt32())
+            .Take(4)
+            .ToArray();
         var (concerned, plain, left) = (members[0], members[1], members[2]);
         Somebody = members[3];
         var accounts = Host.Factory.Services.GetRequiredService<AccountStore>();
@@ -99,37 +119,105 @@ internal sealed class AnOffice : IAsyncDisposable
 
         // he is head and officer while the cases are looked into, and nothing any more when the walk begins
         var posts = new List<int>();
-        (string Role, OrganisationId Organisation)[] held = [(Roles.OrganisationOfficer, DemoProvince.MainCommittee), (Roles.OrganisationHead, DemoProvince.Commune)];
+        (string Role, OrganisationId Organisation)[] held =
+        [
+            (Roles.OrganisationOfficer, DemoProvince.MainCommittee),
+            (Roles.OrganisationHead, DemoProvince.Commune),
+        ];
         if (wholeCase)
         {
             held = [.. held, (Roles.InspectionOfficer, DemoProvince.MainCommittee)];
-            await Host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(RestrictedProcedure.Json, publish: true);
+            await Host
+                .Factory.Services.GetRequiredService<DefinitionStore>()
+                .ImportAsync(RestrictedProcedure.Json, publish: true);
         }
         foreach (var (role, organisation) in held)
-            posts.Add((await administrator.PostAsJsonAsync($"/api/users/{left}/posts", new { role, organisation = organisation.Value, from = "2026-01-05" }).JsonAsync()).GetProperty("user").Items("posts").Single(post => post.Text("role") == role).GetProperty("id").GetInt32());
+            posts.Add((
+                    await administrator
+                        .PostAsJsonAsync(
+                            $"/api/users/{left}/posts",
+                            new
+                            {
+                                role,
+                                organisation = organisation.Value,
+                                from = "2026-01-05",
+                            }
+                        )
+                        .JsonAsync()
+                ).GetProperty("user").Items("posts").Single(post => post.Text("role") == role).GetProperty("id").GetInt32());
         Past = await BeginAsync(secretary, "Người xét xong", outcome: "done");
         (string Who, string UserName, int? Concerned)[] outsiders =
         [
-            ("somebody whose posts ended", "left", null), ("a member without a post", "plain", null), ("the person concerned", "concerned", concerned),
-            ("another cell's secretary", Host.UserWith(Roles.CellSecretary, notAt: Host.Cell), null), ("an officer of the province", Host.UserWith(Roles.ProvincialOrganisationOfficer), null),
-            ("who decides on the open way", Host.UserWith(Roles.CommitteeSecretary, DemoProvince.MainCommittee.Value), null), ("the cell's secretary", Host.Secretary, null), ("an administrator", Host.UserWith(Roles.Administrator), null),
+            ("somebody whose posts ended", "left", null),
+            ("a member without a post", "plain", null),
+            ("the person concerned", "concerned", concerned),
+            ("another cell's secretary", Host.UserWith(Roles.CellSecretary, notAt: Host.Cell), null),
+            ("an officer of the province", Host.UserWith(Roles.ProvincialOrganisationOfficer), null),
+            (
+                "who decides on the open way",
+                Host.UserWith(Roles.CommitteeSecretary, DemoProvince.MainCommittee.Value),
+                null
+            ),
+            ("the cell's secretary", Host.Secretary, null),
+            ("an administrator", Host.UserWith(Roles.Administrator), null),
         ];
-        if (wholeCase) outsiders = [.. outsiders, ("a sister committee's secretary", Host.UserWith(Roles.CommitteeSecretary, notAt: DemoProvince.MainCommittee.Value), null)];
+        if (wholeCase)
+            outsiders =
+            [
+                .. outsiders,
+                (
+                    "a sister committee's secretary",
+                    Host.UserWith(Roles.CommitteeSecretary, notAt: DemoProvince.MainCommittee.Value),
+                    null
+                ),
+            ];
         var scenes = new List<Scene>();
-        foreach (var (who, _, person) in outsiders) scenes.Add(await BeginAsync(secretary, $"Người được xét {scenes.Count + 1}", person));
+        foreach (var (who, _, person) in outsiders)
+            scenes.Add(await BeginAsync(secretary, $"Người được xét {scenes.Count + 1}", person));
         if (wholeCase)
         {
-            var (open, past) = hasCase ? (await ReviewAsync(concerned, ends: false), await ReviewAsync(Somebody, ends: true)) : (Nowhere(), Nowhere());
-            Past = Past with { SecretCase = past.SecretCase, SecretItem = past.SecretItem, SecretDeadline = past.SecretDeadline, SecretToken = past.SecretToken };
-            scenes = [.. scenes.Select(scene => scene with { SecretCase = open.SecretCase, SecretItem = open.SecretItem, SecretDeadline = open.SecretDeadline, SecretToken = open.SecretToken })];
+            var (open, past) = hasCase
+                ? (await ReviewAsync(concerned, ends: false), await ReviewAsync(Somebody, ends: true))
+                : (Nowhere(), Nowhere());
+            Past = Past with
+            {
+                SecretCase = past.SecretCase,
+                SecretItem = past.SecretItem,
+                SecretDeadline = past.SecretDeadline,
+                SecretToken = past.SecretToken,
+            };
+            scenes =
+            [
+                .. scenes.Select(scene =>
+                    scene with
+                    {
+                        SecretCase = open.SecretCase,
+                        SecretItem = open.SecretItem,
+                        SecretDeadline = open.SecretDeadline,
+                        SecretToken = open.SecretToken,
+                    }
+                ),
+            ];
         }
-        foreach (var post in posts) await administrator.PostAsJsonAsync($"/api/users/{left}/posts/{post}/end", new { to = "2026-01-04" }).JsonAsync();
+        foreach (var post in posts)
+            await administrator
+                .PostAsJsonAsync($"/api/users/{left}/posts/{post}/end", new { to = "2026-01-04" })
+                .JsonAsync();
 
         var found = new List<Outsider>();
         foreach (var ((who, userName, _), scene) in outsiders.Zip(scenes))
         {
             var api = await Host.AsAsync(userName);
-            found.Add(new(who, userName, (await api.GetAsync("/api/me").JsonAsync()).GetProperty("person").GetInt32(), api, (await PortalSession.SignInAsync(Host, userName)).Client, scene));
+            found.Add(
+                new(
+                    who,
+                    userName,
+                    (await api.GetAsync("/api/me").JsonAsync()).GetProperty("person").GetInt32(),
+                    api,
+                    (await PortalSession.SignInAsync(Host, userName)).Client,
+                    scene
+                )
+            );
         }
         Outsiders = found;
         Campaign = await LaunchAsync();
@@ -138,20 +226,35 @@ internal sealed class AnOffice : IAsyncDisposable
     private async Task<string> LaunchAsync()
     {
         var services = Host.Factory.Services;
-        foreach (var procedure in new[] { CampaignProcedures.CongressJson(), CampaignProcedures.CampaignJson() }) await services.GetRequiredService<DefinitionStore>().ImportAsync(procedure, publish: true);
+        foreach (var procedure in new[] { CampaignProcedures.CongressJson(), CampaignProcedures.CampaignJson() })
+            await services.GetRequiredService<DefinitionStore>().ImportAsync(procedure, publish: true);
         var officer = await Host.AsAsync(Host.UserWith(Roles.ProvincialOrganisationOfficer));
-        var @case = await officer.PostAsJsonAsync("/api/campaigns", new { procedure = CampaignProcedures.Campaign, organisation = Host.Cell, subject = new { kind = "organisation", organisation = Host.Cell }, data = new { } }).JsonAsync();
+        var @case = await officer
+            .PostAsJsonAsync(
+                "/api/campaigns",
+                new
+                {
+                    procedure = CampaignProcedures.Campaign,
+                    organisation = Host.Cell,
+                    subject = new { kind = "organisation", organisation = Host.Cell },
+                    data = new { },
+                }
+            )
+            .JsonAsync();
         for (var part = 0; part < 2; part++)
         {
             var item = await officer.GetAsync($"/api/work-items/{ACase.FirstItem(@case)}").JsonAsync();
-            @case = (await officer.CompleteAsync(item, ACase.Examples(item), part == 0 ? "accept" : null).JsonAsync()).GetProperty("case");
+            @case = (
+                await officer.CompleteAsync(item, ACase.Examples(item), part == 0 ? "accept" : null).JsonAsync()
+            ).GetProperty("case");
         }
         await services.GetRequiredService<Launching>().RunAsync();
         return @case.Text("id");
     }
 
     /// <summary>The head lays a case to rest, with a reason that is nobody else's business.</summary>
-    public async Task<Guid> RestAsync() => (await BeginAsync(await Host.AsAsync(Host.Secretary), "Người tạm dừng", outcome: "rest")).Case;
+    public async Task<Guid> RestAsync() =>
+        (await BeginAsync(await Host.AsAsync(Host.Secretary), "Người tạm dừng", outcome: "rest")).Case;
 
     private static Scene Nowhere() => new(default, 0, 0) { SecretCase = Guid.CreateVersion7() };
 
@@ -159,13 +262,34 @@ internal sealed class AnOffice : IAsyncDisposable
     private async Task<Scene> ReviewAsync(int member, bool ends)
     {
         var inspector = await Host.AsAsync(Host.UserWith(Roles.InspectionOfficer, DemoProvince.MainCommittee.Value));
-        var opened = await inspector.PostAsJsonAsync("/api/cases", new { procedure = RestrictedProcedure.Id, organisation = Host.Cell, subject = new { kind = "member", id = member }, data = new { } }).JsonAsync();
-        await inspector.CompleteAsync(await inspector.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync(), new JsonObject { ["reason"] = Typed }, "accept", comment: Typed).JsonAsync();
+        var opened = await inspector
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure = RestrictedProcedure.Id,
+                    organisation = Host.Cell,
+                    subject = new { kind = "member", id = member },
+                    data = new { },
+                }
+            )
+            .JsonAsync();
+        await inspector
+            .CompleteAsync(
+                await inspector.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync(),
+                new JsonObject { ["reason"] = Typed },
+                "accept",
+                comment: Typed
+            )
+            .JsonAsync();
         var id = opened.Text("id");
         var open = await inspector.GetAsync($"/api/cases/{id}").JsonAsync();
         var scene = new Scene(default, 0, 0)
         {
-            SecretCase = Guid.Parse(id), SecretItem = ItemOf(open, "examine"), SecretDeadline = DeadlineOf(open, "examine"), SecretToken = await TokenOfAsync(inspector, id, "examine"),
+            SecretCase = Guid.Parse(id),
+            SecretItem = ItemOf(open, "examine"),
+            SecretDeadline = DeadlineOf(open, "examine"),
+            SecretToken = await TokenOfAsync(inspector, id, "examine"),
         };
         var key = scene.KeyOf(Names.Secret);
         if (!ends)
@@ -174,28 +298,75 @@ internal sealed class AnOffice : IAsyncDisposable
             return scene;
         }
         SecretFile = await ScanAsync(inspector);
-        await inspector.CompleteAsync(await inspector.GetAsync($"/api/work-items/{key}").JsonAsync(), new JsonObject { ["finding"] = Typed, ["scan"] = new JsonArray(SecretFile) }, "done", comment: Typed).JsonAsync();
+        await inspector
+            .CompleteAsync(
+                await inspector.GetAsync($"/api/work-items/{key}").JsonAsync(),
+                new JsonObject { ["finding"] = Typed, ["scan"] = new JsonArray(SecretFile) },
+                "done",
+                comment: Typed
+            )
+            .JsonAsync();
         return scene;
     }
 
-    private static async Task<int> TokenOfAsync(HttpClient reader, string @case, string step) => (await reader.GetAsync($"/api/cases/{@case}/events").JsonAsync()).Items().SelectMany(entry => entry.Items("events"))
-        .Where(one => one.Text("kind") == "token-placed").Select(one => one.GetProperty("token")).Single(one => one.Text("node") == step).GetProperty("id").GetInt32();
+    private static async Task<int> TokenOfAsync(HttpClient reader, string @case, string step) =>
+        (await reader.GetAsync($"/api/cases/{@case}/events").JsonAsync())
+            .Items()
+            .SelectMany(entry => entry.Items("events"))
+            .Where(one => one.Text("kind") == "token-placed")
+            .Select(one => one.GetProperty("token"))
+            .Single(one => one.Text("node") == step)
+            .GetProperty("id")
+            .GetInt32();
 
     private static async Task<string> ScanAsync(HttpClient by)
     {
-        using var scan = new ByteArrayContent("%PDF-1.4 kín"u8.ToArray()) { Headers = { ContentType = new MediaTypeHeaderValue("application/octet-stream") } };
+        using var scan = new ByteArrayContent("%PDF-1.4 kín"u8.ToArray())
+        {
+            Headers = { ContentType = new MediaTypeHeaderValue("application/octet-stream") },
+        };
         return (await by.PostAsync("/api/files?name=kin.pdf", scan).JsonAsync()).Text("id");
     }
 
     /// <summary>Opens a case and takes it to where an open decision waits.</summary>
     private async Task<Scene> BeginAsync(HttpClient secretary, string name, int? person = null, string? outcome = null)
     {
-        var opened = await secretary.PostAsJsonAsync("/api/cases", new { procedure = CircleProcedure.Id, organisation = Host.Cell, subject = new { kind = "applicant", id = person, name, birthDate = "1998-05-17" }, data = new { } }).JsonAsync();
-        await secretary.CompleteAsync(await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync(), new JsonObject { ["reason"] = "Việc chung" }, "accept").JsonAsync();
+        var opened = await secretary
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure = CircleProcedure.Id,
+                    organisation = Host.Cell,
+                    subject = new
+                    {
+                        kind = "applicant",
+                        id = person,
+                        name,
+                        birthDate = "1998-05-17",
+                    },
+                    data = new { },
+                }
+            )
+            .JsonAsync();
+        await secretary
+            .CompleteAsync(
+                await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync(),
+                new JsonObject { ["reason"] = "Việc chung" },
+                "accept"
+            )
+            .JsonAsync();
         var officer = await Host.AsAsync(Host.UserWith(Roles.OrganisationOfficer, DemoProvince.MainCommittee.Value));
         var id = opened.Text("id");
         var check = (await secretary.GetAsync($"/api/cases/{id}").JsonAsync()).Items("openWorkItems").Single();
-        await officer.CompleteAsync(await officer.GetAsync($"/api/work-items/{check.Text("id")}").JsonAsync(), hasSecret ? new JsonObject { ["note"] = Typed } : [], hasSecret ? "matter" : "on", comment: hasSecret ? Typed : null).JsonAsync();
+        await officer
+            .CompleteAsync(
+                await officer.GetAsync($"/api/work-items/{check.Text("id")}").JsonAsync(),
+                hasSecret ? new JsonObject { ["note"] = Typed } : [],
+                hasSecret ? "matter" : "on",
+                comment: hasSecret ? Typed : null
+            )
+            .JsonAsync();
         var open = await secretary.GetAsync($"/api/cases/{id}").JsonAsync();
         var scene = new Scene(Guid.Parse(id), ItemOf(open, "decide"), DeadlineOf(open, "decide"));
         return hasSecret ? await LookIntoAsync(scene, outcome) : scene;
@@ -206,18 +377,43 @@ internal sealed class AnOffice : IAsyncDisposable
     {
         var head = await Host.AsAsync(Host.UserWith(Roles.OrganisationHead, DemoProvince.Commune.Value));
         var open = await head.GetAsync($"/api/cases/{scene.Case}").JsonAsync();
-        scene = scene with { SecretItem = ItemOf(open, "review"), SecretDeadline = DeadlineOf(open, "review"), SecretToken = await TokenOfAsync(head, scene.Case.ToString(), "review") };
+        scene = scene with
+        {
+            SecretItem = ItemOf(open, "review"),
+            SecretDeadline = DeadlineOf(open, "review"),
+            SecretToken = await TokenOfAsync(head, scene.Case.ToString(), "review"),
+        };
         if (outcome is null)
         {
             await head.PostAsJsonAsync($"/api/work-items/{scene.KeyOf(Names.Secret)}/claim", new { }).JsonAsync();
             return scene;
         }
         SecretFile = await ScanAsync(head);
-        await head.CompleteAsync(await head.GetAsync($"/api/work-items/{scene.KeyOf(Names.Secret)}").JsonAsync(), new JsonObject { ["finding"] = Typed, ["scan"] = new JsonArray(SecretFile), ["again"] = "2026-06-01" }, outcome, comment: Typed).JsonAsync();
+        await head.CompleteAsync(
+                await head.GetAsync($"/api/work-items/{scene.KeyOf(Names.Secret)}").JsonAsync(),
+                new JsonObject
+                {
+                    ["finding"] = Typed,
+                    ["scan"] = new JsonArray(SecretFile),
+                    ["again"] = "2026-06-01",
+                },
+                outcome,
+                comment: Typed
+            )
+            .JsonAsync();
         return scene;
     }
 
-    private static int ItemOf(JsonElement @case, string step) => int.Parse(@case.Items("openWorkItems").Single(item => item.GetProperty("step").Text("id") == step).Text("id").Split('-')[^1], CultureInfo.InvariantCulture);
+    private static int ItemOf(JsonElement @case, string step) =>
+        int.Parse(
+            @case
+                .Items("openWorkItems")
+                .Single(item => item.GetProperty("step").Text("id") == step)
+                .Text("id")
+                .Split('-')[^1],
+            CultureInfo.InvariantCulture
+        );
 
-    private static int DeadlineOf(JsonElement @case, string step) => @case.Items("deadlines").Single(deadline => deadline.Text("of") == step).GetProperty("id").GetInt32();
+    private static int DeadlineOf(JsonElement @case, string step) =>
+        @case.Items("deadlines").Single(deadline => deadline.Text("of") == step).GetProperty("id").GetInt32();
 }

@@ -12,12 +12,27 @@ namespace Procedures.Api.Tests.Secrecy;
 /// <param name="Told">what an outsider could read out of it: without what two installations name differently, ids that are made up and the time of day</param>
 internal sealed partial record Answer(int Status, string Text, string Told)
 {
-    private static readonly string[] Headers = ["ETag", "Location", "Content-Type", "Content-Disposition", "Cache-Control", "Retry-After"];
+    private static readonly string[] Headers =
+    [
+        "ETag",
+        "Location",
+        "Content-Type",
+        "Content-Disposition",
+        "Cache-Control",
+        "Retry-After",
+    ];
 
-    public static async Task<Answer> OfAsync(AnOffice office, Outsider outsider, Step step, string address, string? body)
+    public static async Task<Answer> OfAsync(
+        AnOffice office,
+        Outsider outsider,
+        Step step,
+        string address,
+        string? body
+    )
     {
         using var call = new HttpRequestMessage(new HttpMethod(step.Method), address);
-        if (body is not null) call.Content = new StringContent(body, Encoding.UTF8, "application/json");
+        if (body is not null)
+            call.Content = new StringContent(body, Encoding.UTF8, "application/json");
         using var answer = await (step.IsPage ? outsider.Pages : outsider.Api).SendAsync(call);
         return await OfAsync(office, outsider, answer);
     }
@@ -26,15 +41,30 @@ internal sealed partial record Answer(int Status, string Text, string Told)
     {
         var headers = new StringBuilder();
         foreach (var name in Headers)
-            if (answer.Headers.TryGetValues(name, out var values) || answer.Content.Headers.TryGetValues(name, out values)) headers.Append(CultureInfo.InvariantCulture, $"{name}: {string.Join(',', values)}\n");
+            if (
+                answer.Headers.TryGetValues(name, out var values)
+                || answer.Content.Headers.TryGetValues(name, out values)
+            )
+                headers.Append(CultureInfo.InvariantCulture, $"{name}: {string.Join(',', values)}\n");
         var type = answer.Content.Headers.ContentType?.MediaType ?? "";
-        var text = type == SheetWriter.ContentType ? await SheetOf(answer) : type == FileTypes.Docx ? await PartOf(answer, "word/document.xml") : type.Contains("text", StringComparison.Ordinal) || type.Contains("json", StringComparison.Ordinal) ? await answer.Content.ReadAsStringAsync() : "";
+        var text =
+            type == SheetWriter.ContentType ? await SheetOf(answer)
+            : type == FileTypes.Docx ? await PartOf(answer, "word/document.xml")
+            : type.Contains("text", StringComparison.Ordinal) || type.Contains("json", StringComparison.Ordinal)
+                ? await answer.Content.ReadAsStringAsync()
+            : "";
         return Of(office, outsider, (int)answer.StatusCode, text, headers.ToString());
     }
 
     /// <summary>What a workbook says, its lines in any order: the mails of one morning are written by several hands at once.</summary>
     private static async Task<string> SheetOf(HttpResponseMessage answer) =>
-        string.Join('\n', Place().Replace(Moment().Replace(await PartOf(answer, "xl/worksheets/sheet1.xml"), "{time}"), "").Split("</row>").Order(StringComparer.Ordinal));
+        string.Join(
+            '\n',
+            Place()
+                .Replace(Moment().Replace(await PartOf(answer, "xl/worksheets/sheet1.xml"), "{time}"), "")
+                .Split("</row>")
+                .Order(StringComparer.Ordinal)
+        );
 
     /// <summary>What a workbook or a Word file says.</summary>
     private static async Task<string> PartOf(HttpResponseMessage answer, string part)
@@ -47,7 +77,8 @@ internal sealed partial record Answer(int Status, string Text, string Told)
     public static Answer Of(AnOffice office, Outsider outsider, int status, string text, string headers = "")
     {
         var told = $"{status}\n{headers}{WebUtility.HtmlDecode(text)}"
-            .Replace(outsider.Scene.Case.ToString(), "{case}", StringComparison.Ordinal).Replace(office.Past.Case.ToString(), "{past}", StringComparison.Ordinal);
+            .Replace(outsider.Scene.Case.ToString(), "{case}", StringComparison.Ordinal)
+            .Replace(office.Past.Case.ToString(), "{past}", StringComparison.Ordinal);
         told = Sealed().Replace(told, "{sealed}");
         told = Made().Replace(told, "{id}");
         told = Within().Replace(told, "$1-#");
@@ -56,16 +87,35 @@ internal sealed partial record Answer(int Status, string Text, string Told)
     }
 
     /// <summary>As a list whose rows may stand in any order: the mails of one morning are written by several hands at once.</summary>
-    public Answer InAnyOrder() => this with { Told = string.Join('\n', Row().Split(Told).SelectMany(row => row.Split('{', '}', '[', ']')).Order(StringComparer.Ordinal)) };
+    public Answer InAnyOrder() =>
+        this with
+        {
+            Told = string.Join(
+                '\n',
+                Row().Split(Told).SelectMany(row => row.Split('{', '}', '[', ']')).Order(StringComparer.Ordinal)
+            ),
+        };
 
     /// <summary>A list with all its pages: which rows of one moment stand on the first is chance.</summary>
-    public static async Task<Answer> WholeAsync(AnOffice office, Outsider outsider, Step step, string address, string? body)
+    public static async Task<Answer> WholeAsync(
+        AnOffice office,
+        Outsider outsider,
+        Step step,
+        string address,
+        string? body
+    )
     {
         var page = await OfAsync(office, outsider, step, address, body);
         var whole = page;
         for (var pages = 1; pages < 50 && Next().Match(page.Text) is { Success: true } next; pages++)
         {
-            page = await OfAsync(office, outsider, step, $"{address}{(address.Contains('?', StringComparison.Ordinal) ? '&' : '?')}cursor={Uri.EscapeDataString(Uri.UnescapeDataString(next.Groups[1].Value))}", body);
+            page = await OfAsync(
+                office,
+                outsider,
+                step,
+                $"{address}{(address.Contains('?', StringComparison.Ordinal) ? '&' : '?')}cursor={Uri.EscapeDataString(Uri.UnescapeDataString(next.Groups[1].Value))}",
+                body
+            );
             whole = whole with { Text = whole.Text + page.Text, Told = $"{whole.Told}\n{page.Told}" };
         }
         return whole;
@@ -78,10 +128,14 @@ internal sealed partial record Answer(int Status, string Text, string Told)
     private static partial Regex Row();
 
     /// <summary>Also the code of a paper: it holds the address of its case.</summary>
-    [GeneratedRegex("""data:image/png;base64,[\w+/=]+|CfDJ8[\w-]+|eyJ[\w.-]+|nonce[-=]"?[\w+/=]+"?|"traceId":"[^"]*"|"next":"[^"]*"|cursor=[\w%=-]+""")]
+    [GeneratedRegex(
+        """data:image/png;base64,[\w+/=]+|CfDJ8[\w-]+|eyJ[\w.-]+|nonce[-=]"?[\w+/=]+"?|"traceId":"[^"]*"|"next":"[^"]*"|cursor=[\w%=-]+"""
+    )]
     private static partial Regex Sealed();
 
-    [GeneratedRegex(@"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}|[0-9a-f]{32}|\b[0-9a-f]{16}\b|\b[0-9a-f]{8}(?: [0-9a-f]{8}){7}\b")]
+    [GeneratedRegex(
+        @"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}|[0-9a-f]{32}|\b[0-9a-f]{16}\b|\b[0-9a-f]{8}(?: [0-9a-f]{8}){7}\b"
+    )]
     private static partial Regex Made();
 
     [GeneratedRegex(@"(\{(?:case|past|id)\})[-.:][\d.]+")]
@@ -97,6 +151,8 @@ internal sealed partial record Answer(int Status, string Text, string Told)
     [GeneratedRegex(@"\sr=""[A-Z]+\d+""")]
     private static partial Regex Place();
 
-    [GeneratedRegex("""("(?:id|item|workItem|token|scope|deadline|parent|lastId|host|event)":\s?|(?:/|%2F)(?:extend|repair|repair-together|take-back|outbox)(?:/|%2F))\d+""")]
+    [GeneratedRegex(
+        """("(?:id|item|workItem|token|scope|deadline|parent|lastId|host|event)":\s?|(?:/|%2F)(?:extend|repair|repair-together|take-back|outbox)(?:/|%2F))\d+"""
+    )]
     private static partial Regex Numbered();
 }

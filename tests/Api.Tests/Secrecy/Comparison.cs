@@ -7,10 +7,14 @@ namespace Procedures.Api.Tests.Secrecy;
 /// <summary>Asks both offices the same and keeps where their answers part.</summary>
 internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
 {
-    private readonly ConcurrentDictionary<(string Who, string Route, Names Names), (string Address, string With, string Without)> pages = [];
+    private readonly ConcurrentDictionary<
+        (string Who, string Route, Names Names),
+        (string Address, string With, string Without)
+    > pages = [];
     private int asked;
 
     public ConcurrentQueue<string> Differences { get; } = [];
+
     /// <summary>The best answer that anybody got from a route: 200 where it gave him something.</summary>
     public ConcurrentDictionary<string, int> Answered { get; } = [];
     public int Asked => asked;
@@ -18,16 +22,19 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
     private IEnumerable<(Outsider With, Outsider Without)> Outsiders => with.Outsiders.Zip(without.Outsiders);
 
     /// <summary>Reading changes nothing: all at once, each outsider by himself.</summary>
-    public Task ReadAsync(IEnumerable<Step> steps) => Parallel.ForEachAsync(Outsiders, new ParallelOptions { MaxDegreeOfParallelism = 4 }, async (outsider, _) =>
-    {
-        foreach (var step in steps) await AskAsync(outsider, step);
-    });
+    public Task ReadAsync(IEnumerable<Step> steps) =>
+        Parallel.ForEachAsync(Outsiders, new ParallelOptions { MaxDegreeOfParallelism = 4 }, async (outsider, _) =>
+        {
+            foreach (var step in steps)
+                await AskAsync(outsider, step);
+        });
 
     public async Task CallAsync(IEnumerable<Step> steps)
     {
         Step[] all = [.. steps];
         foreach (var outsider in Outsiders)
-            foreach (var step in all) await AskAsync(outsider, step);
+        foreach (var step in all)
+            await AskAsync(outsider, step);
     }
 
     private async Task AskAsync((Outsider With, Outsider Without) outsider, Step step)
@@ -35,15 +42,39 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
         var done = new HashSet<string>();
         foreach (var names in new[] { Names.Secret, Names.Past, Names.Known })
         {
-            var (address, other) = (Walk.Address(step, with, outsider.With, names)!, Walk.Address(step, without, outsider.Without, names)!);
-            var (body, otherBody) = (walk.Body(step, with, outsider.With, names), walk.Body(step, without, outsider.Without, names));
-            if (!done.Add(address + body)) continue;
+            var (address, other) = (
+                Walk.Address(step, with, outsider.With, names)!,
+                Walk.Address(step, without, outsider.Without, names)!
+            );
+            var (body, otherBody) = (
+                walk.Body(step, with, outsider.With, names),
+                walk.Body(step, without, outsider.Without, names)
+            );
+            if (!done.Add(address + body))
+                continue;
             var answers = step.EndsWith("/outbox")
-                ? [(await Answer.WholeAsync(with, outsider.With, step, address, body)).InAnyOrder(), (await Answer.WholeAsync(without, outsider.Without, step, other, otherBody)).InAnyOrder()]
-                : await Task.WhenAll(Answer.OfAsync(with, outsider.With, step, address, body), Answer.OfAsync(without, outsider.Without, step, other, otherBody));
-            Compare($"{outsider.With.Who}: {step} ({names})", answers[0], answers[1], step.Query.Contains(AnOffice.Kept, StringComparison.Ordinal));
+                ?
+                [
+                    (await Answer.WholeAsync(with, outsider.With, step, address, body)).InAnyOrder(),
+                    (await Answer.WholeAsync(without, outsider.Without, step, other, otherBody)).InAnyOrder(),
+                ]
+                : await Task.WhenAll(
+                    Answer.OfAsync(with, outsider.With, step, address, body),
+                    Answer.OfAsync(without, outsider.Without, step, other, otherBody)
+                );
+            Compare(
+                $"{outsider.With.Who}: {step} ({names})",
+                answers[0],
+                answers[1],
+                step.Query.Contains(AnOffice.Kept, StringComparison.Ordinal)
+            );
             Answered.AddOrUpdate(step.Route, answers[0].Status, (_, best) => Math.Min(best, answers[0].Status));
-            if (step.IsPage && answers[0].Status == 200) pages[(outsider.With.Who, step.Route + step.Query, names)] = (address, answers[0].Text, answers[1].Text);
+            if (step.IsPage && answers[0].Status == 200)
+                pages[(outsider.With.Who, step.Route + step.Query, names)] = (
+                    address,
+                    answers[0].Text,
+                    answers[1].Text
+                );
         }
     }
 
@@ -53,17 +84,34 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
         foreach (var outsider in Outsiders)
         {
             var done = new HashSet<string>();
-            foreach (var (page, read) in pages.Where(page => page.Key.Who == outsider.With.Who).OrderBy(page => page.Key.Route.EndsWith("/suspend", StringComparison.Ordinal)).ThenBy(page => page.Key.Route, StringComparer.Ordinal).ThenBy(page => page.Key.Names))
-                foreach (var (form, other) in Form.On(read.With, read.Address).Zip(Form.On(read.Without, read.Address)))
-                    foreach (var secret in new[] { false, true })
-                    {
-                        var (mine, others) = secret ? (form.Naming(outsider.With.Scene), other.Naming(outsider.Without.Scene)) : (form, other);
-                        if (!done.Add(mine.ToString())) continue;
-                        var answers = await Task.WhenAll(mine.PostAsync(with, outsider.With), others.PostAsync(without, outsider.Without));
-                        // a form may have moved a milestone, of which the cases hear in the background
-                        await Task.WhenAll(with.SettleAsync(), without.SettleAsync());
-                        Compare($"{outsider.With.Who}: form {mine.Name} of {page.Route} ({page.Names}{(secret ? ", naming the secret" : "")})", answers[0], answers[1], false);
-                    }
+            foreach (
+                var (page, read) in pages
+                    .Where(page => page.Key.Who == outsider.With.Who)
+                    .OrderBy(page => page.Key.Route.EndsWith("/suspend", StringComparison.Ordinal))
+                    .ThenBy(page => page.Key.Route, StringComparer.Ordinal)
+                    .ThenBy(page => page.Key.Names)
+            )
+            foreach (var (form, other) in Form.On(read.With, read.Address).Zip(Form.On(read.Without, read.Address)))
+            foreach (var secret in new[] { false, true })
+            {
+                var (mine, others) = secret
+                    ? (form.Naming(outsider.With.Scene), other.Naming(outsider.Without.Scene))
+                    : (form, other);
+                if (!done.Add(mine.ToString()))
+                    continue;
+                var answers = await Task.WhenAll(
+                    mine.PostAsync(with, outsider.With),
+                    others.PostAsync(without, outsider.Without)
+                );
+                // a form may have moved a milestone, of which the cases hear in the background
+                await Task.WhenAll(with.SettleAsync(), without.SettleAsync());
+                Compare(
+                    $"{outsider.With.Who}: form {mine.Name} of {page.Route} ({page.Names}{(secret ? ", naming the secret" : "")})",
+                    answers[0],
+                    answers[1],
+                    false
+                );
+            }
         }
     }
 
@@ -71,10 +119,33 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
     public async Task ReadOfAsync(Guid @case)
     {
         foreach (var outsider in with.Outsiders.Select(one => one with { Scene = new Scene(@case, 1, 1) }))
-            foreach (var step in walk.Steps.Where(step => step.Reads && Walk.Address(step, with, outsider, Names.Known)!.Contains(@case.ToString(), StringComparison.Ordinal)))
-                if (WebUtility.HtmlDecode((await Answer.OfAsync(with, outsider, step, Walk.Address(step, with, outsider, Names.Known)!, null)).Text) is var text
-                    && new[] { AnOffice.Kept, "kết luận kín", "Xem xét kín", "vấn đề kín", "review" }.FirstOrDefault(word => text.Contains(word, StringComparison.OrdinalIgnoreCase)) is { } trace)
-                    Differences.Enqueue($"{outsider.Who}: {step} tells “{trace}” of a case that rests\n    {Around(text, text.IndexOf(trace, StringComparison.OrdinalIgnoreCase))}");
+        foreach (
+            var step in walk.Steps.Where(step =>
+                step.Reads
+                && Walk.Address(step, with, outsider, Names.Known)!.Contains(@case.ToString(), StringComparison.Ordinal)
+            )
+        )
+            if (
+                WebUtility.HtmlDecode(
+                    (
+                        await Answer.OfAsync(
+                            with,
+                            outsider,
+                            step,
+                            Walk.Address(step, with, outsider, Names.Known)!,
+                            null
+                        )
+                    ).Text
+                )
+                    is var text
+                && new[] { AnOffice.Kept, "kết luận kín", "Xem xét kín", "vấn đề kín", "review" }.FirstOrDefault(word =>
+                    text.Contains(word, StringComparison.OrdinalIgnoreCase)
+                )
+                    is { } trace
+            )
+                Differences.Enqueue(
+                    $"{outsider.Who}: {step} tells “{trace}” of a case that rests\n    {Around(text, text.IndexOf(trace, StringComparison.OrdinalIgnoreCase))}"
+                );
     }
 
     /// <summary>What went out to each of them, mails and their lines in any order: those of one morning are written by several hands at once.</summary>
@@ -87,20 +158,40 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
     private static async Task<Answer> MailsAsync(AnOffice office, Outsider outsider)
     {
         var mails = new List<Answer>();
-        await office.Host.Factory.Services.GetRequiredService<IStore>().ReadAsync(default, new Query(Mails.With(outsider.Person), row => mails.Add(Answer.Of(office, outsider, 200, $"{row.Text(0)} {row.TextOrNull(1)}"))));
-        return new Answer(200, string.Join('\n', mails.Select(mail => mail.Text)), string.Join('\n', mails.SelectMany(mail => mail.Told.Split('{', '}', '[', ']')).Order(StringComparer.Ordinal)));
+        await office
+            .Host.Factory.Services.GetRequiredService<IStore>()
+            .ReadAsync(
+                default,
+                new Query(Mails.With(outsider.Person), row =>
+                    mails.Add(Answer.Of(office, outsider, 200, $"{row.Text(0)} {row.TextOrNull(1)}"))
+                )
+            );
+        return new Answer(
+            200,
+            string.Join('\n', mails.Select(mail => mail.Text)),
+            string.Join(
+                '\n',
+                mails.SelectMany(mail => mail.Told.Split('{', '}', '[', ']')).Order(StringComparer.Ordinal)
+            )
+        );
     }
 
-    private static readonly Statement Mails = new("select kind, model from outbox where person = $1 order by id", Column.Int);
+    private static readonly Statement Mails = new(
+        "select kind, model from outbox where person = $1 order by id",
+        Column.Int
+    );
 
     private void Compare(string what, Answer with, Answer without, bool searched)
     {
         Interlocked.Increment(ref asked);
-        if (with.Text.Contains(AnOffice.Kept, StringComparison.Ordinal) && !searched) Differences.Enqueue($"{what} tells what only the circle reads");
-        if (with.Told == without.Told) return;
+        if (with.Text.Contains(AnOffice.Kept, StringComparison.Ordinal) && !searched)
+            Differences.Enqueue($"{what} tells what only the circle reads");
+        if (with.Told == without.Told)
+            return;
         var at = with.Told.Zip(without.Told).TakeWhile(pair => pair.First == pair.Second).Count();
         Differences.Enqueue($"{what}\n    with:    {Around(with.Told, at)}\n    without: {Around(without.Told, at)}");
     }
 
-    private static string Around(string text, int at) => text[Math.Max(0, at - 90)..Math.Min(text.Length, at + 90)].ReplaceLineEndings(" ");
+    private static string Around(string text, int at) =>
+        text[Math.Max(0, at - 90)..Math.Min(text.Length, at + 90)].ReplaceLineEndings(" ");
 }

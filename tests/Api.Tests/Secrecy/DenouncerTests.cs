@@ -17,62 +17,171 @@ namespace Procedures.Api.Tests.Secrecy;
 /// <summary>Who has denounced somebody is known to the officers who keep the letter, and stands nowhere else.</summary>
 public sealed class DenouncerTests
 {
-    private const string Name = "Trần Thị Vọng Nguyệt", Procedure = "test-denunciation";
+    private const string Name = "Trần Thị Vọng Nguyệt",
+        Procedure = "test-denunciation";
 
     [Fact]
     public async Task The_denouncer_stands_in_no_list_mail_or_search_column_and_only_the_keeper_reads_the_name()
     {
         await using var host = await TimersHost.StartAsync("2027-01-04T08:00");
         var folder = Path.Combine(AppContext.BaseDirectory, "workflows", "denunciation", "workflow.json");
-        var drawn = (await File.ReadAllTextAsync(folder)).Replace("\"definitionId\": \"denunciation\"", $"\"definitionId\": \"{Procedure}\"", StringComparison.Ordinal).Replace("\"id\": \"denunciation-1\"", $"\"id\": \"{Procedure}-1\"", StringComparison.Ordinal)
+        var drawn = (await File.ReadAllTextAsync(folder))
+            .Replace(
+                "\"definitionId\": \"denunciation\"",
+                $"\"definitionId\": \"{Procedure}\"",
+                StringComparison.Ordinal
+            )
+            .Replace("\"id\": \"denunciation-1\"", $"\"id\": \"{Procedure}-1\"", StringComparison.Ordinal)
             .Replace("\"byOrder\": true", "\"byOrder\": false", StringComparison.Ordinal);
         await host.Get<DefinitionStore>().ImportAsync(drawn, publish: true);
 
         // from 26-7-2026 the commune is the grassroots committee of all its cells
-        var accounts = TimersHost.Demo.Positions.Where(one => one.Organisation == DemoProvince.Commune).Select(one => one.Person).Distinct().ToArray();
+        var accounts = TimersHost
+            .Demo.Positions.Where(one => one.Organisation == DemoProvince.Commune)
+            .Select(one => one.Person)
+            .Distinct()
+            .ToArray();
         var officer = TimersHost.As(Roles.InspectionOfficer, DemoProvince.Commune);
         var head = TimersHost.As(Roles.InspectionHead, DemoProvince.Commune);
         var keeper = accounts.First(person => person != officer.Person && person != head.Person);
-        var about = TimersHost.Demo.Members().First(row => row.Record.Cell == DemoProvince.MainCell && TimersHost.Demo.Positions.All(post => post.Person != row.Person)).Record;
-        var open = new OpenCase(CaseIds.New(), DemoProvince.MainCell, new Subject(Subject.Member, about.Id, null, about.Name), CaseJson.Empty) { By = officer };
+        var about = TimersHost
+            .Demo.Members()
+            .First(row =>
+                row.Record.Cell == DemoProvince.MainCell
+                && TimersHost.Demo.Positions.All(post => post.Person != row.Person)
+            )
+            .Record;
+        var open = new OpenCase(
+            CaseIds.New(),
+            DemoProvince.MainCell,
+            new Subject(Subject.Member, about.Id, null, about.Name),
+            CaseJson.Empty
+        )
+        {
+            By = officer,
+        };
         var @case = Done(await host.Runner.OpenAsync(Procedure, open));
-        @case = await DoAsync(host, @case, "receive", "accept", officer, new { receivedOn = "2027-01-04", content = "Thu tiền của dân", keeper = keeper.Value });
-        @case = await DoAsync(host, @case, "identity", "done", new Actor(keeper, "Cán bộ"), new { fullName = Name, address = "12 đường Kín", named = true, letterKeptAt = "Két số 3" });
+        @case = await DoAsync(
+            host,
+            @case,
+            "receive",
+            "accept",
+            officer,
+            new
+            {
+                receivedOn = "2027-01-04",
+                content = "Thu tiền của dân",
+                keeper = keeper.Value,
+            }
+        );
+        @case = await DoAsync(
+            host,
+            @case,
+            "identity",
+            "done",
+            new Actor(keeper, "Cán bộ"),
+            new
+            {
+                fullName = Name,
+                address = "12 đường Kín",
+                named = true,
+                letterKeptAt = "Két số 3",
+            }
+        );
         await host.MoveToAsync("2027-01-20T08:00");
         @case = await DoAsync(host, await host.StateAsync(@case.Id), "classify", "accept", officer, new { });
 
         (await StandsInAsync(host, "Vọng Nguyệt")).ShouldBe(["case_events.payload", "cases.state"], ignoreOrder: true);
-        foreach (var (person, reads) in new[] { (officer.Person!.Value, false), (head.Person!.Value, false), (keeper, true) })
-            JsonSerializer.Serialize(await host.Get<ContentQueries>().OfAsync(As(host, person), @case.Id, Language.Vietnamese), CaseJson.Options).Contains("Vọng Nguyệt", StringComparison.Ordinal).ShouldBe(reads, $"{person}");
+        foreach (
+            var (person, reads) in new[] { (officer.Person!.Value, false), (head.Person!.Value, false), (keeper, true) }
+        )
+            JsonSerializer
+                .Serialize(
+                    await host.Get<ContentQueries>().OfAsync(As(host, person), @case.Id, Language.Vietnamese),
+                    CaseJson.Options
+                )
+                .Contains("Vọng Nguyệt", StringComparison.Ordinal)
+                .ShouldBe(reads, $"{person}");
     }
 
-    private static Viewer As(TimersHost host, PersonId person) => Viewer.Of("", person, "", "", host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
+    private static Viewer As(TimersHost host, PersonId person) =>
+        Viewer.Of("", person, "", "", host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
 
-    private static async Task<CaseState> DoAsync(TimersHost host, CaseState @case, string step, string outcome, Actor by, object data)
+    private static async Task<CaseState> DoAsync(
+        TimersHost host,
+        CaseState @case,
+        string step,
+        string outcome,
+        Actor by,
+        object data
+    )
     {
         var item = @case.WorkItems.Values.Single(one => one.Step == step);
-        return Done(await host.Runner.HandleAsync(@case.Id, new CompleteWorkItem(item.Id, item.Version, outcome, JsonSerializer.SerializeToElement(data), ImmutableSortedDictionary<string, DossierTick>.Empty, null, null) { By = by }));
+        return Done(
+            await host.Runner.HandleAsync(
+                @case.Id,
+                new CompleteWorkItem(
+                    item.Id,
+                    item.Version,
+                    outcome,
+                    JsonSerializer.SerializeToElement(data),
+                    ImmutableSortedDictionary<string, DossierTick>.Empty,
+                    null,
+                    null
+                )
+                {
+                    By = by,
+                }
+            )
+        );
     }
 
     private static CaseState Done(RunResult result) =>
-        result.ShouldBeOfType<RunResult.Done>(result is RunResult.Refused refused ? $"{refused.Refusal.Sentence} {string.Join(' ', refused.Refusal.Errors.SelectMany(error => error.Value))}" : null).Case;
+        result
+            .ShouldBeOfType<RunResult.Done>(
+                result is RunResult.Refused refused
+                    ? $"{refused.Refusal.Sentence} {string.Join(' ', refused.Refusal.Errors.SelectMany(error => error.Value))}"
+                    : null
+            )
+            .Case;
 
     /// <summary>Every column of every table that holds the words, spelled or folded as search does, in packed texts too.</summary>
     private static async Task<ImmutableArray<string>> StandsInAsync(TimersHost host, string words)
     {
         var store = host.Get<IStore>();
         var columns = new List<(string Table, string Column)>();
-        await store.ReadAsync(default, new Query(new Statement("select m.name, p.name from sqlite_master m join pragma_table_info(m.name) p where m.type = 'table'").With(), row => columns.Add((row.Text(0), row.Text(1)))));
+        await store.ReadAsync(
+            default,
+            new Query(
+                new Statement(
+                    "select m.name, p.name from sqlite_master m join pragma_table_info(m.name) p where m.type = 'table'"
+                ).With(),
+                row => columns.Add((row.Text(0), row.Text(1)))
+            )
+        );
         var found = ImmutableArray.CreateBuilder<string>();
         foreach (var (table, column) in columns)
         {
             var stands = false;
-            await store.ReadAsync(default, new Query(new Statement($"select cast(\"{column}\" as blob) from \"{table}\" where \"{column}\" is not null").With(), row => stands |= Folded.Of(Opened(row.BytesOrNull(0) ?? [])).Contains(Folded.Of(words), StringComparison.Ordinal)));
-            if (stands) found.Add($"{table}.{column}");
+            await store.ReadAsync(
+                default,
+                new Query(
+                    new Statement(
+                        $"select cast(\"{column}\" as blob) from \"{table}\" where \"{column}\" is not null"
+                    ).With(),
+                    row =>
+                        stands |= Folded
+                            .Of(Opened(row.BytesOrNull(0) ?? []))
+                            .Contains(Folded.Of(words), StringComparison.Ordinal)
+                )
+            );
+            if (stands)
+                found.Add($"{table}.{column}");
         }
         return found.ToImmutable();
     }
 
     /// <summary>What packed texts say, with whichever dictionary; all else as it lies there.</summary>
-    private static string Opened(byte[] stored) => Encoding.UTF8.GetString(stored is [_, 0x28, 0xB5, 0x2F, 0xFD, ..] ? Packed.Open(stored) : stored);
+    private static string Opened(byte[] stored) =>
+        Encoding.UTF8.GetString(stored is [_, 0x28, 0xB5, 0x2F, 0xFD, ..] ? Packed.Open(stored) : stored);
 }

@@ -33,8 +33,29 @@ public sealed class DisclosedTests
         await using var host = new AHost();
         await host.InitializeAsync();
         await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(Procedure, publish: true);
-        var (secretary, officer) = (await host.AsAsync(host.Secretary), await host.AsAsync(host.UserWith("provincial-organisation-officer")));
-        var @case = (await secretary.PostAsJsonAsync("/api/cases", new { procedure = "nominate", organisation = host.Cell, subject = new { kind = "applicant", name = "Người dự đại hội", birthDate = "1998-05-17" }, data = new { } }).JsonAsync()).Text("id");
+        var (secretary, officer) = (
+            await host.AsAsync(host.Secretary),
+            await host.AsAsync(host.UserWith("provincial-organisation-officer"))
+        );
+        var @case = (
+            await secretary
+                .PostAsJsonAsync(
+                    "/api/cases",
+                    new
+                    {
+                        procedure = "nominate",
+                        organisation = host.Cell,
+                        subject = new
+                        {
+                            kind = "applicant",
+                            name = "Người dự đại hội",
+                            birthDate = "1998-05-17",
+                        },
+                        data = new { },
+                    }
+                )
+                .JsonAsync()
+        ).Text("id");
 
         await DoAsync("done", new JsonObject { ["nominee"] = AnOffice.Kept });
         (await ReadAsync(secretary)).ShouldContain(AnOffice.Kept);
@@ -47,11 +68,26 @@ public sealed class DisclosedTests
 
         async Task DoAsync(string outcome, JsonObject? data = null)
         {
-            var item = (await secretary.GetAsync($"/api/cases/{@case}").JsonAsync()).Items("openWorkItems").Single().Text("id");
-            await secretary.CompleteAsync(await secretary.GetAsync($"/api/work-items/{item}").JsonAsync(), data ?? [], outcome).JsonAsync();
+            var item = (await secretary.GetAsync($"/api/cases/{@case}").JsonAsync())
+                .Items("openWorkItems")
+                .Single()
+                .Text("id");
+            await secretary
+                .CompleteAsync(await secretary.GetAsync($"/api/work-items/{item}").JsonAsync(), data ?? [], outcome)
+                .JsonAsync();
         }
 
         async Task<string> ReadAsync(HttpClient reader) =>
-            string.Concat(await Task.WhenAll(new[] { $"/api/cases/{@case}", $"/api/cases/{@case}/events", $"/api/cases/{@case}/history", $"/api/cases/{@case}/content" }.Select(async path => await (await reader.GetAsync(path)).Content.ReadAsStringAsync())));
+            string.Concat(
+                await Task.WhenAll(
+                    new[]
+                    {
+                        $"/api/cases/{@case}",
+                        $"/api/cases/{@case}/events",
+                        $"/api/cases/{@case}/history",
+                        $"/api/cases/{@case}/content",
+                    }.Select(async path => await (await reader.GetAsync(path)).Content.ReadAsStringAsync())
+                )
+            );
     }
 }

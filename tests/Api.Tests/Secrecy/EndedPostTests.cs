@@ -7,7 +7,8 @@ public sealed class EndedPostTests(PostgresServer postgres)
 {
     private sealed class HostOn(string database) : AHost
     {
-        protected override IReadOnlyDictionary<string, string?> Settings => new Dictionary<string, string?> { ["Database:Postgres"] = database };
+        protected override IReadOnlyDictionary<string, string?> Settings =>
+            new Dictionary<string, string?> { ["Database:Postgres"] = database };
     }
 
     [Fact]
@@ -18,7 +19,11 @@ public sealed class EndedPostTests(PostgresServer postgres)
         await one.InitializeAsync();
         await using var other = new HostOn(database);
         await other.InitializeAsync();
-        var (here, there, administrator) = (await one.AsAsync(one.Secretary), await other.AsAsync(one.Secretary), await one.AsAsync(one.UserWith("administrator")));
+        var (here, there, administrator) = (
+            await one.AsAsync(one.Secretary),
+            await other.AsAsync(one.Secretary),
+            await one.AsAsync(one.UserWith("administrator"))
+        );
         var @case = (await one.OpenAdmissionAsync()).Text("id");
         foreach (var client in new[] { here, there })
         {
@@ -28,7 +33,12 @@ public sealed class EndedPostTests(PostgresServer postgres)
 
         var person = (await here.GetAsync("/api/me").JsonAsync()).GetProperty("person").GetInt32();
         foreach (var post in (await administrator.GetAsync($"/api/users/{person}").JsonAsync()).Items("posts"))
-            await administrator.PostAsJsonAsync($"/api/users/{person}/posts/{post.GetProperty("id").GetInt32()}/end", new { to = "2026-01-04" }).JsonAsync();
+            await administrator
+                .PostAsJsonAsync(
+                    $"/api/users/{person}/posts/{post.GetProperty("id").GetInt32()}/end",
+                    new { to = "2026-01-04" }
+                )
+                .JsonAsync();
 
         foreach (var client in new[] { there, here })
         {

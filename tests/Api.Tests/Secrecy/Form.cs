@@ -7,55 +7,96 @@ namespace Procedures.Api.Tests.Secrecy;
 internal sealed record Form(string Address, string Name, IReadOnlyList<KeyValuePair<string, string>> Fields)
 {
     private static readonly string[] OfEveryPage = ["/language", "/sign-out"];
+
     /// <summary>They end the session or the day of the walk: their calls come last in it.</summary>
     private static readonly string[] Ends = ["sign-out-everywhere", "clock"];
 
     public static IReadOnlyList<Form> On(string page, string address) =>
-    [
-        .. new HtmlParser().ParseDocument(page).Forms.Where(form => string.Equals(form.GetAttribute("method"), "post", StringComparison.OrdinalIgnoreCase) && !OfEveryPage.Contains(form.GetAttribute("action")))
-            .Select(form => (Action: form.GetAttribute("action") is { Length: > 0 } action ? action : address, Fields: FieldsOf(form).ToArray()))
-            .Select(form => new Form(form.Action, form.Fields.FirstOrDefault(field => field.Key == "_handler").Value ?? form.Action, form.Fields)).Where(form => !Ends.Contains(form.Name)),
-    ];
+        [
+            .. new HtmlParser()
+                .ParseDocument(page)
+                .Forms.Where(form =>
+                    string.Equals(form.GetAttribute("method"), "post", StringComparison.OrdinalIgnoreCase)
+                    && !OfEveryPage.Contains(form.GetAttribute("action"))
+                )
+                .Select(form =>
+                    (
+                        Action: form.GetAttribute("action") is { Length: > 0 } action ? action : address,
+                        Fields: FieldsOf(form).ToArray()
+                    )
+                )
+                .Select(form => new Form(
+                    form.Action,
+                    form.Fields.FirstOrDefault(field => field.Key == "_handler").Value ?? form.Action,
+                    form.Fields
+                ))
+                .Where(form => !Ends.Contains(form.Name)),
+        ];
 
     /// <summary>The same naming secret work in place of the open one.</summary>
-    public Form Naming(Scene scene) => this with
-    {
-        Fields = [.. Fields.Select(field => KeyValuePair.Create(field.Key, field.Value.Replace(scene.KeyOf(Names.Known), scene.KeyOf(Names.Secret), StringComparison.Ordinal)))],
-    };
+    public Form Naming(Scene scene) =>
+        this with
+        {
+            Fields =
+            [
+                .. Fields.Select(field =>
+                    KeyValuePair.Create(
+                        field.Key,
+                        field.Value.Replace(
+                            scene.KeyOf(Names.Known),
+                            scene.KeyOf(Names.Secret),
+                            StringComparison.Ordinal
+                        )
+                    )
+                ),
+            ],
+        };
 
     public async Task<Answer> PostAsync(AnOffice office, Outsider outsider)
     {
         using var typed = new FormUrlEncodedContent(Fields);
         using var answer = await outsider.Pages.PostAsync(Address, typed);
-        if (answer.Headers.Location is not { } next || (int)answer.StatusCode is < 300 or > 399) return await Answer.OfAsync(office, outsider, answer);
+        if (answer.Headers.Location is not { } next || (int)answer.StatusCode is < 300 or > 399)
+            return await Answer.OfAsync(office, outsider, answer);
         // where it leads, with what has come of it
         using var led = await outsider.Pages.GetAsync(next);
         return await Answer.OfAsync(office, outsider, led);
     }
 
-    public override string ToString() => $"{Address} {string.Join('&', Fields.Where(field => field.Key != "__RequestVerificationToken"))}";
+    public override string ToString() =>
+        $"{Address} {string.Join('&', Fields.Where(field => field.Key != "__RequestVerificationToken"))}";
 
     private static IEnumerable<KeyValuePair<string, string>> FieldsOf(IHtmlFormElement form)
     {
         var chosen = new HashSet<string>();
         foreach (var element in form.Elements)
-            if (element.GetAttribute("name") is { Length: > 0 } name && WordsOf(element) is { } words && (element is not (IHtmlInputElement { Type: "radio" } or IHtmlButtonElement) || chosen.Add(element is IHtmlButtonElement ? "" : name)))
+            if (
+                element.GetAttribute("name") is { Length: > 0 } name
+                && WordsOf(element) is { } words
+                && (
+                    element is not (IHtmlInputElement { Type: "radio" } or IHtmlButtonElement)
+                    || chosen.Add(element is IHtmlButtonElement ? "" : name)
+                )
+            )
                 yield return KeyValuePair.Create(name, words);
     }
 
-    private static string? WordsOf(IHtmlElement element) => element switch
-    {
-        IHtmlInputElement { Type: "file" or "submit" or "image" or "reset" or "button" } => null,
-        IHtmlInputElement { Type: "hidden" or "radio" or "checkbox" } input => input.GetAttribute("value") ?? "on",
-        IHtmlInputElement { Value.Length: > 0 } input => input.Value,
-        IHtmlInputElement { Name: "q" } => "Người được xét",
-        IHtmlInputElement input when input.ClassList.Contains("short") => "05/01/2026",
-        IHtmlInputElement input when input.GetAttribute("inputmode") == "numeric" => "2",
-        IHtmlInputElement => "Vì việc chung",
-        IHtmlTextAreaElement { Value.Length: > 0 } text => text.Value,
-        IHtmlTextAreaElement => "Vì việc chung",
-        IHtmlSelectElement select => select.Options.Select(option => option.Value).FirstOrDefault(value => value.Length > 0),
-        IHtmlButtonElement { Type: "submit" } button => button.GetAttribute("value") ?? "",
-        _ => null,
-    };
+    private static string? WordsOf(IHtmlElement element) =>
+        element switch
+        {
+            IHtmlInputElement { Type: "file" or "submit" or "image" or "reset" or "button" } => null,
+            IHtmlInputElement { Type: "hidden" or "radio" or "checkbox" } input => input.GetAttribute("value") ?? "on",
+            IHtmlInputElement { Value.Length: > 0 } input => input.Value,
+            IHtmlInputElement { Name: "q" } => "Người được xét",
+            IHtmlInputElement input when input.ClassList.Contains("short") => "05/01/2026",
+            IHtmlInputElement input when input.GetAttribute("inputmode") == "numeric" => "2",
+            IHtmlInputElement => "Vì việc chung",
+            IHtmlTextAreaElement { Value.Length: > 0 } text => text.Value,
+            IHtmlTextAreaElement => "Vì việc chung",
+            IHtmlSelectElement select => select
+                .Options.Select(option => option.Value)
+                .FirstOrDefault(value => value.Length > 0),
+            IHtmlButtonElement { Type: "submit" } button => button.GetAttribute("value") ?? "",
+            _ => null,
+        };
 }

@@ -16,10 +16,21 @@ public sealed partial class NeedToKnowTests
     [Fact]
     public void Nobody_compares_classes_himself()
     {
-        var sources = Directory.EnumerateFiles(Path.Combine(Repository.Root, "src"), "*.*", SearchOption.AllDirectories)
-            .Where(file => file.EndsWith(".cs", StringComparison.Ordinal) || file.EndsWith(".razor", StringComparison.Ordinal))
-            .Where(file => !file.Contains("/obj/", StringComparison.Ordinal) && !file.Contains("/node_modules/", StringComparison.Ordinal) && !file.Contains("/Migrations/", StringComparison.Ordinal) && !file.EndsWith("/NeedToKnow.cs", StringComparison.Ordinal));
-        sources.Where(file => OfItsOwn().IsMatch(File.ReadAllText(file))).Select(file => Path.GetRelativePath(Repository.Root, file)).ShouldBeEmpty("Ask IsNeedToKnow(), or hold a column against NeedToKnow.From.");
+        var sources = Directory
+            .EnumerateFiles(Path.Combine(Repository.Root, "src"), "*.*", SearchOption.AllDirectories)
+            .Where(file =>
+                file.EndsWith(".cs", StringComparison.Ordinal) || file.EndsWith(".razor", StringComparison.Ordinal)
+            )
+            .Where(file =>
+                !file.Contains("/obj/", StringComparison.Ordinal)
+                && !file.Contains("/node_modules/", StringComparison.Ordinal)
+                && !file.Contains("/Migrations/", StringComparison.Ordinal)
+                && !file.EndsWith("/NeedToKnow.cs", StringComparison.Ordinal)
+            );
+        sources
+            .Where(file => OfItsOwn().IsMatch(File.ReadAllText(file)))
+            .Select(file => Path.GetRelativePath(Repository.Root, file))
+            .ShouldBeEmpty("Ask IsNeedToKnow(), or hold a column against NeedToKnow.From.");
     }
 
     [GeneratedRegex(@"Confidentiality\.C\b|\bclass\s*(?:<=?|>=?|=|<>)\s*\d")]

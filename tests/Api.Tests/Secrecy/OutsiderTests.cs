@@ -9,7 +9,17 @@ namespace Procedures.Api.Tests.Secrecy;
 public sealed class OutsiderTests(ITestOutputHelper output)
 {
     /// <summary>What changes a case for good, in the order in which a case can bear it.</summary>
-    private static readonly string[] Ends = ["/complete", "/take-back", "/suspend", "/move", "/withdraw", "/publications", "/publications/undo"];
+    private static readonly string[] Ends =
+    [
+        "/complete",
+        "/take-back",
+        "/suspend",
+        "/move",
+        "/withdraw",
+        "/publications",
+        "/publications/undo",
+    ];
+
     /// <summary>What ends sessions and accounts.</summary>
     private static readonly string[] Last = ["/sign-in", "/end", "/disable", "/password", "/sign-out-everywhere"];
 
@@ -39,14 +49,25 @@ public sealed class OutsiderTests(ITestOutputHelper output)
 
         await told.ReadAsync(walk.Steps.Where(step => step.Reads));
         Step[] calls = [.. walk.Steps.Where(step => !step.Reads)];
-        walk.Steps.Where(step => step.Reads && told.Answered[step.Route] >= 300 && !Walk.Refused.Contains(step.Route)).Select(step => $"{step.Route} {told.Answered[step.Route]}").Distinct()
-            .ShouldBeEmpty("Nobody got to read these: say in Walk what stands in their addresses, so that they are walked with something to show.");
+        walk.Steps.Where(step => step.Reads && told.Answered[step.Route] >= 300 && !Walk.Refused.Contains(step.Route))
+            .Select(step => $"{step.Route} {told.Answered[step.Route]}")
+            .Distinct()
+            .ShouldBeEmpty(
+                "Nobody got to read these: say in Walk what stands in their addresses, so that they are walked with something to show."
+            );
 
         await told.FillInAsync();
-        await told.CallAsync(calls.Where(step => !Last.Any(step.EndsWith)).OrderBy(step => step.EndsWith("/resume") ? -1 : Array.FindIndex(Ends, step.EndsWith) + 1));
+        await told.CallAsync(
+            calls
+                .Where(step => !Last.Any(step.EndsWith))
+                .OrderBy(step => step.EndsWith("/resume") ? -1 : Array.FindIndex(Ends, step.EndsWith) + 1)
+        );
 
         // a month later deadlines have passed, and mornings have brought their mails
-        foreach (var office in new[] { offices.With, offices.Without }) await (await office.Host.AsAsync(office.Host.Secretary)).PostAsJsonAsync("/api/simulation/clock", new { advance = "P30D" }).JsonAsync();
+        foreach (var office in new[] { offices.With, offices.Without })
+            await (await office.Host.AsAsync(office.Host.Secretary))
+                .PostAsJsonAsync("/api/simulation/clock", new { advance = "P30D" })
+                .JsonAsync();
         await told.MailsAsync();
         await told.ReadAsync(walk.Steps.Where(step => step.Reads && !step.Route.Contains('{')));
         return (told, calls);
@@ -54,7 +75,9 @@ public sealed class OutsiderTests(ITestOutputHelper output)
 
     private async Task EndAsync(Comparison told, Step[] calls)
     {
-        await told.CallAsync(calls.Where(step => Last.Any(step.EndsWith)).OrderBy(step => Array.FindIndex(Last, step.EndsWith)));
+        await told.CallAsync(
+            calls.Where(step => Last.Any(step.EndsWith)).OrderBy(step => Array.FindIndex(Last, step.EndsWith))
+        );
         output.WriteLine($"{told.Asked} answers compared");
         told.Differences.ShouldBeEmpty(string.Join("\n", told.Differences.Take(60)));
     }
@@ -63,7 +86,10 @@ public sealed class OutsiderTests(ITestOutputHelper output)
     {
         public static async Task<Two> OpenAsync(bool wholeCase)
         {
-            var offices = await Task.WhenAll(Task.Run(() => AnOffice.OpenAsync(withSecret: true, wholeCase)), Task.Run(() => AnOffice.OpenAsync(withSecret: false, wholeCase)));
+            var offices = await Task.WhenAll(
+                Task.Run(() => AnOffice.OpenAsync(withSecret: true, wholeCase)),
+                Task.Run(() => AnOffice.OpenAsync(withSecret: false, wholeCase))
+            );
             return new(offices[0], offices[1]);
         }
 

@@ -11,11 +11,27 @@ public sealed class TakenListsOfTheCircleTests
     public async Task What_only_a_circle_may_know_leaves_the_house_in_no_list_not_even_in_one_of_somebody_who_is_in_it()
     {
         await using var office = await AnOffice.OpenAsync(withSecret: true, wholeCase: true);
-        var inspector = await office.Host.AsAsync(office.Host.UserWith(Roles.InspectionOfficer, DemoProvince.MainCommittee.Value));
-        var number = (await inspector.GetAsync($"/api/cases?procedure={RestrictedProcedure.Id}&state=running").JsonAsync()).Items()[0].Text("number");
-        foreach (var (list, page) in new[] { ("cases", "/api/cases"), ("deadlines", "/api/deadlines"), ("work", "/api/work-items") })
+        var inspector = await office.Host.AsAsync(
+            office.Host.UserWith(Roles.InspectionOfficer, DemoProvince.MainCommittee.Value)
+        );
+        var number = (
+            await inspector.GetAsync($"/api/cases?procedure={RestrictedProcedure.Id}&state=running").JsonAsync()
+        )
+            .Items()[0]
+            .Text("number");
+        foreach (
+            var (list, page) in new[]
+            {
+                ("cases", "/api/cases"),
+                ("deadlines", "/api/deadlines"),
+                ("work", "/api/work-items"),
+            }
+        )
         {
-            (await (await inspector.GetAsync(page)).Content.ReadAsStringAsync()).ShouldContain(number, customMessage: $"{page} shows it to him");
+            (await (await inspector.GetAsync(page)).Content.ReadAsStringAsync()).ShouldContain(
+                number,
+                customMessage: $"{page} shows it to him"
+            );
             (await Workbook.TakeAsync(inspector, list)).Rows.SelectMany(row => row).ShouldNotContain(number, list);
         }
     }

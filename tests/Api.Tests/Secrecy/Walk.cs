@@ -13,50 +13,119 @@ namespace Procedures.Api.Tests.Secrecy;
 /// <summary>A call as it is told; what it names of an office is filled in for each.</summary>
 /// <param name="Route">"/api/cases/{id}/events"</param>
 /// <param name="Body">schema of what it is sent; null: nothing</param>
-internal sealed record Step(string Method, string Route, bool IsPage = false, JsonElement? Body = null, string Query = "")
+internal sealed record Step(
+    string Method,
+    string Route,
+    bool IsPage = false,
+    JsonElement? Body = null,
+    string Query = ""
+)
 {
     /// <summary>A board's first address as a workbook is read like a page, and noted in the protocol like every list.</summary>
     public bool Reads => Method == "GET" && Route != "/api/campaigns/{id}/excel";
+
     public bool EndsWith(string end) => Route.EndsWith(end, StringComparison.Ordinal);
+
     public override string ToString() => $"{Method} {Route}{Query}";
 }
 
 /// <summary>What a call names: something that everybody may know, something that is secret in one of the offices, or the case in which the secret is past.</summary>
-internal enum Names { Secret, Past, Known }
+internal enum Names
+{
+    Secret,
+    Past,
+    Known,
+}
 
 /// <summary>Every way into an installation, read off the running host: whatever route or page is added is walked, or the test says that it is not.</summary>
 internal sealed partial class Walk
 {
     /// <summary>Drawings of procedures, which administrators write with the secret steps in them. They are read here, not written.</summary>
-    private static readonly string[] Drawn = ["/elsa/api/workflow-definition", "/elsa/api/bulk-actions", "/elsa/api/scripting", "/elsa/api/descriptors"];
+    private static readonly string[] Drawn =
+    [
+        "/elsa/api/workflow-definition",
+        "/elsa/api/bulk-actions",
+        "/elsa/api/scripting",
+        "/elsa/api/descriptors",
+    ];
 
     /// <summary>What has nothing to show in these offices, or shows itself only on the way through a form.</summary>
     public static readonly string[] Refused =
     [
         // nobody has brought in a list, changed the calendar or filed a scan that others may see
-        "/api/imports", "/api/imports/{number}", "/api/imports/{number}/rows", "/api/imports/{number}/errors", "/imports/{id}", "/imports/{number}/errors",
-        "/api/calendars/changes/{id}", "/administration/calendar/changes/{id}", "/administration/calendar/remove", "/api/files/{id}", "/files/{id}",
+        "/api/imports",
+        "/api/imports/{number}",
+        "/api/imports/{number}/rows",
+        "/api/imports/{number}/errors",
+        "/imports/{id}",
+        "/imports/{number}/errors",
+        "/api/calendars/changes/{id}",
+        "/administration/calendar/changes/{id}",
+        "/administration/calendar/remove",
+        "/api/files/{id}",
+        "/files/{id}",
         // no case rests, ended without a word for its period, has a fault, a deadline that can be extended or a step that its outsider has just sent
-        "/cases/{id}/resume", "/cases/{id}/reopen", "/cases/{id}/repair/{token}", "/cases/{id}/repair-together/{token}", "/cases/{id}/extend/{of}", "/cases/{id}/take-back/{of}",
+        "/cases/{id}/resume",
+        "/cases/{id}/reopen",
+        "/cases/{id}/repair/{token}",
+        "/cases/{id}/repair-together/{token}",
+        "/cases/{id}/extend/{of}",
+        "/cases/{id}/take-back/{of}",
         // the second page of a form; what is printed before a meeting, of which there is none
-        "/work-items/{id}/pack", "/work-items/{id}/pack/word", "/work-items/{id}/preview/word", "/work-items/{id}/check", "/work-items/{id}/pick", "/work-items/{id}/preview", "/administration/users/{person}/{act}/{of}", "/administration/outbox/{id}",
+        "/work-items/{id}/pack",
+        "/work-items/{id}/pack/word",
+        "/work-items/{id}/preview/word",
+        "/work-items/{id}/check",
+        "/work-items/{id}/pick",
+        "/work-items/{id}/preview",
+        "/administration/users/{person}/{act}/{of}",
+        "/administration/outbox/{id}",
         // the code of a paper leads on to its step
         "/q/{id}/{paper}",
         // no paper has taken a number
-        "/papers/number", "/papers/scan", "/api/papers/scan",
+        "/papers/number",
+        "/papers/scan",
+        "/api/papers/scan",
         // no case has a circle of its own
-        "/api/cases/{id}/circle", "/cases/{id}/circle",
+        "/api/cases/{id}/circle",
+        "/cases/{id}/circle",
         // the procedure has no day from which it opens cases; Studio's own page leads on, its hubs and drawings want what only its program sends
-        "/api/begin/first-days/{procedure}", "/studio", "/elsa/hubs/workflow-instance", "/elsa/hubs/workflow-instance/negotiate", "/elsa/api/workflow-definitions/subgraph/{id}",
-        "/elsa/api/activity-executions/by-id", "/elsa/api/activity-executions/{id}", "/api/designer/posts",
+        "/api/begin/first-days/{procedure}",
+        "/studio",
+        "/elsa/hubs/workflow-instance",
+        "/elsa/hubs/workflow-instance/negotiate",
+        "/elsa/api/workflow-definitions/subgraph/{id}",
+        "/elsa/api/activity-executions/by-id",
+        "/elsa/api/activity-executions/{id}",
+        "/api/designer/posts",
     ];
 
     /// <summary>Lists and tabs that a page or a route shows only when it is asked.</summary>
     private static readonly Dictionary<string, string[]> Further = new()
     {
-        ["/api/cases"] = ["?q=kin", $"?q={AnOffice.Kept}", "?procedure=circle", "?procedure=restricted", "?q=HC", "?inTrouble=true", "?state=running"],
+        ["/api/cases"] =
+        [
+            "?q=kin",
+            $"?q={AnOffice.Kept}",
+            "?procedure=circle",
+            "?procedure=restricted",
+            "?q=HC",
+            "?inTrouble=true",
+            "?state=running",
+        ],
         ["/api/deadlines"] = ["?state=open", "?state=late"],
-        ["/api/work-items"] = ["?Box=queue", "?Box=waiting", "?Box=returned", "?Box=done", "?Box=waiting&Q=kin", "?Box=waiting&Group=step", "?Step=circle/review", "?Step=restricted/examine", "?Sheets=true"],
+        ["/api/work-items"] =
+        [
+            "?Box=queue",
+            "?Box=waiting",
+            "?Box=returned",
+            "?Box=done",
+            "?Box=waiting&Q=kin",
+            "?Box=waiting&Group=step",
+            "?Step=circle/review",
+            "?Step=restricted/examine",
+            "?Sheets=true",
+        ],
         ["/api/outbox"] = ["?state=queued"],
         ["/api/statistics/steps"] = ["?procedure=circle", "?procedure=restricted"],
         ["/cases/{id}"] = ["?tab=content", "?tab=dossier", "?tab=papers", "?tab=history", "?tab=votes"],
@@ -80,29 +149,91 @@ internal sealed partial class Walk
     public static async Task<Walk> ThroughAsync(AnOffice office)
     {
         var document = await office.Host.Anonymous.GetAsync("/openapi/v1.json").JsonAsync();
-        var bodies = document.GetProperty("paths").EnumerateObject().SelectMany(path => path.Value.EnumerateObject().Select(call => (Key: $"{call.Name} {path.Name}".ToUpperInvariant(), call.Value)))
-            .ToDictionary(call => call.Key, call => call.Value.TryGetProperty("requestBody", out var body) && body.GetProperty("content").TryGetProperty("application/json", out var json) ? json.GetProperty("schema") : (JsonElement?)null);
+        var bodies = document
+            .GetProperty("paths")
+            .EnumerateObject()
+            .SelectMany(path =>
+                path.Value.EnumerateObject()
+                    .Select(call => (Key: $"{call.Name} {path.Name}".ToUpperInvariant(), call.Value))
+            )
+            .ToDictionary(
+                call => call.Key,
+                call =>
+                    call.Value.TryGetProperty("requestBody", out var body)
+                    && body.GetProperty("content").TryGetProperty("application/json", out var json)
+                        ? json.GetProperty("schema")
+                        : (JsonElement?)null
+            );
         var lists = office.Host.Factory.Services.GetRequiredService<TakenLists>().All.Select(list => list.Id).ToArray();
         var steps = new List<Step>();
-        foreach (var endpoint in office.Host.Factory.Services.GetServices<EndpointDataSource>().SelectMany(source => source.Endpoints).OfType<RouteEndpoint>())
+        foreach (
+            var endpoint in office
+                .Host.Factory.Services.GetServices<EndpointDataSource>()
+                .SelectMany(source => source.Endpoints)
+                .OfType<RouteEndpoint>()
+        )
         {
-            var route = "/" + Parameter().Replace(endpoint.RoutePattern.RawText!.Trim('/'), part => $"{{{part.Groups[1].Value.ToLowerInvariant()}}}");
+            var route =
+                "/"
+                + Parameter()
+                    .Replace(endpoint.RoutePattern.RawText!.Trim('/'), part =>
+                        $"{{{part.Groups[1].Value.ToLowerInvariant()}}}"
+                    );
             var isPage = endpoint.Metadata.GetMetadata<ComponentTypeMetadata>() is not null;
-            if (endpoint.Metadata.GetMetadata<IAllowAnonymous>() is not null || route.Contains('*', StringComparison.Ordinal) || route.StartsWith("/_", StringComparison.Ordinal)) continue;
-            foreach (var method in endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods is { Count: > 0 } methods ? methods : ["GET"])
+            if (
+                endpoint.Metadata.GetMetadata<IAllowAnonymous>() is not null
+                || route.Contains('*', StringComparison.Ordinal)
+                || route.StartsWith("/_", StringComparison.Ordinal)
+            )
+                continue;
+            foreach (
+                var method in endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods
+                    is { Count: > 0 } methods
+                    ? methods
+                    : ["GET"]
+            )
             {
                 // the forms of a page are posted as it shows them
-                if ((isPage && method != "GET") || (method != "GET" && Drawn.Any(drawn => route.StartsWith(drawn, StringComparison.Ordinal)))) continue;
+                if (
+                    (isPage && method != "GET")
+                    || (method != "GET" && Drawn.Any(drawn => route.StartsWith(drawn, StringComparison.Ordinal)))
+                )
+                    continue;
                 var described = bodies.TryGetValue($"{method} {route}".ToUpperInvariant(), out var schema);
-                foreach (var one in route.Contains(List, StringComparison.Ordinal) ? lists.Select(list => route.Replace(List, list, StringComparison.Ordinal)) : [route])
-                    steps.Add(new(method, one, isPage || !route.Contains("/api/", StringComparison.Ordinal), method == "GET" ? null : described ? schema : JsonDocument.Parse("{}").RootElement));
+                foreach (
+                    var one in route.Contains(List, StringComparison.Ordinal)
+                        ? lists.Select(list => route.Replace(List, list, StringComparison.Ordinal))
+                        : [route]
+                )
+                    steps.Add(
+                        new(
+                            method,
+                            one,
+                            isPage || !route.Contains("/api/", StringComparison.Ordinal),
+                            method == "GET" ? null
+                                : described ? schema
+                                : JsonDocument.Parse("{}").RootElement
+                        )
+                    );
                 bodies.Remove($"{method} {route}".ToUpperInvariant());
             }
         }
-        bodies.Keys.Except(["POST /API/SIGN-IN", "GET /API/DEMO/ACCOUNTS"]).ShouldBeEmpty("These are described, and not among the endpoints.");
+        bodies
+            .Keys.Except(["POST /API/SIGN-IN", "GET /API/DEMO/ACCOUNTS"])
+            .ShouldBeEmpty("These are described, and not among the endpoints.");
         steps = [.. steps.DistinctBy(step => step.ToString())];
-        steps.AddRange(Further.SelectMany(more => steps.Where(step => step.Reads && step.Route == more.Key).ToArray().SelectMany(step => more.Value.Select(query => step with { Query = query }))));
-        steps.Where(step => Address(step, office, office.Outsiders[0], Names.Known) is null).Select(step => step.ToString()).ShouldBeEmpty($"Say in {nameof(Walk)}.{nameof(Address)} what stands in these addresses.");
+        steps.AddRange(
+            Further.SelectMany(more =>
+                steps
+                    .Where(step => step.Reads && step.Route == more.Key)
+                    .ToArray()
+                    .SelectMany(step => more.Value.Select(query => step with { Query = query }))
+            )
+        );
+        steps
+            .Where(step => Address(step, office, office.Outsiders[0], Names.Known) is null)
+            .Select(step => step.ToString())
+            .ShouldBeEmpty($"Say in {nameof(Walk)}.{nameof(Address)} what stands in these addresses.");
         return new(document.GetProperty("components").GetProperty("schemas"), steps);
     }
 
@@ -120,7 +251,9 @@ internal sealed partial class Walk
                     ("cases" or "workflow-instances" or "instances" or "q", "id") => scene.CaseOf(names).ToString(),
                     ("work-items", "id") or ("reassign", "item") or ("take-back", "of") => item,
                     ("campaigns", "id") => office.Campaign,
-                    ("sheets", _) => names == Names.Known ? $"decisions.{DemoProvince.MainCommittee}" : $"reviews.{DemoProvince.Commune}",
+                    ("sheets", _) => names == Names.Known
+                        ? $"decisions.{DemoProvince.MainCommittee}"
+                        : $"reviews.{DemoProvince.Commune}",
                     ("dossier", "code") or ("scans", "of") => names == Names.Known ? "D1" : "D9",
                     (_, "paper") => names == Names.Known ? "request-1" : "review-1",
                     ("repair" or "repair-together", "token") => Number(names == Names.Known ? 1 : scene.SecretToken),
@@ -131,11 +264,26 @@ internal sealed partial class Walk
                     ("files", "id") => office.SecretFile,
                     ("members", "id") or ("users", "person") => Number(office.Somebody),
                     ("organisations" or "paper-books", "id" or "organisation") => Number(office.Host.Cell),
-                    ("procedures" or "first-days" or "start" or "designer" or "workflow-definitions" or "definitions" or "by-definition-id" or "subgraph", "id" or "procedure" or "definitionid") => CircleProcedure.Id,
-                    ("versions" or "by-id" or "segments" or "workflow-definitions", "versionid" or "id") => CircleProcedure.Id + "-1",
+                    (
+                        "procedures"
+                            or "first-days"
+                            or "start"
+                            or "designer"
+                            or "workflow-definitions"
+                            or "definitions"
+                            or "by-definition-id"
+                            or "subgraph",
+                        "id"
+                            or "procedure"
+                            or "definitionid"
+                    ) => CircleProcedure.Id,
+                    ("versions" or "by-id" or "segments" or "workflow-definitions", "versionid" or "id") =>
+                        CircleProcedure.Id + "-1",
                     ("imports" or "suggestions" or "proposals" or "outbox" or "posts", _) => "1",
                     ("scenarios" or "activities" or "edit", "name" or "act" or "activitytype") => "correct",
-                    (_, "act") => step.Route.StartsWith("/administration/users", StringComparison.Ordinal) ? "account" : "correct",
+                    (_, "act") => step.Route.StartsWith("/administration/users", StringComparison.Ordinal)
+                        ? "account"
+                        : "correct",
                     (_, "part") => "versions",
                     ("guide", "of") => "cell",
                     ("absence" or "absences" or "calendars", "from" or "of" or "day") or (_, "of") => "2026-01-05",
@@ -146,16 +294,20 @@ internal sealed partial class Walk
                     ("status", "code") => "404",
                     _ => null,
                 };
-                if (told is null) return null;
+                if (told is null)
+                    return null;
                 parts[at] = told;
             }
-        return string.Join('/', parts) + step.Query.Replace("{case}", scene.CaseOf(names).ToString(), StringComparison.Ordinal).Replace("{campaign}", office.Campaign, StringComparison.Ordinal);
+        return string.Join('/', parts)
+            + step.Query.Replace("{case}", scene.CaseOf(names).ToString(), StringComparison.Ordinal)
+                .Replace("{campaign}", office.Campaign, StringComparison.Ordinal);
     }
 
     private static string Number(int number) => number.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>A body by the route's own description: what it may name of a case is named, everything else is something of its type.</summary>
-    public string? Body(Step step, AnOffice office, Outsider outsider, Names names) => step.Body is { } schema ? Value("", schema, office, outsider, names, 0)?.ToJsonString() : null;
+    public string? Body(Step step, AnOffice office, Outsider outsider, Names names) =>
+        step.Body is { } schema ? Value("", schema, office, outsider, names, 0)?.ToJsonString() : null;
 
     private JsonNode? Value(string name, JsonElement schema, AnOffice office, Outsider outsider, Names names, int depth)
     {
@@ -163,40 +315,71 @@ internal sealed partial class Walk
         var known = names == Names.Known;
         switch (name)
         {
-            case "workItem": return known ? scene.Item : scene.SecretItem;
-            case "items": return schema.TryGetProperty("items", out var each) && each.TryGetProperty("$ref", out _) ? new JsonArray(new JsonObject { ["id"] = scene.KeyOf(names) }) : new JsonArray(scene.KeyOf(names));
-            case "deadline": return known ? scene.Deadline : scene.SecretDeadline;
-            case "token": return scene.SecretToken;
-            case "to" when !IsDay(schema): return outsider.Person;
-            case "workingDays": return 2;
-            case "interrupt": return "heard";
-            case "dossier": return known ? new JsonObject() : new JsonObject { ["D9"] = new JsonObject { ["state"] = "checked" } };
-            case "outcome": return known ? "agree" : "done";
-            case "state": return "checked";
-            case "procedure" or "definitionId": return CircleProcedure.Id;
-            case "workflowInstanceId": return scene.CaseOf(names).ToString();
-            case "organisation": return office.Host.Cell;
-            case "version" or "revision": return 1;
+            case "workItem":
+                return known ? scene.Item : scene.SecretItem;
+            case "items":
+                return schema.TryGetProperty("items", out var each) && each.TryGetProperty("$ref", out _)
+                    ? new JsonArray(new JsonObject { ["id"] = scene.KeyOf(names) })
+                    : new JsonArray(scene.KeyOf(names));
+            case "deadline":
+                return known ? scene.Deadline : scene.SecretDeadline;
+            case "token":
+                return scene.SecretToken;
+            case "to" when !IsDay(schema):
+                return outsider.Person;
+            case "workingDays":
+                return 2;
+            case "interrupt":
+                return "heard";
+            case "dossier":
+                return known ? new JsonObject() : new JsonObject { ["D9"] = new JsonObject { ["state"] = "checked" } };
+            case "outcome":
+                return known ? "agree" : "done";
+            case "state":
+                return "checked";
+            case "procedure" or "definitionId":
+                return CircleProcedure.Id;
+            case "workflowInstanceId":
+                return scene.CaseOf(names).ToString();
+            case "organisation":
+                return office.Host.Cell;
+            case "version" or "revision":
+                return 1;
         }
-        if (IsDay(schema)) return "2026-01-05";
-        if (schema.TryGetProperty("$ref", out var reference) && depth < 6) return schemas.TryGetProperty(reference.GetString()!.Split('/')[^1], out var found) ? Value(name, found, office, outsider, names, depth + 1) : null;
-        if (schema.TryGetProperty("oneOf", out var either)) return Value(name, either.EnumerateArray().Last(), office, outsider, names, depth + 1);
-        if (schema.TryGetProperty("enum", out var words)) return JsonNode.Parse(words[0].GetRawText());
+        if (IsDay(schema))
+            return "2026-01-05";
+        if (schema.TryGetProperty("$ref", out var reference) && depth < 6)
+            return schemas.TryGetProperty(reference.GetString()!.Split('/')[^1], out var found)
+                ? Value(name, found, office, outsider, names, depth + 1)
+                : null;
+        if (schema.TryGetProperty("oneOf", out var either))
+            return Value(name, either.EnumerateArray().Last(), office, outsider, names, depth + 1);
+        if (schema.TryGetProperty("enum", out var words))
+            return JsonNode.Parse(words[0].GetRawText());
         return TypeOf(schema) switch
         {
             "string" => "Vì việc chung",
             "integer" or "number" => 1,
             "boolean" => false,
             "array" => new JsonArray(),
-            "object" when schema.TryGetProperty("properties", out var properties) && depth < 6 => new JsonObject(properties.EnumerateObject().Select(one => KeyValuePair.Create(one.Name, Value(one.Name, one.Value, office, outsider, names, depth + 1)))),
+            "object" when schema.TryGetProperty("properties", out var properties) && depth < 6 => new JsonObject(
+                properties
+                    .EnumerateObject()
+                    .Select(one =>
+                        KeyValuePair.Create(one.Name, Value(one.Name, one.Value, office, outsider, names, depth + 1))
+                    )
+            ),
             _ => new JsonObject(),
         };
     }
 
-    private static bool IsDay(JsonElement schema) => schema.TryGetProperty("format", out var format) && format.GetString() == "date";
+    private static bool IsDay(JsonElement schema) =>
+        schema.TryGetProperty("format", out var format) && format.GetString() == "date";
 
-    private static string? TypeOf(JsonElement schema) => !schema.TryGetProperty("type", out var type) ? null
-        : type.ValueKind == JsonValueKind.String ? type.GetString() : type.EnumerateArray().Select(one => one.GetString()).FirstOrDefault(one => one != "null");
+    private static string? TypeOf(JsonElement schema) =>
+        !schema.TryGetProperty("type", out var type) ? null
+        : type.ValueKind == JsonValueKind.String ? type.GetString()
+        : type.EnumerateArray().Select(one => one.GetString()).FirstOrDefault(one => one != "null");
 
     [GeneratedRegex(@"\{(\**\w+)[^{}]*\}")]
     private static partial Regex Parameter();

@@ -18,7 +18,11 @@ public class DemoProvinceTests
     {
         var types = Full.Organisations.CountBy(o => o.Types[0].Value).ToDictionary();
         types["direct-superior"].ShouldBe(139);
-        Full.Organisations.Count(o => o.Name.StartsWith("Đảng bộ xã Mẫu", StringComparison.Ordinal) || o.Name.StartsWith("Đảng bộ phường Mẫu", StringComparison.Ordinal)).ShouldBe(135);
+        Full.Organisations.Count(o =>
+                o.Name.StartsWith("Đảng bộ xã Mẫu", StringComparison.Ordinal)
+                || o.Name.StartsWith("Đảng bộ phường Mẫu", StringComparison.Ordinal)
+            )
+            .ShouldBe(135);
         types["grassroots-committee"].ShouldBe(313);
         types["grassroots-cell"].ShouldBe(1_637);
         types["cell"].ShouldBeInRange(3_000, 5_000);
@@ -29,7 +33,9 @@ public class DemoProvinceTests
     [Fact]
     public void The_small_province_is_the_beginning_of_the_full_one()
     {
-        Small.Organisations.Select(o => (o.Id, o.Code, o.Name)).ShouldBe(Full.Organisations.Take(Small.Organisations.Count).Select(o => (o.Id, o.Code, o.Name)));
+        Small
+            .Organisations.Select(o => (o.Id, o.Code, o.Name))
+            .ShouldBe(Full.Organisations.Take(Small.Organisations.Count).Select(o => (o.Id, o.Code, o.Name)));
         Small.Members().ShouldBe(Full.Members().Take(Small.MemberCount));
         Small.Positions.ShouldBe(Full.Positions.Take(Small.Positions.Count));
         Small.BodyMembers.ShouldBe(Full.BodyMembers.Take(Small.BodyMembers.Count));
@@ -59,10 +65,21 @@ public class DemoProvinceTests
     [Fact]
     public void Two_cells_stand_at_the_size_from_which_one_elects_a_committee()
     {
-        MemberRecord[] Of(OrganisationId cell) => [.. Small.Members().Select(member => member.Record).Where(one => one.Cell == cell && one.State == MemberStates.Official)];
+        MemberRecord[] Of(OrganisationId cell) =>
+            [
+                .. Small
+                    .Members()
+                    .Select(member => member.Record)
+                    .Where(one => one.Cell == cell && one.State == MemberStates.Official),
+            ];
         Of(DemoProvince.CellOfEight).Length.ShouldBe(8);
-        (Of(DemoProvince.CellOfNine).Length, Of(DemoProvince.CellOfNine).Count(one => one.TemporaryElsewhere)).ShouldBe((9, 1));
-        Small.Directory().Body(DemoProvince.CommuneWithoutStandingCommittee, Bodies.StandingCommittee, After).ShouldBeEmpty();
+        (Of(DemoProvince.CellOfNine).Length, Of(DemoProvince.CellOfNine).Count(one => one.TemporaryElsewhere)).ShouldBe(
+            (9, 1)
+        );
+        Small
+            .Directory()
+            .Body(DemoProvince.CommuneWithoutStandingCommittee, Bodies.StandingCommittee, After)
+            .ShouldBeEmpty();
     }
 
     [Theory]
@@ -81,12 +98,18 @@ public class DemoProvinceTests
     public void Each_scene_falls_under_its_case_of_the_competence_table_and_all_under_d_from_26_7_2026()
     {
         var directory = Full.Directory();
-        var table = CompetenceTable.Load(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "workflows", "rules", "competence.json")));
-        foreach (var (cell, expected, decider) in new[]
-        {
-            (DemoProvince.MainCell, "a", DemoProvince.Commune), (DemoProvince.SectionalCell, "a", DemoProvince.Commune),
-            (DemoProvince.DelegatedCell, "b", DemoProvince.DelegatedCommittee), (DemoProvince.GrassrootsCell, "c", DemoProvince.Commune),
-        })
+        var table = CompetenceTable.Load(
+            File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "workflows", "rules", "competence.json"))
+        );
+        foreach (
+            var (cell, expected, decider) in new[]
+            {
+                (DemoProvince.MainCell, "a", DemoProvince.Commune),
+                (DemoProvince.SectionalCell, "a", DemoProvince.Commune),
+                (DemoProvince.DelegatedCell, "b", DemoProvince.DelegatedCommittee),
+                (DemoProvince.GrassrootsCell, "c", DemoProvince.Commune),
+            }
+        )
         {
             var old = table.For("admission", cell, Before, directory);
             (old.Case, old.Decider).ShouldBe((expected, decider));
@@ -103,7 +126,9 @@ public class DemoProvinceTests
                     directory.Body(proposer, found.ProposerBody!, day).ShouldNotBeEmpty();
             }
         }
-        var without = directory.ChildrenAt(DemoProvince.CommuneWithoutStandingCommittee, After).First(c => directory.TypeAt(c, After) == "cell");
+        var without = directory
+            .ChildrenAt(DemoProvince.CommuneWithoutStandingCommittee, After)
+            .First(c => directory.TypeAt(c, After) == "cell");
         table.For("admission", without, After, directory).DeciderBody.ShouldBe("full-committee");
     }
 
@@ -124,39 +149,67 @@ public class DemoProvinceTests
         }
         foreach (var post in Full.Positions)
             members[post.Person].State.ShouldBe(MemberStates.Official);
-        Full.BodyMembers.GroupBy(m => (m.Organisation, m.Body)).ShouldAllBe(g => g.Select(m => m.Person).Distinct().Count() == g.Count());
+        Full.BodyMembers.GroupBy(m => (m.Organisation, m.Body))
+            .ShouldAllBe(g => g.Select(m => m.Person).Distinct().Count() == g.Count());
     }
 
     [Fact]
     public void The_first_account_is_the_secretary_of_the_main_cell_and_every_role_of_the_journey_has_one()
     {
         var first = Small.Accounts[0];
-        (first.Role, first.Organisation, first.UserName, first.Email).ShouldBe((Roles.CellSecretary, DemoProvince.MainCell, "bithu.thon1", "bithu.thon1@demo.example"));
-        foreach (var (role, organisation) in new[]
-        {
-            (Roles.CellDeputy, DemoProvince.MainCell), (Roles.Teller, DemoProvince.MainCell), (Roles.Helper, DemoProvince.MainCell),
-            (Roles.CommitteeSecretary, DemoProvince.MainCommittee), (Roles.OrganisationOfficer, DemoProvince.MainCommittee), (Roles.Clerk, DemoProvince.MainCommittee),
-            (Roles.StandingDeputySecretary, DemoProvince.Commune), (Roles.OrganisationHead, DemoProvince.Commune), (Roles.OrganisationOfficer, DemoProvince.Commune),
-            (Roles.Clerk, DemoProvince.Commune), (Roles.InspectionHead, DemoProvince.Commune), (Roles.InspectionOfficer, DemoProvince.Commune), (Roles.InspectionOfficer, DemoProvince.Province), (Roles.ProvincialOrganisationOfficer, DemoProvince.Province),
-            (Roles.ProvincialOrganisationHead, DemoProvince.Province), (Roles.Administrator, DemoProvince.Province),
-        })
-            Small.Accounts.ShouldContain(a => a.Role == role && a.Organisation == organisation, $"{role} of {organisation}");
+        (first.Role, first.Organisation, first.UserName, first.Email).ShouldBe(
+            (Roles.CellSecretary, DemoProvince.MainCell, "bithu.thon1", "bithu.thon1@demo.example")
+        );
+        foreach (
+            var (role, organisation) in new[]
+            {
+                (Roles.CellDeputy, DemoProvince.MainCell),
+                (Roles.Teller, DemoProvince.MainCell),
+                (Roles.Helper, DemoProvince.MainCell),
+                (Roles.CommitteeSecretary, DemoProvince.MainCommittee),
+                (Roles.OrganisationOfficer, DemoProvince.MainCommittee),
+                (Roles.Clerk, DemoProvince.MainCommittee),
+                (Roles.StandingDeputySecretary, DemoProvince.Commune),
+                (Roles.OrganisationHead, DemoProvince.Commune),
+                (Roles.OrganisationOfficer, DemoProvince.Commune),
+                (Roles.Clerk, DemoProvince.Commune),
+                (Roles.InspectionHead, DemoProvince.Commune),
+                (Roles.InspectionOfficer, DemoProvince.Commune),
+                (Roles.InspectionOfficer, DemoProvince.Province),
+                (Roles.ProvincialOrganisationOfficer, DemoProvince.Province),
+                (Roles.ProvincialOrganisationHead, DemoProvince.Province),
+                (Roles.Administrator, DemoProvince.Province),
+            }
+        )
+            Small.Accounts.ShouldContain(
+                a => a.Role == role && a.Organisation == organisation,
+                $"{role} of {organisation}"
+            );
     }
 
     [Fact]
     public void The_probationers_of_the_main_cell_have_a_helper_who_can_sign_in()
     {
         var helper = Small.Accounts.Single(a => a.Role == Roles.Helper).Person;
-        Small.Members().Where(m => m.Cell == DemoProvince.MainCell && m.Record.State == MemberStates.Probationary).ShouldAllBe(m => m.Record.Helper == helper);
+        Small
+            .Members()
+            .Where(m => m.Cell == DemoProvince.MainCell && m.Record.State == MemberStates.Probationary)
+            .ShouldAllBe(m => m.Record.Helper == helper);
     }
 
     [Fact]
     public void The_deputy_acts_where_the_secretary_is_away_and_one_cell_has_one_account()
     {
         var directory = Small.Directory();
-        var acting = directory.Holders(Roles.CellSecretary, DemoProvince.AbsentSecretaryCell, DemoProvince.Start).Single();
+        var acting = directory
+            .Holders(Roles.CellSecretary, DemoProvince.AbsentSecretaryCell, DemoProvince.Start)
+            .Single();
         (acting.Role, acting.How).ShouldBe((Roles.CellDeputy, Holder.AsDeputy));
-        var people = Small.Members().Where(m => m.Cell == DemoProvince.OneAccountCell).Select(m => m.Person).ToHashSet();
+        var people = Small
+            .Members()
+            .Where(m => m.Cell == DemoProvince.OneAccountCell)
+            .Select(m => m.Person)
+            .ToHashSet();
         Small.Accounts.Count(a => people.Contains(a.Person)).ShouldBe(1);
     }
 
@@ -175,7 +228,11 @@ public class DemoProvinceTests
     [Fact]
     public void Probations_end_on_many_days_around_the_start_of_the_demo()
     {
-        var ends = Small.Members().Where(m => m.Record.State == MemberStates.Probationary).Select(m => m.Record.ProbationEnd!.Value).ToList();
+        var ends = Small
+            .Members()
+            .Where(m => m.Record.State == MemberStates.Probationary)
+            .Select(m => m.Record.ProbationEnd!.Value)
+            .ToList();
         ends.ShouldContain(new DateOnly(2026, 3, 5));
         ends.Count(e => e <= DemoProvince.Start.AddDays(90)).ShouldBeGreaterThan(3);
         ends.Count(e => e > DemoProvince.Start.AddDays(90)).ShouldBeGreaterThan(3);
@@ -194,7 +251,11 @@ public class DemoProvinceTests
             (member.BirthDate!.Value.AddYears(18) <= member.JoinDate!.Value).ShouldBeTrue($"{member}");
             (member.DecisionDate < member.JoinDate && member.JoinDate < member.ProbationEnd).ShouldBeTrue();
             if (member.State == MemberStates.Official)
-                (member.ProbationEnd == member.OfficialDate && member.OfficialDate < member.VotingFrom && member.VotingFrom < new DateOnly(2025, 7, 1)).ShouldBeTrue($"{member}");
+                (
+                    member.ProbationEnd == member.OfficialDate
+                    && member.OfficialDate < member.VotingFrom
+                    && member.VotingFrom < new DateOnly(2025, 7, 1)
+                ).ShouldBeTrue($"{member}");
             else
                 member.Helper.ShouldNotBeNull();
         }
@@ -203,8 +264,17 @@ public class DemoProvinceTests
     [Fact]
     public void So_many_cells_hold_their_next_congress_in_2027()
     {
-        var officials = Full.Members().Where(member => member.Record.State == MemberStates.Official).DistinctBy(member => member.Person).CountBy(member => member.Record.Cell).ToDictionary();
-        var due = Full.Congresses().Where(one => one.Record.Data.GetProperty("termUntil").GetString()!.StartsWith("2027", StringComparison.Ordinal)).Select(one => one.Organisation).ToArray();
+        var officials = Full.Members()
+            .Where(member => member.Record.State == MemberStates.Official)
+            .DistinctBy(member => member.Person)
+            .CountBy(member => member.Record.Cell)
+            .ToDictionary();
+        var due = Full.Congresses()
+            .Where(one =>
+                one.Record.Data.GetProperty("termUntil").GetString()!.StartsWith("2027", StringComparison.Ordinal)
+            )
+            .Select(one => one.Organisation)
+            .ToArray();
         due.Count(cell => officials[cell] >= 3).ShouldBe(3_494);
         due.Where(cell => officials[cell] < 3).ShouldBe([DemoProvince.TinyCell], "too small for a congress");
     }
@@ -215,8 +285,11 @@ public class DemoProvinceTests
         var directory = Full.Directory();
         var accounts = Full.Accounts.Select(a => a.Person).ToHashSet();
         foreach (var organisation in Full.Organisations)
-            foreach (var role in Roles.Shipped.All)
-                foreach (var day in new[] { Before, After })
-                    directory.Holders(role, organisation.Id, day).Any(h => accounts.Contains(h.Person)).ShouldBeTrue($"{role} of {organisation.Name} on {day}");
+        foreach (var role in Roles.Shipped.All)
+        foreach (var day in new[] { Before, After })
+            directory
+                .Holders(role, organisation.Id, day)
+                .Any(h => accounts.Contains(h.Person))
+                .ShouldBeTrue($"{role} of {organisation.Name} on {day}");
     }
 }

@@ -12,7 +12,8 @@ namespace Procedures.Api.Tests.Seeds;
 /// <summary>A demo with the cases of some months.</summary>
 public sealed class LivedInHost : AHost
 {
-    protected override IReadOnlyDictionary<string, string?> Settings => new Dictionary<string, string?> { ["Demo:LivedIn"] = "true" };
+    protected override IReadOnlyDictionary<string, string?> Settings =>
+        new Dictionary<string, string?> { ["Demo:LivedIn"] = "true" };
 }
 
 /// <summary>The same on PostgreSQL.</summary>
@@ -20,7 +21,8 @@ public sealed class LivedInPostgresHost(PostgresServer server) : AHost
 {
     private readonly string connection = server.NewDatabaseAsync().GetAwaiter().GetResult();
 
-    protected override IReadOnlyDictionary<string, string?> Settings => new Dictionary<string, string?> { ["Demo:LivedIn"] = "true", ["Database:Postgres"] = connection };
+    protected override IReadOnlyDictionary<string, string?> Settings =>
+        new Dictionary<string, string?> { ["Demo:LivedIn"] = "true", ["Database:Postgres"] = connection };
 }
 
 public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host), IClassFixture<LivedInHost>
@@ -30,11 +32,28 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host), I
     {
         using var folder = new TemporaryFolder();
         var file = folder.File("procedures.db");
-        var settings = new Dictionary<string, string?> { ["Database:Sqlite"] = file, ["Demo:Enabled"] = "true", ["Demo:LivedIn"] = "true" };
-        await using (var first = ChildProcess.StartGuarded("dotnet", [typeof(Program).Assembly.Location, "--urls", "http://127.0.0.1:0", .. settings.Select(one => $"--{one.Key}={one.Value}")], Path.Combine(Repository.Root, "src", "Api")))
+        var settings = new Dictionary<string, string?>
+        {
+            ["Database:Sqlite"] = file,
+            ["Demo:Enabled"] = "true",
+            ["Demo:LivedIn"] = "true",
+        };
+        await using (
+            var first = ChildProcess.StartGuarded(
+                "dotnet",
+                [
+                    typeof(Program).Assembly.Location,
+                    "--urls",
+                    "http://127.0.0.1:0",
+                    .. settings.Select(one => $"--{one.Key}={one.Value}"),
+                ],
+                Path.Combine(Repository.Root, "src", "Api")
+            )
+        )
         {
             await first.LinesAsync(line => line.Contains("The months before", StringComparison.Ordinal));
-            while (string.CompareOrdinal(Reached(file), "2025-11-01") < 0) await Task.Delay(20);
+            while (string.CompareOrdinal(Reached(file), "2025-11-01") < 0)
+                await Task.Delay(20);
             await first.KillAsync();
         }
         Reached(file).ShouldStartWith("2025-");
@@ -42,19 +61,29 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host), I
         await using (var second = await AppProcess.StartAsync(settings))
         {
             second.Output.ShouldContain(line => line.Contains("The months before", StringComparison.Ordinal));
-            second.Output.ShouldNotContain(line => line.Contains("was refused", StringComparison.Ordinal), "its officials know what each step asks for");
+            second.Output.ShouldNotContain(
+                line => line.Contains("was refused", StringComparison.Ordinal),
+                "its officials know what each step asks for"
+            );
         }
         Reached(file).ShouldBe("whole");
         Count(file, "select count(*) from cases").ShouldBe(await CasesAsync());
-        Count(file, "select count(distinct case when period is null then subject_name else procedure || period || coalesce('p' || subject_person, organisation) end) from cases").ShouldBe(await CasesAsync(), "nobody has a case twice, and no cell a month");
+        Count(
+                file,
+                "select count(distinct case when period is null then subject_name else procedure || period || coalesce('p' || subject_person, organisation) end) from cases"
+            )
+            .ShouldBe(await CasesAsync(), "nobody has a case twice, and no cell a month");
 
-        await using (var third = await AppProcess.StartAsync(settings)) third.Output.ShouldNotContain(line => line.Contains("The months before", StringComparison.Ordinal));
+        await using (var third = await AppProcess.StartAsync(settings))
+            third.Output.ShouldNotContain(line => line.Contains("The months before", StringComparison.Ordinal));
         Count(file, "select count(*) from cases").ShouldBe(await CasesAsync());
     }
 
-    private static string? Reached(string file) => Read(file, "select value from settings where name = 'demo-past'") as string;
+    private static string? Reached(string file) =>
+        Read(file, "select value from settings where name = 'demo-past'") as string;
 
-    private static int Count(string file, string sql) => Convert.ToInt32(Read(file, sql), System.Globalization.CultureInfo.InvariantCulture);
+    private static int Count(string file, string sql) =>
+        Convert.ToInt32(Read(file, sql), System.Globalization.CultureInfo.InvariantCulture);
 
     private static object? Read(string file, string sql)
     {
@@ -68,22 +97,33 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host), I
     }
 }
 
-public sealed class LivedInPostgresTests(LivedInPostgresHost host) : LivedInTests(host), IClassFixture<LivedInPostgresHost>;
+public sealed class LivedInPostgresTests(LivedInPostgresHost host)
+    : LivedInTests(host),
+        IClassFixture<LivedInPostgresHost>;
 
 public abstract class LivedInTests(AHost host)
 {
-    private static readonly Statement Morning = new("select person, queued_at, model from outbox where kind = 'morning' order by id");
+    private static readonly Statement Morning = new(
+        "select person, queued_at, model from outbox where kind = 'morning' order by id"
+    );
 
     [Fact]
     public async Task Every_case_stands_where_it_was_left_and_its_history_is_whole()
     {
-        var cases = (await CasesAsync("&procedure=admission")).Concat(await CasesAsync("&procedure=recognition")).ToDictionary(one => one.GetProperty("subject").Text("name"));
+        var cases = (await CasesAsync("&procedure=admission"))
+            .Concat(await CasesAsync("&procedure=recognition"))
+            .ToDictionary(one => one.GetProperty("subject").Text("name"));
         foreach (var left in DemoCase.All)
         {
             var @case = await AskAsync("quantri", $"/api/cases/{cases[left.Applicant].Text("id")}");
             @case.Items("faults").ShouldBeEmpty(left.Applicant);
-            if (left.Waits is null) @case.Text("state").ShouldBe("finished", left.Applicant);
-            else @case.Items("openWorkItems").Select(item => item.GetProperty("step").Text("id")).ShouldContain(left.Waits, left.Applicant);
+            if (left.Waits is null)
+                @case.Text("state").ShouldBe("finished", left.Applicant);
+            else
+                @case
+                    .Items("openWorkItems")
+                    .Select(item => item.GetProperty("step").Text("id"))
+                    .ShouldContain(left.Waits, left.Applicant);
         }
         cases.Values.Count(one => one.GetProperty("procedure").Text("id") == "recognition").ShouldBeGreaterThan(4);
         using var report = new StringWriter();
@@ -100,11 +140,20 @@ public abstract class LivedInTests(AHost host)
     [InlineData("bithu.trungtam", "late")]
     public async Task Each_post_has_work_and_some_of_it_is(string user, string what)
     {
-        var items = (await AskAsync(user, "/api/work-items?box=mine")).Items().Concat((await AskAsync(user, "/api/work-items?box=queue")).Items()).ToArray();
+        var items = (await AskAsync(user, "/api/work-items?box=mine"))
+            .Items()
+            .Concat((await AskAsync(user, "/api/work-items?box=queue")).Items())
+            .ToArray();
         items.Length.ShouldBeGreaterThan(0);
-        items.ShouldContain(item => what == "late" ? item.GetProperty("deadline").ValueKind == JsonValueKind.Object && item.GetProperty("deadline").Text("words").StartsWith("Quá hạn", StringComparison.Ordinal)
-            : what == "returned" ? item.GetProperty("returned").ValueKind == JsonValueKind.Object
-            : item.Text("why").Contains("thay", StringComparison.Ordinal), string.Join("\n", items));
+        items.ShouldContain(
+            item =>
+                what == "late"
+                    ? item.GetProperty("deadline").ValueKind == JsonValueKind.Object
+                        && item.GetProperty("deadline").Text("words").StartsWith("Quá hạn", StringComparison.Ordinal)
+                : what == "returned" ? item.GetProperty("returned").ValueKind == JsonValueKind.Object
+                : item.Text("why").Contains("thay", StringComparison.Ordinal),
+            string.Join("\n", items)
+        );
     }
 
     [Fact]
@@ -112,8 +161,12 @@ public abstract class LivedInTests(AHost host)
     {
         var mails = (await AskAsync("quantri", "/api/outbox")).Items();
         mails.Length.ShouldBeGreaterThan(20);
-        var admitted = (await CasesAsync("&procedure=admission&state=finished")).First(one => one.Text("outcome") == "Đã kết nạp");
-        (await AskAsync("bithu.thon1", $"/api/members?q={Uri.EscapeDataString("Người xin vào Đảng 021")}")).Items().ShouldHaveSingleItem();
+        var admitted = (await CasesAsync("&procedure=admission&state=finished")).First(one =>
+            one.Text("outcome") == "Đã kết nạp"
+        );
+        (await AskAsync("bithu.thon1", $"/api/members?q={Uri.EscapeDataString("Người xin vào Đảng 021")}"))
+            .Items()
+            .ShouldHaveSingleItem();
         (await AskAsync("quantri", $"/api/cases/{admitted.Text("id")}/content")).GetRawText().ShouldContain("-QĐ/ĐU");
     }
 
@@ -122,16 +175,28 @@ public abstract class LivedInTests(AHost host)
     {
         var services = host.Factory.Services;
         var mails = new List<(int Person, DateOnly On, JsonElement Says)>();
-        await services.GetRequiredService<IStore>().ReadAsync(default, new Query(Morning.With(), row => mails.Add((row.Int(0), row.Instant(1).Day, JsonDocument.Parse(row.Text(2)).RootElement))));
+        await services
+            .GetRequiredService<IStore>()
+            .ReadAsync(
+                default,
+                new Query(Morning.With(), row =>
+                    mails.Add((row.Int(0), row.Instant(1).Day, JsonDocument.Parse(row.Text(2)).RootElement))
+                )
+            );
         mails.Select(mail => mail.On).Distinct().Count().ShouldBeGreaterThan(40, "there is something to count");
 
         var calendar = services.GetRequiredService<ReferenceDataCache>().Current.Calendars.Province;
         mails.ShouldAllBe(mail => calendar.IsWorkingDay(mail.On));
-        mails.ShouldAllBe(mail => new[] { "tasks", "units", "notices", "parked" }.Any(part => mail.Says.Items(part).Length > 0));
+        mails.ShouldAllBe(mail =>
+            new[] { "tasks", "units", "notices", "parked" }.Any(part => mail.Says.Items(part).Length > 0)
+        );
         foreach (var day in mails.GroupBy(mail => (mail.Person, mail.On)).Where(day => day.Count() > 1))
-            day.Skip(1).Count(mail => !mail.Says.Items("tasks").Any(task => CannotWait(task, mail.On))).ShouldBe(0, $"{day.Key}");
+            day.Skip(1)
+                .Count(mail => !mail.Says.Items("tasks").Any(task => CannotWait(task, mail.On)))
+                .ShouldBe(0, $"{day.Key}");
 
-        static bool CannotWait(JsonElement task, DateOnly on) => task.TryGetProperty("due", out var due) && string.CompareOrdinal(due.GetString(), $"{on:yyyy-MM-dd}") <= 0;
+        static bool CannotWait(JsonElement task, DateOnly on) =>
+            task.TryGetProperty("due", out var due) && string.CompareOrdinal(due.GetString(), $"{on:yyyy-MM-dd}") <= 0;
     }
 
     [Fact]
@@ -148,14 +213,18 @@ public abstract class LivedInTests(AHost host)
     private async Task<List<JsonElement>> CasesAsync(string narrowed)
     {
         var cases = new List<JsonElement>();
-        for (var cursor = ""; cursor is not null;)
+        for (var cursor = ""; cursor is not null; )
         {
-            var page = await AskAsync("quantri", $"/api/cases?size=50{narrowed}{(cursor.Length > 0 ? $"&cursor={Uri.EscapeDataString(cursor)}" : "")}");
+            var page = await AskAsync(
+                "quantri",
+                $"/api/cases?size=50{narrowed}{(cursor.Length > 0 ? $"&cursor={Uri.EscapeDataString(cursor)}" : "")}"
+            );
             cases.AddRange(page.Items());
             cursor = page.GetProperty("next").GetString();
         }
         return cases;
     }
 
-    private async Task<JsonElement> AskAsync(string user, string path) => await (await host.AsAsync(user)).GetAsync(path).JsonAsync();
+    private async Task<JsonElement> AskAsync(string user, string path) =>
+        await (await host.AsAsync(user)).GetAsync(path).JsonAsync();
 }

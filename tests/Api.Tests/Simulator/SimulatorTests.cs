@@ -11,22 +11,30 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output) : IClas
 {
     private const string Address = "/api/procedures/admission/simulate";
 
-    private static object Story(string steps, string given = """ "clock": "2026-01-05" """) => new { scenario = JsonNode.Parse($$"""{ "given": { {{given}} }, "steps": [ {{steps}} ] }""") };
+    private static object Story(string steps, string given = """ "clock": "2026-01-05" """) =>
+        new { scenario = JsonNode.Parse($$"""{ "given": { {{given}} }, "steps": [ {{steps}} ] }""") };
 
     private async Task<JsonElement> TellAsync(string steps, string given = """ "clock": "2026-01-05" """) =>
-        await (await host.AsAsync(host.UserWith("administrator"))).PostAsJsonAsync(Address, Story(steps, given)).JsonAsync();
+        await (await host.AsAsync(host.UserWith("administrator")))
+            .PostAsJsonAsync(Address, Story(steps, given))
+            .JsonAsync();
 
-    private string InTheCell => $$""" "clock": "2026-01-05", "unit": {{host.Cell}}, "subject": { "name": "Người thử" } """;
+    private string InTheCell =>
+        $$""" "clock": "2026-01-05", "unit": {{host.Cell}}, "subject": { "name": "Người thử" } """;
 
-    private static string[] Waiting(JsonElement told) => [.. told.GetProperty("workItems").EnumerateArray().Select(item => item.Text("step"))];
+    private static string[] Waiting(JsonElement told) =>
+        [.. told.GetProperty("workItems").EnumerateArray().Select(item => item.Text("step"))];
 
     private static JsonObject Drawing()
     {
-        var json = JsonNode.Parse(File.ReadAllText(Path.Combine(Repository.Root, "workflows", "admission", "workflow.json")))!.AsObject();
+        var json = JsonNode
+            .Parse(File.ReadAllText(Path.Combine(Repository.Root, "workflows", "admission", "workflow.json")))!
+            .AsObject();
         return json;
     }
 
-    private static JsonObject Step(JsonObject drawing, string id) => drawing["root"]!["activities"]!.AsArray().Single(step => step!["id"]!.GetValue<string>() == id)!.AsObject();
+    private static JsonObject Step(JsonObject drawing, string id) =>
+        drawing["root"]!["activities"]!.AsArray().Single(step => step!["id"]!.GetValue<string>() == id)!.AsObject();
 
     [Fact]
     public async Task A_story_shows_the_page_that_its_official_will_see()
@@ -51,10 +59,16 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output) : IClas
     {
         var administrator = await host.AsAsync(host.UserWith("administrator"));
         var before = (await administrator.GetAsync("/api/cases").JsonAsync()).Items().Length;
-        var told = await TellAsync(""" { "do": "open" }, { "do": "complete", "step": "open-dossier" }, { "do": "go", "to": "cell-vote" } """, InTheCell);
+        var told = await TellAsync(
+            """ { "do": "open" }, { "do": "complete", "step": "open-dossier" }, { "do": "go", "to": "cell-vote" } """,
+            InTheCell
+        );
         told.GetProperty("refused").ValueKind.ShouldBe(JsonValueKind.Null, told.GetRawText());
         Waiting(told).ShouldBe(["cell-vote"]);
-        told.GetProperty("workItems")[0].Items("assignees").Select(one => one.Text("userName")).ShouldContain(host.Secretary);
+        told.GetProperty("workItems")[0]
+            .Items("assignees")
+            .Select(one => one.Text("userName"))
+            .ShouldContain(host.Secretary);
         told.GetProperty("case").GetProperty("organisation").GetProperty("id").GetInt32().ShouldBe(host.Cell);
         (await administrator.GetAsync("/api/cases").JsonAsync()).Items().Length.ShouldBe(before);
     }
@@ -64,20 +78,29 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output) : IClas
     {
         var told = await TellAsync(""" { "do": "open" }, { "at": "2026-02-13", "do": "wait" } """);
         told.Text("now").ShouldStartWith("2026-02-23"); // Tết lies between
-        told = await TellAsync(""" { "do": "open" }, { "do": "complete", "step": "open-dossier" }, { "do": "complete", "step": "application" }, { "do": "complete", "step": "cv" }, { "do": "wait", "until": "mail" } """);
+        told = await TellAsync(
+            """ { "do": "open" }, { "do": "complete", "step": "open-dossier" }, { "do": "complete", "step": "application" }, { "do": "complete", "step": "cv" }, { "do": "wait", "until": "mail" } """
+        );
         var mail = told.Items("mails").ShouldHaveSingleItem();
         mail.Text("subject").ShouldStartWith("Còn 2 ngày làm việc");
         mail.Text("text").ShouldContain("Người xin vào Đảng 001");
         mail.Text("to").ShouldContain("Cán bộ tổ chức");
-        told = await TellAsync(""" { "do": "open" }, { "do": "complete", "step": "open-dossier" }, { "do": "complete", "step": "application" }, { "do": "complete", "step": "cv" }, { "do": "wait", "until": "deadline" } """);
-        told.Items("deadlines").Select(deadline => DateOnly.Parse(deadline.Text("due"))).Min().ShouldBe(DateOnly.FromDateTime(DateTimeOffset.Parse(told.Text("now")).Date));
+        told = await TellAsync(
+            """ { "do": "open" }, { "do": "complete", "step": "open-dossier" }, { "do": "complete", "step": "application" }, { "do": "complete", "step": "cv" }, { "do": "wait", "until": "deadline" } """
+        );
+        told.Items("deadlines")
+            .Select(deadline => DateOnly.Parse(deadline.Text("due")))
+            .Min()
+            .ShouldBe(DateOnly.FromDateTime(DateTimeOffset.Parse(told.Text("now")).Date));
         told.Items("deadlines")[0].Text("words").ShouldBe("Hạn hôm nay");
     }
 
     [Fact]
     public async Task A_refused_step_says_why_at_the_field_and_changes_nothing()
     {
-        var told = await TellAsync(""" { "do": "open" }, { "do": "complete", "step": "open-dossier", "data": { "birthDate": "2030-01-01" } } """);
+        var told = await TellAsync(
+            """ { "do": "open" }, { "do": "complete", "step": "open-dossier", "data": { "birthDate": "2030-01-01" } } """
+        );
         var refused = told.GetProperty("refused");
         refused.GetProperty("step").GetInt32().ShouldBe(1);
         refused.GetProperty("errors").GetProperty("birthDate")[0].GetString().ShouldNotBeNullOrEmpty();
@@ -87,10 +110,15 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output) : IClas
     [Fact]
     public async Task Going_back_is_telling_fewer_steps()
     {
-        var story = Story(""" { "do": "open" }, { "do": "complete", "step": "open-dossier" }, { "do": "complete", "step": "application" } """);
+        var story = Story(
+            """ { "do": "open" }, { "do": "complete", "step": "open-dossier" }, { "do": "complete", "step": "application" } """
+        );
         var request = JsonSerializer.SerializeToNode(story)!.AsObject();
         request["from"] = 2;
-        Waiting(await (await host.AsAsync(host.UserWith("administrator"))).PostAsJsonAsync(Address, request).JsonAsync()).ShouldBe(["application"]);
+        Waiting(
+                await (await host.AsAsync(host.UserWith("administrator"))).PostAsJsonAsync(Address, request).JsonAsync()
+            )
+            .ShouldBe(["application"]);
     }
 
     [Fact]
@@ -98,7 +126,18 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output) : IClas
     {
         var drawing = Drawing();
         Step(drawing, "application")["metadata"]!["displayText"] = "Đọc đơn";
-        var answer = await (await host.AsAsync(host.UserWith("administrator"))).PostAsJsonAsync(Address, new { definition = drawing, scenario = JsonNode.Parse("""{ "given": { "clock": "2026-01-05" }, "steps": [ { "do": "open" }, { "do": "complete", "step": "open-dossier" } ] }""") }).JsonAsync();
+        var answer = await (await host.AsAsync(host.UserWith("administrator")))
+            .PostAsJsonAsync(
+                Address,
+                new
+                {
+                    definition = drawing,
+                    scenario = JsonNode.Parse(
+                        """{ "given": { "clock": "2026-01-05" }, "steps": [ { "do": "open" }, { "do": "complete", "step": "open-dossier" } ] }"""
+                    ),
+                }
+            )
+            .JsonAsync();
         answer.GetProperty("workItems")[0].Text("name").ShouldBe("Đọc đơn");
     }
 
@@ -107,11 +146,19 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output) : IClas
     {
         var drawing = Drawing();
         Step(drawing, "plan-verification")["deadline"]!["rule"] = "sla.admission.verification-results";
-        var answer = await (await host.AsAsync(host.UserWith("administrator"))).PostAsJsonAsync("/api/procedures/admission/compare", new
-        {
-            left = new { }, right = new { definition = drawing },
-            scenario = JsonNode.Parse("""{ "given": { "clock": "2026-01-05" }, "steps": [ { "do": "open" }, { "do": "complete", "step": "open-dossier" }, { "do": "complete", "step": "application" }, { "do": "complete", "step": "cv" }, { "at": "2026-01-12" } ] }"""),
-        }).JsonAsync();
+        var answer = await (await host.AsAsync(host.UserWith("administrator")))
+            .PostAsJsonAsync(
+                "/api/procedures/admission/compare",
+                new
+                {
+                    left = new { },
+                    right = new { definition = drawing },
+                    scenario = JsonNode.Parse(
+                        """{ "given": { "clock": "2026-01-05" }, "steps": [ { "do": "open" }, { "do": "complete", "step": "open-dossier" }, { "do": "complete", "step": "application" }, { "do": "complete", "step": "cv" }, { "at": "2026-01-12" } ] }"""
+                    ),
+                }
+            )
+            .JsonAsync();
         var parts = answer.Items("parts");
         parts[0].GetProperty("step").GetInt32().ShouldBe(3);
         parts[0].GetProperty("what")[0].GetString().ShouldBe("deadline plan-verification");
@@ -122,20 +169,40 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output) : IClas
     public async Task A_story_is_saved_run_with_the_shipped_ones_and_deleted()
     {
         var administrator = await host.AsAsync(host.UserWith("administrator"));
-        var story = new { scenario = JsonNode.Parse("""{ "given": { "clock": "2026-01-05" }, "steps": [ { "do": "open" }, { "do": "go", "to": "cell-vote", "expect": { "waitsAt": ["cell-vote"] } } ] }""") };
-        (await administrator.PutAsJsonAsync("/api/procedures/admission/scenarios/Đến biểu quyết", story)).EnsureSuccessStatusCode();
+        var story = new
+        {
+            scenario = JsonNode.Parse(
+                """{ "given": { "clock": "2026-01-05" }, "steps": [ { "do": "open" }, { "do": "go", "to": "cell-vote", "expect": { "waitsAt": ["cell-vote"] } } ] }"""
+            ),
+        };
+        (
+            await administrator.PutAsJsonAsync("/api/procedures/admission/scenarios/Đến biểu quyết", story)
+        ).EnsureSuccessStatusCode();
         var listed = (await administrator.GetAsync("/api/procedures/admission/scenarios").JsonAsync()).Items();
         listed.Count(one => one.GetProperty("shipped").GetBoolean()).ShouldBeGreaterThan(5);
         listed.Single(one => !one.GetProperty("shipped").GetBoolean()).Text("name").ShouldBe("Đến biểu quyết");
 
         var ran = await administrator.PostAsJsonAsync("/api/procedures/admission/scenarios/run", new { }).JsonAsync();
-        ran.Items().Where(item => !item.GetProperty("passed").GetBoolean()).Select(item => item.GetRawText()).ShouldBeEmpty();
+        ran.Items()
+            .Where(item => !item.GetProperty("passed").GetBoolean())
+            .Select(item => item.GetRawText())
+            .ShouldBeEmpty();
         ran.Items().Select(item => item.Text("file")).ShouldContain("Đến biểu quyết");
-        ran.GetProperty("coverage").GetProperty("ports").GetProperty("cell-vote:not-reached").GetInt32().ShouldBeGreaterThan(0);
+        ran.GetProperty("coverage")
+            .GetProperty("ports")
+            .GetProperty("cell-vote:not-reached")
+            .GetInt32()
+            .ShouldBeGreaterThan(0);
 
-        await administrator.PutAsJsonAsync($"/api/procedures/admission/scenarios/{listed[0].Text("name")}", story).ProblemAsync(422, "shipped-scenario");
-        (await administrator.DeleteAsync("/api/procedures/admission/scenarios/Đến biểu quyết")).EnsureSuccessStatusCode();
-        (await administrator.GetAsync("/api/procedures/admission/scenarios").JsonAsync()).Items().ShouldAllBe(one => one.GetProperty("shipped").GetBoolean());
+        await administrator
+            .PutAsJsonAsync($"/api/procedures/admission/scenarios/{listed[0].Text("name")}", story)
+            .ProblemAsync(422, "shipped-scenario");
+        (
+            await administrator.DeleteAsync("/api/procedures/admission/scenarios/Đến biểu quyết")
+        ).EnsureSuccessStatusCode();
+        (await administrator.GetAsync("/api/procedures/admission/scenarios").JsonAsync())
+            .Items()
+            .ShouldAllBe(one => one.GetProperty("shipped").GetBoolean());
     }
 
     [Theory]
@@ -143,7 +210,11 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output) : IClas
     [InlineData(""" "clock": "2026-01-05" """, """ { "do": "open" }, { "at": "2025-01-01" } """, "not-so")]
     [InlineData(""" "clock": "2026-01-05" """, """ { "do": "complete", "step": "application" } """, "not-so")]
     [InlineData(""" "clock": "2026-01-05" """, """ { "do": "open", "by": "clerk@moon" } """, "not-so")]
-    [InlineData(""" "clock": "2026-01-05" """, """ { "do": "open" }, { "do": "complete", "step": "<script>" } """, "already-done")]
+    [InlineData(
+        """ "clock": "2026-01-05" """,
+        """ { "do": "open" }, { "do": "complete", "step": "<script>" } """,
+        "already-done"
+    )]
     public async Task A_story_that_cannot_be_so_stops_with_a_sentence(string given, string steps, string code)
     {
         var refused = (await TellAsync(steps, given)).GetProperty("refused");
@@ -157,9 +228,15 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output) : IClas
     [InlineData("""{ "given": { "clock": "2026-01-05" } }""", 422, "unreadable-scenario")]
     [InlineData("""{ "given": { "clock": "2026-01-05", "unit": 1 }, "steps": [] }""", 422, "not-a-cell")]
     [InlineData("""{ "given": { "clock": "2026-01-05", "unit": 999999 }, "steps": [] }""", 422, "not-a-cell")]
-    [InlineData("""{ "given": { "clock": "2026-01-05", "scene": { "kind": "palace" } }, "steps": [] }""", 422, "unreadable-scenario")]
+    [InlineData(
+        """{ "given": { "clock": "2026-01-05", "scene": { "kind": "palace" } }, "steps": [] }""",
+        422,
+        "unreadable-scenario"
+    )]
     public async Task What_is_no_story_is_refused_with_a_sentence(string scenario, int status, string code) =>
-        await (await host.AsAsync(host.UserWith("administrator"))).PostAsJsonAsync(Address, new { scenario = JsonNode.Parse(scenario) }).ProblemAsync(status, code);
+        await (await host.AsAsync(host.UserWith("administrator")))
+            .PostAsJsonAsync(Address, new { scenario = JsonNode.Parse(scenario) })
+            .ProblemAsync(status, code);
 
     [Fact]
     public async Task Officials_try_nothing_out()
@@ -167,15 +244,20 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output) : IClas
         var official = await host.AsAsync(host.Secretary);
         await official.PostAsJsonAsync(Address, Story("""{ "do": "open" }""")).ProblemAsync(403, "not-allowed");
         await official.GetAsync("/api/procedures/admission/scenarios").ProblemAsync(403, "not-allowed");
-        await official.PostAsJsonAsync("/api/designer/checks", new { definition = new { } }).ProblemAsync(403, "not-allowed");
+        await official
+            .PostAsJsonAsync("/api/designer/checks", new { definition = new { } })
+            .ProblemAsync(403, "not-allowed");
     }
 
     [Fact]
     public async Task A_dry_run_of_the_whole_admission_says_how_long_it_takes()
     {
         var administrator = await host.AsAsync(host.UserWith("administrator"));
-        var story = Story(""" { "do": "open" }, { "do": "go", "to": "admitted", "expect": { "state": "finished", "result": "admitted" } } """);
-        for (var n = 0; n < 3; n++) await administrator.PostAsJsonAsync(Address, story).JsonAsync();
+        var story = Story(
+            """ { "do": "open" }, { "do": "go", "to": "admitted", "expect": { "state": "finished", "result": "admitted" } } """
+        );
+        for (var n = 0; n < 3; n++)
+            await administrator.PostAsJsonAsync(Address, story).JsonAsync();
         var times = new List<double>();
         for (var n = 0; n < 10; n++)
         {

@@ -12,66 +12,151 @@ namespace Procedures.Api.Tests.Storage;
 /// <summary>Cases that one completion writes beside its own: both stand, or neither does.</summary>
 public sealed class BesideTests(AHost host) : IClassFixture<AHost>
 {
-    private static string Drawn(string id, string prefix, string step) => $$"""
-        { "id": "{{id}}-1", "definitionId": "{{id}}", "name": "{{id}}", "version": 1, "isLatest": true, "isPublished": true, "variables": [], "inputs": [], "outputs": [], "outcomes": [], "options": {},
-          "customProperties": { "procedure": { "prefix": "{{prefix}}", "subject": "member", "class": "B", "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ], "single": false },
-            "dossier": [ { "code": "DT", "vi": "Đơn thư" } ] } },
-          "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1, "activities": [
-            { "id": "start", "type": "Elsa.Start", "version": 1, "metadata": { "displayText": "Bắt đầu" } },
-            { "id": "screen", "type": "Procedures.Task", "version": 1, "metadata": { "displayText": "Kiểm tra" }, "who": [ { "role": "cell-secretary", "of": "cell" } ], {{step}} },
-            { "id": "done", "type": "Elsa.Finish", "version": 1, "metadata": { "displayText": "Xong" } } ],
-          "connections": [ { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "screen", "port": "In" } }, { "source": { "activity": "screen", "port": "done" }, "target": { "activity": "done", "port": "In" } } ] } }
-        """;
+    private static string Drawn(string id, string prefix, string step) =>
+        $$"""
+            { "id": "{{id}}-1", "definitionId": "{{id}}", "name": "{{id}}", "version": 1, "isLatest": true, "isPublished": true, "variables": [], "inputs": [], "outputs": [], "outcomes": [], "options": {},
+              "customProperties": { "procedure": { "prefix": "{{prefix}}", "subject": "member", "class": "B", "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ], "single": false },
+                "dossier": [ { "code": "DT", "vi": "Đơn thư" } ] } },
+              "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1, "activities": [
+                { "id": "start", "type": "Elsa.Start", "version": 1, "metadata": { "displayText": "Bắt đầu" } },
+                { "id": "screen", "type": "Procedures.Task", "version": 1, "metadata": { "displayText": "Kiểm tra" }, "who": [ { "role": "cell-secretary", "of": "cell" } ], {{step}} },
+                { "id": "done", "type": "Elsa.Finish", "version": 1, "metadata": { "displayText": "Xong" } } ],
+              "connections": [ { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "screen", "port": "In" } }, { "source": { "activity": "screen", "port": "done" }, "target": { "activity": "done", "port": "In" } } ] } }
+            """;
 
     private async Task<(HttpClient Secretary, int Person)> BeginAsync(params string[] drawn)
     {
-        foreach (var procedure in drawn) await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(procedure, publish: true);
+        foreach (var procedure in drawn)
+            await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(procedure, publish: true);
         var secretary = await host.AsAsync(host.Secretary);
-        return (secretary, (await secretary.GetAsync($"/api/members?organisation={host.Cell}").JsonAsync()).Items()[^1].GetProperty("id").GetInt32());
+        return (
+            secretary,
+            (await secretary.GetAsync($"/api/members?organisation={host.Cell}").JsonAsync())
+                .Items()[^1]
+                .GetProperty("id")
+                .GetInt32()
+        );
     }
 
     private async Task<JsonElement> OpenAsync(HttpClient secretary, string procedure, int person) =>
-        await secretary.PostAsJsonAsync("/api/cases", new { procedure, organisation = host.Cell, subject = new { kind = "member", id = person }, data = new { } }).JsonAsync();
+        await secretary
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure,
+                    organisation = host.Cell,
+                    subject = new { kind = "member", id = person },
+                    data = new { },
+                }
+            )
+            .JsonAsync();
 
     private static async Task<JsonElement> ItemAsync(HttpClient secretary, string @case) =>
-        await secretary.GetAsync($"/api/work-items/{(await secretary.GetAsync($"/api/cases/{@case}").JsonAsync()).Items("openWorkItems").Single().Text("id")}").JsonAsync();
+        await secretary
+            .GetAsync(
+                $"/api/work-items/{(await secretary.GetAsync($"/api/cases/{@case}").JsonAsync()).Items("openWorkItems").Single().Text("id")}"
+            )
+            .JsonAsync();
 
     [Fact]
     public async Task An_outcome_opens_a_case_of_another_procedure_about_the_same_person()
     {
         var (secretary, person) = await BeginAsync(
-            Drawn("looked", "XL", """ "fields": [ { "id": "ground", "type": "text", "vi": "Lý do" } ], "outcomes": [ { "id": "done", "vi": "Xong" } ] """),
-            Drawn("opens", "MO", """ "fields": [ { "id": "ground", "type": "text", "vi": "Lý do" } ], "outcomes": [ { "id": "done", "vi": "Xong", "opens": [ { "procedure": "looked", "data": { "ground": "screen.ground" } } ] } ] """));
+            Drawn(
+                "looked",
+                "XL",
+                """ "fields": [ { "id": "ground", "type": "text", "vi": "Lý do" } ], "outcomes": [ { "id": "done", "vi": "Xong" } ] """
+            ),
+            Drawn(
+                "opens",
+                "MO",
+                """ "fields": [ { "id": "ground", "type": "text", "vi": "Lý do" } ], "outcomes": [ { "id": "done", "vi": "Xong", "opens": [ { "procedure": "looked", "data": { "ground": "screen.ground" } } ] } ] """
+            )
+        );
         var @case = (await OpenAsync(secretary, "opens", person)).Text("id");
-        await secretary.CompleteAsync(await ItemAsync(secretary, @case), new JsonObject { ["ground"] = "Khởi tố" }, "done").JsonAsync();
+        await secretary
+            .CompleteAsync(await ItemAsync(secretary, @case), new JsonObject { ["ground"] = "Khởi tố" }, "done")
+            .JsonAsync();
         var opened = (await secretary.GetAsync("/api/cases?procedure=looked").JsonAsync()).Items().Single();
         opened.Text("number").ShouldBe("XL 2026/0001");
-        (await ItemAsync(secretary, opened.Text("id"))).GetProperty("form").Items("fields").Single().Text("value").ShouldBe("Khởi tố");
+        (await ItemAsync(secretary, opened.Text("id")))
+            .GetProperty("form")
+            .Items("fields")
+            .Single()
+            .Text("value")
+            .ShouldBe("Khởi tố");
     }
 
     [Fact]
     public async Task A_case_that_joins_another_leaves_its_papers_there()
     {
-        var (secretary, person) = await BeginAsync(Drawn("joins", "GO", """ "fields": [ { "id": "into", "type": "choice", "vi": "Gộp vào", "optionsFrom": "case.others" } ], "outcomes": [ { "id": "done", "vi": "Gộp", "joins": "into" } ] """));
-        var (first, second) = (await OpenAsync(secretary, "joins", person), await OpenAsync(secretary, "joins", person));
-        await secretary.CompleteAsync(await ItemAsync(secretary, second.Text("id")), new JsonObject { ["into"] = first.Text("number") }, "done").JsonAsync();
+        var (secretary, person) = await BeginAsync(
+            Drawn(
+                "joins",
+                "GO",
+                """ "fields": [ { "id": "into", "type": "choice", "vi": "Gộp vào", "optionsFrom": "case.others" } ], "outcomes": [ { "id": "done", "vi": "Gộp", "joins": "into" } ] """
+            )
+        );
+        var (first, second) = (
+            await OpenAsync(secretary, "joins", person),
+            await OpenAsync(secretary, "joins", person)
+        );
+        await secretary
+            .CompleteAsync(
+                await ItemAsync(secretary, second.Text("id")),
+                new JsonObject { ["into"] = first.Text("number") },
+                "done"
+            )
+            .JsonAsync();
         (await secretary.GetAsync($"/api/cases/{second.Text("id")}").JsonAsync()).Text("state").ShouldBe("finished");
-        (await (await secretary.GetAsync($"/api/cases/{first.Text("id")}/history")).Content.ReadAsStringAsync()).ShouldContain($"Gộp hồ sơ {second.Text("number")}");
+        (
+            await (await secretary.GetAsync($"/api/cases/{first.Text("id")}/history")).Content.ReadAsStringAsync()
+        ).ShouldContain($"Gộp hồ sơ {second.Text("number")}");
     }
 
-    private static readonly string Alike = Drawn("alike", "CG", """
+    private static readonly string Alike = Drawn(
+        "alike",
+        "CG",
+        """
         "fields": [ { "id": "into", "type": "choice", "vi": "Gộp vào", "optionsFrom": "case.alike" }, { "id": "reply", "type": "text", "vi": "Trả lời" } ],
         "outcomes": [ { "id": "done", "vi": "Trả lời", "forJoined": true }, { "id": "merge", "vi": "Gộp", "joins": "into", "returnsTo": ["screen"] } ]
-        """);
+        """
+    );
 
     /// <summary>Two cases, the second of which has joined the first.</summary>
     private static async Task<(string First, string Second)> JoinAsync(HttpClient secretary, int cell)
     {
-        var person = (await secretary.GetAsync($"/api/members?organisation={cell}").JsonAsync()).Items()[^1].GetProperty("id").GetInt32();
-        async Task<JsonElement> OpenAsync() => await secretary.PostAsJsonAsync("/api/cases", new { procedure = "alike", organisation = cell, subject = new { kind = "member", id = person }, data = new { } }).JsonAsync();
+        var person = (await secretary.GetAsync($"/api/members?organisation={cell}").JsonAsync())
+            .Items()[^1]
+            .GetProperty("id")
+            .GetInt32();
+        async Task<JsonElement> OpenAsync() =>
+            await secretary
+                .PostAsJsonAsync(
+                    "/api/cases",
+                    new
+                    {
+                        procedure = "alike",
+                        organisation = cell,
+                        subject = new { kind = "member", id = person },
+                        data = new { },
+                    }
+                )
+                .JsonAsync();
         var (first, second) = (await OpenAsync(), await OpenAsync());
-        var choice = (await ItemAsync(secretary, second.Text("id"))).GetProperty("form").Items("fields")[0].Items("options").Single(one => one.Text("label").StartsWith($"{first.Text("number")} – ", StringComparison.Ordinal));
-        await secretary.CompleteAsync(await ItemAsync(secretary, second.Text("id")), new JsonObject { ["into"] = choice.Text("id") }, "merge").JsonAsync();
+        var choice = (await ItemAsync(secretary, second.Text("id")))
+            .GetProperty("form")
+            .Items("fields")[0]
+            .Items("options")
+            .Single(one => one.Text("label").StartsWith($"{first.Text("number")} – ", StringComparison.Ordinal));
+        await secretary
+            .CompleteAsync(
+                await ItemAsync(secretary, second.Text("id")),
+                new JsonObject { ["into"] = choice.Text("id") },
+                "merge"
+            )
+            .JsonAsync();
         (await secretary.GetAsync($"/api/cases/{second.Text("id")}").JsonAsync()).Text("state").ShouldBe("running");
         return (first.Text("id"), second.Text("id"));
     }
@@ -81,7 +166,13 @@ public sealed class BesideTests(AHost host) : IClassFixture<AHost>
     {
         var (secretary, _) = await BeginAsync(Alike);
         var (first, second) = await JoinAsync(secretary, host.Cell);
-        await secretary.CompleteAsync(await ItemAsync(secretary, first), new JsonObject { ["reply"] = "Làm trong tháng 6" }, "done").JsonAsync();
+        await secretary
+            .CompleteAsync(
+                await ItemAsync(secretary, first),
+                new JsonObject { ["reply"] = "Làm trong tháng 6" },
+                "done"
+            )
+            .JsonAsync();
         (await secretary.GetAsync($"/api/cases/{second}").JsonAsync()).Text("state").ShouldBe("finished");
     }
 
@@ -94,7 +185,10 @@ public sealed class BesideTests(AHost host) : IClassFixture<AHost>
         await dying.Get<DefinitionStore>().ImportAsync(Alike, publish: true);
         var officials = new Officials(dying.Http);
         var account = (await officials.AccountsAsync())[0];
-        dying.Http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", await officials.TokenAsync(account.Text("userName")));
+        dying.Http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
+            "Bearer",
+            await officials.TokenAsync(account.Text("userName"))
+        );
         var (first, _) = await JoinAsync(dying.Http, account.GetProperty("organisation").GetProperty("id").GetInt32());
         var item = await ItemAsync(dying.Http, first);
 
@@ -104,7 +198,12 @@ public sealed class BesideTests(AHost host) : IClassFixture<AHost>
         foreach (var (_, file) in images.End())
         {
             await using var left = new SqliteStore(file);
-            open.Add(await FaultHost.CountAsync(left, "select count(*) from cases where procedure = 'alike' and status = 'running'"));
+            open.Add(
+                await FaultHost.CountAsync(
+                    left,
+                    "select count(*) from cases where procedure = 'alike' and status = 'running'"
+                )
+            );
         }
         open.Distinct().ShouldBe([2, 0]);
     }

@@ -58,8 +58,16 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             var @case = await store.AcceptedAsync();
             var deputy = As(Roles.StandingDeputySecretary, DemoProvince.MainCommittee);
             var results = await Task.WhenAll(
-                Task.Run(() => store.Runner.HandleAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary))),
-                Task.Run(() => store.Runner.HandleAsync(@case.Id, Completing(@case, "decide", "return", deputy, comment: "Thiếu", returnTo: "request"))));
+                Task.Run(() =>
+                    store.Runner.HandleAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary))
+                ),
+                Task.Run(() =>
+                    store.Runner.HandleAsync(
+                        @case.Id,
+                        Completing(@case, "decide", "return", deputy, comment: "Thiếu", returnTo: "request")
+                    )
+                )
+            );
 
             results.Count(result => result is RunResult.Done).ShouldBe(1);
             Refused(results.Single(result => result is not RunResult.Done)).Code.ShouldBe("already-done");
@@ -73,9 +81,17 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         {
             var @case = await store.AcceptedAsync();
             var results = await Task.WhenAll(
-                Task.Run(() => store.Runner.HandleAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary))),
-                Task.Run(() => store.Runner.HandleAsync(@case.Id, Completing(@case, "background", "done", Officer, new { finding = "Rõ" }))),
-                Task.Run(() => store.Runner.HandleAsync(@case.Id, new AddComment("Cùng lúc") { By = Secretary })));
+                Task.Run(() =>
+                    store.Runner.HandleAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary))
+                ),
+                Task.Run(() =>
+                    store.Runner.HandleAsync(
+                        @case.Id,
+                        Completing(@case, "background", "done", Officer, new { finding = "Rõ" })
+                    )
+                ),
+                Task.Run(() => store.Runner.HandleAsync(@case.Id, new AddComment("Cùng lúc") { By = Secretary }))
+            );
 
             results.ShouldAllBe(result => result is RunResult.Done);
             results.Select(result => Done(result).Entry).Order().ShouldBe([3, 4, 5]);
@@ -96,7 +112,8 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         second.Repeated.ShouldBeTrue();
         second.Entry.ShouldBe(first.Entry);
         second.Answer.Outcome.ShouldBe(first.Answer.Outcome);
-        Refused(await store.Runner.HandleAsync(@case.Id, accept, key with { BodyHash = "other" })).Code.ShouldBe("idempotency-key-reused");
+        Refused(await store.Runner.HandleAsync(@case.Id, accept, key with { BodyHash = "other" }))
+            .Code.ShouldBe("idempotency-key-reused");
     }
 
     [Fact]
@@ -105,7 +122,11 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var name = "Người xin vào Đảng song song " + Guid.NewGuid();
         var key = Idempotency.Of(Secretary.Person!.Value, "/api/cases", name, "body"u8);
 
-        var results = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Task.Run(() => store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name), key))));
+        var results = await Task.WhenAll(
+            Enumerable
+                .Range(0, 8)
+                .Select(_ => Task.Run(() => store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name), key)))
+        );
 
         results.Select(result => Done(result).Case.Id).Distinct().Count().ShouldBe(1);
         results.Count(result => !Done(result).Repeated).ShouldBe(1);
@@ -117,11 +138,19 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var name = "Nguyễn Văn Một " + Guid.NewGuid();
         var first = await store.OpenAsync(name);
 
-        var again = (RunResult.Refused)await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name.ToUpperInvariant()));
+        var again = (RunResult.Refused)
+            await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name.ToUpperInvariant()));
         again.Refusal.Code.ShouldBe("already-open");
         again.Other.ShouldBe(first.Id);
 
-        await store.CompleteAsync(first, "request", "refuse", Secretary, new { reason = "Việc nhà" }, comment: "Chưa đủ");
+        await store.CompleteAsync(
+            first,
+            "request",
+            "refuse",
+            Secretary,
+            new { reason = "Việc nhà" },
+            comment: "Chưa đủ"
+        );
         Done(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name)));
     }
 
@@ -129,8 +158,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task Names_that_differ_in_their_marks_are_other_people()
     {
         var family = "Nguyễn " + Guid.NewGuid().ToString("N")[..8];
-        foreach (var given in (string[])["Hùng", "Hưng", "Hung"]) Done(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening($"{family} {given}")));
-        Refused(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening($"{family} Hu\u0300ng"))).Code.ShouldBe("already-open", "the same name, typed in decomposed letters");
+        foreach (var given in (string[])["Hùng", "Hưng", "Hung"])
+            Done(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening($"{family} {given}")));
+        Refused(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening($"{family} Hu\u0300ng")))
+            .Code.ShouldBe("already-open", "the same name, typed in decomposed letters");
     }
 
     [Fact]
@@ -138,12 +169,20 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         var name = "Trần Văn Trùng " + Guid.NewGuid();
         var first = await store.OpenAsync(name);
-        Refused(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name), samePerson: true)).Code.ShouldBe("already-open");
+        Refused(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name), samePerson: true))
+            .Code.ShouldBe("already-open");
         var twin = Done(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name), samePerson: false)).Case;
         twin.Subject.Person.ShouldNotBe(first.Subject.Person);
 
         // as long as one of them has an open case, the next one is asked about
-        await store.CompleteAsync(first, "request", "refuse", Secretary, new { reason = "Việc nhà" }, comment: "Chưa đủ");
+        await store.CompleteAsync(
+            first,
+            "request",
+            "refuse",
+            Secretary,
+            new { reason = "Việc nhà" },
+            comment: "Chưa đủ"
+        );
         var again = (RunResult.Refused)await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name));
         again.Other.ShouldBe(twin.Id);
         Done(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name), samePerson: false));
@@ -153,7 +192,12 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task A_text_with_a_letter_that_the_database_does_not_have_is_looked_for_without_it()
     {
         var (name, found) = (Holder(Roles.CellSecretary, Cell).Name, 0);
-        await store.Store.ReadAsync(default, new Query(new Statement("select id from persons where name = $1", Column.Str).With(name + '\0'), _ => found++));
+        await store.Store.ReadAsync(
+            default,
+            new Query(new Statement("select id from persons where name = $1", Column.Str).With(name + '\0'), _ =>
+                found++
+            )
+        );
         found.ShouldBeGreaterThan(0);
         await using var db = store.Store.Open();
         var typed = "nobody\0";
@@ -166,54 +210,127 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var name = "Đặng Văn Cũ " + Guid.NewGuid();
         var first = await store.OpenAsync(name);
         var second = Done(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name), samePerson: false)).Case;
-        await store.Store.WriteAsync([StepStatements.CloseSubject.With(first.Id), StepStatements.CloseSubject.With(second.Id)]);
+        await store.Store.WriteAsync([
+            StepStatements.CloseSubject.With(first.Id),
+            StepStatements.CloseSubject.With(second.Id),
+        ]);
 
         await store.Get<SettingStore>().SetAsync("spelling", "1");
         await new StoredSpelling(store.Store, store.Get<SettingStore>()).RenewAsync(default);
 
-        await store.CompleteAsync(first, "request", "refuse", Secretary, new { reason = "Việc nhà" }, comment: "Chưa đủ");
-        (await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name))).ShouldBeOfType<RunResult.Refused>().Other.ShouldBe(second.Id);
+        await store.CompleteAsync(
+            first,
+            "request",
+            "refuse",
+            Secretary,
+            new { reason = "Việc nhà" },
+            comment: "Chưa đủ"
+        );
+        (await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name)))
+            .ShouldBeOfType<RunResult.Refused>()
+            .Other.ShouldBe(second.Id);
     }
 
     [Fact]
     public async Task Somebody_of_the_same_name_and_birthday_in_another_cell_is_asked_about()
     {
-        var known = new MemberRecord(new PersonId(800_000 + Random.Shared.Next(100_000)), $"Lê Thị Quen {Guid.NewGuid()}", new DateOnly(1999, 3, 4), "", "", MemberStates.Sympathiser, StoreUnderTest.Cell);
-        await store.Store.WriteAsync([StepRows.PersonCall(known, store.Get<ReferenceDataCache>().Current.Directory, DemoProvince.Start)]);
-        OpenCase Elsewhere() => store.Opening(known.Name) with { Organisation = DemoProvince.DelegatedCell, By = As(Roles.CellSecretary, DemoProvince.DelegatedCell) };
+        var known = new MemberRecord(
+            new PersonId(800_000 + Random.Shared.Next(100_000)),
+            $"Lê Thị Quen {Guid.NewGuid()}",
+            new DateOnly(1999, 3, 4),
+            "",
+            "",
+            MemberStates.Sympathiser,
+            StoreUnderTest.Cell
+        );
+        await store.Store.WriteAsync([
+            StepRows.PersonCall(known, store.Get<ReferenceDataCache>().Current.Directory, DemoProvince.Start),
+        ]);
+        OpenCase Elsewhere() =>
+            store.Opening(known.Name) with
+            {
+                Organisation = DemoProvince.DelegatedCell,
+                By = As(Roles.CellSecretary, DemoProvince.DelegatedCell),
+            };
         var asked = (await store.Runner.OpenAsync(LeaveProcedure.Id, Elsewhere())).ShouldBeOfType<RunResult.Refused>();
         (asked.Refusal.Code, asked.Known).ShouldBe(("known-person", known.Id));
 
         (await store.OpenAsync(known.Name)).Subject.Person.ShouldBe(known.Id, "in his own cell it is he");
-        Done(await store.Runner.OpenAsync(LeaveProcedure.Id, Elsewhere(), samePerson: false)).Case.Subject.Person.ShouldNotBe(known.Id);
+        Done(await store.Runner.OpenAsync(LeaveProcedure.Id, Elsewhere(), samePerson: false))
+            .Case.Subject.Person.ShouldNotBe(known.Id);
     }
 
     [Fact]
     public async Task An_identity_number_stands_in_one_open_case_of_a_procedure()
     {
         var number = Guid.NewGuid().ToString("N");
-        var first = await store.CompleteAsync(await store.OpenAsync(), "request", "accept", Secretary, new { reason = "Việc nhà", idNumber = number });
+        var first = await store.CompleteAsync(
+            await store.OpenAsync(),
+            "request",
+            "accept",
+            Secretary,
+            new { reason = "Việc nhà", idNumber = number }
+        );
         var second = await store.OpenAsync();
 
-        var again = (RunResult.Refused)await store.Runner.HandleAsync(second.Id, Completing(second, "request", "accept", Secretary, new { reason = "Việc nhà", idNumber = $" {number[..5]} {number[5..]}".ToUpperInvariant() }));
+        var again = (RunResult.Refused)
+            await store.Runner.HandleAsync(
+                second.Id,
+                Completing(
+                    second,
+                    "request",
+                    "accept",
+                    Secretary,
+                    new { reason = "Việc nhà", idNumber = $" {number[..5]} {number[5..]}".ToUpperInvariant() }
+                )
+            );
         again.Refusal.Errors.ShouldContainKey("idNumber");
         again.Other.ShouldBe(first.Id);
 
         // returned and accepted again, it is still its own
-        first = await store.CompleteAsync(first, "decide", "return", CommitteeSecretary, comment: "Ghi rõ", returnTo: "request");
-        await store.CompleteAsync(first, "request", "accept", Secretary, new { reason = "Việc nhà", idNumber = number });
+        first = await store.CompleteAsync(
+            first,
+            "decide",
+            "return",
+            CommitteeSecretary,
+            comment: "Ghi rõ",
+            returnTo: "request"
+        );
+        await store.CompleteAsync(
+            first,
+            "request",
+            "accept",
+            Secretary,
+            new { reason = "Việc nhà", idNumber = number }
+        );
     }
 
     [Fact]
     public async Task The_ways_of_cases_and_people_follow_a_reorganisation()
     {
         var @case = await store.AcceptedAsync();
-        await store.Store.WriteAsync([new Statement("update cases set unit_path = '/9/9/' where id = $1", Column.Case).With(@case.Id)]);
-        (await store.Get<CaseStore>().ListAsync(store.Eyes(As(Roles.OrganisationOfficer, DemoProvince.Commune)), new CaseFilter(Query: @case.Number))).Items.ShouldBeEmpty();
+        await store.Store.WriteAsync([
+            new Statement("update cases set unit_path = '/9/9/' where id = $1", Column.Case).With(@case.Id),
+        ]);
+        (
+            await store
+                .Get<CaseStore>()
+                .ListAsync(
+                    store.Eyes(As(Roles.OrganisationOfficer, DemoProvince.Commune)),
+                    new CaseFilter(Query: @case.Number)
+                )
+        ).Items.ShouldBeEmpty();
 
         (await store.Get<UnitPathStore>().RewriteAsync(DemoProvince.Start)).ShouldBe(1);
 
-        (await store.Get<CaseStore>().ListAsync(store.Eyes(As(Roles.OrganisationOfficer, DemoProvince.Commune)), new CaseFilter(Query: @case.Number))).Items.ShouldHaveSingleItem();
+        (
+            await store
+                .Get<CaseStore>()
+                .ListAsync(
+                    store.Eyes(As(Roles.OrganisationOfficer, DemoProvince.Commune)),
+                    new CaseFilter(Query: @case.Number)
+                )
+        ).Items.ShouldHaveSingleItem();
         (await store.Get<UnitPathStore>().RewriteAsync(DemoProvince.Start)).ShouldBe(0);
     }
 
@@ -222,7 +339,9 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         var commune = store.Directory.Get(DemoProvince.Commune);
 
-        (commune.Kind, commune.Term, commune.ProvisionalCode).ShouldBe((OrganisationKinds.Commune, new CommitteeTerm(new(2025, 7, 1), "2025–2030"), false));
+        (commune.Kind, commune.Term, commune.ProvisionalCode).ShouldBe(
+            (OrganisationKinds.Commune, new CommitteeTerm(new(2025, 7, 1), "2025–2030"), false)
+        );
         store.Directory.Get(DemoProvince.MainCell).Term.ShouldBeNull();
     }
 
@@ -242,32 +361,60 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var twice = "Người xin vào Đảng hai lần " + Guid.NewGuid();
         var before = await store.OpenAsync(twice);
         var within = "Người xin vào Đảng trong đợt " + Guid.NewGuid();
-        OpenCase[] openings = [store.Opening(), store.Opening(twice), store.Opening() with { Organisation = DemoProvince.MainCommittee }, store.Opening(within), store.Opening(within), store.Opening()];
+        OpenCase[] openings =
+        [
+            store.Opening(),
+            store.Opening(twice),
+            store.Opening() with
+            {
+                Organisation = DemoProvince.MainCommittee,
+            },
+            store.Opening(within),
+            store.Opening(within),
+            store.Opening(),
+        ];
 
         var results = await store.Runner.OpenManyAsync(LeaveProcedure.Id, openings);
 
-        results.Select(result => result is RunResult.Done ? "opened" : Refused(result).Code).ShouldBe(["opened", "already-open", "not-a-cell", "opened", "already-open", "opened"]);
+        results
+            .Select(result => result is RunResult.Done ? "opened" : Refused(result).Code)
+            .ShouldBe(["opened", "already-open", "not-a-cell", "opened", "already-open", "opened"]);
         var first = int.Parse(before.Number.Split('/')[1]);
-        results.OfType<RunResult.Done>().Select(done => int.Parse(done.Case.Number.Split('/')[1])).ShouldBe([first + 1, first + 2, first + 3]);
+        results
+            .OfType<RunResult.Done>()
+            .Select(done => int.Parse(done.Case.Number.Split('/')[1]))
+            .ShouldBe([first + 1, first + 2, first + 3]);
         int.Parse((await store.OpenAsync()).Number.Split('/')[1]).ShouldBe(first + 4);
-        foreach (var done in results.OfType<RunResult.Done>()) (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, done.Case.Id)).ShouldNotBeNull();
+        foreach (var done in results.OfType<RunResult.Done>())
+            (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, done.Case.Id)).ShouldNotBeNull();
     }
 
     [Fact]
     public async Task A_long_line_of_openings_forgets_the_blocks_that_are_written()
     {
         var plans = new List<WeakReference>();
-        await using var line = new OpeningLine<APlan>(store.Runner, store.Store, LeaveProcedure.Id, async (_, _, _) =>
-        {
-            var plan = new APlan((await Subjects.PrepareAsync(store.Store, store.Opening(), samePerson: true, default)).Command);
-            lock (plans) plans.Add(new WeakReference(plan));
-            return plan;
-        }, default);
+        await using var line = new OpeningLine<APlan>(
+            store.Runner,
+            store.Store,
+            LeaveProcedure.Id,
+            async (_, _, _) =>
+            {
+                var plan = new APlan(
+                    (await Subjects.PrepareAsync(store.Store, store.Opening(), samePerson: true, default)).Command
+                );
+                lock (plans)
+                    plans.Add(new WeakReference(plan));
+                return plan;
+            },
+            default
+        );
 
-        for (var opened = 0; opened < 60;) opened += (await line.OpenAsync()).ShouldNotBeNull().Count;
+        for (var opened = 0; opened < 60; )
+            opened += (await line.OpenAsync()).ShouldNotBeNull().Count;
 
         GC.Collect();
-        lock (plans) plans[5..20].ShouldAllBe(plan => !plan.IsAlive);
+        lock (plans)
+            plans[5..20].ShouldAllBe(plan => !plan.IsAlive);
     }
 
     private sealed class APlan(OpenCase opening) : OpeningPlan([opening])
@@ -279,29 +426,60 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task A_step_that_cannot_be_written_leaves_nothing_behind()
     {
         var @case = await store.AcceptedAsync();
-        var rows = await store.CountAsync("select (select count(*) from case_events) + (select count(*) from work_items) + (select count(*) from idempotency)");
+        var rows = await store.CountAsync(
+            "select (select count(*) from case_events) + (select count(*) from work_items) + (select count(*) from idempotency)"
+        );
         var writes = new[]
         {
             StepStatements.CloseSubject.With(@case.Id),
             StepStatements.DropDrafts.With(@case.Id, 1),
-            StepStatements.InsertEvent.With(@case.Id, @case.Version, new Instant(0), null, "Ai đó", null, null, new DateOnly(2026, 1, 5), 1, new byte[32], new byte[32], "[]"u8.ToArray()),
+            StepStatements.InsertEvent.With(
+                @case.Id,
+                @case.Version,
+                new Instant(0),
+                null,
+                "Ai đó",
+                null,
+                null,
+                new DateOnly(2026, 1, 5),
+                1,
+                new byte[32],
+                new byte[32],
+                "[]"u8.ToArray()
+            ),
         };
 
-        await Should.ThrowAsync<LostRace>(() => store.Store.RunAsync(async session =>
-        {
-            await session.CommitAsync(writes);
-            return 0;
-        }));
+        await Should.ThrowAsync<LostRace>(() =>
+            store.Store.RunAsync(async session =>
+            {
+                await session.CommitAsync(writes);
+                return 0;
+            })
+        );
 
-        (await store.CountAsync("select (select count(*) from case_events) + (select count(*) from work_items) + (select count(*) from idempotency)")).ShouldBe(rows);
-        Refused(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(@case.Subject.Name))).Code.ShouldBe("already-open");
+        (
+            await store.CountAsync(
+                "select (select count(*) from case_events) + (select count(*) from work_items) + (select count(*) from idempotency)"
+            )
+        ).ShouldBe(rows);
+        Refused(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(@case.Subject.Name)))
+            .Code.ShouldBe("already-open");
     }
 
     [Fact]
     public async Task A_refused_opening_gives_its_number_back()
     {
         var before = await store.OpenAsync();
-        Refused(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening() with { Organisation = DemoProvince.MainCommittee })).Code.ShouldBe("not-a-cell");
+        Refused(
+            await store.Runner.OpenAsync(
+                LeaveProcedure.Id,
+                store.Opening() with
+                {
+                    Organisation = DemoProvince.MainCommittee,
+                }
+            )
+        )
+            .Code.ShouldBe("not-a-cell");
         var after = await store.OpenAsync();
 
         int.Parse(after.Number.Split('/')[1]).ShouldBe(int.Parse(before.Number.Split('/')[1]) + 1);
@@ -315,7 +493,13 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         @case = await store.CompleteAsync(@case, "background", "done", Officer, new { finding = "Rõ" });
         @case = await store.CompleteAsync(@case, "decide", "agree", CommitteeSecretary);
 
-        Refused(await store.Runner.HandleAsync(@case.Id, Completing(@case, "paper", "issued", Clerk, new { number = "77-once", signedOn = "2026-01-05" }))).Errors.ShouldContainKey("number");
+        Refused(
+            await store.Runner.HandleAsync(
+                @case.Id,
+                Completing(@case, "paper", "issued", Clerk, new { number = "77-once", signedOn = "2026-01-05" })
+            )
+        )
+            .Errors.ShouldContainKey("number");
     }
 
     [Fact]
@@ -324,14 +508,25 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var @case = await store.AcceptedAsync();
         (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.ForSystem, @case.Id))!.Whole.ShouldBeTrue();
 
-        var rename = new Statement("update case_events set person_name = 'Người khác' where case_id = $1 and number = 2", Column.Case);
+        var rename = new Statement(
+            "update case_events set person_name = 'Người khác' where case_id = $1 and number = 2",
+            Column.Case
+        );
         await store.Store.WriteAsync([rename.With(@case.Id)]);
 
         var report = (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.ForSystem, @case.Id))!;
         report.Whole.ShouldBeFalse();
         report.BrokenAt.ShouldBe(2);
-        (await store.Get<Verification>().RunAsync()).Faults.ShouldContain(fault => fault.StartsWith(@case.Id.ToString()));
-        await store.Store.WriteAsync([new Statement("update case_events set person_name = $2 where case_id = $1 and number = 2", Column.Case, Column.Str).With(@case.Id, Secretary.Name)]);
+        (await store.Get<Verification>().RunAsync()).Faults.ShouldContain(fault =>
+            fault.StartsWith(@case.Id.ToString())
+        );
+        await store.Store.WriteAsync([
+            new Statement(
+                "update case_events set person_name = $2 where case_id = $1 and number = 2",
+                Column.Case,
+                Column.Str
+            ).With(@case.Id, Secretary.Name),
+        ]);
     }
 
     [Fact]
@@ -349,14 +544,25 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         next.Hash.ShouldNotBe(first.Hash);
         (await anchors.ListAsync(null, 1)).Items.ShouldBe([next], AnchorsAlike);
         (await anchors.ListAsync((await anchors.ListAsync(null, 1)).Next)).Items.ShouldBe([first], AnchorsAlike);
-        (await anchors.CheckAsync()).ShouldSatisfyAllConditions(report => report.IsWhole.ShouldBeTrue(), report => report.Anchors.ShouldBe(2), report => report.Entries.ShouldBe(first.Entries));
+        (await anchors.CheckAsync()).ShouldSatisfyAllConditions(
+            report => report.IsWhole.ShouldBeTrue(),
+            report => report.Anchors.ShouldBe(2),
+            report => report.Entries.ShouldBe(first.Entries)
+        );
 
         // a case that was taken away whole leaves no chain that could be broken: only the seal knows
-        foreach (var table in (string[])["work_item_assignees", "work_items", "deadlines", "outbox", "open_subjects", "case_events"])
-            await store.Store.WriteAsync([new Statement($"delete from {table} where case_id = $1", Column.Case).With(@case.Id)]);
+        foreach (
+            var table in (string[])
+                ["work_item_assignees", "work_items", "deadlines", "outbox", "open_subjects", "case_events"]
+        )
+            await store.Store.WriteAsync([
+                new Statement($"delete from {table} where case_id = $1", Column.Case).With(@case.Id),
+            ]);
         await store.Store.WriteAsync([new Statement("delete from cases where id = $1", Column.Case).With(@case.Id)]);
         (await anchors.CheckAsync()).Broken.ShouldBe([first], AnchorsAlike);
-        (await store.Get<Verification>().RunAsync()).Faults.ShouldHaveSingleItem().ShouldStartWith($"the anchor of {first.Day:yyyy-MM-dd}");
+        (await store.Get<Verification>().RunAsync())
+            .Faults.ShouldHaveSingleItem()
+            .ShouldStartWith($"the anchor of {first.Day:yyyy-MM-dd}");
 
         // whoever seals anew what he changed breaks the next seal
         var reseal = new Statement("update anchors set hash = $1 where until = $2", Column.Bytes, Column.Long);
@@ -365,31 +571,54 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         await store.Store.WriteAsync([new Statement("delete from anchors").With()]);
     }
 
-    private static readonly IEqualityComparer<Anchor> AnchorsAlike = EqualityComparer<Anchor>.Create((a, b) => a!.Until == b!.Until && a.Code == b.Code && a.Entries == b.Entries, anchor => anchor.Until.GetHashCode());
+    private static readonly IEqualityComparer<Anchor> AnchorsAlike = EqualityComparer<Anchor>.Create(
+        (a, b) => a!.Until == b!.Until && a.Code == b.Code && a.Entries == b.Entries,
+        anchor => anchor.Until.GetHashCode()
+    );
 
     [Fact]
     public async Task A_row_written_past_the_product_is_found_by_the_replay()
     {
         var @case = await store.AcceptedAsync();
-        await store.Store.WriteAsync([new Statement("update work_items set step = 'elsewhere' where case_id = $1 and state = 'done'", Column.Case).With(@case.Id)]);
-        (await store.Get<Verification>().RunAsync()).Faults.ShouldContain(fault => fault.StartsWith(@case.Id.ToString()));
-        await store.Store.WriteAsync([new Statement("update work_items set step = 'request' where case_id = $1 and state = 'done'", Column.Case).With(@case.Id)]);
+        await store.Store.WriteAsync([
+            new Statement(
+                "update work_items set step = 'elsewhere' where case_id = $1 and state = 'done'",
+                Column.Case
+            ).With(@case.Id),
+        ]);
+        (await store.Get<Verification>().RunAsync()).Faults.ShouldContain(fault =>
+            fault.StartsWith(@case.Id.ToString())
+        );
+        await store.Store.WriteAsync([
+            new Statement(
+                "update work_items set step = 'request' where case_id = $1 and state = 'done'",
+                Column.Case
+            ).With(@case.Id),
+        ]);
     }
 
     [Fact]
     public async Task A_closed_case_keeps_no_state_and_is_what_its_entries_give()
     {
         var @case = await store.GrantedAsync("02-closed");
-        (await store.CountAsync($"select count(*) from cases where number = '{@case.Number}' and state is null")).ShouldBe(1);
+        (
+            await store.CountAsync($"select count(*) from cases where number = '{@case.Number}' and state is null")
+        ).ShouldBe(1);
 
-        @case = Done(await store.Runner.HandleAsync(@case.Id, new AddComment("Đã lưu hồ sơ giấy") { By = Secretary })).Case;
-        CaseJson.Write((await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.State).ShouldBe(CaseJson.Write(@case));
+        @case = Done(
+            await store.Runner.HandleAsync(@case.Id, new AddComment("Đã lưu hồ sơ giấy") { By = Secretary })
+        ).Case;
+        CaseJson
+            .Write((await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.State)
+            .ShouldBe(CaseJson.Write(@case));
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
 
         var digest = System.Security.Cryptography.SHA256.HashData(CaseJson.WriteUtf8(@case));
         var put = new Statement("update cases set state_digest = $2 where id = $1", Column.Case, Column.Bytes);
         await store.Store.WriteAsync([put.With(@case.Id, digest.Reverse().ToArray())]);
-        (await store.Get<Verification>().RunAsync()).Faults.ShouldHaveSingleItem().ShouldContain("the state is not what the entries give");
+        (await store.Get<Verification>().RunAsync())
+            .Faults.ShouldHaveSingleItem()
+            .ShouldContain("the state is not what the entries give");
         await store.Store.WriteAsync([put.With(@case.Id, digest)]);
     }
 
@@ -397,12 +626,18 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task A_payload_can_be_destroyed_and_the_chain_still_holds()
     {
         var @case = await store.GrantedAsync("03-destroyed");
-        await store.Store.WriteAsync([new Statement("update case_events set payload = null where case_id = $1 and number = 2", Column.Case).With(@case.Id)]);
+        await store.Store.WriteAsync([
+            new Statement("update case_events set payload = null where case_id = $1 and number = 2", Column.Case).With(
+                @case.Id
+            ),
+        ]);
 
         (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.ForSystem, @case.Id))!.Whole.ShouldBeTrue();
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
         var left = (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.State;
-        (left.Number, left.Status, left.Outcome, left.ClosedAt).ShouldBe((@case.Number, CaseStatus.Finished, "granted", @case.ClosedAt));
+        (left.Number, left.Status, left.Outcome, left.ClosedAt).ShouldBe(
+            (@case.Number, CaseStatus.Finished, "granted", @case.ClosedAt)
+        );
     }
 
     [Fact]
@@ -419,21 +654,64 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             await migrations.ApplyAsync(db.Database.GetDbConnection(), count: 1);
         }
         // as that release wrote them: plain texts
-        var insertEntry = new Statement(StepStatements.InsertEvent.Sql, [.. StepStatements.InsertEvent.Columns[..^1], Column.Str]);
+        var insertEntry = new Statement(
+            StepStatements.InsertEvent.Sql,
+            [.. StepStatements.InsertEvent.Columns[..^1], Column.Str]
+        );
         var insertCase = new Statement(
             """
             insert into cases (id, number, procedure, definition_version, organisation, unit_path, subject_kind, subject_name, search, class, status, opened_at, version, faults, head, state)
             values ($1, $2, $3, $4, $5, '/', $6, $7, '', 1, 'running', $8, $9, 0, $10, $11)
-            """, Column.Case, Column.Str, Column.Str, Column.Str, Column.Int, Column.Str, Column.Str, Column.Long, Column.Int, Column.Bytes, Column.Str);
+            """,
+            Column.Case,
+            Column.Str,
+            Column.Str,
+            Column.Str,
+            Column.Int,
+            Column.Str,
+            Column.Str,
+            Column.Long,
+            Column.Int,
+            Column.Bytes,
+            Column.Str
+        );
         var (calls, head) = (new List<Call>(), EventChain.Start);
         foreach (var entry in entries)
         {
             var digest = EventChain.DigestOf(CaseJson.WriteUtf8(entry.Events));
             head = EventChain.HashOf(@case.Id, entry, 1, digest, head);
-            calls.Add(insertEntry.With(@case.Id, entry.Number, entry.At, entry.Person, entry.PersonName, entry.Role, entry.Organisation, entry.On, 1, digest, head, CaseJson.Write(entry.Events)));
+            calls.Add(
+                insertEntry.With(
+                    @case.Id,
+                    entry.Number,
+                    entry.At,
+                    entry.Person,
+                    entry.PersonName,
+                    entry.Role,
+                    entry.Organisation,
+                    entry.On,
+                    1,
+                    digest,
+                    head,
+                    CaseJson.Write(entry.Events)
+                )
+            );
         }
-        calls.Add(insertCase.With(
-            @case.Id, @case.Number, @case.Procedure, @case.DefinitionVersion, @case.Organisation, @case.Subject.Kind, @case.Subject.Name, @case.OpenedAt, @case.Version, head, CaseJson.Write(@case)));
+        calls.Add(
+            insertCase.With(
+                @case.Id,
+                @case.Number,
+                @case.Procedure,
+                @case.DefinitionVersion,
+                @case.Organisation,
+                @case.Subject.Kind,
+                @case.Subject.Name,
+                @case.OpenedAt,
+                @case.Version,
+                head,
+                CaseJson.Write(@case)
+            )
+        );
         await old.WriteAsync(calls);
 
         await host.PrepareStorageAsync();
@@ -442,8 +720,14 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var found = (await host.GetRequiredService<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!;
         CaseJson.Write(found.State).ShouldBe(CaseJson.Write(@case));
         CaseJson.Write(CaseEntry.Fold(found.Entries)).ShouldBe(CaseJson.Write(@case));
-        (await host.GetRequiredService<CaseStore>().VerifyChainAsync(ReadScope.ForSystem, @case.Id))!.Whole.ShouldBeTrue();
-        Done(await host.GetRequiredService<CaseRunner>().HandleAsync(@case.Id, new AddComment("Sau khi nâng cấp") { By = Secretary })).Case.Version.ShouldBe(@case.Version + 1);
+        (
+            await host.GetRequiredService<CaseStore>().VerifyChainAsync(ReadScope.ForSystem, @case.Id)
+        )!.Whole.ShouldBeTrue();
+        Done(
+            await host.GetRequiredService<CaseRunner>()
+                .HandleAsync(@case.Id, new AddComment("Sau khi nâng cấp") { By = Secretary })
+        )
+            .Case.Version.ShouldBe(@case.Version + 1);
     }
 
     [Fact]
@@ -456,7 +740,12 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         await answers.DropOldAsync();
         Done(await store.Runner.OpenAsync(LeaveProcedure.Id, opening, key)).Repeated.ShouldBeTrue();
 
-        await store.Store.WriteAsync([new Statement("update idempotency set at = at - $2 where request = $1", Column.Bytes, Column.Long).With(key.Request, (long)TimeSpan.FromDays(8).TotalMilliseconds)]);
+        await store.Store.WriteAsync([
+            new Statement("update idempotency set at = at - $2 where request = $1", Column.Bytes, Column.Long).With(
+                key.Request,
+                (long)TimeSpan.FromDays(8).TotalMilliseconds
+            ),
+        ]);
         (await answers.DropOldAsync()).ShouldBe(1);
     }
 
@@ -469,25 +758,37 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var unique = Guid.NewGuid().ToString("N")[..8];
         var @case = await store.OpenAsync($"Nguyễn Đức Tài {unique}");
 
-        var page = await store.Get<CaseStore>().ListAsync(store.Eyes(Secretary), new CaseFilter(Query: $"{typed} {unique}"));
+        var page = await store
+            .Get<CaseStore>()
+            .ListAsync(store.Eyes(Secretary), new CaseFilter(Query: $"{typed} {unique}"));
         page.Items.ShouldHaveSingleItem().Id.ShouldBe(@case.Id);
-        (await store.Get<CaseStore>().ListAsync(store.Eyes(Secretary), new CaseFilter(Query: $"tran {unique}"))).Items.ShouldBeEmpty();
-        (await store.Get<CaseStore>().ListAsync(store.Eyes(Secretary), new CaseFilter(Query: "100%_"))).Items.ShouldBeEmpty();
+        (
+            await store.Get<CaseStore>().ListAsync(store.Eyes(Secretary), new CaseFilter(Query: $"tran {unique}"))
+        ).Items.ShouldBeEmpty();
+        (
+            await store.Get<CaseStore>().ListAsync(store.Eyes(Secretary), new CaseFilter(Query: "100%_"))
+        ).Items.ShouldBeEmpty();
     }
 
     [Fact]
     public async Task A_list_goes_on_where_its_last_page_ended()
     {
-        for (var i = 0; i < 5; i++) await store.OpenAsync();
+        for (var i = 0; i < 5; i++)
+            await store.OpenAsync();
         var eyes = store.Eyes(Secretary);
-        var all = (await store.Get<CaseStore>().ListAsync(eyes, new CaseFilter(LeaveProcedure.Id, Size: 200))).Items.Select(row => row.Id).ToArray();
+        var all = (await store.Get<CaseStore>().ListAsync(eyes, new CaseFilter(LeaveProcedure.Id, Size: 200)))
+            .Items.Select(row => row.Id)
+            .ToArray();
 
         var paged = new List<CaseId>();
-        for (string? cursor = null; ;)
+        for (string? cursor = null; ; )
         {
-            var page = await store.Get<CaseStore>().ListAsync(eyes, new CaseFilter(LeaveProcedure.Id, Cursor: cursor, Size: 3));
+            var page = await store
+                .Get<CaseStore>()
+                .ListAsync(eyes, new CaseFilter(LeaveProcedure.Id, Cursor: cursor, Size: 3));
             paged.AddRange(page.Items.Select(row => row.Id));
-            if ((cursor = page.Next) is null) break;
+            if ((cursor = page.Next) is null)
+                break;
         }
         paged.ShouldBe(all);
     }
@@ -500,7 +801,11 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 
         (await store.Get<CaseStore>().FindAsync(stranger, @case.Id)).ShouldBeNull();
         (await store.Get<CaseStore>().ListAsync(stranger, new CaseFilter(Query: @case.Number))).Items.ShouldBeEmpty();
-        (await store.Get<CaseStore>().FindAsync(store.Eyes(As(Roles.OrganisationOfficer, DemoProvince.Commune)), @case.Id)).ShouldNotBeNull();
+        (
+            await store
+                .Get<CaseStore>()
+                .FindAsync(store.Eyes(As(Roles.OrganisationOfficer, DemoProvince.Commune)), @case.Id)
+        ).ShouldNotBeNull();
     }
 
     [Fact]
@@ -517,23 +822,40 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             found.State.Deadlines.Values.ShouldNotContain(deadline => deadline.Of == "background");
             found.State.Tokens.Values.ShouldNotContain(token => token.Node == "background");
             CaseJson.Write(found.State).ShouldNotContain("background");
-            foreach (var entry in found.Entries) CaseJson.Write(entry.Events).ShouldNotContain("background");
+            foreach (var entry in found.Entries)
+                CaseJson.Write(entry.Events).ShouldNotContain("background");
             found.Drawing.Nodes.ShouldNotContainKey("background");
-            (await store.Get<DeadlineStore>().ListAsync(eyes, new DeadlineFilter(Size: 200))).Items.ShouldNotContain(row => row.Case == @case.Id && row.Of == "background");
-            (await store.Get<InboxStore>().ReadAsync(eyes, InboxBox.Waiting)).Items.ShouldNotContain(row => row.Case == @case.Id && row.Step == "background");
+            (await store.Get<DeadlineStore>().ListAsync(eyes, new DeadlineFilter(Size: 200))).Items.ShouldNotContain(
+                row => row.Case == @case.Id && row.Of == "background"
+            );
+            (await store.Get<InboxStore>().ReadAsync(eyes, InboxBox.Waiting)).Items.ShouldNotContain(row =>
+                row.Case == @case.Id && row.Step == "background"
+            );
         }
         var officer = (await store.Get<CaseStore>().FindAsync(store.Eyes(Officer), @case.Id))!;
         officer.State.WorkItems.Values.ShouldContain(item => item.Step == "background");
-        (await store.Get<DeadlineStore>().ListAsync(store.Eyes(Officer), new DeadlineFilter(Size: 200))).Items.ShouldContain(row => row.Case == @case.Id && row.Of == "background");
+        (
+            await store.Get<DeadlineStore>().ListAsync(store.Eyes(Officer), new DeadlineFilter(Size: 200))
+        ).Items.ShouldContain(row => row.Case == @case.Id && row.Of == "background");
     }
 
     [Fact]
     public async Task The_circle_keeps_seeing_a_secret_step_that_is_done()
     {
-        var @case = await store.CompleteAsync(await store.AcceptedAsync(), "background", "done", Officer, new { finding = "Rõ" });
+        var @case = await store.CompleteAsync(
+            await store.AcceptedAsync(),
+            "background",
+            "done",
+            Officer,
+            new { finding = "Rõ" }
+        );
 
-        (await store.Get<CaseStore>().FindAsync(store.Eyes(Officer), @case.Id))!.State.Visits.ShouldContainKey("background");
-        (await store.Get<CaseStore>().FindAsync(store.Eyes(Secretary), @case.Id))!.State.Visits.ShouldNotContainKey("background");
+        (await store.Get<CaseStore>().FindAsync(store.Eyes(Officer), @case.Id))!.State.Visits.ShouldContainKey(
+            "background"
+        );
+        (await store.Get<CaseStore>().FindAsync(store.Eyes(Secretary), @case.Id))!.State.Visits.ShouldNotContainKey(
+            "background"
+        );
     }
 
     [Fact]
@@ -549,18 +871,36 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 
         @case = await store.CompleteAsync(@case, "request", "accept", Secretary, new { reason = "Việc nhà" });
         page = await inbox.ReadAsync(secretary, InboxBox.Waiting);
-        (page.Counts.Mine, page.Counts.Waiting, page.Counts.Done).ShouldBe((before.Mine, before.Waiting + 1, before.Done + 1));
+        (page.Counts.Mine, page.Counts.Waiting, page.Counts.Done).ShouldBe(
+            (before.Mine, before.Waiting + 1, before.Done + 1)
+        );
         page.Items.ShouldContain(row => row.Case == @case.Id && row.Step == "decide");
 
         var chief = store.Eyes(CommitteeSecretary);
         (await inbox.ReadAsync(chief, InboxBox.Queue)).Items.ShouldContain(row => row.Case == @case.Id);
         var item = @case.WorkItems.Values.Single(one => one.Step == "decide");
         @case = Done(await store.Runner.HandleAsync(@case.Id, new Claim(item.Id) { By = CommitteeSecretary })).Case;
-        (await inbox.ReadAsync(chief, InboxBox.Mine)).Items.ShouldContain(row => row.Case == @case.Id && row.ClaimedBy == CommitteeSecretary.Person);
-        (await inbox.ReadAsync(store.Eyes(As(Roles.StandingDeputySecretary, DemoProvince.MainCommittee)), InboxBox.Queue)).Items.ShouldNotContain(row => row.Case == @case.Id);
+        (await inbox.ReadAsync(chief, InboxBox.Mine)).Items.ShouldContain(row =>
+            row.Case == @case.Id && row.ClaimedBy == CommitteeSecretary.Person
+        );
+        (
+            await inbox.ReadAsync(
+                store.Eyes(As(Roles.StandingDeputySecretary, DemoProvince.MainCommittee)),
+                InboxBox.Queue
+            )
+        ).Items.ShouldNotContain(row => row.Case == @case.Id);
 
-        await store.CompleteAsync(@case, "decide", "return", CommitteeSecretary, comment: "Ghi rõ lý do", returnTo: "request");
-        (await inbox.ReadAsync(secretary, InboxBox.Returned)).Items.ShouldContain(row => row.Case == @case.Id && row.Returned);
+        await store.CompleteAsync(
+            @case,
+            "decide",
+            "return",
+            CommitteeSecretary,
+            comment: "Ghi rõ lý do",
+            returnTo: "request"
+        );
+        (await inbox.ReadAsync(secretary, InboxBox.Returned)).Items.ShouldContain(row =>
+            row.Case == @case.Id && row.Returned
+        );
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
     }
 
@@ -570,7 +910,9 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var @case = await store.AcceptedAsync();
         var due = @case.Deadlines.Values.First(deadline => deadline.Of == "decide");
         var at = due.Next!.Value;
-        var claimed = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Task.Run(() => store.Get<DueDeadlineStore>().ClaimAsync(at, 500))));
+        var claimed = await Task.WhenAll(
+            Enumerable.Range(0, 4).Select(_ => Task.Run(() => store.Get<DueDeadlineStore>().ClaimAsync(at, 500)))
+        );
         claimed.SelectMany(rows => rows).Count(row => row.Case == @case.Id && row.Deadline == due.Id).ShouldBe(1);
     }
 
@@ -579,20 +921,44 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         var @case = await store.GrantedAsync("88-mail");
         var outbox = store.Get<Outbox>();
-        var waiting = (await new MorningStore(store.Store, TimeProvider.System, new DueWorkStore(store.Store)).WaitingAsync()).SelectMany(person => person).Single(one => one.Mail.Case == @case.Id);
+        var waiting = (
+            await new MorningStore(store.Store, TimeProvider.System, new DueWorkStore(store.Store)).WaitingAsync()
+        )
+            .SelectMany(person => person)
+            .Single(one => one.Mail.Case == @case.Id);
         (waiting.Mail.State, waiting.Mail.Model).ShouldBe(("gathering", null), "the entry says what the mail says");
-        Projection.Mails(waiting.Source.Case!, waiting.Source.Entry!, null).Single(row => row.Key == waiting.Mail.Key).Says.ShouldBeOfType<NoticeMail>().Body.Vi.ShouldContain(@case.Subject.Name);
+        Projection
+            .Mails(waiting.Source.Case!, waiting.Source.Entry!, null)
+            .Single(row => row.Key == waiting.Mail.Key)
+            .Says.ShouldBeOfType<NoticeMail>()
+            .Body.Vi.ShouldContain(@case.Subject.Name);
 
         // one that belongs to no entry of a case
         var key = $"alone/{@case.Id}";
-        (await outbox.QueueAsync(key, MailKinds.Notice, null, Procedures.Definitions.Confidentiality.B, waiting.Mail.Person, waiting.Mail.Name, "{}", @case.OpenedAt)).ShouldBeTrue();
-        var taken = (await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Task.Run(() => outbox.ClaimAsync(500))))).SelectMany(mails => mails).Where(mail => mail.Key == key).ToArray();
+        (
+            await outbox.QueueAsync(
+                key,
+                MailKinds.Notice,
+                null,
+                Procedures.Definitions.Confidentiality.B,
+                waiting.Mail.Person,
+                waiting.Mail.Name,
+                "{}",
+                @case.OpenedAt
+            )
+        ).ShouldBeTrue();
+        var taken = (await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Task.Run(() => outbox.ClaimAsync(500)))))
+            .SelectMany(mails => mails)
+            .Where(mail => mail.Key == key)
+            .ToArray();
 
         var mail = taken.ShouldHaveSingleItem();
         mail.Address.ShouldNotBeNull();
         await outbox.AcceptedAsync(mail.Id, "id@example", "250 ok");
         var administrator = store.Eyes(As(Roles.Administrator, DemoProvince.Province));
-        (await outbox.ListAsync(administrator, size: 200)).Items.Single(row => row.Id == mail.Id).State.ShouldBe("accepted");
+        (await outbox.ListAsync(administrator, size: 200))
+            .Items.Single(row => row.Id == mail.Id)
+            .State.ShouldBe("accepted");
         (await outbox.ListAsync(store.Eyes(Secretary))).Items.ShouldBeEmpty();
     }
 
@@ -601,9 +967,15 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         var reads = store.Get<MemberStore>();
         var row = DemoProvince.Small().Members().Last();
-        var corrected = row with { Record = row.Record with { Name = "Tên đã sửa" }, RecordedAt = row.RecordedAt + TimeSpan.FromDays(400), Cause = "correction" };
+        var corrected = row with
+        {
+            Record = row.Record with { Name = "Tên đã sửa" },
+            RecordedAt = row.RecordedAt + TimeSpan.FromDays(400),
+            Cause = "correction",
+        };
         await store.Store.WriteAsync([StepRows.MemberCall(corrected)]);
-        (await reads.NamesAsync([row.Person], row.RecordedAt + TimeSpan.FromDays(1)))[row.Person].ShouldBe(row.Record.Name);
+        (await reads.NamesAsync([row.Person], row.RecordedAt + TimeSpan.FromDays(1)))[row.Person]
+            .ShouldBe(row.Record.Name);
         (await reads.NamesAsync([row.Person], corrected.RecordedAt))[row.Person].ShouldBe("Tên đã sửa");
     }
 
@@ -616,7 +988,9 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 
         var first = (await drafts.SaveAsync(@case.Id, item, person, CaseJson.Empty, 0)).ShouldNotBeNull().Version;
         (await drafts.SaveAsync(@case.Id, item, person, CaseJson.Empty, 0)).ShouldBeNull();
-        (await drafts.SaveAsync(@case.Id, item, person, CaseJson.Empty, first)).ShouldNotBeNull().Version.ShouldBe(first + 1);
+        (await drafts.SaveAsync(@case.Id, item, person, CaseJson.Empty, first))
+            .ShouldNotBeNull()
+            .Version.ShouldBe(first + 1);
         (await drafts.SaveAsync(@case.Id, item, person, CaseJson.Empty, first)).ShouldBeNull();
         (await drafts.SavedAtAsync(person, [(@case.Id, item), (@case.Id, item + 1)])).Keys.ShouldBe([(@case.Id, item)]);
         (await drafts.SavedAtAsync(new PersonId(person.Value + 1), [(@case.Id, item)])).ShouldBeEmpty();
@@ -629,18 +1003,32 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         var files = store.Get<FileStore>();
         var content = "%PDF-1.7 "u8.ToArray().Concat(new byte[600_000]).ToArray();
-        var file = (await files.SaveAsync(new MemoryStream(content), "..\\đơn <xin>.pdf", Secretary.Person!.Value, 1_000_000)).ShouldBeOfType<FileSaving.Saved>().File;
+        var file = (
+            await files.SaveAsync(new MemoryStream(content), "..\\đơn <xin>.pdf", Secretary.Person!.Value, 1_000_000)
+        )
+            .ShouldBeOfType<FileSaving.Saved>()
+            .File;
         file.Name.ShouldBe("đơn xin.pdf");
         (await files.FindAsync(store.Eyes(CommitteeSecretary), file.Id)).ShouldBeNull();
 
-        await store.CompleteAsync(await store.OpenAsync(), "request", "accept", Secretary, new { reason = "Việc nhà", scan = new[] { file.Id } });
+        await store.CompleteAsync(
+            await store.OpenAsync(),
+            "request",
+            "accept",
+            Secretary,
+            new { reason = "Việc nhà", scan = new[] { file.Id } }
+        );
 
         var found = (await files.FindAsync(store.Eyes(CommitteeSecretary), file.Id))!;
         using var back = new MemoryStream();
         await files.CopyToAsync(found, back);
         back.ToArray().ShouldBe(content);
-        (await files.SaveAsync(new MemoryStream(content), "x.pdf", Secretary.Person!.Value, 1000)).ShouldBeOfType<FileSaving.TooLarge>();
-        (await files.SaveAsync(new MemoryStream("<html>"u8.ToArray()), "x.pdf", Secretary.Person!.Value, 1000)).ShouldBeOfType<FileSaving.WrongType>();
+        (
+            await files.SaveAsync(new MemoryStream(content), "x.pdf", Secretary.Person!.Value, 1000)
+        ).ShouldBeOfType<FileSaving.TooLarge>();
+        (
+            await files.SaveAsync(new MemoryStream("<html>"u8.ToArray()), "x.pdf", Secretary.Person!.Value, 1000)
+        ).ShouldBeOfType<FileSaving.WrongType>();
     }
 
     [Fact]
@@ -651,7 +1039,8 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var otherRunner = (CaseRunner)other.GetService(typeof(CaseRunner))!;
 
         Done(await otherRunner.HandleAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary)));
-        Refused(await store.Runner.HandleAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary))).Code.ShouldBe("already-done");
+        Refused(await store.Runner.HandleAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary)))
+            .Code.ShouldBe("already-done");
     }
 
     [Fact]
@@ -661,15 +1050,23 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var page = await members.ListAsync(store.Eyes(Secretary), new MemberFilter(Cell, Size: 200));
         page.Items.Length.ShouldBe(22);
         var name = page.Items[3].Name;
-        (await members.ListAsync(store.Eyes(Secretary), new MemberFilter(Query: Folded.Of(name)))).Items.ShouldContain(row => row.Name == name);
-        (await members.ListAsync(store.Eyes(As(Roles.CommitteeSecretary, DemoProvince.DelegatedCommittee)), new MemberFilter(Cell))).Items.ShouldBeEmpty();
+        (await members.ListAsync(store.Eyes(Secretary), new MemberFilter(Query: Folded.Of(name)))).Items.ShouldContain(
+            row => row.Name == name
+        );
+        (
+            await members.ListAsync(
+                store.Eyes(As(Roles.CommitteeSecretary, DemoProvince.DelegatedCommittee)),
+                new MemberFilter(Cell)
+            )
+        ).Items.ShouldBeEmpty();
         (await members.CountAsync(Cell)).ShouldBe(22);
         var paged = new List<PersonId>();
-        for (string? cursor = null; ;)
+        for (string? cursor = null; ; )
         {
             var part = await members.ListAsync(store.Eyes(Secretary), new MemberFilter(Cell, Cursor: cursor, Size: 5));
             paged.AddRange(part.Items.Select(row => row.Person));
-            if ((cursor = part.Next) is null) break;
+            if ((cursor = part.Next) is null)
+                break;
         }
         paged.ShouldBe(page.Items.Select(row => row.Person));
     }
@@ -678,9 +1075,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task After_a_register_came_in_the_database_knows_how_many_people_it_has()
     {
         var known = 0L;
-        var sizes = store.Store is SqliteStore
-            ? "select cast(substr(stat, 1, instr(stat, ' ')) as integer) from sqlite_stat1 where tbl = 'persons' limit 1"
-            : "select reltuples::bigint from pg_class where oid = 'persons'::regclass";
+        var sizes =
+            store.Store is SqliteStore
+                ? "select cast(substr(stat, 1, instr(stat, ' ')) as integer) from sqlite_stat1 where tbl = 'persons' limit 1"
+                : "select reltuples::bigint from pg_class where oid = 'persons'::regclass";
         await store.Store.ReadAsync(default, new Query(new Statement(sizes).With(), row => known = row.Long(0)));
         known.ShouldBeGreaterThan(100);
     }
@@ -690,21 +1088,39 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         const int Many = 3_000;
         await store.Store.ImportAsync(
-        [
-            new("case_numbers", ["prefix", "year", "last"], [Column.Str, Column.Int, Column.Int], Enumerable.Range(1, Many).Select(year => new object?[] { "ĐO", year, 1 })),
-            new("looks", ["case_id", "hour", "person", "first_at", "last_at", "times"], [Column.Case, Column.Long, Column.Int, Column.Long, Column.Long, Column.Int],
-                Enumerable.Range(1, Many).Select(person => new object?[] { new CaseId(Guid.Empty), 1L, person, 1L, 1L, 1 })),
-        ], default);
+            [
+                new(
+                    "case_numbers",
+                    ["prefix", "year", "last"],
+                    [Column.Str, Column.Int, Column.Int],
+                    Enumerable.Range(1, Many).Select(year => new object?[] { "ĐO", year, 1 })
+                ),
+                new(
+                    "looks",
+                    ["case_id", "hour", "person", "first_at", "last_at", "times"],
+                    [Column.Case, Column.Long, Column.Int, Column.Long, Column.Long, Column.Int],
+                    Enumerable
+                        .Range(1, Many)
+                        .Select(person => new object?[] { new CaseId(Guid.Empty), 1L, person, 1L, 1L, 1 })
+                ),
+            ],
+            default
+        );
         await store.Store.MeasureGrownAsync(default);
 
         var known = new Dictionary<string, long>();
-        var sizes = store.Store is SqliteStore
-            ? "select m.name, coalesce((select max(cast(s.stat as integer)) from sqlite_stat1 s where s.tbl = m.name), 0) from sqlite_master m where m.type = 'table' and m.name not like 'sqlite%'"
-            : "select relname::text, reltuples::bigint from pg_class where relnamespace = current_schema()::regnamespace and relkind = 'r'";
-        await store.Store.ReadAsync(default, new Query(new Statement(sizes).With(), row => known.Add(row.Text(0), row.Long(1))));
+        var sizes =
+            store.Store is SqliteStore
+                ? "select m.name, coalesce((select max(cast(s.stat as integer)) from sqlite_stat1 s where s.tbl = m.name), 0) from sqlite_master m where m.type = 'table' and m.name not like 'sqlite%'"
+                : "select relname::text, reltuples::bigint from pg_class where relnamespace = current_schema()::regnamespace and relkind = 'r'";
+        await store.Store.ReadAsync(
+            default,
+            new Query(new Statement(sizes).With(), row => known.Add(row.Text(0), row.Long(1)))
+        );
         known.ShouldContainKey("looks");
         foreach (var (table, size) in known)
-            if (await store.CountAsync($"select count(*) from \"{table}\"") is >= Many / 2 and var count) size.ShouldBeGreaterThan(count / 2, table);
+            if (await store.CountAsync($"select count(*) from \"{table}\"") is >= Many / 2 and var count)
+                size.ShouldBeGreaterThan(count / 2, table);
     }
 
     [Fact]
@@ -713,7 +1129,15 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var accounts = store.Get<AccountStore>();
         var demo = (await accounts.DemoAsync())[0];
         (await accounts.FindAsync(demo.UserName.ToUpperInvariant()))!.Person.ShouldBe(demo.Person);
-        await accounts.SaveAsync(demo with { UserName = "ngoai." + Guid.NewGuid(), Issuer = "https://issuer", Sub = "abc" + demo.UserName, Place = 0 });
+        await accounts.SaveAsync(
+            demo with
+            {
+                UserName = "ngoai." + Guid.NewGuid(),
+                Issuer = "https://issuer",
+                Sub = "abc" + demo.UserName,
+                Place = 0,
+            }
+        );
         (await accounts.FindAsync("https://issuer", "abc" + demo.UserName))!.Person.ShouldBe(demo.Person);
         (await accounts.UserNamesAsync([demo.Person]))[demo.Person].ShouldNotBeEmpty();
     }
@@ -729,4 +1153,6 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 public sealed class SqliteCaseStoreTests(SqliteUnderTest store) : CaseStoreTests(store), IClassFixture<SqliteUnderTest>;
 
 [Trait("needs", "postgres")]
-public sealed class PostgresCaseStoreTests(PostgresUnderTest store) : CaseStoreTests(store), IClassFixture<PostgresUnderTest>;
+public sealed class PostgresCaseStoreTests(PostgresUnderTest store)
+    : CaseStoreTests(store),
+        IClassFixture<PostgresUnderTest>;

@@ -39,18 +39,26 @@ public abstract class CircleStoreTests(StoreUnderTest store)
 
     private async Task<CaseState> LookedIntoAsync()
     {
-        if (store.Get<DefinitionStore>().Latest("restricted") is null) await store.Get<DefinitionStore>().ImportAsync(Procedure, publish: true);
+        if (store.Get<DefinitionStore>().Latest("restricted") is null)
+            await store.Get<DefinitionStore>().ImportAsync(Procedure, publish: true);
         var @case = Done(await store.Runner.OpenAsync("restricted", store.Opening())).Case;
         return await store.CompleteAsync(@case, "open", "accept", Secretary, new { summary = "Việc kín" });
     }
 
     /// <summary>As somebody sees the cases so long after now.</summary>
-    private ReadScope Eyes(Actor actor, TimeSpan after = default) => store.Eyes(actor) with { Now = store.Get<CaseClock>().Now + after };
+    private ReadScope Eyes(Actor actor, TimeSpan after = default) =>
+        store.Eyes(actor) with
+        {
+            Now = store.Get<CaseClock>().Now + after,
+        };
 
     private async Task<bool> ExistsAsync(CaseState @case, ReadScope scope)
     {
         var reads = store.Get<CaseStore>();
-        var (found, listed) = (await reads.FindAsync(scope, @case.Id), (await reads.ListAsync(scope, new CaseFilter(Query: @case.Number))).Items);
+        var (found, listed) = (
+            await reads.FindAsync(scope, @case.Id),
+            (await reads.ListAsync(scope, new CaseFilter(Query: @case.Number))).Items
+        );
         (found is not null).ShouldBe(listed.Any(row => row.Id == @case.Id), "the list and the case itself agree");
         (await reads.SeenAsync(scope, [@case.Id])).Visible.Count.ShouldBe(listed.Length);
         (await reads.StatesAsync(scope, [@case.Id])).Count.ShouldBe(listed.Length);
@@ -65,7 +73,16 @@ public abstract class CircleStoreTests(StoreUnderTest store)
         (await ExistsAsync(@case, Eyes(Inspector))).ShouldBeTrue();
         (await ExistsAsync(@case, Eyes(Secretary))).ShouldBeTrue();
         (await ExistsAsync(@case, Eyes(Secretary, TimeSpan.FromHours(1.1)))).ShouldBeFalse();
-        foreach (var outsider in new[] { CommitteeSecretary, Officer, Clerk, As(Roles.Administrator, DemoProvince.Province), As(Roles.InspectionOfficer, DemoProvince.Province) })
+        foreach (
+            var outsider in new[]
+            {
+                CommitteeSecretary,
+                Officer,
+                Clerk,
+                As(Roles.Administrator, DemoProvince.Province),
+                As(Roles.InspectionOfficer, DemoProvince.Province),
+            }
+        )
             (await ExistsAsync(@case, Eyes(outsider))).ShouldBeFalse(outsider.Role);
     }
 
@@ -74,14 +91,25 @@ public abstract class CircleStoreTests(StoreUnderTest store)
     {
         var @case = await LookedIntoAsync();
         foreach (var box in Enum.GetValues<InboxBox>())
-            (await store.Get<InboxStore>().ReadAsync(Eyes(Secretary, TimeSpan.FromHours(1.1)), box)).Items.ShouldNotContain(row => row.Case == @case.Id, box.ToString());
+            (
+                await store.Get<InboxStore>().ReadAsync(Eyes(Secretary, TimeSpan.FromHours(1.1)), box)
+            ).Items.ShouldNotContain(row => row.Case == @case.Id, box.ToString());
     }
 
     [Fact]
     public async Task A_command_of_who_is_outside_is_answered_as_of_a_case_that_is_none()
     {
         var @case = await LookedIntoAsync();
-        Refused(await store.Runner.HandleAsync(@case.Id, new AddComment("?") { By = As(Roles.Administrator, DemoProvince.Province) with { Administrator = true } })).ShouldBe(Refusal.NoSuchCase);
+        Refused(
+                await store.Runner.HandleAsync(
+                    @case.Id,
+                    new AddComment("?")
+                    {
+                        By = As(Roles.Administrator, DemoProvince.Province) with { Administrator = true },
+                    }
+                )
+            )
+            .ShouldBe(Refusal.NoSuchCase);
     }
 
     [Fact]
@@ -99,7 +127,8 @@ public abstract class CircleStoreTests(StoreUnderTest store)
     public async Task Every_look_is_written_down_before_anything_is_shown()
     {
         var @case = await LookedIntoAsync();
-        for (var look = 0; look < 3; look++) await store.Get<CaseStore>().FindAsync(Eyes(Inspector), @case.Id);
+        for (var look = 0; look < 3; look++)
+            await store.Get<CaseStore>().FindAsync(Eyes(Inspector), @case.Id);
         await store.Get<CaseStore>().FindAsync(Eyes(Clerk), @case.Id);
 
         var page = await store.Get<CircleStore>().LooksAsync(@case.Id);
@@ -114,12 +143,17 @@ public abstract class CircleStoreTests(StoreUnderTest store)
 
         var later = TimeSpan.FromDays(40);
         (await ExistsAsync(@case, Eyes(As(Roles.InspectionHead, DemoProvince.MainCommittee), later))).ShouldBeTrue();
-        foreach (var outsider in new[] { Officer, Secretary, As(Roles.InspectionHead, DemoProvince.Province) }) (await ExistsAsync(@case, Eyes(outsider, later))).ShouldBeFalse(outsider.Role);
+        foreach (var outsider in new[] { Officer, Secretary, As(Roles.InspectionHead, DemoProvince.Province) })
+            (await ExistsAsync(@case, Eyes(outsider, later))).ShouldBeFalse(outsider.Role);
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
     }
 }
 
-public sealed class SqliteCircleStoreTests(SqliteUnderTest store) : CircleStoreTests(store), IClassFixture<SqliteUnderTest>;
+public sealed class SqliteCircleStoreTests(SqliteUnderTest store)
+    : CircleStoreTests(store),
+        IClassFixture<SqliteUnderTest>;
 
 [Trait("needs", "postgres")]
-public sealed class PostgresCircleStoreTests(PostgresUnderTest store) : CircleStoreTests(store), IClassFixture<PostgresUnderTest>;
+public sealed class PostgresCircleStoreTests(PostgresUnderTest store)
+    : CircleStoreTests(store),
+        IClassFixture<PostgresUnderTest>;

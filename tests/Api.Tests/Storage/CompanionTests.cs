@@ -15,10 +15,16 @@ public abstract class CompanionTests(StoreUnderTest store)
     {
         var (first, refused, last) = (await store.OpenAsync(), await store.OpenAsync(), await store.OpenAsync());
 
-        var (result, companions) = await store.Runner.HandleWithAsync(first.Id, Accept(first), [(refused.Id, WithoutReason(refused)), (last.Id, Accept(last))]);
+        var (result, companions) = await store.Runner.HandleWithAsync(
+            first.Id,
+            Accept(first),
+            [(refused.Id, WithoutReason(refused)), (last.Id, Accept(last))]
+        );
 
         result.ShouldBeOfType<RunResult.Done>();
-        companions.Select(companion => companion.GetType()).ShouldBe([typeof(RunResult.Refused), typeof(RunResult.Done)]);
+        companions
+            .Select(companion => companion.GetType())
+            .ShouldBe([typeof(RunResult.Refused), typeof(RunResult.Done)]);
         (await NewEntriesAsync(first, refused, last)).ShouldBe([1, 0, 1]);
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
     }
@@ -28,7 +34,11 @@ public abstract class CompanionTests(StoreUnderTest store)
     {
         var (first, companion) = (await store.OpenAsync(), await store.OpenAsync());
 
-        var (result, companions) = await store.Runner.HandleWithAsync(first.Id, WithoutReason(first), [(companion.Id, Accept(companion))]);
+        var (result, companions) = await store.Runner.HandleWithAsync(
+            first.Id,
+            WithoutReason(first),
+            [(companion.Id, Accept(companion))]
+        );
 
         result.ShouldBeOfType<RunResult.Refused>();
         companions.ShouldBeEmpty();
@@ -41,7 +51,9 @@ public abstract class CompanionTests(StoreUnderTest store)
         var (first, second, last) = (await store.OpenAsync(), await store.OpenAsync(), await store.OpenAsync());
         var fails = new MigrateCase(null!, "no-such-version", null!, "It throws.") { By = Actor.Clock };
 
-        await Should.ThrowAsync<KeyNotFoundException>(() => store.Runner.HandleWithAsync(first.Id, Accept(first), [(second.Id, Accept(second)), (last.Id, fails)]));
+        await Should.ThrowAsync<KeyNotFoundException>(() =>
+            store.Runner.HandleWithAsync(first.Id, Accept(first), [(second.Id, Accept(second)), (last.Id, fails)])
+        );
 
         (await NewEntriesAsync(first, second, last)).ShouldBe([0, 0, 0]);
     }
@@ -51,7 +63,11 @@ public abstract class CompanionTests(StoreUnderTest store)
     {
         var (first, twice) = (await store.OpenAsync(), await store.OpenAsync());
 
-        var (_, companions) = await store.Runner.HandleWithAsync(first.Id, Accept(first), [(twice.Id, Accept(twice)), (twice.Id, Accept(twice))]);
+        var (_, companions) = await store.Runner.HandleWithAsync(
+            first.Id,
+            Accept(first),
+            [(twice.Id, Accept(twice)), (twice.Id, Accept(twice))]
+        );
 
         companions[1].ShouldBeOfType<RunResult.Refused>().Refusal.Code.ShouldBe(Refusal.AlreadyDone.Code);
         (await NewEntriesAsync(first, twice)).ShouldBe([1, 1]);
@@ -64,13 +80,19 @@ public abstract class CompanionTests(StoreUnderTest store)
         var key = Idempotency.Of(Secretary.Person!.Value, "complete", $"{first.Id}", "{}"u8);
 
         await store.Runner.HandleWithAsync(first.Id, Accept(first), [(companion.Id, Accept(companion))], key);
-        var (again, _) = await store.Runner.HandleWithAsync(first.Id, Accept(first), [(companion.Id, Accept(companion))], key);
+        var (again, _) = await store.Runner.HandleWithAsync(
+            first.Id,
+            Accept(first),
+            [(companion.Id, Accept(companion))],
+            key
+        );
 
         again.ShouldBeOfType<RunResult.Done>().Repeated.ShouldBeTrue();
         (await NewEntriesAsync(first, companion)).ShouldBe([1, 1]);
     }
 
-    private static Command Accept(CaseState @case) => Completing(@case, "request", "accept", Secretary, new { reason = "Việc nhà" });
+    private static Command Accept(CaseState @case) =>
+        Completing(@case, "request", "accept", Secretary, new { reason = "Việc nhà" });
 
     private static Command WithoutReason(CaseState @case) => Completing(@case, "request", "accept", Secretary, new { });
 
@@ -89,4 +111,6 @@ public abstract class CompanionTests(StoreUnderTest store)
 public sealed class SqliteCompanionTests(SqliteUnderTest store) : CompanionTests(store), IClassFixture<SqliteUnderTest>;
 
 [Trait("needs", "postgres")]
-public sealed class PostgresCompanionTests(PostgresUnderTest store) : CompanionTests(store), IClassFixture<PostgresUnderTest>;
+public sealed class PostgresCompanionTests(PostgresUnderTest store)
+    : CompanionTests(store),
+        IClassFixture<PostgresUnderTest>;

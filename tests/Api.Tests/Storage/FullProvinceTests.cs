@@ -28,9 +28,13 @@ public abstract class FullProvinceTests(StoreUnderTest store, ITestOutputHelper 
 public sealed class EmptySqlite : StoreUnderTest
 {
     private readonly TemporaryFolder folder = new();
-    protected override Task<Dictionary<string, string?>> SettingsAsync() => Task.FromResult(new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("full.db") });
 
-    protected override Task<Dictionary<string, string?>> EmptyAsync() => Task.FromResult(new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("empty.db") });
+    protected override Task<Dictionary<string, string?>> SettingsAsync() =>
+        Task.FromResult(new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("full.db") });
+
+    protected override Task<Dictionary<string, string?>> EmptyAsync() =>
+        Task.FromResult(new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("empty.db") });
+
     protected override Task FillAsync() => Task.CompletedTask;
 
     public override async ValueTask DisposeAsync()
@@ -43,13 +47,21 @@ public sealed class EmptySqlite : StoreUnderTest
 public sealed class EmptyPostgres(PostgresServer server) : StoreUnderTest
 {
     private string? database;
-    protected override async Task<Dictionary<string, string?>> SettingsAsync() => new() { ["Database:Postgres"] = database ??= await server.NewDatabaseAsync() };
 
-    protected override async Task<Dictionary<string, string?>> EmptyAsync() => new() { ["Database:Postgres"] = await server.NewDatabaseAsync() };
+    protected override async Task<Dictionary<string, string?>> SettingsAsync() =>
+        new() { ["Database:Postgres"] = database ??= await server.NewDatabaseAsync() };
+
+    protected override async Task<Dictionary<string, string?>> EmptyAsync() =>
+        new() { ["Database:Postgres"] = await server.NewDatabaseAsync() };
+
     protected override Task FillAsync() => Task.CompletedTask;
 }
 
-public sealed class SqliteFullProvinceTests(EmptySqlite store, ITestOutputHelper log) : FullProvinceTests(store, log), IClassFixture<EmptySqlite>;
+public sealed class SqliteFullProvinceTests(EmptySqlite store, ITestOutputHelper log)
+    : FullProvinceTests(store, log),
+        IClassFixture<EmptySqlite>;
 
 [Trait("needs", "postgres")]
-public sealed class PostgresFullProvinceTests(EmptyPostgres store, ITestOutputHelper log) : FullProvinceTests(store, log), IClassFixture<EmptyPostgres>;
+public sealed class PostgresFullProvinceTests(EmptyPostgres store, ITestOutputHelper log)
+    : FullProvinceTests(store, log),
+        IClassFixture<EmptyPostgres>;

@@ -4,28 +4,50 @@ namespace Procedures.Api.Tests.Storage;
 
 public sealed class JoinedCallsTests
 {
-    private static readonly Statement Put = new("insert into t (a, b) values ($1, $2) on conflict (a) do update set b = excluded.b", Column.Int, Column.Str) { PutsRow = true };
+    private static readonly Statement Put = new(
+        "insert into t (a, b) values ($1, $2) on conflict (a) do update set b = excluded.b",
+        Column.Int,
+        Column.Str
+    )
+    {
+        PutsRow = true,
+    };
     private static readonly Statement Other = new("delete from t where a = $1", Column.Int);
 
     [Fact]
     public void Neighbours_that_put_rows_into_one_table_go_in_one_statement()
     {
-        Call[] calls = [Put.With(1, "a"), Other.With(9), .. Enumerable.Range(2, 11).Select(number => Put.With(number, "b"))];
+        Call[] calls =
+        [
+            Put.With(1, "a"),
+            Other.With(9),
+            .. Enumerable.Range(2, 11).Select(number => Put.With(number, "b")),
+        ];
 
         var joined = JoinedCalls.Of(calls).ToArray();
 
         joined.Select(call => call.Values.Length).ShouldBe([2, 1, 16, 4, 2]);
-        joined[3].Statement.Sql.ShouldBe("insert into t (a, b) values ($1, $2), ($3, $4) on conflict (a) do update set b = excluded.b");
-        joined.Where(call => call.Statement != Other).SelectMany(call => call.Values.OfType<int>()).ShouldBe([1, .. Enumerable.Range(2, 11)]);
+        joined[3]
+            .Statement.Sql.ShouldBe(
+                "insert into t (a, b) values ($1, $2), ($3, $4) on conflict (a) do update set b = excluded.b"
+            );
+        joined
+            .Where(call => call.Statement != Other)
+            .SelectMany(call => call.Values.OfType<int>())
+            .ShouldBe([1, .. Enumerable.Range(2, 11)]);
         JoinedCalls.Of(calls)[3].Statement.ShouldBeSameAs(joined[3].Statement);
     }
 
     [Fact]
     public void A_great_many_go_as_lists_one_for_each_column()
     {
-        var joined = JoinedCalls.Of([.. Enumerable.Range(1, 100).Select(number => Put.With(number, "a"))]).ShouldHaveSingleItem();
+        var joined = JoinedCalls
+            .Of([.. Enumerable.Range(1, 100).Select(number => Put.With(number, "a"))])
+            .ShouldHaveSingleItem();
 
-        joined.Statement.Sql.ShouldBe("insert into t (a, b) select * from unnest($1, $2) on conflict (a) do update set b = excluded.b");
+        joined.Statement.Sql.ShouldBe(
+            "insert into t (a, b) select * from unnest($1, $2) on conflict (a) do update set b = excluded.b"
+        );
         joined.Values.Cast<ValueList>().Select(list => list.Count).ShouldBe([100, 100]);
     }
 
@@ -33,7 +55,12 @@ public sealed class JoinedCallsTests
     public void Rows_of_several_tables_that_come_in_turn_are_put_table_by_table()
     {
         var second = new Statement("insert into u (a) values ($1)", Column.Int) { PutsRow = true };
-        Call[] calls = [.. Enumerable.Range(1, 4).SelectMany(number => new[] { Put.With(number, "a"), second.With(number) }), Other.With(9), second.With(5)];
+        Call[] calls =
+        [
+            .. Enumerable.Range(1, 4).SelectMany(number => new[] { Put.With(number, "a"), second.With(number) }),
+            Other.With(9),
+            second.With(5),
+        ];
 
         var joined = JoinedCalls.Of(calls).ToArray();
 

@@ -41,18 +41,35 @@ public sealed class JointRepairTests(SqliteUnderTest store) : IClassFixture<Sqli
         var @case = Done(await store.Runner.OpenAsync("faulty", store.Opening())).Case;
         @case = await store.CompleteAsync(@case, "open", "accept", Secretary, new { summary = "Việc kín" });
         var token = @case.Faults.Single().Id;
-        var repairs = new JointRepairs(store.Get<RestrictedFaultStore>(), store.Get<CaseStore>(), store.Runner,
-            new Views(store.Get<ReferenceDataCache>(), store.Get<CaseClock>(), store.Get<AccountStore>(), store.Get<DefinitionStore>()));
+        var repairs = new JointRepairs(
+            store.Get<RestrictedFaultStore>(),
+            store.Get<CaseStore>(),
+            store.Runner,
+            new Views(
+                store.Get<ReferenceDataCache>(),
+                store.Get<CaseClock>(),
+                store.Get<AccountStore>(),
+                store.Get<DefinitionStore>()
+            )
+        );
         var (secretary, administrator) = (Viewing(Secretary), Viewing(As(Roles.Administrator, DemoProvince.Province)));
 
         var fault = (await repairs.ListAsync(administrator)).ShouldHaveSingleItem();
         (fault.IsAsked, fault.Mark.Length).ShouldBe((false, 9));
         (await repairs.ListAsync(secretary)).ShouldBeEmpty();
-        (await repairs.DoAsync(administrator, fault.Mark)).ShouldNotBeNull("nobody has asked for it").Code.ShouldBe("not-found");
-        (await repairs.AskAsync(administrator, @case.Id, token, RepairAct.Move, "note", "Thử")).ShouldBe(Refusal.NoSuchCase);
-        (await repairs.AskAsync(secretary, @case.Id, token, RepairAct.Move, "note", " ")).ShouldNotBeNull().Code.ShouldBe("reason-missing");
+        (await repairs.DoAsync(administrator, fault.Mark))
+            .ShouldNotBeNull("nobody has asked for it")
+            .Code.ShouldBe("not-found");
+        (await repairs.AskAsync(administrator, @case.Id, token, RepairAct.Move, "note", "Thử")).ShouldBe(
+            Refusal.NoSuchCase
+        );
+        (await repairs.AskAsync(secretary, @case.Id, token, RepairAct.Move, "note", " "))
+            .ShouldNotBeNull()
+            .Code.ShouldBe("reason-missing");
 
-        (await repairs.AskAsync(secretary, @case.Id, token, RepairAct.Move, "note", "Không cần bước này")).ShouldBeNull();
+        (
+            await repairs.AskAsync(secretary, @case.Id, token, RepairAct.Move, "note", "Không cần bước này")
+        ).ShouldBeNull();
         (await repairs.ListAsync(administrator)).ShouldBe([fault with { IsAsked = true }]);
         (await repairs.DoAsync(secretary, fault.Mark)).ShouldBe(Refusal.NotAllowed);
         (await repairs.DoAsync(administrator, fault.Mark)).ShouldBeNull();
@@ -60,9 +77,15 @@ public sealed class JointRepairTests(SqliteUnderTest store) : IClassFixture<Sqli
         var repaired = (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!;
         repaired.State.WorkItems.Values.ShouldHaveSingleItem().Step.ShouldBe("note");
         repaired.Entries[^1].Person.ShouldBe(Secretary.Person);
-        (await store.Get<CaseStore>().FindAsync(administrator.ForReads(), @case.Id)).ShouldBeNull("the administrator still does not know which case it was");
+        (await store.Get<CaseStore>().FindAsync(administrator.ForReads(), @case.Id)).ShouldBeNull(
+            "the administrator still does not know which case it was"
+        );
         (await repairs.ListAsync(administrator)).ShouldBeEmpty();
     }
 
-    private Viewer Viewing(Actor actor) => Viewer.Of(actor.Name, actor.Person!.Value, actor.Name, actor.Name, store.Directory, DemoProvince.Start) with { Now = store.Get<CaseClock>().Now };
+    private Viewer Viewing(Actor actor) =>
+        Viewer.Of(actor.Name, actor.Person!.Value, actor.Name, actor.Name, store.Directory, DemoProvince.Start) with
+        {
+            Now = store.Get<CaseClock>().Now,
+        };
 }

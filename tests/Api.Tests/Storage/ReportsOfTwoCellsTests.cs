@@ -36,8 +36,32 @@ public sealed class ReportsOfTwoCellsTests(SqliteUnderTest store) : IClassFixtur
             for (var i = 1; i <= 4; i++)
             {
                 var by = As(Roles.CellSecretary, cell);
-                var opened = Done(await store.Runner.OpenAsync("reported", new OpenCase(CaseIds.New(), cell, new Subject(Subject.Applicant, null, null, $"Người {i} của chi bộ {cell}"), CaseJson.Empty) { By = by })).Case;
-                commands.Add((opened.Id, Completing(opened, "report", null, by, new { number = "01-BC/CB", reportDate = $"{DemoProvince.Start:yyyy-MM-dd}" })));
+                var opened = Done(
+                    await store.Runner.OpenAsync(
+                        "reported",
+                        new OpenCase(
+                            CaseIds.New(),
+                            cell,
+                            new Subject(Subject.Applicant, null, null, $"Người {i} của chi bộ {cell}"),
+                            CaseJson.Empty
+                        )
+                        {
+                            By = by,
+                        }
+                    )
+                ).Case;
+                commands.Add(
+                    (
+                        opened.Id,
+                        Completing(
+                            opened,
+                            "report",
+                            null,
+                            by,
+                            new { number = "01-BC/CB", reportDate = $"{DemoProvince.Start:yyyy-MM-dd}" }
+                        )
+                    )
+                );
             }
         var sqlite = (SqliteStore)store.Store;
         var before = sqlite.Commits;

@@ -31,22 +31,53 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
     }
 
     private static Actor Deputy => As(Roles.StandingDeputySecretary, DemoProvince.MainCommittee);
-    private static readonly BodyMember[] Body = [.. DemoProvince.Small().BodyMembers.Where(member => member.Organisation == DemoProvince.MainCommittee && member.Body == Bodies.FullCommittee)];
-    private static readonly PersonId WithoutAccount = Body.First(member => DemoProvince.Small().Accounts.All(account => account.Person != member.Person)).Person;
+    private static readonly BodyMember[] Body =
+    [
+        .. DemoProvince
+            .Small()
+            .BodyMembers.Where(member =>
+                member.Organisation == DemoProvince.MainCommittee && member.Body == Bodies.FullCommittee
+            ),
+    ];
+    private static readonly PersonId WithoutAccount = Body.First(member =>
+        DemoProvince.Small().Accounts.All(account => account.Person != member.Person)
+    ).Person;
 
-    private async Task<CaseState> OpenAsync(string procedure) => Done(await store.Runner.OpenAsync(procedure, store.Opening())).Case;
+    private async Task<CaseState> OpenAsync(string procedure) =>
+        Done(await store.Runner.OpenAsync(procedure, store.Opening())).Case;
 
-    private async Task<CaseState> VoteAsync(CaseState @case, string place, int present = 12, int @for = 12) => await store.CompleteAsync(@case, "vote", null, CommitteeSecretary, new
-    {
-        meetingDate = on.ToString("yyyy-MM-dd"), place, chair = Body[0].Person.Value, minutesTaker = Body[1].Person.Value, form = "member-card", present, @for, against = present - @for, noOpinion = 0,
-        secondPerson = WithoutAccount.Value, dissent = "Ý kiến riêng về người này",
-    });
+    private async Task<CaseState> VoteAsync(CaseState @case, string place, int present = 12, int @for = 12) =>
+        await store.CompleteAsync(
+            @case,
+            "vote",
+            null,
+            CommitteeSecretary,
+            new
+            {
+                meetingDate = on.ToString("yyyy-MM-dd"),
+                place,
+                chair = Body[0].Person.Value,
+                minutesTaker = Body[1].Person.Value,
+                form = "member-card",
+                present,
+                @for,
+                against = present - @for,
+                noOpinion = 0,
+                secondPerson = WithoutAccount.Value,
+                dissent = "Ý kiến riêng về người này",
+            }
+        );
 
     /// <summary>The meeting of that day, as somebody who looks at this case's sheet is told of it.</summary>
     private async Task<SharedMeeting?> MeetingAsync(CaseState of, Actor by)
     {
-        var loader = new FactLoader(queries => store.Store.ReadAsync(default, queries), store.Get<CaseClock>().Now) { Case = of.Id, Eyes = store.Eyes(by) };
-        return (SharedMeeting?)await loader.LoadAsync(new SharedMeetingFact(DemoProvince.MainCommittee, Bodies.FullCommittee, on));
+        var loader = new FactLoader(queries => store.Store.ReadAsync(default, queries), store.Get<CaseClock>().Now)
+        {
+            Case = of.Id,
+            Eyes = store.Eyes(by),
+        };
+        return (SharedMeeting?)
+            await loader.LoadAsync(new SharedMeetingFact(DemoProvince.MainCommittee, Bodies.FullCommittee, on));
     }
 
     [Fact]
@@ -58,21 +89,42 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
 
         var meeting = (await MeetingAsync(third, Deputy)).ShouldNotBeNull();
         meeting.CaseNumber.ShouldNotBe(first.Number, "the later one counts");
-        meeting.Sheet.EnumerateObject().Select(field => field.Name).ShouldBe(["place", "chair", "minutesTaker", "form", "present", "secondPerson"], ignoreOrder: true);
+        meeting
+            .Sheet.EnumerateObject()
+            .Select(field => field.Name)
+            .ShouldBe(["place", "chair", "minutesTaker", "form", "present", "secondPerson"], ignoreOrder: true);
         meeting.Sheet.GetProperty("place").GetString().ShouldBe("Hội trường B");
         meeting.Sheet.GetProperty("present").GetInt32().ShouldBe(12);
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
-        (await MeetingAsync(first, Deputy))!.CaseNumber.ShouldNotBe(first.Number, "a case is not prefilled from itself");
+        (await MeetingAsync(first, Deputy))!.CaseNumber.ShouldNotBe(
+            first.Number,
+            "a case is not prefilled from itself"
+        );
     }
 
     [Fact]
     public async Task The_sheet_of_today_is_prefilled_and_says_from_where()
     {
         var first = await OpenAsync(MeetingProcedure.Open);
-        await store.CompleteAsync(first, "vote", null, CommitteeSecretary, new
-        {
-            meetingDate = "2026-01-05", place = "Phòng họp số 1", chair = Body[0].Person.Value, minutesTaker = Body[1].Person.Value, form = "member-card", present = 12, @for = 12, against = 0, noOpinion = 0, secondPerson = Deputy.Person!.Value,
-        });
+        await store.CompleteAsync(
+            first,
+            "vote",
+            null,
+            CommitteeSecretary,
+            new
+            {
+                meetingDate = "2026-01-05",
+                place = "Phòng họp số 1",
+                chair = Body[0].Person.Value,
+                minutesTaker = Body[1].Person.Value,
+                form = "member-card",
+                present = 12,
+                @for = 12,
+                against = 0,
+                noOpinion = 0,
+                secondPerson = Deputy.Person!.Value,
+            }
+        );
         var waiting = (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, first.Id))!.State;
         Done(await store.Runner.HandleAsync(first.Id, Completing(waiting, "vote", "confirm", Deputy)));
         var second = await OpenAsync(MeetingProcedure.Open);
@@ -83,7 +135,9 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
         offer.Prefill.GetProperty("secondPerson").GetInt32().ShouldBe(Deputy.Person!.Value.Value);
         offer.Prefill.TryGetProperty("for", out _).ShouldBeFalse("each case has its own counts");
         // whoever enters the counts cannot be the second person as well
-        (await store.Looks.OfferAsync(second, second.WorkItems.Keys.Single(), Deputy)).Prefill.TryGetProperty("secondPerson", out _).ShouldBeFalse();
+        (await store.Looks.OfferAsync(second, second.WorkItems.Keys.Single(), Deputy))
+            .Prefill.TryGetProperty("secondPerson", out _)
+            .ShouldBeFalse();
     }
 
     [Fact]
@@ -92,11 +146,16 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
         await VoteAsync(await OpenAsync(MeetingProcedure.Secret), "Phòng kín");
         var next = await OpenAsync(MeetingProcedure.Open);
 
-        (await MeetingAsync(next, As(Roles.OrganisationHead, DemoProvince.MainCommittee))).ShouldBeNull("not of the circle");
+        (await MeetingAsync(next, As(Roles.OrganisationHead, DemoProvince.MainCommittee))).ShouldBeNull(
+            "not of the circle"
+        );
         (await MeetingAsync(next, CommitteeSecretary))!.Sheet.GetProperty("place").GetString().ShouldBe("Phòng kín");
 
         await VoteAsync(await OpenAsync(MeetingProcedure.Open), "Hội trường");
-        (await MeetingAsync(next, As(Roles.OrganisationHead, DemoProvince.MainCommittee)))!.Sheet.GetProperty("place").GetString().ShouldBe("Hội trường");
+        (await MeetingAsync(next, As(Roles.OrganisationHead, DemoProvince.MainCommittee)))!
+            .Sheet.GetProperty("place")
+            .GetString()
+            .ShouldBe("Hội trường");
         (await MeetingAsync(next, As(Roles.CellSecretary, DemoProvince.GrassrootsCell))).ShouldBeNull("another cell");
     }
 
@@ -118,19 +177,42 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
     {
         var voted = await VoteAsync(await OpenAsync(MeetingProcedure.Open), "Hội trường A");
         var sheet = "";
-        await store.Store.ReadAsync(default, new Query(new Statement("select sheet from meetings where case_id = $1", Column.Case).With(voted.Id), row => sheet = row.Text(0)));
+        await store.Store.ReadAsync(
+            default,
+            new Query(new Statement("select sheet from meetings where case_id = $1", Column.Case).With(voted.Id), row =>
+                sheet = row.Text(0)
+            )
+        );
         var write = new Statement("update meetings set sheet = $2 where case_id = $1", Column.Case, Column.Str);
 
         await store.Store.WriteAsync([write.With(voted.Id, "{}")]);
-        (await store.Get<Verification>().RunAsync()).Faults.ShouldContain(fault => fault.StartsWith(voted.Id.ToString()) && fault.Contains("meeting"));
+        (await store.Get<Verification>().RunAsync()).Faults.ShouldContain(fault =>
+            fault.StartsWith(voted.Id.ToString()) && fault.Contains("meeting")
+        );
         await store.Store.WriteAsync([StepStatements.DropMeeting.With(voted.Id, voted.Version)]);
-        (await store.Get<Verification>().RunAsync()).Faults.ShouldContain(fault => fault.StartsWith(voted.Id.ToString()) && fault.Contains("missing"));
-        await store.Store.WriteAsync([StepStatements.PutMeeting.With(DemoProvince.MainCommittee, Bodies.FullCommittee, on, voted.Id, voted.Version, Procedures.Definitions.Confidentiality.B, sheet)]);
+        (await store.Get<Verification>().RunAsync()).Faults.ShouldContain(fault =>
+            fault.StartsWith(voted.Id.ToString()) && fault.Contains("missing")
+        );
+        await store.Store.WriteAsync([
+            StepStatements.PutMeeting.With(
+                DemoProvince.MainCommittee,
+                Bodies.FullCommittee,
+                on,
+                voted.Id,
+                voted.Version,
+                Procedures.Definitions.Confidentiality.B,
+                sheet
+            ),
+        ]);
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
     }
 }
 
-public sealed class SqliteSharedMeetingTests(SqliteUnderTest store) : SharedMeetingTests(store), IClassFixture<SqliteUnderTest>;
+public sealed class SqliteSharedMeetingTests(SqliteUnderTest store)
+    : SharedMeetingTests(store),
+        IClassFixture<SqliteUnderTest>;
 
 [Trait("needs", "postgres")]
-public sealed class PostgresSharedMeetingTests(PostgresUnderTest store) : SharedMeetingTests(store), IClassFixture<PostgresUnderTest>;
+public sealed class PostgresSharedMeetingTests(PostgresUnderTest store)
+    : SharedMeetingTests(store),
+        IClassFixture<PostgresUnderTest>;

@@ -18,32 +18,66 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
     public async Task Steps_that_come_together_share_a_commit()
     {
         var cases = new List<CaseState>();
-        for (var i = 0; i < 24; i++) cases.Add(await store.OpenAsync());
+        for (var i = 0; i < 24; i++)
+            cases.Add(await store.OpenAsync());
         var before = Sqlite.Commits;
         // the writer is held until a step of every case waits for it
         var begun = new TaskCompletionSource();
-        var held = Task.Run(() => store.Store.RunAsync(_ =>
-        {
-            begun.SetResult();
-            return Task.FromResult(SpinWait.SpinUntil(() => Sqlite.Waiting >= cases.Count, TimeSpan.FromMinutes(1)));
-        }, alone: true));
+        var held = Task.Run(() =>
+            store.Store.RunAsync(
+                _ =>
+                {
+                    begun.SetResult();
+                    return Task.FromResult(
+                        SpinWait.SpinUntil(() => Sqlite.Waiting >= cases.Count, TimeSpan.FromMinutes(1))
+                    );
+                },
+                alone: true
+            )
+        );
         await begun.Task;
 
-        var results = await Task.WhenAll(cases.SelectMany(@case => Enumerable.Range(0, 5).Select(n => Task.Run(() => store.Runner.HandleAsync(@case.Id, new AddComment($"Ý kiến {n}") { By = Secretary })))));
+        var results = await Task.WhenAll(
+            cases.SelectMany(@case =>
+                Enumerable
+                    .Range(0, 5)
+                    .Select(n =>
+                        Task.Run(() =>
+                            store.Runner.HandleAsync(@case.Id, new AddComment($"Ý kiến {n}") { By = Secretary })
+                        )
+                    )
+            )
+        );
 
         (await held).ShouldBeTrue();
         results.ShouldAllBe(result => result is RunResult.Done);
         (Sqlite.Commits - before).ShouldBeLessThan(results.Length);
-        foreach (var @case in cases) (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.State.Version.ShouldBe(6);
+        foreach (var @case in cases)
+            (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.State.Version.ShouldBe(6);
     }
 
     [Fact]
     public async Task Now_and_then_it_looks_again_at_tables_that_have_grown()
     {
-        await Sqlite.WriteAsync([new Statement("with recursive y (year) as (select 3001 union all select year + 1 from y where year < 3500) insert into case_numbers (prefix, year, last) select 'X', year, 1 from y").With()], default);
+        await Sqlite.WriteAsync(
+            [
+                new Statement(
+                    "with recursive y (year) as (select 3001 union all select year + 1 from y where year < 3500) insert into case_numbers (prefix, year, last) select 'X', year, 1 from y"
+                ).With(),
+            ],
+            default
+        );
         await Sqlite.TidyAsync(default);
         var known = 0L;
-        await Sqlite.ReadAsync(default, new Query(new Statement("select cast(substr(stat, 1, instr(stat, ' ')) as integer) from sqlite_stat1 where tbl = 'case_numbers'").With(), row => known = row.Long(0)));
+        await Sqlite.ReadAsync(
+            default,
+            new Query(
+                new Statement(
+                    "select cast(substr(stat, 1, instr(stat, ' ')) as integer) from sqlite_stat1 where tbl = 'case_numbers'"
+                ).With(),
+                row => known = row.Long(0)
+            )
+        );
         known.ShouldBeGreaterThanOrEqualTo(500);
     }
 
@@ -61,7 +95,11 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
         await Task.WhenAll(tasks);
         await Should.ThrowAsync<LostRace>(failing);
         (await store.CountAsync($"select count(*) from settings where name = '{twice}'")).ShouldBe(0);
-        (await store.CountAsync($"select count(*) from settings where name in ({string.Join(',', names.Select(name => $"'{name}', '{name}b'"))})")).ShouldBe(80);
+        (
+            await store.CountAsync(
+                $"select count(*) from settings where name in ({string.Join(',', names.Select(name => $"'{name}', '{name}b'"))})"
+            )
+        ).ShouldBe(80);
     }
 
     [Fact]
@@ -82,13 +120,22 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
         await own.RunAsync(session => PutAsync(session, "once"), alone: true, default);
         await own.RunRepeatableAsync(session => PutAsync(session, "and again"), default);
 
-        watch.Heard.Where(sql => sql.StartsWith("pragma synchronous", StringComparison.Ordinal) || sql == put.Sql)
-            .ShouldBe(["pragma synchronous = normal", put.Sql, "pragma synchronous = full", put.Sql, "pragma synchronous = normal", put.Sql]);
+        watch
+            .Heard.Where(sql => sql.StartsWith("pragma synchronous", StringComparison.Ordinal) || sql == put.Sql)
+            .ShouldBe([
+                "pragma synchronous = normal",
+                put.Sql,
+                "pragma synchronous = full",
+                put.Sql,
+                "pragma synchronous = normal",
+                put.Sql,
+            ]);
     }
 
     private sealed class Said : ICommandWatch
     {
         public List<string> Heard { get; } = [];
+
         public void Before(string sql) => Heard.Add(sql);
     }
 
@@ -99,11 +146,18 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
         await using var own = new SqliteStore(folder.File("own.db"));
         await own.MigrateAsync(default);
         // 400 MB, a page each time
-        var put = new Statement("insert into settings (name, value) values ($1, $2) on conflict (name) do update set value = excluded.value", Column.Str, Column.Str);
+        var put = new Statement(
+            "insert into settings (name, value) values ($1, $2) on conflict (name) do update set value = excluded.value",
+            Column.Str,
+            Column.Str
+        );
         var count = new Statement("select count(*) from settings");
         for (var i = 0; i < 200; i++)
         {
-            var (reading, text) = (Task.Run(() => own.ReadAsync(default, new Query(count.With(), _ => { }))), new string((char)('a' + i % 26), 2_000_000));
+            var (reading, text) = (
+                Task.Run(() => own.ReadAsync(default, new Query(count.With(), _ => { }))),
+                new string((char)('a' + i % 26), 2_000_000)
+            );
             await own.WriteAsync([put.With("long", text)], default);
             await reading;
         }
@@ -116,11 +170,15 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
         using var folder = new TemporaryFolder();
         await using var own = new SqliteStore(folder.File("own.db"));
         await own.MigrateAsync(default);
-        var put = new Statement("insert into settings (name, value) values ('long', $1) on conflict (name) do update set value = excluded.value", Column.Str);
+        var put = new Statement(
+            "insert into settings (name, value) values ('long', $1) on conflict (name) do update set value = excluded.value",
+            Column.Str
+        );
         using var reader = new SqliteSession($"Data Source={own.File};Pooling=false");
         async Task WriteAsync(int megabytes)
         {
-            for (var i = 0; i < megabytes / 2; i++) await own.WriteAsync([put.With(new string((char)('a' + i % 2), 2_000_000))], default);
+            for (var i = 0; i < megabytes / 2; i++)
+                await own.WriteAsync([put.With(new string((char)('a' + i % 2), 2_000_000))], default);
         }
 
         reader.Execute("begin; select count(*) from settings");
@@ -154,7 +212,8 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
         {
             await connection.OpenAsync();
             await using var command = connection.CreateCommand();
-            command.CommandText = """create table "__EFMigrationsLock" ("Id" integer not null primary key, "Timestamp" text not null); insert into "__EFMigrationsLock" values (1, '2026-01-01')""";
+            command.CommandText =
+                """create table "__EFMigrationsLock" ("Id" integer not null primary key, "Timestamp" text not null); insert into "__EFMigrationsLock" values (1, '2026-01-01')""";
             await command.ExecuteNonQueryAsync();
         }
         await using var left = new SqliteStore(folder.File("left.db"));
@@ -162,7 +221,10 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
         await left.MigrateAsync(default).WaitAsync(TimeSpan.FromSeconds(30));
 
         var applied = 0;
-        await left.ReadAsync(default, new Query(new Statement("select version from register_version").With(), row => applied = row.Int(0)));
+        await left.ReadAsync(
+            default,
+            new Query(new Statement("select version from register_version").With(), row => applied = row.Int(0))
+        );
         applied.ShouldBe(1);
     }
 }

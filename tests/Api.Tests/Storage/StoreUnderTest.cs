@@ -25,7 +25,9 @@ public abstract class StoreUnderTest : IAsyncLifetime
     /// <summary>Of a database in which nothing is, not even a table.</summary>
     protected abstract Task<Dictionary<string, string?>> EmptyAsync();
 
-    public T Get<T>() where T : notnull => services!.GetRequiredService<T>();
+    public T Get<T>()
+        where T : notnull => services!.GetRequiredService<T>();
+
     internal IStore Store => Get<IStore>();
     public CaseRunner Runner => Get<CaseRunner>();
     public CaseDryRun Looks => Get<CaseDryRun>();
@@ -62,22 +64,39 @@ public abstract class StoreUnderTest : IAsyncLifetime
     {
         settings["Clock:Start"] = "2026-01-05T08:00";
         settings["Workflows"] = Path.Combine(Repository.Root, "workflows");
-        return new ServiceCollection().AddStorage(new ConfigurationBuilder().AddInMemoryCollection(settings).Build()).BuildServiceProvider();
+        return new ServiceCollection()
+            .AddStorage(new ConfigurationBuilder().AddInMemoryCollection(settings).Build())
+            .BuildServiceProvider();
     }
 
-    internal static RegisterSeed SeedOf(DemoProvince province) => new(
-        province.Organisations, province.Positions, province.Absences, province.BodyMembers, province.Members,
-        [.. province.Accounts.DistinctBy(account => account.UserName).Select(account => new AccountSeed(account.UserName, "hash", account.Person, account.Email))], DemoProvince.Start);
+    internal static RegisterSeed SeedOf(DemoProvince province) =>
+        new(
+            province.Organisations,
+            province.Positions,
+            province.Absences,
+            province.BodyMembers,
+            province.Members,
+            [
+                .. province
+                    .Accounts.DistinctBy(account => account.UserName)
+                    .Select(account => new AccountSeed(account.UserName, "hash", account.Person, account.Email)),
+            ],
+            DemoProvince.Start
+        );
 
     public virtual async ValueTask DisposeAsync()
     {
-        if (services is not null) await services.DisposeAsync();
+        if (services is not null)
+            await services.DisposeAsync();
         GC.SuppressFinalize(this);
     }
 
     internal OrganisationDirectory Directory => Get<ReferenceDataCache>().Current.Directory;
 
-    internal static Position Holder(string role, OrganisationId organisation) => DemoProvince.Small().Positions.First(position => position.Role == role && position.Organisation == organisation);
+    internal static Position Holder(string role, OrganisationId organisation) =>
+        DemoProvince
+            .Small()
+            .Positions.First(position => position.Role == role && position.Organisation == organisation);
 
     internal static Actor As(string role, OrganisationId organisation)
     {
@@ -92,21 +111,63 @@ public abstract class StoreUnderTest : IAsyncLifetime
 
     internal ReadScope Eyes(Actor actor) => ReadScope.Of(actor.Person!.Value, Directory, DemoProvince.Start);
 
-    internal OpenCase Opening(string? name = null, CaseId? id = null) => new(
-        id ?? CaseIds.New(), Cell, new Subject(Subject.Applicant, null, null, name ?? $"Người xin vào Đảng {Interlocked.Increment(ref applicants):000}") { Facts = new SubjectFacts { BirthDate = new DateOnly(1999, 3, 4) } },
-        CaseJson.Empty) { By = Secretary };
+    internal OpenCase Opening(string? name = null, CaseId? id = null) =>
+        new(
+            id ?? CaseIds.New(),
+            Cell,
+            new Subject(
+                Subject.Applicant,
+                null,
+                null,
+                name ?? $"Người xin vào Đảng {Interlocked.Increment(ref applicants):000}"
+            )
+            {
+                Facts = new SubjectFacts { BirthDate = new DateOnly(1999, 3, 4) },
+            },
+            CaseJson.Empty
+        )
+        {
+            By = Secretary,
+        };
 
-    internal async Task<CaseState> OpenAsync(string? name = null) => Done(await Runner.OpenAsync(LeaveProcedure.Id, Opening(name))).Case;
+    internal async Task<CaseState> OpenAsync(string? name = null) =>
+        Done(await Runner.OpenAsync(LeaveProcedure.Id, Opening(name))).Case;
 
-    internal static CompleteWorkItem Completing(CaseState @case, string step, string? outcome, Actor by, object? data = null, string? comment = null, string? returnTo = null) => new(
-        @case.WorkItems.Values.Single(item => item.Step == step).Id, @case.WorkItems.Values.Single(item => item.Step == step).Version, outcome,
-        JsonSerializer.SerializeToElement(data ?? new { }), ImmutableSortedDictionary<string, DossierTick>.Empty, comment, returnTo) { By = by };
+    internal static CompleteWorkItem Completing(
+        CaseState @case,
+        string step,
+        string? outcome,
+        Actor by,
+        object? data = null,
+        string? comment = null,
+        string? returnTo = null
+    ) =>
+        new(
+            @case.WorkItems.Values.Single(item => item.Step == step).Id,
+            @case.WorkItems.Values.Single(item => item.Step == step).Version,
+            outcome,
+            JsonSerializer.SerializeToElement(data ?? new { }),
+            ImmutableSortedDictionary<string, DossierTick>.Empty,
+            comment,
+            returnTo
+        )
+        {
+            By = by,
+        };
 
-    internal async Task<CaseState> CompleteAsync(CaseState @case, string step, string? outcome, Actor by, object? data = null, string? comment = null, string? returnTo = null) =>
-        Done(await Runner.HandleAsync(@case.Id, Completing(@case, step, outcome, by, data, comment, returnTo))).Case;
+    internal async Task<CaseState> CompleteAsync(
+        CaseState @case,
+        string step,
+        string? outcome,
+        Actor by,
+        object? data = null,
+        string? comment = null,
+        string? returnTo = null
+    ) => Done(await Runner.HandleAsync(@case.Id, Completing(@case, step, outcome, by, data, comment, returnTo))).Case;
 
     /// <summary>A case that waits for the decision and for the secret work.</summary>
-    internal async Task<CaseState> AcceptedAsync(string? name = null) => await CompleteAsync(await OpenAsync(name), "request", "accept", Secretary, new { reason = "Việc nhà" });
+    internal async Task<CaseState> AcceptedAsync(string? name = null) =>
+        await CompleteAsync(await OpenAsync(name), "request", "accept", Secretary, new { reason = "Việc nhà" });
 
     internal async Task<CaseState> GrantedAsync(string number)
     {
@@ -116,8 +177,14 @@ public abstract class StoreUnderTest : IAsyncLifetime
         return await CompleteAsync(@case, "paper", "issued", Clerk, new { number, signedOn = "2026-01-05" });
     }
 
-    internal static RunResult.Done Done(RunResult result) => result is RunResult.Done done ? done
-        : throw new ShouldAssertException(result is RunResult.Refused refused ? $"{refused.Refusal.Code}: {refused.Refusal.Sentence} {string.Join(' ', refused.Refusal.Errors.SelectMany(e => e.Value.Select(t => e.Key + " " + t.Vi)))}" : result.ToString());
+    internal static RunResult.Done Done(RunResult result) =>
+        result is RunResult.Done done
+            ? done
+            : throw new ShouldAssertException(
+                result is RunResult.Refused refused
+                    ? $"{refused.Refusal.Code}: {refused.Refusal.Sentence} {string.Join(' ', refused.Refusal.Errors.SelectMany(e => e.Value.Select(t => e.Key + " " + t.Vi)))}"
+                    : result.ToString()
+            );
 
     internal static Refusal Refused(RunResult result) => result.ShouldBeOfType<RunResult.Refused>().Refusal;
 
@@ -135,9 +202,11 @@ public sealed class SqliteUnderTest : StoreUnderTest
 
     public string File => folder.File("procedures.db");
 
-    protected override Task<Dictionary<string, string?>> SettingsAsync() => Task.FromResult(new Dictionary<string, string?> { ["Database:Sqlite"] = File });
+    protected override Task<Dictionary<string, string?>> SettingsAsync() =>
+        Task.FromResult(new Dictionary<string, string?> { ["Database:Sqlite"] = File });
 
-    protected override Task<Dictionary<string, string?>> EmptyAsync() => Task.FromResult(new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File($"{Guid.NewGuid()}.db") });
+    protected override Task<Dictionary<string, string?>> EmptyAsync() =>
+        Task.FromResult(new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File($"{Guid.NewGuid()}.db") });
 
     public override async ValueTask DisposeAsync()
     {
@@ -150,7 +219,9 @@ public sealed class PostgresUnderTest(PostgresServer server) : StoreUnderTest
 {
     private string? database;
 
-    protected override async Task<Dictionary<string, string?>> SettingsAsync() => new() { ["Database:Postgres"] = database ??= await server.NewDatabaseAsync() };
+    protected override async Task<Dictionary<string, string?>> SettingsAsync() =>
+        new() { ["Database:Postgres"] = database ??= await server.NewDatabaseAsync() };
 
-    protected override async Task<Dictionary<string, string?>> EmptyAsync() => new() { ["Database:Postgres"] = await server.NewDatabaseAsync() };
+    protected override async Task<Dictionary<string, string?>> EmptyAsync() =>
+        new() { ["Database:Postgres"] = await server.NewDatabaseAsync() };
 }

@@ -17,7 +17,8 @@ namespace Procedures.Api.Tests.Storage;
 /// <summary>What leaves the office of cases that only a circle may know of: nothing in a copy for tests, and nothing readable in a backup.</summary>
 public sealed class TestCopyTests : IAsyncLifetime
 {
-    private const string Restricted = "restricted", Expelled = "\"state\":\"expelled\"";
+    private const string Restricted = "restricted",
+        Expelled = "\"state\":\"expelled\"";
 
     private readonly SqliteUnderTest store = new();
     private readonly TemporaryFolder folder = new();
@@ -25,8 +26,15 @@ public sealed class TestCopyTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         await store.InitializeAsync();
-        await store.Get<DefinitionStore>().ImportAsync(LeaveProcedure.Json.Replace("\"leave", $"\"{Restricted}", StringComparison.Ordinal)
-            .Replace("\"prefix\": \"XD\"", "\"prefix\": \"HC\"", StringComparison.Ordinal).Replace("\"class\": \"B\"", "\"class\": \"C\"", StringComparison.Ordinal), publish: true);
+        await store
+            .Get<DefinitionStore>()
+            .ImportAsync(
+                LeaveProcedure
+                    .Json.Replace("\"leave", $"\"{Restricted}", StringComparison.Ordinal)
+                    .Replace("\"prefix\": \"XD\"", "\"prefix\": \"HC\"", StringComparison.Ordinal)
+                    .Replace("\"class\": \"B\"", "\"class\": \"C\"", StringComparison.Ordinal),
+                publish: true
+            );
     }
 
     public async ValueTask DisposeAsync()
@@ -39,18 +47,48 @@ public sealed class TestCopyTests : IAsyncLifetime
     public async Task Restored_after_its_last_day_a_sanction_has_lapsed_though_nobody_has_written_so()
     {
         var (member, until, now) = (new PersonId(4), new DateOnly(2026, 3, 1), store.Get<CaseClock>().Now);
-        await store.Store.WriteAsync([StepStatements.AddRecord.With(RecordKinds.Sanction, member, null, "/", new DateOnly(2025, 3, 1), until, now, "import", null, null, """{"grade":"warning"}""")]);
+        await store.Store.WriteAsync([
+            StepStatements.AddRecord.With(
+                RecordKinds.Sanction,
+                member,
+                null,
+                "/",
+                new DateOnly(2025, 3, 1),
+                until,
+                now,
+                "import",
+                null,
+                null,
+                """{"grade":"warning"}"""
+            ),
+        ]);
         var backup = folder.File("backup.db");
         await store.Get<Backups>().WriteAsync(backup);
 
-        await using var later = new ServiceCollection().AddStorage(new ConfigurationBuilder().AddInMemoryCollection(new Dictionary<string, string?>
-        {
-            ["Database:Sqlite"] = folder.File("later/procedures.db"), ["Clock:Start"] = "2026-06-01T08:00", ["Workflows"] = Path.Combine(Repository.Root, "workflows"),
-        }).Build()).BuildServiceProvider();
+        await using var later = new ServiceCollection()
+            .AddStorage(
+                new ConfigurationBuilder()
+                    .AddInMemoryCollection(
+                        new Dictionary<string, string?>
+                        {
+                            ["Database:Sqlite"] = folder.File("later/procedures.db"),
+                            ["Clock:Start"] = "2026-06-01T08:00",
+                            ["Workflows"] = Path.Combine(Repository.Root, "workflows"),
+                        }
+                    )
+                    .Build()
+            )
+            .BuildServiceProvider();
         await later.GetRequiredService<Backups>().RestoreAsync(backup);
         await later.PrepareStorageAsync();
-        var facts = new FactLoader(queries => later.GetRequiredService<IStore>().ReadAsync(default, queries), later.GetRequiredService<CaseClock>().Now);
-        var sanction = ((ImmutableArray<RegisterRecord>)(await facts.LoadAsync(new RecordsFact(RecordKinds.Sanction, member, null)))!).ShouldHaveSingleItem();
+        var facts = new FactLoader(
+            queries => later.GetRequiredService<IStore>().ReadAsync(default, queries),
+            later.GetRequiredService<CaseClock>().Now
+        );
+        var sanction = (
+            (ImmutableArray<RegisterRecord>)
+                (await facts.LoadAsync(new RecordsFact(RecordKinds.Sanction, member, null)))!
+        ).ShouldHaveSingleItem();
         (Sanctions.IsInForce(sanction, until), Sanctions.IsInForce(sanction, until.AddDays(1))).ShouldBe((true, false));
     }
 
@@ -61,8 +99,11 @@ public sealed class TestCopyTests : IAsyncLifetime
         var secret = Done(await store.Runner.OpenAsync(Restricted, store.Opening())).Case;
         await store.CompleteAsync(secret, "request", "accept", Secretary, new { reason = "Việc kín" });
 
-        await store.Store.WriteAsync([new Statement(
-            "update member_rows set state = 'expelled', record = json_set(record, '$.state', 'expelled') where id = (select max(id) from member_rows where state = 'official')").With()]);
+        await store.Store.WriteAsync([
+            new Statement(
+                "update member_rows set state = 'expelled', record = json_set(record, '$.state', 'expelled') where id = (select max(id) from member_rows where state = 'official')"
+            ).With(),
+        ]);
 
         var (copy, whole) = (folder.File("copy.db"), folder.File("whole.db"));
         await store.Get<Backups>().WriteAsync(copy, forTests: true);
@@ -71,14 +112,30 @@ public sealed class TestCopyTests : IAsyncLifetime
         Holds(copy, secret.Number).ShouldBeFalse();
         Holds(copy, open.Number).ShouldBeTrue();
         (Holds(whole, Expelled), Holds(copy, Expelled)).ShouldBe((true, false));
-        Directory.GetFiles(Path.GetDirectoryName(store.File)!).Except(new[] { "", "-wal", "-shm", ".lock" }.Select(end => store.File + end)).ShouldBeEmpty("nothing is left beside the database");
+        Directory
+            .GetFiles(Path.GetDirectoryName(store.File)!)
+            .Except(new[] { "", "-wal", "-shm", ".lock" }.Select(end => store.File + end))
+            .ShouldBeEmpty("nothing is left beside the database");
 
-        await using var tried = new ServiceCollection().AddStorage(new ConfigurationBuilder().AddInMemoryCollection(new Dictionary<string, string?>
-        {
-            ["Database:Sqlite"] = copy, ["Clock:Start"] = "2026-01-05T08:00", ["Workflows"] = Path.Combine(Repository.Root, "workflows"),
-        }).Build()).BuildServiceProvider();
+        await using var tried = new ServiceCollection()
+            .AddStorage(
+                new ConfigurationBuilder()
+                    .AddInMemoryCollection(
+                        new Dictionary<string, string?>
+                        {
+                            ["Database:Sqlite"] = copy,
+                            ["Clock:Start"] = "2026-01-05T08:00",
+                            ["Workflows"] = Path.Combine(Repository.Root, "workflows"),
+                        }
+                    )
+                    .Build()
+            )
+            .BuildServiceProvider();
         await tried.PrepareStorageAsync();
-        (await tried.GetRequiredService<Verification>().RunAsync()).ShouldSatisfyAllConditions(report => report.Faults.ShouldBeEmpty(), report => report.Cases.ShouldBe(1));
+        (await tried.GetRequiredService<Verification>().RunAsync()).ShouldSatisfyAllConditions(
+            report => report.Faults.ShouldBeEmpty(),
+            report => report.Cases.ShouldBe(1)
+        );
         (await tried.GetRequiredService<CaseStore>().FindAsync(ReadScope.ForSystem, secret.Id)).ShouldBeNull();
     }
 
@@ -87,9 +144,14 @@ public sealed class TestCopyTests : IAsyncLifetime
     {
         await store.Get<Backups>().WriteAsync(folder.File("before.db"));
         Done(await store.Runner.OpenAsync(Restricted, store.Opening()));
-        (await Should.ThrowAsync<ConfigurationFaultException>(() => store.Get<Backups>().WriteAsync(folder.File("after.db")))).Message.ShouldContain("Backup:Key");
+        (
+            await Should.ThrowAsync<ConfigurationFaultException>(() =>
+                store.Get<Backups>().WriteAsync(folder.File("after.db"))
+            )
+        ).Message.ShouldContain("Backup:Key");
         Directory.GetFiles(folder.Path).ShouldBe([folder.File("before.db")]);
     }
 
-    private static bool Holds(string file, string words) => File.ReadAllBytes(file).AsSpan().IndexOf(Encoding.UTF8.GetBytes(words)) >= 0;
+    private static bool Holds(string file, string words) =>
+        File.ReadAllBytes(file).AsSpan().IndexOf(Encoding.UTF8.GetBytes(words)) >= 0;
 }

@@ -9,15 +9,38 @@ public sealed class UnwrittenTests
     [Fact]
     public void Who_asks_about_cases_of_any_block_before_him_waits_and_who_asks_about_others_does_not()
     {
-        OpenCase[] openings = [.. Enumerable.Range(1, 2).Select(person => new OpenCase(CaseIds.New(), DemoProvince.MainCell, new Subject(Subject.Member, new PersonId(person), null, ""), CaseJson.Empty) { By = Actor.Clock })];
+        OpenCase[] openings =
+        [
+            .. Enumerable
+                .Range(1, 2)
+                .Select(person => new OpenCase(
+                    CaseIds.New(),
+                    DemoProvince.MainCell,
+                    new Subject(Subject.Member, new PersonId(person), null, ""),
+                    CaseJson.Empty
+                )
+                {
+                    By = Actor.Clock,
+                }),
+        ];
 
         var unread = Unwritten.Of([.. openings.Select(opening => Unwritten.Of("rating", [opening]))]);
 
-        openings.ShouldAllBe(opening => unread.Changes(new OtherCaseFact(opening.Id)) && unread.Changes(Earlier("rating", opening.Subject.Person!.Value)));
+        openings.ShouldAllBe(opening =>
+            unread.Changes(new OtherCaseFact(opening.Id))
+            && unread.Changes(Earlier("rating", opening.Subject.Person!.Value))
+        );
         unread.Changes(new WaitingFact("rating", "review", new PersonId(3), CaseIds.New())).ShouldBeTrue();
-        FactKey[] others = [new OtherCaseFact(CaseIds.New()), Earlier("rating", new PersonId(3)), Earlier("leave", new PersonId(1)), new MemberFact(new PersonId(1), new(2026, 1, 5))];
+        FactKey[] others =
+        [
+            new OtherCaseFact(CaseIds.New()),
+            Earlier("rating", new PersonId(3)),
+            Earlier("leave", new PersonId(1)),
+            new MemberFact(new PersonId(1), new(2026, 1, 5)),
+        ];
         others.ShouldAllBe(key => !unread.Changes(key));
     }
 
-    private static EarlierCasesFact Earlier(string procedure, PersonId person) => new(procedure, person, null, CaseIds.New(), null);
+    private static EarlierCasesFact Earlier(string procedure, PersonId person) =>
+        new(procedure, person, null, CaseIds.New(), null);
 }

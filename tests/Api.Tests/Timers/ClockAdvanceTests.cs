@@ -22,20 +22,29 @@ public class ClockAdvanceTests
 
         var run = await host.MoveToAsync("2026-04-10T08:00");
 
-        (run with { Mails = 0 }).ShouldBe(new(CaseClockAt("2026-04-10T08:00"), Deadlines: 1, Reminders: 5, Opened: 0, Rerouted: 0, Mails: 0));
+        (run with { Mails = 0 }).ShouldBe(
+            new(CaseClockAt("2026-04-10T08:00"), Deadlines: 1, Reminders: 5, Opened: 0, Rerouted: 0, Mails: 0)
+        );
         var all = await server.MailsAsync(run.Mails);
-        var mails = all.Where(mail => mail.To.Single().Name == TimersHost.Secretary.Name || mail.To.Single().Name == TimersHost.Officer.Name).ToArray();
+        var mails = all.Where(mail =>
+                mail.To.Single().Name == TimersHost.Secretary.Name || mail.To.Single().Name == TimersHost.Officer.Name
+            )
+            .ToArray();
         var (secretary, above) = (TimersHost.Secretary.Name, TimersHost.Officer.Name);
-        mails.Select(mail => (Day(mail), mail.To.Single().Name, mail.Subject)).ShouldBe(
-        [
-            ("23/02 07:45", above, "1 thông báo"),
-            ("20/03 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Còn 10 ngày"),
-            ("27/03 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Còn 5 ngày"),
-            ("01/04 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Còn 2 ngày"),
-            ("03/04 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Hạn hôm nay"),
-            ("06/04 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Quá hạn 1 ngày"),
-            ("06/04 07:45", above, "1 việc quá hạn ở cấp dưới"),
-        ], ignoreOrder: true);
+        mails
+            .Select(mail => (Day(mail), mail.To.Single().Name, mail.Subject))
+            .ShouldBe(
+                [
+                    ("23/02 07:45", above, "1 thông báo"),
+                    ("20/03 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Còn 10 ngày"),
+                    ("27/03 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Còn 5 ngày"),
+                    ("01/04 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Còn 2 ngày"),
+                    ("03/04 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Hạn hôm nay"),
+                    ("06/04 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Quá hạn 1 ngày"),
+                    ("06/04 07:45", above, "1 việc quá hạn ở cấp dưới"),
+                ],
+                ignoreOrder: true
+            );
         mails.ShouldAllBe(mail => mail.AutoSubmitted == "auto-generated");
         all.Select(mail => mail.MessageId).ShouldBeUnique();
         (await host.StateAsync(@case.Id)).Deadlines.Values.Single().Passed.ShouldBeTrue();
@@ -46,9 +55,24 @@ public class ClockAdvanceTests
     {
         await using var host = await TimersHost.StartAsync("2026-02-13T08:00");
         await host.ReceivedAsync(LastDayBeforeTet);
-        foreach (var day in new[] { "2026-03-20T07:29", "2026-03-20T07:30", "2026-03-20T07:30", "2026-03-27T23:00", "2026-04-05T08:00", "2026-04-06T12:00", "2026-05-06T12:00" }) await host.MoveToAsync(day);
+        foreach (
+            var day in new[]
+            {
+                "2026-03-20T07:29",
+                "2026-03-20T07:30",
+                "2026-03-20T07:30",
+                "2026-03-27T23:00",
+                "2026-04-05T08:00",
+                "2026-04-06T12:00",
+                "2026-05-06T12:00",
+            }
+        )
+            await host.MoveToAsync(day);
 
-        (await host.EnvelopesAsync()).Where(one => one.Kind is MailKinds.Reminder or MailKinds.Notice).Select(one => one.QueuedAt.InVietnam.ToString("dd/MM")).ShouldBe(["13/02", "20/03", "27/03", "01/04", "03/04", "06/04", "06/04"]);
+        (await host.EnvelopesAsync())
+            .Where(one => one.Kind is MailKinds.Reminder or MailKinds.Notice)
+            .Select(one => one.QueuedAt.InVietnam.ToString("dd/MM"))
+            .ShouldBe(["13/02", "20/03", "27/03", "01/04", "03/04", "06/04", "06/04"]);
     }
 
     [Fact]
@@ -57,7 +81,12 @@ public class ClockAdvanceTests
         await using var host = await TimersHost.StartAsync("2026-02-13T08:00");
         var @case = await host.ReceivedAsync(LastDayBeforeTet);
         await host.MoveToAsync("2026-03-23T08:00");
-        await host.CompleteAsync(await host.StateAsync(@case.Id), "ceremony", "held", new { ceremonyDate = "2026-03-22" });
+        await host.CompleteAsync(
+            await host.StateAsync(@case.Id),
+            "ceremony",
+            "held",
+            new { ceremonyDate = "2026-03-22" }
+        );
 
         var run = await host.MoveToAsync("2026-05-01T08:00");
 
@@ -74,14 +103,20 @@ public class ClockAdvanceTests
 
         var envelopes = (await host.EnvelopesAsync()).Where(one => one.Kind != MailKinds.Morning).ToArray();
         envelopes.ShouldAllBe(one => one.State == "gathered");
-        (await host.EnvelopesAsync()).Where(one => one.Kind == MailKinds.Morning).ShouldAllBe(one => one.State == "not-configured" && one.Attempts == 0);
+        (await host.EnvelopesAsync())
+            .Where(one => one.Kind == MailKinds.Morning)
+            .ShouldAllBe(one => one.State == "not-configured" && one.Attempts == 0);
         var administrator = new ReadScope(new PersonId(1), ["/"], Administrator: true);
         var preview = host.Get<OutboxPreview>();
         var mail = (await preview.FindAsync(administrator, envelopes[1].Id, Language.Vietnamese))!;
         mail.Subject.ShouldStartWith("Còn 10 ngày làm việc: Lễ kết nạp");
         mail.Html.ShouldContain("<html lang=\"vi\">");
-        (await preview.FindAsync(administrator, envelopes[1].Id, Language.English))!.Subject.ShouldBe("10 working days left: Ceremony – Người xin vào Đảng 014 (TL 2026/0001)");
-        (await preview.FindAsync(administrator with { Administrator = false }, envelopes[1].Id, Language.Vietnamese)).ShouldBeNull();
+        (await preview.FindAsync(administrator, envelopes[1].Id, Language.English))!.Subject.ShouldBe(
+            "10 working days left: Ceremony – Người xin vào Đảng 014 (TL 2026/0001)"
+        );
+        (
+            await preview.FindAsync(administrator with { Administrator = false }, envelopes[1].Id, Language.Vietnamese)
+        ).ShouldBeNull();
     }
 
     [Fact]
@@ -96,16 +131,20 @@ public class ClockAdvanceTests
     public async Task Forty_cases_due_in_the_same_second_are_each_acted_on_once_even_when_two_run_at_once()
     {
         await using var host = await TimersHost.StartAsync("2026-02-13T08:00");
-        for (var i = 0; i < 40; i++) await host.ReceivedAsync(LastDayBeforeTet, $"Người xin vào Đảng {i:000}");
+        for (var i = 0; i < 40; i++)
+            await host.ReceivedAsync(LastDayBeforeTet, $"Người xin vào Đảng {i:000}");
         await host.Clock.MoveToAsync(CaseClockAt("2026-03-20T07:30"), host.Get<SettingStore>());
 
         var work = host.Get<DueWork>();
-        var runs = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => Task.Run(() => work.RunDueAsync(host.Clock.Now))));
+        var runs = await Task.WhenAll(
+            Enumerable.Range(0, 3).Select(_ => Task.Run(() => work.RunDueAsync(host.Clock.Now)))
+        );
 
         runs.Sum(run => run.Reminders).ShouldBe(40);
         (await host.EnvelopesAsync()).Count(one => one.Kind == MailKinds.Reminder).ShouldBe(40);
     }
 
     private static string Day(ReceivedMail mail) => mail.Date.ToOffset(TimeSpan.FromHours(7)).ToString("dd/MM HH:mm");
+
     private static Instant CaseClockAt(string time) => CaseClock.Parse(time)!.Value;
 }

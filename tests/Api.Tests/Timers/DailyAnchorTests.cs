@@ -24,8 +24,12 @@ public sealed class DailyAnchorTests
         // the host was down for three nights
         await anchor.RunDueAsync(Instant.StartOf(new(2026, 1, 9)) + TimeSpan.FromHours(7));
         (await DaysAsync(host))[0].ShouldBe(new DateOnly(2026, 1, 8));
-        (await host.Get<AnchorStore>().CheckAsync()).ShouldSatisfyAllConditions(report => report.Anchors.ShouldBe(3), report => report.IsWhole.ShouldBeTrue());
+        (await host.Get<AnchorStore>().CheckAsync()).ShouldSatisfyAllConditions(
+            report => report.Anchors.ShouldBe(3),
+            report => report.IsWhole.ShouldBeTrue()
+        );
     }
 
-    private static async Task<DateOnly[]> DaysAsync(TimersHost host) => [.. (await host.Get<AnchorStore>().ListAsync(null)).Items.Select(anchor => anchor.Day)];
+    private static async Task<DateOnly[]> DaysAsync(TimersHost host) =>
+        [.. (await host.Get<AnchorStore>().ListAsync(null)).Items.Select(anchor => anchor.Day)];
 }

@@ -25,13 +25,33 @@ public abstract class MorningMailTests
 {
     private protected static readonly DateOnly ReceivedOn = new(2026, 1, 5);
 
-    private protected abstract Task<TimersHost> StartAsync(IReadOnlyDictionary<string, string?>? smtp = null, ICommandWatch? watch = null);
+    private protected abstract Task<TimersHost> StartAsync(
+        IReadOnlyDictionary<string, string?>? smtp = null,
+        ICommandWatch? watch = null
+    );
 
-    private protected static Actor CommitteeSecretary => TimersHost.As(Roles.CommitteeSecretary, DemoProvince.MainCommittee);
+    private protected static Actor CommitteeSecretary =>
+        TimersHost.As(Roles.CommitteeSecretary, DemoProvince.MainCommittee);
 
-    private protected static async Task<OutboxEnvelope[]> MorningsAsync(TimersHost host) => [.. (await host.EnvelopesAsync()).Where(mail => mail.Kind == MailKinds.Morning)];
-    private static string[] Of(IEnumerable<OutboxEnvelope> mails, Actor reader) => [.. mails.Where(mail => mail.Name == reader.Name).Select(mail => mail.QueuedAt.InVietnam.ToString("dd/MM HH:mm"))];
-    private static Viewer Eyes(TimersHost host, Actor reader) => Viewer.Of("-", reader.Person!.Value, "-", reader.Name, host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
+    private protected static async Task<OutboxEnvelope[]> MorningsAsync(TimersHost host) =>
+        [.. (await host.EnvelopesAsync()).Where(mail => mail.Kind == MailKinds.Morning)];
+
+    private static string[] Of(IEnumerable<OutboxEnvelope> mails, Actor reader) =>
+        [
+            .. mails
+                .Where(mail => mail.Name == reader.Name)
+                .Select(mail => mail.QueuedAt.InVietnam.ToString("dd/MM HH:mm")),
+        ];
+
+    private static Viewer Eyes(TimersHost host, Actor reader) =>
+        Viewer.Of(
+            "-",
+            reader.Person!.Value,
+            "-",
+            reader.Name,
+            host.Get<ReferenceDataCache>().Current.Directory,
+            host.Clock.Today
+        );
 
     [Fact]
     public async Task Who_has_work_hears_of_it_when_a_rung_says_so_those_above_when_it_is_late_and_nobody_on_a_day_off()
@@ -42,12 +62,27 @@ public abstract class MorningMailTests
 
         var mornings = await MorningsAsync(host);
         // he opened it himself, so the first he hears is the ladder's first rung
-        Of(mornings, TimersHost.Secretary).ShouldBe(["30/01 07:45", "06/02 07:45", "11/02 07:45", "13/02 07:45", "23/02 07:45", "02/03 07:45", "09/03 07:45"]);
-        Of(mornings, TimersHost.Officer).ShouldBe(["06/01 07:45", "23/02 07:45", "02/03 07:45", "09/03 07:45"], "the notice of the first day, then what is late below");
+        Of(mornings, TimersHost.Secretary)
+            .ShouldBe([
+                "30/01 07:45",
+                "06/02 07:45",
+                "11/02 07:45",
+                "13/02 07:45",
+                "23/02 07:45",
+                "02/03 07:45",
+                "09/03 07:45",
+            ]);
+        Of(mornings, TimersHost.Officer)
+            .ShouldBe(
+                ["06/01 07:45", "23/02 07:45", "02/03 07:45", "09/03 07:45"],
+                "the notice of the first day, then what is late below"
+            );
         Of(mornings, CommitteeSecretary).ShouldBe(["23/02 07:45", "02/03 07:45", "09/03 07:45"]);
         Of(mornings, TimersHost.As(Roles.CommitteeSecretary, DemoProvince.Commune)).ShouldBeEmpty("two levels above");
         Of(mornings, TimersHost.As(Roles.CellSecretary, DemoProvince.GrassrootsCell)).ShouldBeEmpty("another cell");
-        mornings.ShouldAllBe(mail => mail.QueuedAt.Day.DayOfWeek != DayOfWeek.Saturday && mail.QueuedAt.Day.DayOfWeek != DayOfWeek.Sunday);
+        mornings.ShouldAllBe(mail =>
+            mail.QueuedAt.Day.DayOfWeek != DayOfWeek.Saturday && mail.QueuedAt.Day.DayOfWeek != DayOfWeek.Sunday
+        );
         mornings.GroupBy(mail => (mail.Name, mail.QueuedAt.Day)).ShouldAllBe(day => day.Count() == 1);
     }
 
@@ -61,11 +96,16 @@ public abstract class MorningMailTests
         var morning = CaseClock.Parse("2026-02-23T07:45")!.Value;
         (await mails.NextAsync()).ShouldBe(morning);
 
-        (await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Task.Run(() => mails.RunDueAsync(morning))))).Sum().ShouldBeGreaterThan(1);
+        (await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Task.Run(() => mails.RunDueAsync(morning)))))
+            .Sum()
+            .ShouldBeGreaterThan(1);
         // a host that died before it noted that the morning was done
         (await schedules.MoveAsync(MorningMails.Schedule, (await mails.NextAsync())!.Value, morning)).ShouldBeTrue();
         (await mails.RunDueAsync(morning)).ShouldBe(0);
-        (await MorningsAsync(host)).Where(mail => mail.QueuedAt == morning).GroupBy(mail => mail.Name).ShouldAllBe(reader => reader.Count() == 1);
+        (await MorningsAsync(host))
+            .Where(mail => mail.QueuedAt == morning)
+            .GroupBy(mail => mail.Name)
+            .ShouldAllBe(reader => reader.Count() == 1);
     }
 
     [Fact]
@@ -74,19 +114,27 @@ public abstract class MorningMailTests
         await using var host = await StartAsync();
         await host.ReceivedAsync(ReceivedOn);
         var queries = host.Get<DigestQueries>();
-        foreach (var reader in new[] { CommitteeSecretary, TimersHost.Secretary }) await queries.SwitchAsync(Eyes(host, reader), on: false);
+        foreach (var reader in new[] { CommitteeSecretary, TimersHost.Secretary })
+            await queries.SwitchAsync(Eyes(host, reader), on: false);
         await host.MoveToAsync("2026-02-24T08:00");
 
         Of(await MorningsAsync(host), CommitteeSecretary).ShouldBeEmpty();
         Of(await MorningsAsync(host), TimersHost.Secretary)[^1].ShouldBe("23/02 07:45");
         var view = await queries.ViewAsync(Eyes(host, CommitteeSecretary), Language.Vietnamese);
         (view.Leader, view.On, view.SentAt).ShouldBe((true, false, null));
-        view.Sections.ShouldHaveSingleItem().Lines.ShouldHaveSingleItem().Words.ShouldBe("Quá hạn 2 ngày làm việc, hạn thứ Sáu 13/02/2026");
+        view.Sections.ShouldHaveSingleItem()
+            .Lines.ShouldHaveSingleItem()
+            .Words.ShouldBe("Quá hạn 2 ngày làm việc, hạn thứ Sáu 13/02/2026");
 
         await queries.SwitchAsync(Eyes(host, CommitteeSecretary), on: true);
         await host.MoveToAsync("2026-02-25T08:00");
         Of(await MorningsAsync(host), CommitteeSecretary).ShouldBe(["25/02 07:45"]);
-        (await queries.ViewAsync(Eyes(host, TimersHost.As(Roles.Clerk, DemoProvince.MainCommittee)), Language.Vietnamese)).Leader.ShouldBeFalse();
+        (
+            await queries.ViewAsync(
+                Eyes(host, TimersHost.As(Roles.Clerk, DemoProvince.MainCommittee)),
+                Language.Vietnamese
+            )
+        ).Leader.ShouldBeFalse();
     }
 
     [Fact]
@@ -101,12 +149,20 @@ public abstract class MorningMailTests
         var told = all.Where(mail => mail.To[0].Name == TimersHost.Secretary.Name).ToArray();
         told.ShouldNotBeEmpty();
         told.ShouldAllBe(mail => mail.Subject == "Đồng chí có 1 việc cần xử lý");
-        foreach (var secret in new[] { "Lễ kết nạp", "Người xin vào Đảng", "2026/" }) (told[^1].Subject + told[^1].Text + told[^1].Html).ShouldNotContain(secret);
+        foreach (var secret in new[] { "Lễ kết nạp", "Người xin vào Đảng", "2026/" })
+            (told[^1].Subject + told[^1].Text + told[^1].Html).ShouldNotContain(secret);
         // whatever a server on the way writes down or sends back of it, it is no more than that
         told.ShouldAllBe(mail => mail.References.Length == 0 && !mail.MessageId.Contains("restricted"));
         all.ShouldNotContain(mail => mail.To[0].Name == CommitteeSecretary.Name, "above the circle nobody hears of it");
-        (await host.Get<Outbox>().ListAsync(new ReadScope(TimersHost.As(Roles.Administrator, DemoProvince.Province).Person!.Value, ["/"], true))).Items.ShouldNotContain(mail => mail.Kind == MailKinds.Restricted, "its reader's own");
-        (await host.Get<DigestQueries>().ViewAsync(Eyes(host, CommitteeSecretary), Language.Vietnamese)).Sections.ShouldBeEmpty();
+        (
+            await host.Get<Outbox>()
+                .ListAsync(
+                    new ReadScope(TimersHost.As(Roles.Administrator, DemoProvince.Province).Person!.Value, ["/"], true)
+                )
+        ).Items.ShouldNotContain(mail => mail.Kind == MailKinds.Restricted, "its reader's own");
+        (
+            await host.Get<DigestQueries>().ViewAsync(Eyes(host, CommitteeSecretary), Language.Vietnamese)
+        ).Sections.ShouldBeEmpty();
     }
 
     [Fact]
@@ -118,21 +174,36 @@ public abstract class MorningMailTests
         var run = await host.MoveToAsync("2026-02-23T08:00");
 
         var mails = await server.MailsAsync(run.Mails);
-        var (own, above) = (mails.Last(mail => mail.To[0].Name == TimersHost.Secretary.Name), mails.Last(mail => mail.To[0].Name == CommitteeSecretary.Name));
+        var (own, above) = (
+            mails.Last(mail => mail.To[0].Name == TimersHost.Secretary.Name),
+            mails.Last(mail => mail.To[0].Name == CommitteeSecretary.Name)
+        );
         own.Subject.ShouldBe("Lễ kết nạp, <b>Người</b> xin 016: Quá hạn 1 ngày");
         own.MessageId.ShouldBe($"<morning.{TimersHost.Secretary.Person}.20260223@tinhuy.example>");
         own.Text.ShouldMatch("Mở việc: https://quytrinh\\.example/work-items/");
         above.Subject.ShouldBe("1 việc quá hạn ở cấp dưới");
-        foreach (var said in new[] { "Thứ Hai 23/02/2026", "Chi bộ thôn 1: 1 việc", $"Người giữ: {TimersHost.Secretary.Name}, bí thư chi bộ", "1 ngày", $"Xem: https://quytrinh.example/deadlines?state=late&organisation={DemoProvince.MainCell}" })
+        foreach (
+            var said in new[]
+            {
+                "Thứ Hai 23/02/2026",
+                "Chi bộ thôn 1: 1 việc",
+                $"Người giữ: {TimersHost.Secretary.Name}, bí thư chi bộ",
+                "1 ngày",
+                $"Xem: https://quytrinh.example/deadlines?state=late&organisation={DemoProvince.MainCell}",
+            }
+        )
             above.Text.ShouldContain(said);
         foreach (var mail in new[] { own, above })
         {
             mail.AutoSubmitted.ShouldBe("auto-generated");
             mail.Html!.ShouldNotContain("<b>Người");
             var page = new HtmlParser().ParseDocument(mail.Html!);
-            foreach (var link in page.QuerySelectorAll("a")) link.TextContent = $"{link.TextContent}: {link.GetAttribute("href")}";
-            foreach (var line in page.QuerySelectorAll("br")) line.Replace(page.CreateTextNode(" "));
-            Words(string.Join(' ', page.QuerySelectorAll("p, h2, td td").Select(one => one.TextContent))).ShouldBe(Words(mail.Text.Replace("\n--\n", "\n", StringComparison.Ordinal)));
+            foreach (var link in page.QuerySelectorAll("a"))
+                link.TextContent = $"{link.TextContent}: {link.GetAttribute("href")}";
+            foreach (var line in page.QuerySelectorAll("br"))
+                line.Replace(page.CreateTextNode(" "));
+            Words(string.Join(' ', page.QuerySelectorAll("p, h2, td td").Select(one => one.TextContent)))
+                .ShouldBe(Words(mail.Text.Replace("\n--\n", "\n", StringComparison.Ordinal)));
             page.QuerySelectorAll("img, link, script, style").ShouldBeEmpty();
         }
     }
@@ -160,7 +231,9 @@ public abstract class MorningMailTests
 
         await OpenAsync(host, "Người xin vào Đảng 020");
         var run = await host.MoveToAsync("2026-01-08T14:00");
-        (await server.MailsAsync(run.Mails)).Single(mail => mail.To[0].Name == TimersHost.Secretary.Name).Text.ShouldContain("Ghi nội dung");
+        (await server.MailsAsync(run.Mails))
+            .Single(mail => mail.To[0].Name == TimersHost.Secretary.Name)
+            .Text.ShouldContain("Ghi nội dung");
     }
 
     [Fact]
@@ -171,11 +244,15 @@ public abstract class MorningMailTests
         await host.MoveToAsync("2026-01-05T14:10");
         await OpenAsync(host, "Người xin vào Đảng 018");
         var run = await host.MoveToAsync("2026-01-05T16:40");
-        (await server.MailsAsync(run.Mails)).Single(mail => mail.To[0].Name == TimersHost.Secretary.Name).Text.ShouldContain("Mới lúc 14:10");
+        (await server.MailsAsync(run.Mails))
+            .Single(mail => mail.To[0].Name == TimersHost.Secretary.Name)
+            .Text.ShouldContain("Mới lúc 14:10");
         // who had his mail today hears of what comes later in the morning
         await OpenAsync(host, "Người xin vào Đảng 019");
         run = await host.MoveToAsync("2026-01-06T08:00");
-        (await server.MailsAsync(run.Mails)).Last(mail => mail.To[0].Name == TimersHost.Secretary.Name).Text.ShouldContain("Mới từ 05/01");
+        (await server.MailsAsync(run.Mails))
+            .Last(mail => mail.To[0].Name == TimersHost.Secretary.Name)
+            .Text.ShouldContain("Mới từ 05/01");
         Of(await MorningsAsync(host), TimersHost.Secretary).ShouldBe(["05/01 16:30", "06/01 07:45"]);
     }
 
@@ -184,17 +261,28 @@ public abstract class MorningMailTests
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await StartAsync(server.Settings());
-        for (var n = 1; n <= 12; n++) await host.ReceivedAsync(ReceivedOn, $"Người {n:00}");
+        for (var n = 1; n <= 12; n++)
+            await host.ReceivedAsync(ReceivedOn, $"Người {n:00}");
         var run = await host.MoveToAsync("2026-01-06T08:00");
         var mail = (await server.MailsAsync(run.Mails)).Single(mail => mail.To[0].Name == TimersHost.Officer.Name);
         mail.Subject.ShouldContain("12 thông báo");
-        mail.Text.ShouldContain(": 12\nNgười 01, Người 02, Người 03 và 9 hồ sơ khác\nXem hồ sơ: https://quytrinh.example/cases\n");
+        mail.Text.ShouldContain(
+            ": 12\nNgười 01, Người 02, Người 03 và 9 hồ sơ khác\nXem hồ sơ: https://quytrinh.example/cases\n"
+        );
         mail.Text.ShouldNotContain("Người 04");
     }
 
     private static async Task OpenAsync(TimersHost host, string name)
     {
-        var open = new OpenCase(CaseIds.New(), DemoProvince.MainCell, new Subject(Subject.Applicant, null, null, name) { Facts = new() { BirthDate = new DateOnly(2001, 2, 3) } }, CaseJson.Empty) { By = Actor.Clock };
+        var open = new OpenCase(
+            CaseIds.New(),
+            DemoProvince.MainCell,
+            new Subject(Subject.Applicant, null, null, name) { Facts = new() { BirthDate = new DateOnly(2001, 2, 3) } },
+            CaseJson.Empty
+        )
+        {
+            By = Actor.Clock,
+        };
         (await host.Runner.OpenAsync(SmallProcedures.Ceremony, open)).ShouldBeOfType<RunResult.Done>();
     }
 
@@ -220,7 +308,9 @@ public abstract class MorningMailTests
         var all = await back.MailsAsync(run.Sent);
         var mails = all.Where(mail => mail.To[0].Name == TimersHost.Secretary.Name).ToArray();
         mails.ShouldHaveSingleItem().Subject.ShouldStartWith("Lễ kết nạp, Người xin vào Đảng 014: Còn 1 ngày");
-        all.Where(mail => mail.To[0].Name == TimersHost.Officer.Name).ShouldHaveSingleItem().Text.ShouldContain("Chi bộ đã nhận quyết định", customMessage: "the notice of a week ago is still news");
+        all.Where(mail => mail.To[0].Name == TimersHost.Officer.Name)
+            .ShouldHaveSingleItem()
+            .Text.ShouldContain("Chi bộ đã nhận quyết định", customMessage: "the notice of a week ago is still news");
         all.Select(mail => mail.To[0].Name).ShouldBeUnique();
     }
 
@@ -229,14 +319,19 @@ public abstract class MorningMailTests
 
 public sealed class SqliteMorningMailTests : MorningMailTests
 {
-    private protected override Task<TimersHost> StartAsync(IReadOnlyDictionary<string, string?>? smtp = null, ICommandWatch? watch = null) => TimersHost.StartAsync("2026-01-05T08:00", smtp, watch: watch);
+    private protected override Task<TimersHost> StartAsync(
+        IReadOnlyDictionary<string, string?>? smtp = null,
+        ICommandWatch? watch = null
+    ) => TimersHost.StartAsync("2026-01-05T08:00", smtp, watch: watch);
 }
 
 [Trait("needs", "postgres")]
 public sealed class PostgresMorningMailTests(PostgresServer server) : MorningMailTests
 {
-    private protected override async Task<TimersHost> StartAsync(IReadOnlyDictionary<string, string?>? smtp = null, ICommandWatch? watch = null) =>
-        await TimersHost.StartAsync("2026-01-05T08:00", smtp, postgres: await server.NewDatabaseAsync(), watch: watch);
+    private protected override async Task<TimersHost> StartAsync(
+        IReadOnlyDictionary<string, string?>? smtp = null,
+        ICommandWatch? watch = null
+    ) => await TimersHost.StartAsync("2026-01-05T08:00", smtp, postgres: await server.NewDatabaseAsync(), watch: watch);
 
     // SQLite has one file and one writer: there a death is a transaction that is not there, as with every step
     [Fact]
@@ -266,6 +361,8 @@ public sealed class PostgresMorningMailTests(PostgresServer server) : MorningMai
         var written = (await MorningsAsync(host))[before..];
         written.GroupBy(mail => mail.Name).ShouldAllBe(reader => reader.Count() == 1);
         written.Select(mail => mail.Name).ShouldContain(CommitteeSecretary.Name);
-        written.Select(mail => mail.Name).ShouldContain(TimersHost.As(Roles.StandingDeputySecretary, DemoProvince.MainCommittee).Name);
+        written
+            .Select(mail => mail.Name)
+            .ShouldContain(TimersHost.As(Roles.StandingDeputySecretary, DemoProvince.MainCommittee).Name);
     }
 }

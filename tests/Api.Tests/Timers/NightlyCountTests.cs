@@ -13,11 +13,25 @@ public sealed class NightlyCountTests
         await using (var whole = await TimersHost.StartAsync())
             (await whole.Get<NightlyCount>().RunAsync(whole.Clock.Now)).ShouldBeEmpty();
 
-        var lost = TimersHost.Demo.Members().First(row => row.Record is { State: MemberStates.Official } record && record.Cell == DemoProvince.MainCell).Person;
-        await using var host = await TimersHost.StartAsync(register: seed => seed with
-        {
-            Members = () => seed.Members().Select(row => row.Person == lost ? row with { Record = row.Record with { Cell = DemoProvince.MainCommittee } } : row),
-        });
+        var lost = TimersHost
+            .Demo.Members()
+            .First(row => row.Record is { State: MemberStates.Official } record && record.Cell == DemoProvince.MainCell)
+            .Person;
+        await using var host = await TimersHost.StartAsync(register: seed =>
+            seed with
+            {
+                Members = () =>
+                    seed.Members()
+                        .Select(row =>
+                            row.Person == lost
+                                ? row with
+                                {
+                                    Record = row.Record with { Cell = DemoProvince.MainCommittee },
+                                }
+                                : row
+                        ),
+            }
+        );
         await host.Get<NightlyCount>().RunDueAsync(host.Clock.Now);
         var found = (await host.Get<NightlyCount>().FoundAsync()).ShouldHaveSingleItem();
         found.Person.ShouldBe(lost);

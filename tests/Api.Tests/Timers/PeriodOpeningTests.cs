@@ -24,7 +24,11 @@ public abstract class PeriodOpeningTests
     /// <summary>As many cells as a province has.</summary>
     private const int Cells = 6_000;
 
-    private protected abstract Task<TimersHost> StartAsync(ICommandWatch? watch = null, bool join = false, bool probationers = false);
+    private protected abstract Task<TimersHost> StartAsync(
+        ICommandWatch? watch = null,
+        bool join = false,
+        bool probationers = false
+    );
 
     /// <summary>The command in the middle of the morning's openings; PostgreSQL gets many at once.</summary>
     private protected abstract int Middle { get; }
@@ -74,10 +78,14 @@ public abstract class PeriodOpeningTests
         await using var host = await StartAsync();
         await PublishAsync(host, SmallProcedures.Monthly, SmallProcedures.MonthlyJson);
         var cells = await CellsAsync(host);
-        var counts = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => Task.Run(() => host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now))));
+        var counts = await Task.WhenAll(
+            Enumerable.Range(0, 3).Select(_ => Task.Run(() => host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now)))
+        );
         counts.Sum().ShouldBe(cells);
         await host.MoveToAsync("2026-02-02T08:00");
-        (await host.CasesAsync(SmallProcedures.Monthly)).GroupBy(row => row.Organisation).ShouldAllBe(group => group.Count() == 2);
+        (await host.CasesAsync(SmallProcedures.Monthly))
+            .GroupBy(row => row.Organisation)
+            .ShouldAllBe(group => group.Count() == 2);
     }
 
     [Fact]
@@ -86,12 +94,19 @@ public abstract class PeriodOpeningTests
         await using var host = await StartAsync();
         await PublishAsync(host, SmallProcedures.Monthly, SmallProcedures.MonthlyJson);
         var mine = (await OpenAsync(host, SmallProcedures.Monthly)).ShouldBeOfType<RunResult.Done>().Case;
-        mine = await host.CompleteAsync(await host.CompleteAsync(mine, "meeting", "done", new { }), "look", "done", new { });
+        mine = await host.CompleteAsync(
+            await host.CompleteAsync(mine, "meeting", "done", new { }),
+            "look",
+            "done",
+            new { }
+        );
         mine.IsClosed.ShouldBeTrue();
         var refused = (await OpenAsync(host, SmallProcedures.Monthly)).ShouldBeOfType<RunResult.Refused>();
         refused.Refusal.Sentence.Vi.ShouldBe($"Kỳ tháng 1/2026 của {mine.Subject.Name} đã có hồ sơ {mine.Number}.");
         await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
-        (await host.CasesAsync(SmallProcedures.Monthly)).Count(row => row.Organisation == DemoProvince.MainCell).ShouldBe(1);
+        (await host.CasesAsync(SmallProcedures.Monthly))
+            .Count(row => row.Organisation == DemoProvince.MainCell)
+            .ShouldBe(1);
     }
 
     [Fact]
@@ -100,12 +115,15 @@ public abstract class PeriodOpeningTests
         await using var host = await StartAsync(probationers: true);
         await PublishAsync(host, SmallProcedures.Reviews, SmallProcedures.ReviewsJson);
         await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
-        var opened = (await host.CasesAsync(SmallProcedures.Reviews)).Select(row => row.SubjectName).Order(StringComparer.Ordinal);
+        var opened = (await host.CasesAsync(SmallProcedures.Reviews))
+            .Select(row => row.SubjectName)
+            .Order(StringComparer.Ordinal);
         var members = new List<string>();
         foreach (var (state, period) in new[] { ("official", "tháng 1/2026"), ("probationary", "quý I/2026") })
         {
             var before = members.Count;
-            await foreach (var member in host.Get<DueWorkStore>().MembersAsync(state, host.Clock.Today, default)) members.Add($"{member.Name}, {period}");
+            await foreach (var member in host.Get<DueWorkStore>().MembersAsync(state, host.Clock.Today, default))
+                members.Add($"{member.Name}, {period}");
             members.Count.ShouldBeGreaterThan(before);
         }
         opened.ShouldBe(members.Order(StringComparer.Ordinal));
@@ -116,16 +134,43 @@ public abstract class PeriodOpeningTests
     {
         await using var host = await StartAsync();
         await PublishAsync(host, SmallProcedures.Proposals, SmallProcedures.ProposalsJson);
-        foreach (var topic in new[] { "Sửa cầu", "Sửa đường" }) await host.CompleteAsync((await OpenAsync(host, SmallProcedures.Proposals)).ShouldBeOfType<RunResult.Done>().Case, "propose", "done", new { topic });
+        foreach (var topic in new[] { "Sửa cầu", "Sửa đường" })
+            await host.CompleteAsync(
+                (await OpenAsync(host, SmallProcedures.Proposals)).ShouldBeOfType<RunResult.Done>().Case,
+                "propose",
+                "done",
+                new { topic }
+            );
         await OpenAsync(host, SmallProcedures.Proposals);
         var cell = host.Get<ReferenceDataCache>().Current.Directory.NameOf(DemoProvince.MainCell);
-        (await host.CasesAsync(SmallProcedures.Proposals)).Select(row => row.SubjectName).ShouldBe(["Sửa cầu", "Sửa đường", cell], ignoreOrder: true);
-        var inbox = await host.Get<InboxStore>().ReadAsync(ReadScope.Of(TimersHost.Secretary.Person!.Value, host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today), InboxBox.Mine);
+        (await host.CasesAsync(SmallProcedures.Proposals))
+            .Select(row => row.SubjectName)
+            .ShouldBe(["Sửa cầu", "Sửa đường", cell], ignoreOrder: true);
+        var inbox = await host.Get<InboxStore>()
+            .ReadAsync(
+                ReadScope.Of(
+                    TimersHost.Secretary.Person!.Value,
+                    host.Get<ReferenceDataCache>().Current.Directory,
+                    host.Clock.Today
+                ),
+                InboxBox.Mine
+            );
         inbox.Items.Select(item => item.SubjectName).ShouldBe(["Sửa cầu", "Sửa đường", cell], ignoreOrder: true);
     }
 
-    private static Task<RunResult> OpenAsync(TimersHost host, string procedure) => host.Runner.OpenAsync(procedure,
-        new OpenCase(CaseIds.New(), DemoProvince.MainCell, new Subject(Subject.OrganisationKind, null, DemoProvince.MainCell, ""), JsonSerializer.SerializeToElement(new { })) { By = TimersHost.Secretary });
+    private static Task<RunResult> OpenAsync(TimersHost host, string procedure) =>
+        host.Runner.OpenAsync(
+            procedure,
+            new OpenCase(
+                CaseIds.New(),
+                DemoProvince.MainCell,
+                new Subject(Subject.OrganisationKind, null, DemoProvince.MainCell, ""),
+                JsonSerializer.SerializeToElement(new { })
+            )
+            {
+                By = TimersHost.Secretary,
+            }
+        );
 
     private static async Task PublishAsync(TimersHost host, string procedure, string json)
     {
@@ -136,15 +181,30 @@ public abstract class PeriodOpeningTests
     private static async Task AddCellsAsync(TimersHost host, int count)
     {
         var founded = new DateOnly(2025, 7, 1);
-        var cells = Enumerable.Range(0, count).Select(n => new Organisation(new(100_000 + n), $"T.{n:0000}", $"Chi bộ thử {n:0000}", $"Test cell {n:0000}",
-            Dated.Since<OrganisationId?>(DemoProvince.MainCommittee, founded), Dated.Since(OrganisationTypes.Cell, founded), [], "rural", founded));
-        foreach (var block in cells.Chunk(500)) await host.Get<IStore>().WriteAsync([.. block.SelectMany(RegisterRows.Of), DefinitionStore.MoveVersion.With()]);
+        var cells = Enumerable
+            .Range(0, count)
+            .Select(n => new Organisation(
+                new(100_000 + n),
+                $"T.{n:0000}",
+                $"Chi bộ thử {n:0000}",
+                $"Test cell {n:0000}",
+                Dated.Since<OrganisationId?>(DemoProvince.MainCommittee, founded),
+                Dated.Since(OrganisationTypes.Cell, founded),
+                [],
+                "rural",
+                founded
+            ));
+        foreach (var block in cells.Chunk(500))
+            await host.Get<IStore>()
+                .WriteAsync([.. block.SelectMany(RegisterRows.Of), DefinitionStore.MoveVersion.With()]);
     }
 
     private static async Task<int> CellsAsync(TimersHost host)
     {
         var (directory, today) = ((await host.Get<ReferenceDataCache>().RefreshAsync()).Directory, host.Clock.Today);
-        return directory.All.Count(one => one.Exists(today) && OrganisationTypes.IsCell(directory.TypeAt(one.Id, today)));
+        return directory.All.Count(one =>
+            one.Exists(today) && OrganisationTypes.IsCell(directory.TypeAt(one.Id, today))
+        );
     }
 }
 
@@ -155,7 +215,8 @@ public sealed class SqlitePeriodOpeningTests : PeriodOpeningTests, IDisposable
 
     private protected override int Middle => 8_000;
 
-    private protected override Task<TimersHost> StartAsync(ICommandWatch? watch, bool join, bool probationers) => TimersHost.StartAsync(sqlite: folder.File($"{file}.db"), watch: watch, join: join, probationers: probationers);
+    private protected override Task<TimersHost> StartAsync(ICommandWatch? watch, bool join, bool probationers) =>
+        TimersHost.StartAsync(sqlite: folder.File($"{file}.db"), watch: watch, join: join, probationers: probationers);
 
     private protected override (ICommandWatch Watch, Action<int> Arm, Func<bool> HasDied) Deadly()
     {
@@ -175,7 +236,13 @@ public sealed class PostgresPeriodOpeningTests(PostgresServer server) : PeriodOp
 
     private protected override int Middle => 20;
 
-    private protected override async Task<TimersHost> StartAsync(ICommandWatch? watch, bool join, bool probationers) => await TimersHost.StartAsync(postgres: database ??= await server.NewDatabaseAsync(), watch: watch, join: join, probationers: probationers);
+    private protected override async Task<TimersHost> StartAsync(ICommandWatch? watch, bool join, bool probationers) =>
+        await TimersHost.StartAsync(
+            postgres: database ??= await server.NewDatabaseAsync(),
+            watch: watch,
+            join: join,
+            probationers: probationers
+        );
 
     private protected override (ICommandWatch Watch, Action<int> Arm, Func<bool> HasDied) Deadly()
     {

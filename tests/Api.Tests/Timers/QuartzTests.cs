@@ -7,7 +7,9 @@ namespace Procedures.Api.Tests.Timers;
 /// <summary>The real scheduler on the real clock: nobody calls anything by hand.</summary>
 public class QuartzTests
 {
-    private static readonly int Probationers = TimersHost.Demo.Members().Count(row => row.Record.State == MemberStates.Probationary);
+    private static readonly int Probationers = TimersHost
+        .Demo.Members()
+        .Count(row => row.Record.State == MemberStates.Probationary);
 
     [Fact]
     public async Task Beside_SQLite_it_opens_what_the_register_calls_for_and_sends_the_mails()
@@ -23,7 +25,9 @@ public class QuartzTests
         const int mails = 60;
         await using var server = await SmtpPeer.StartAsync();
         using var folder = new TemporaryFolder();
-        await using (var host = await TimersHost.StartAsync(clock: null, server.Settings(), sqlite: folder.File("procedures.db")))
+        await using (
+            var host = await TimersHost.StartAsync(clock: null, server.Settings(), sqlite: folder.File("procedures.db"))
+        )
         {
             var account = (await host.Get<AccountStore>().OfAsync(TimersHost.Officer.Person!.Value))!;
             await host.Get<AccountStore>().SaveAsync(account with { Email = "slow.officer@demo.example" });
@@ -32,7 +36,12 @@ public class QuartzTests
         }
         server.Mails.Count.ShouldBeLessThan(mails, "the host did not wait until all had gone");
 
-        await using var next = await TimersHost.StartAsync(clock: null, server.Settings(), sqlite: folder.File("procedures.db"), join: true);
+        await using var next = await TimersHost.StartAsync(
+            clock: null,
+            server.Settings(),
+            sqlite: folder.File("procedures.db"),
+            join: true
+        );
         (await server.MailsAsync(mails)).Select(mail => mail.MessageId).ShouldBeUnique();
         server.Mails.Count.ShouldBe(mails);
     }

@@ -22,9 +22,21 @@ public abstract class ReroutingTests
 {
     private protected abstract Task<TimersHost> StartAsync(ICommandWatch? watch = null, bool join = false);
 
-    private static readonly PersonId Secretary = TimersHost.Secretary.Person!.Value, Substitute = TimersHost.As(Roles.CellSecretary, DemoProvince.TinyCell).Person!.Value;
-    private static readonly Statement AddAbsence = new("insert into absences (person, first_day, last_day, substitute) values ($1, $2, $3, $4)", Column.Int, Column.Day, Column.Day, Column.Int);
-    private static readonly Statement EndPost = new("update positions set valid_to = $3 where person = $1 and organisation = $2", Column.Int, Column.Int, Column.Day);
+    private static readonly PersonId Secretary = TimersHost.Secretary.Person!.Value,
+        Substitute = TimersHost.As(Roles.CellSecretary, DemoProvince.TinyCell).Person!.Value;
+    private static readonly Statement AddAbsence = new(
+        "insert into absences (person, first_day, last_day, substitute) values ($1, $2, $3, $4)",
+        Column.Int,
+        Column.Day,
+        Column.Day,
+        Column.Int
+    );
+    private static readonly Statement EndPost = new(
+        "update positions set valid_to = $3 where person = $1 and organisation = $2",
+        Column.Int,
+        Column.Int,
+        Column.Day
+    );
 
     [Fact]
     public async Task Work_goes_to_the_substitute_on_the_morning_of_the_absence_and_comes_back_after_it()
@@ -37,10 +49,15 @@ public abstract class ReroutingTests
         await host.MoveToAsync("2026-01-12T04:59");
         (await WhoAsync(host, cases[0])).ShouldBe($"{Secretary} holder");
         (await host.MoveToAsync("2026-01-12T05:00")).Rerouted.ShouldBe(3);
-        foreach (var id in cases) (await WhoAsync(host, id)).ShouldBe($"{Substitute} substitute");
+        foreach (var id in cases)
+            (await WhoAsync(host, id)).ShouldBe($"{Substitute} substitute");
         (await InboxAsync(host, Substitute)).ShouldBe(3);
         (await InboxAsync(host, Secretary)).ShouldBe(0);
-        (await ReroutedAsync(host, cases[0])).ShouldHaveSingleItem().Reason.ShouldBe($"Đồng chí {Name(Secretary)} vắng mặt từ 12/01/2026 đến 16/01/2026, đồng chí {Name(Substitute)} làm thay.");
+        (await ReroutedAsync(host, cases[0]))
+            .ShouldHaveSingleItem()
+            .Reason.ShouldBe(
+                $"Đồng chí {Name(Secretary)} vắng mặt từ 12/01/2026 đến 16/01/2026, đồng chí {Name(Substitute)} làm thay."
+            );
 
         (await host.MoveToAsync("2026-01-16T17:00")).Rerouted.ShouldBe(0);
         (await host.MoveToAsync("2026-01-17T08:00")).Rerouted.ShouldBe(3);
@@ -80,7 +97,12 @@ public abstract class ReroutingTests
         await using var host = await StartAsync();
         await host.Get<DefinitionStore>().ImportAsync(LeaveProcedure.Json, publish: true);
         var opened = await OpenAsync(host, 1, procedure: LeaveProcedure.Id);
-        var @case = await host.CompleteAsync(await host.StateAsync(opened[0]), "request", "accept", new { reason = "Việc nhà", idNumber = "001098012345" });
+        var @case = await host.CompleteAsync(
+            await host.StateAsync(opened[0]),
+            "request",
+            "accept",
+            new { reason = "Việc nhà", idNumber = "001098012345" }
+        );
         await host.MoveToAsync("2026-07-25T08:00");
         var before = (await host.StateAsync(@case.Id)).WorkItems.Values.Single(item => item.Step == "decide").Assignees;
         before.ShouldAllBe(one => one.Organisation == DemoProvince.MainCommittee);
@@ -89,7 +111,9 @@ public abstract class ReroutingTests
 
         var after = (await host.StateAsync(@case.Id)).WorkItems.Values.Single(item => item.Step == "decide").Assignees;
         after.ShouldAllBe(one => one.Organisation == DemoProvince.Commune);
-        (await ReroutedAsync(host, @case.Id)).ShouldContain(one => one.Reason!.Contains("nay là đảng bộ cơ sở, từ 26/07/2026", StringComparison.Ordinal));
+        (await ReroutedAsync(host, @case.Id)).ShouldContain(one =>
+            one.Reason!.Contains("nay là đảng bộ cơ sở, từ 26/07/2026", StringComparison.Ordinal)
+        );
         await WholeAsync(host);
     }
 
@@ -140,9 +164,14 @@ public abstract class ReroutingTests
         await AwayAsync(host, new(2026, 1, 6), new(2026, 1, 9));
         await host.Clock.MoveToAsync(CaseClock.Parse("2026-01-06T08:00")!.Value, host.Get<SettingStore>());
         await using var other = await AlsoAsync();
-        var counts = await Task.WhenAll(new[] { host, other ?? host, host, other ?? host }.Select(one => Task.Run(() => one.Get<Rerouting>().RunDueAsync(one.Clock.Now))));
+        var counts = await Task.WhenAll(
+            new[] { host, other ?? host, host, other ?? host }.Select(one =>
+                Task.Run(() => one.Get<Rerouting>().RunDueAsync(one.Clock.Now))
+            )
+        );
         counts.Sum().ShouldBe(40);
-        foreach (var id in cases) (await ReroutedAsync(host, id)).Length.ShouldBe(1);
+        foreach (var id in cases)
+            (await ReroutedAsync(host, id)).Length.ShouldBe(1);
         await WholeAsync(host);
     }
 
@@ -153,16 +182,23 @@ public abstract class ReroutingTests
         var cases = await OpenAsync(host, 2);
         await host.MoveToAsync("2026-01-05T09:00");
         var item = (await host.StateAsync(cases[0])).WorkItems.Values.Single().Id;
-        (await host.Runner.HandleAsync(cases[0], new Claim(item) { By = TimersHost.Secretary })).ShouldBeOfType<RunResult.Done>();
+        (
+            await host.Runner.HandleAsync(cases[0], new Claim(item) { By = TimersHost.Secretary })
+        ).ShouldBeOfType<RunResult.Done>();
         await AwayAsync(host, new(2026, 1, 6), new(2026, 1, 9));
         (await host.MoveToAsync("2026-01-06T08:00")).Rerouted.ShouldBe(1);
         (await host.StateAsync(cases[0])).WorkItems.Values.Single().ClaimedBy.ShouldBe(Secretary);
 
-        await host.Get<IStore>().WriteAsync([EndPost.With(Secretary, DemoProvince.MainCell, new DateOnly(2026, 1, 7)), DefinitionStore.MoveVersion.With()]);
+        await host.Get<IStore>()
+            .WriteAsync([
+                EndPost.With(Secretary, DemoProvince.MainCell, new DateOnly(2026, 1, 7)),
+                DefinitionStore.MoveVersion.With(),
+            ]);
         await host.MoveToAsync("2026-01-08T08:00");
         (await host.StateAsync(cases[0])).WorkItems.Values.Single().ClaimedBy.ShouldBeNull();
         (await WhoAsync(host, cases[0])).ShouldBe(await WhoAsync(host, cases[1]));
-        (await ReroutedAsync(host, cases[0]))[^1].Reason.ShouldBe($"Đồng chí {Name(Secretary)} thôi giữ chức danh bí thư chi bộ.");
+        (await ReroutedAsync(host, cases[0]))[^1]
+            .Reason.ShouldBe($"Đồng chí {Name(Secretary)} thôi giữ chức danh bí thư chi bộ.");
     }
 
     /// <summary>Another host on the same database, where there can be one.</summary>
@@ -179,29 +215,72 @@ public abstract class ReroutingTests
 
     private static string Name(PersonId person) => TimersHost.Demo.Positions.First(post => post.Person == person).Name;
 
-    private static async Task<CaseId[]> OpenAsync(TimersHost host, int count, OrganisationId? cell = null, string procedure = SmallProcedures.Due)
+    private static async Task<CaseId[]> OpenAsync(
+        TimersHost host,
+        int count,
+        OrganisationId? cell = null,
+        string procedure = SmallProcedures.Due
+    )
     {
         var at = cell ?? DemoProvince.MainCell;
         var opened = new List<CaseId>();
         foreach (var block in Enumerable.Range(0, count).Chunk(500))
-            opened.AddRange((await host.Runner.OpenManyAsync(procedure, [.. block.Select(number => new OpenCase(CaseIds.New(), at, new Subject(Subject.Applicant, new PersonId(900_000 + at.Value * 2_000 + number), null, $"Người xin vào Đảng {at}.{number:0000}"),
-                JsonSerializer.SerializeToElement(new { })) { By = TimersHost.As(Roles.CellSecretary, at) })])).Select(result => result.ShouldBeOfType<RunResult.Done>().Case.Id));
+            opened.AddRange(
+                (
+                    await host.Runner.OpenManyAsync(
+                        procedure,
+                        [
+                            .. block.Select(number => new OpenCase(
+                                CaseIds.New(),
+                                at,
+                                new Subject(
+                                    Subject.Applicant,
+                                    new PersonId(900_000 + at.Value * 2_000 + number),
+                                    null,
+                                    $"Người xin vào Đảng {at}.{number:0000}"
+                                ),
+                                JsonSerializer.SerializeToElement(new { })
+                            )
+                            {
+                                By = TimersHost.As(Roles.CellSecretary, at),
+                            }),
+                        ]
+                    )
+                ).Select(result => result.ShouldBeOfType<RunResult.Done>().Case.Id)
+            );
         return [.. opened];
     }
 
     private static Task AwayAsync(TimersHost host, DateOnly from, DateOnly to) => AwayAsync(host, from, to, Substitute);
 
     private static Task AwayAsync(TimersHost host, DateOnly from, DateOnly to, PersonId? substitute) =>
-        host.Get<IStore>().WriteAsync([AddAbsence.With(Secretary, from, to, substitute), DefinitionStore.MoveVersion.With()]);
+        host.Get<IStore>()
+            .WriteAsync([AddAbsence.With(Secretary, from, to, substitute), DefinitionStore.MoveVersion.With()]);
 
     private static async Task<string> WhoAsync(TimersHost host, CaseId id) =>
-        string.Join(", ", (await host.StateAsync(id)).WorkItems.Values.Single().Assignees.Select(one => $"{one.Person} {one.How}"));
+        string.Join(
+            ", ",
+            (await host.StateAsync(id)).WorkItems.Values.Single().Assignees.Select(one => $"{one.Person} {one.How}")
+        );
 
     private static async Task<int> InboxAsync(TimersHost host, PersonId person) =>
-        (await host.Get<InboxStore>().ReadAsync(ReadScope.Of(person, host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today), InboxBox.Mine)).Items.Length;
+        (
+            await host.Get<InboxStore>()
+                .ReadAsync(
+                    ReadScope.Of(person, host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today),
+                    InboxBox.Mine
+                )
+        )
+            .Items
+            .Length;
 
     private static async Task<WorkItemAssigned[]> ReroutedAsync(TimersHost host, CaseId id) =>
-        [.. (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!.Entries.SelectMany(entry => entry.Events).OfType<WorkItemAssigned>().Where(one => one.Act == "rerouted")];
+        [
+            .. (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!
+                .Entries.SelectMany(entry => entry.Events)
+                .OfType<WorkItemAssigned>()
+                .Where(one => one.Act == "rerouted"),
+        ];
 
     private static async Task WholeAsync(TimersHost host)
     {
@@ -215,7 +294,8 @@ public sealed class SqliteReroutingTests : ReroutingTests, IDisposable
     private readonly TemporaryFolder folder = new();
     private int file;
 
-    private protected override Task<TimersHost> StartAsync(ICommandWatch? watch, bool join) => TimersHost.StartAsync(sqlite: folder.File($"{file}.db"), watch: watch, join: join);
+    private protected override Task<TimersHost> StartAsync(ICommandWatch? watch, bool join) =>
+        TimersHost.StartAsync(sqlite: folder.File($"{file}.db"), watch: watch, join: join);
 
     private protected override void Forget() => file++;
 

@@ -28,10 +28,19 @@ public abstract class SuggestionTests
         await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
         var (officer, suggested) = (As(host, Roles.OrganisationOfficer, DemoProvince.MainCommittee), SuggestedBy(host));
 
-        (await WaitingAsync(suggested, As(host, Roles.CellSecretary, DemoProvince.MainCell))).ShouldBeEmpty("it is not his to decide");
+        (await WaitingAsync(suggested, As(host, Roles.CellSecretary, DemoProvince.MainCell))).ShouldBeEmpty(
+            "it is not his to decide"
+        );
         var waiting = await WaitingAsync(suggested, officer);
         waiting.Length.ShouldBe(3);
-        waiting.Count(item => item.Words.EndsWith("hoàn thành xuất sắc nhiệm vụ năm 2025, chưa được khen trong năm.", StringComparison.Ordinal)).ShouldBe(1, "who lacks a year is due for the last one");
+        waiting
+            .Count(item =>
+                item.Words.EndsWith(
+                    "hoàn thành xuất sắc nhiệm vụ năm 2025, chưa được khen trong năm.",
+                    StringComparison.Ordinal
+                )
+            )
+            .ShouldBe(1, "who lacks a year is due for the last one");
         var all = await suggested.CountAsync(officer);
         var one = waiting.Single(item => item.Words.StartsWith(due.Name, StringComparison.Ordinal));
         one.Words.ShouldBe($"{due.Name}: 5 năm liền hoàn thành xuất sắc nhiệm vụ, chưa được khen 5 năm liền.");
@@ -62,13 +71,22 @@ public abstract class SuggestionTests
         var one = waiting.Single(item => item.Words.StartsWith(left.Name, StringComparison.Ordinal));
 
         (await suggested.DismissAsync(officer, one.Id, " ")).ShouldNotBeNull().Errors.Keys.ShouldBe(["reason"]);
-        (await suggested.DismissAsync(As(host, Roles.CellSecretary, DemoProvince.MainCell), one.Id, "Thử")).ShouldNotBeNull().Code.ShouldBe("already-done");
+        (await suggested.DismissAsync(As(host, Roles.CellSecretary, DemoProvince.MainCell), one.Id, "Thử"))
+            .ShouldNotBeNull()
+            .Code.ShouldBe("already-done");
         (await suggested.DismissAsync(officer, one.Id, "Đã khen theo chuyên đề.")).ShouldBeNull();
         await host.MoveToAsync("2026-01-06T08:00");
-        (await WaitingAsync(suggested, officer)).Select(item => item.Id).ShouldBe(waiting.Select(item => item.Id).Except([one.Id]));
+        (await WaitingAsync(suggested, officer))
+            .Select(item => item.Id)
+            .ShouldBe(waiting.Select(item => item.Id).Except([one.Id]));
 
-        await host.Get<IStore>().WriteAsync([new Statement(
-            "insert into records (kind, person, unit_path, valid_from, recorded_at, cause, state, replaces, data) select kind, person, unit_path, valid_from, recorded_at, 'case', 'annulled', id, data from records where person = $1 and year = 2025", Column.Int).With(other.Id)]);
+        await host.Get<IStore>()
+            .WriteAsync([
+                new Statement(
+                    "insert into records (kind, person, unit_path, valid_from, recorded_at, cause, state, replaces, data) select kind, person, unit_path, valid_from, recorded_at, 'case', 'annulled', id, data from records where person = $1 and year = 2025",
+                    Column.Int
+                ).With(other.Id),
+            ]);
         await host.MoveToAsync("2026-01-07T08:00");
         (await WaitingAsync(suggested, officer)).ShouldHaveSingleItem().Words.ShouldNotStartWith(other.Name);
     }
@@ -81,8 +99,27 @@ public abstract class SuggestionTests
         var members = Noted.Members(DemoProvince.MainCell, 2);
         foreach (var (at, member) in members.Index())
         {
-            await Noted.AddAsync(host, RecordKinds.Rating, member, new(2025, 12, 20), new { year = 2025, @object = "member", grade = "good", decisionNo = "12-QĐ/ĐU", decisionDate = "2025-12-20" });
-            await Noted.AddAsync(host, RecordKinds.Sanction, member, at == 0 ? new(2025, 12, 28) : new(2025, 10, 1), new { grade = "reprimand" });
+            await Noted.AddAsync(
+                host,
+                RecordKinds.Rating,
+                member,
+                new(2025, 12, 20),
+                new
+                {
+                    year = 2025,
+                    @object = "member",
+                    grade = "good",
+                    decisionNo = "12-QĐ/ĐU",
+                    decisionDate = "2025-12-20",
+                }
+            );
+            await Noted.AddAsync(
+                host,
+                RecordKinds.Sanction,
+                member,
+                at == 0 ? new(2025, 12, 28) : new(2025, 10, 1),
+                new { grade = "reprimand" }
+            );
         }
         await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
 
@@ -96,27 +133,54 @@ public abstract class SuggestionTests
     }
 
     /// <summary>Other shipped procedures suggest work of their own.</summary>
-    private static async Task<SuggestionView[]> WaitingAsync(SuggestedWork suggested, Viewer viewer, string procedure = "Khen thưởng đảng viên") =>
-        [.. (await suggested.WaitingAsync(viewer, null, Language.Vietnamese)).Items.Where(item => item.Procedure == procedure)];
+    private static async Task<SuggestionView[]> WaitingAsync(
+        SuggestedWork suggested,
+        Viewer viewer,
+        string procedure = "Khen thưởng đảng viên"
+    ) =>
+        [
+            .. (await suggested.WaitingAsync(viewer, null, Language.Vietnamese)).Items.Where(item =>
+                item.Procedure == procedure
+            ),
+        ];
 
     /// <summary>Two members of one cell have five excellent years; a third lacks one of them.</summary>
     private static async Task<(MemberRecord First, MemberRecord Second)> PublishAsync(TimersHost host)
     {
         await ImportAsync(host, Commendation);
         var members = Noted.Members(DemoProvince.MainCell, 3);
-        foreach (var (at, member) in members.Index()) await Noted.RateAsync(host, member, "excellent", null, Enumerable.Range(2021, 5).Where(year => at < 2 || year != 2023));
+        foreach (var (at, member) in members.Index())
+            await Noted.RateAsync(
+                host,
+                member,
+                "excellent",
+                null,
+                Enumerable.Range(2021, 5).Where(year => at < 2 || year != 2023)
+            );
         return (members[0], members[1]);
     }
 
     internal static async Task ImportAsync(TimersHost host, string procedure) =>
-        await host.Get<DefinitionStore>().ImportAsync(await File.ReadAllTextAsync(Path.Combine(Repository.Root, "workflows", procedure, "workflow.json")), publish: true);
+        await host.Get<DefinitionStore>()
+            .ImportAsync(
+                await File.ReadAllTextAsync(Path.Combine(Repository.Root, "workflows", procedure, "workflow.json")),
+                publish: true
+            );
 
-    internal static SuggestedWork SuggestedBy(TimersHost host) => new(host.Get<SuggestionStore>(), host.Runner, host.Get<ReferenceDataCache>(), host.Clock, host.Get<Views>());
+    internal static SuggestedWork SuggestedBy(TimersHost host) =>
+        new(host.Get<SuggestionStore>(), host.Runner, host.Get<ReferenceDataCache>(), host.Clock, host.Get<Views>());
 
     private static Viewer As(TimersHost host, string role, OrganisationId organisation)
     {
         var post = TimersHost.Demo.Positions.First(one => one.Role == role && one.Organisation == organisation);
-        return Viewer.Of("", post.Person, "", post.Name, host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
+        return Viewer.Of(
+            "",
+            post.Person,
+            "",
+            post.Name,
+            host.Get<ReferenceDataCache>().Current.Directory,
+            host.Clock.Today
+        );
     }
 }
 
@@ -128,5 +192,6 @@ public sealed class SqliteSuggestionTests : SuggestionTests
 [Trait("needs", "postgres")]
 public sealed class PostgresSuggestionTests(PostgresServer server) : SuggestionTests
 {
-    private protected override async Task<TimersHost> StartAsync() => await TimersHost.StartAsync(postgres: await server.NewDatabaseAsync());
+    private protected override async Task<TimersHost> StartAsync() =>
+        await TimersHost.StartAsync(postgres: await server.NewDatabaseAsync());
 }

@@ -34,14 +34,16 @@ internal sealed class TimersHost : IAsyncDisposable
     private readonly IHost host;
     private readonly TemporaryFolder folder;
 
-    private TimersHost(IHost host, TemporaryFolder folder, ManualTime time) => (this.host, this.folder, Time) = (host, folder, time);
+    private TimersHost(IHost host, TemporaryFolder folder, ManualTime time) =>
+        (this.host, this.folder, Time) = (host, folder, time);
 
     public ManualTime Time { get; }
     public CaseClock Clock => Get<CaseClock>();
     public CaseRunner Runner => Get<CaseRunner>();
     public OutboxSender Sender => Get<OutboxSender>();
 
-    public T Get<T>() where T : notnull => host.Services.GetRequiredService<T>();
+    public T Get<T>()
+        where T : notnull => host.Services.GetRequiredService<T>();
 
     /// <param name="clock">the movable clock's start; null: real time, and Quartz runs</param>
     /// <param name="smtp">settings of a mail server; null: there is none</param>
@@ -51,11 +53,22 @@ internal sealed class TimersHost : IAsyncDisposable
     /// <param name="congresses">when the terms of the cells end is known</param>
     /// <param name="register">what stands in the register otherwise than in the demo's</param>
     public static async Task<TimersHost> StartAsync(
-        string? clock = "2026-01-05T08:00", IReadOnlyDictionary<string, string?>? smtp = null, string? postgres = null, bool probationers = false, bool join = false, string? domain = null, string? sqlite = null, ICommandWatch? watch = null, bool congresses = false,
-        Func<RegisterSeed, RegisterSeed>? register = null)
+        string? clock = "2026-01-05T08:00",
+        IReadOnlyDictionary<string, string?>? smtp = null,
+        string? postgres = null,
+        bool probationers = false,
+        bool join = false,
+        string? domain = null,
+        string? sqlite = null,
+        ICommandWatch? watch = null,
+        bool congresses = false,
+        Func<RegisterSeed, RegisterSeed>? register = null
+    )
     {
         var folder = new TemporaryFolder();
-        var builder = Microsoft.Extensions.Hosting.Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
+        var builder = Microsoft.Extensions.Hosting.Host.CreateApplicationBuilder(
+            new HostApplicationBuilderSettings { DisableDefaults = true }
+        );
         var settings = new Dictionary<string, string?>(smtp ?? new Dictionary<string, string?>())
         {
             ["Database:Sqlite"] = sqlite ?? folder.File("procedures.db"),
@@ -66,14 +79,26 @@ internal sealed class TimersHost : IAsyncDisposable
         await PreparedDatabases.FillAsync(settings);
         builder.Configuration.AddInMemoryCollection(settings);
         var time = new ManualTime(new DateTimeOffset(2026, 11, 22, 8, 0, 0, TimeSpan.FromHours(7)));
-        if (clock is not null) builder.Services.AddSingleton<TimeProvider>(time);
-        if (watch is not null) builder.Services.AddSingleton(watch);
+        if (clock is not null)
+            builder.Services.AddSingleton<TimeProvider>(time);
+        if (watch is not null)
+            builder.Services.AddSingleton(watch);
         builder.Services.AddSingleton(new DemoMode(On: false));
-        builder.Services.AddStorage(builder.Configuration).AddTimers(builder.Configuration).AddJobs(builder.Configuration).AddCases().AddWorkItems().AddCampaigns().AddOrganisations().AddOverrides().AddLists();
+        builder
+            .Services.AddStorage(builder.Configuration)
+            .AddTimers(builder.Configuration)
+            .AddJobs(builder.Configuration)
+            .AddCases()
+            .AddWorkItems()
+            .AddCampaigns()
+            .AddOrganisations()
+            .AddOverrides()
+            .AddLists();
         var host = builder.Build();
         await host.Services.PrepareStorageAsync();
         var made = new TimersHost(host, folder, time);
-        if (!join) await made.SeedAsync(probationers, congresses, domain ?? "demo.example", register);
+        if (!join)
+            await made.SeedAsync(probationers, congresses, domain ?? "demo.example", register);
         await host.StartAsync();
         return made;
     }
@@ -81,7 +106,8 @@ internal sealed class TimersHost : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await host.StopAsync();
-        if (host is IAsyncDisposable disposable) await disposable.DisposeAsync();
+        if (host is IAsyncDisposable disposable)
+            await disposable.DisposeAsync();
         folder.Dispose();
     }
 
@@ -96,25 +122,56 @@ internal sealed class TimersHost : IAsyncDisposable
     public static Actor Officer => As(Roles.OrganisationOfficer, DemoProvince.MainCommittee);
 
     /// <summary>A case whose decision was received on a day: its ceremony is open, and the officer's notice is in the outbox.</summary>
-    public async Task<CaseState> ReceivedAsync(DateOnly receivedOn, string name = "Người xin vào Đảng 014", string procedure = SmallProcedures.Ceremony)
+    public async Task<CaseState> ReceivedAsync(
+        DateOnly receivedOn,
+        string name = "Người xin vào Đảng 014",
+        string procedure = SmallProcedures.Ceremony
+    )
     {
-        var open = new OpenCase(CaseIds.New(), DemoProvince.MainCell, new Subject(Subject.Applicant, null, null, name) { Facts = new() { BirthDate = new DateOnly(2001, 2, 3) } }, Json(new { })) { By = Secretary };
+        var open = new OpenCase(
+            CaseIds.New(),
+            DemoProvince.MainCell,
+            new Subject(Subject.Applicant, null, null, name) { Facts = new() { BirthDate = new DateOnly(2001, 2, 3) } },
+            Json(new { })
+        )
+        {
+            By = Secretary,
+        };
         var opened = (await Runner.OpenAsync(procedure, open)).ShouldBeOfType<RunResult.Done>().Case;
         return await CompleteAsync(opened, "received", "done", new { receivedOn = receivedOn.ToString("yyyy-MM-dd") });
     }
 
-    public async Task<CaseState> CompleteAsync(CaseState @case, string step, string? outcome, object data, string? comment = null)
+    public async Task<CaseState> CompleteAsync(
+        CaseState @case,
+        string step,
+        string? outcome,
+        object data,
+        string? comment = null
+    )
     {
         var item = @case.WorkItems.Values.Single(one => one.Step == step);
-        var command = new CompleteWorkItem(item.Id, item.Version, outcome, Json(data), ImmutableSortedDictionary<string, DossierTick>.Empty, comment, null) { By = Secretary };
+        var command = new CompleteWorkItem(
+            item.Id,
+            item.Version,
+            outcome,
+            Json(data),
+            ImmutableSortedDictionary<string, DossierTick>.Empty,
+            comment,
+            null
+        )
+        {
+            By = Secretary,
+        };
         var result = await Runner.HandleAsync(@case.Id, command);
-        if (result is RunResult.Refused refused) throw new InvalidOperationException(refused.Refusal.ToString());
+        if (result is RunResult.Refused refused)
+            throw new InvalidOperationException(refused.Refusal.ToString());
         return ((RunResult.Done)result).Case;
     }
 
     public Task<ClockRun> MoveToAsync(string to) => Get<IClockAdvance>().MoveToAsync(CaseClock.Parse(to)!.Value);
 
-    public async Task<CaseState> StateAsync(CaseId id) => (await Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!.State;
+    public async Task<CaseState> StateAsync(CaseId id) =>
+        (await Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!.State;
 
     public async Task<ImmutableArray<CaseListRow>> CasesAsync(string procedure)
     {
@@ -125,29 +182,69 @@ internal sealed class TimersHost : IAsyncDisposable
             var page = await Get<CaseStore>().ListAsync(ReadScope.ForSystem, new CaseFilter(procedure, Cursor: cursor));
             rows.AddRange(page.Items);
             cursor = page.Next;
-        }
-        while (cursor is not null);
+        } while (cursor is not null);
         return rows.ToImmutable();
     }
 
     /// <summary>The envelopes in the order in which they were written.</summary>
-    public async Task<ImmutableArray<OutboxEnvelope>> EnvelopesAsync() => [.. (await Get<Outbox>().ListAsync(ReadScope.ForSystem, size: 100)).Items.Reverse()];
+    public async Task<ImmutableArray<OutboxEnvelope>> EnvelopesAsync() =>
+        [.. (await Get<Outbox>().ListAsync(ReadScope.ForSystem, size: 100)).Items.Reverse()];
 
     /// <summary>Puts notices into the outbox as steps do.</summary>
     public async Task QueueAsync(CaseState about, int count)
     {
         for (var i = 0; i < count; i++)
         {
-            var model = MailJson.Write(new NoticeMail("told", "organisation-officer", new Text($"Thông báo {i:0000}"), new Text($"Nội dung {i:0000}.")));
-            (await Get<Outbox>().QueueAsync($"{about.Id}/test.{i}/{Officer.Person}", MailKinds.Notice, about.Id, Procedures.Definitions.Confidentiality.B, Officer.Person!.Value, Officer.Name, model, Clock.Now)).ShouldBeTrue();
+            var model = MailJson.Write(
+                new NoticeMail(
+                    "told",
+                    "organisation-officer",
+                    new Text($"Thông báo {i:0000}"),
+                    new Text($"Nội dung {i:0000}.")
+                )
+            );
+            (
+                await Get<Outbox>()
+                    .QueueAsync(
+                        $"{about.Id}/test.{i}/{Officer.Person}",
+                        MailKinds.Notice,
+                        about.Id,
+                        Procedures.Definitions.Confidentiality.B,
+                        Officer.Person!.Value,
+                        Officer.Name,
+                        model,
+                        Clock.Now
+                    )
+            ).ShouldBeTrue();
         }
     }
 
-    private async Task SeedAsync(bool probationers, bool congresses, string domain, Func<RegisterSeed, RegisterSeed>? register)
+    private async Task SeedAsync(
+        bool probationers,
+        bool congresses,
+        string domain,
+        Func<RegisterSeed, RegisterSeed>? register
+    )
     {
         var seed = new RegisterSeed(
-            Demo.Organisations, Demo.Positions, Demo.Absences, Demo.BodyMembers, () => Demo.Members().Where(row => probationers || row.Record.State != MemberStates.Probationary),
-            [.. Demo.Accounts.Select(one => new AccountSeed(one.UserName, "-", one.Person, $"{one.UserName}@{domain}"))], DemoProvince.Start) { Records = congresses ? Demo.Congresses() : [] };
+            Demo.Organisations,
+            Demo.Positions,
+            Demo.Absences,
+            Demo.BodyMembers,
+            () => Demo.Members().Where(row => probationers || row.Record.State != MemberStates.Probationary),
+            [
+                .. Demo.Accounts.Select(one => new AccountSeed(
+                    one.UserName,
+                    "-",
+                    one.Person,
+                    $"{one.UserName}@{domain}"
+                )),
+            ],
+            DemoProvince.Start
+        )
+        {
+            Records = congresses ? Demo.Congresses() : [],
+        };
         await Get<BulkRegister>().WriteAsync(register?.Invoke(seed) ?? seed);
         var definitions = Get<DefinitionStore>();
         await definitions.ImportAsync(SmallProcedures.CeremonyJson(), publish: true);
@@ -155,7 +252,8 @@ internal sealed class TimersHost : IAsyncDisposable
         await definitions.ImportAsync(SmallProcedures.DailyJson, publish: true);
         await definitions.ImportAsync(SmallProcedures.DueJson, publish: true);
         // the shipped meetings would open for every cell beside whatever a test looks at
-        foreach (var procedure in definitions.Published.Where(one => one.Start.Openings.IsEmpty)) await Get<FirstDayStore>().SetAsync(procedure.Id, Clock.Today);
+        foreach (var procedure in definitions.Published.Where(one => one.Start.Openings.IsEmpty))
+            await Get<FirstDayStore>().SetAsync(procedure.Id, Clock.Today);
     }
 
     private static JsonElement Json(object data) => JsonSerializer.SerializeToElement(data);

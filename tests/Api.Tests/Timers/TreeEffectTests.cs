@@ -14,7 +14,10 @@ namespace Procedures.Api.Tests.Timers;
 /// <summary>A step that changes posts, seats and organisations: every host goes on with the new tree, and open work follows.</summary>
 public abstract class TreeEffectTests
 {
-    private static readonly Statement ReadRecords = new("select kind, data from records where organisation = $1", Column.Int);
+    private static readonly Statement ReadRecords = new(
+        "select kind, data from records where organisation = $1",
+        Column.Int
+    );
 
     private protected abstract Task<TimersHost> StartAsync();
 
@@ -24,15 +27,41 @@ public abstract class TreeEffectTests
         await using var host = await StartAsync();
         await host.Get<DefinitionStore>().ImportAsync(SmallProcedures.ElectionsJson, publish: true);
         var members = Members();
-        var @case = await host.CompleteAsync(await OpenAsync(host), "elect", "done", new { elected = members.Take(3).Select(member => new { member = member.Value }), secretary = members[1].Value, founded = "Chi bộ thôn mới" });
+        var @case = await host.CompleteAsync(
+            await OpenAsync(host),
+            "elect",
+            "done",
+            new
+            {
+                elected = members.Take(3).Select(member => new { member = member.Value }),
+                secretary = members[1].Value,
+                founded = "Chi bộ thôn mới",
+            }
+        );
 
         var directory = (await host.Get<ReferenceDataCache>().RefreshAsync()).Directory;
-        directory.Body(DemoProvince.MainCell, Bodies.CellCommittee, host.Clock.Today).Select(seat => seat.Person).ShouldBe(members.Take(3), ignoreOrder: true);
-        directory.AllPostsAt(DemoProvince.MainCell).Where(post => post.Role == Roles.CellSecretary && post.Covers(host.Clock.Today)).ShouldHaveSingleItem().Person.ShouldBe(members[1]);
-        directory.ParentAt(directory.All.Single(one => one.Name == "Chi bộ thôn mới").Id, host.Clock.Today).ShouldBe(DemoProvince.MainCommittee);
-        (await host.StateAsync(@case.Id)).WorkItems.Values.Single().Assignees.ShouldHaveSingleItem().Person.ShouldBe(members[1]);
+        directory
+            .Body(DemoProvince.MainCell, Bodies.CellCommittee, host.Clock.Today)
+            .Select(seat => seat.Person)
+            .ShouldBe(members.Take(3), ignoreOrder: true);
+        directory
+            .AllPostsAt(DemoProvince.MainCell)
+            .Where(post => post.Role == Roles.CellSecretary && post.Covers(host.Clock.Today))
+            .ShouldHaveSingleItem()
+            .Person.ShouldBe(members[1]);
+        directory
+            .ParentAt(directory.All.Single(one => one.Name == "Chi bộ thôn mới").Id, host.Clock.Today)
+            .ShouldBe(DemoProvince.MainCommittee);
+        (await host.StateAsync(@case.Id))
+            .WorkItems.Values.Single()
+            .Assignees.ShouldHaveSingleItem()
+            .Person.ShouldBe(members[1]);
         var noted = new List<string>();
-        await host.Get<IStore>().ReadAsync(default, new Query(ReadRecords.With(DemoProvince.MainCell), row => noted.Add($"{row.Text(0)} {row.Text(1)}")));
+        await host.Get<IStore>()
+            .ReadAsync(
+                default,
+                new Query(ReadRecords.With(DemoProvince.MainCell), row => noted.Add($"{row.Text(0)} {row.Text(1)}"))
+            );
         noted.ShouldBe(["""congress {"seats":3}"""]);
         await WholeAsync(host);
     }
@@ -43,18 +72,60 @@ public abstract class TreeEffectTests
         await using var host = await StartAsync();
         await host.Get<DefinitionStore>().ImportAsync(SmallProcedures.ElectionsJson, publish: true);
         var cases = new List<CaseState>();
-        for (var n = 0; n < 4; n++) cases.Add(await OpenAsync(host));
-        await Task.WhenAll(cases.Select((one, n) => Task.Run(() => host.CompleteAsync(one, "elect", "done", new { elected = Array.Empty<object>(), founded = $"Chi bộ mới {n}" }))));
-        var made = (await host.Get<ReferenceDataCache>().RefreshAsync()).Directory.All.Where(one => one.Name.StartsWith("Chi bộ mới ", StringComparison.Ordinal)).ToArray();
+        for (var n = 0; n < 4; n++)
+            cases.Add(await OpenAsync(host));
+        await Task.WhenAll(
+            cases.Select(
+                (one, n) =>
+                    Task.Run(() =>
+                        host.CompleteAsync(
+                            one,
+                            "elect",
+                            "done",
+                            new { elected = Array.Empty<object>(), founded = $"Chi bộ mới {n}" }
+                        )
+                    )
+            )
+        );
+        var made = (await host.Get<ReferenceDataCache>().RefreshAsync())
+            .Directory.All.Where(one => one.Name.StartsWith("Chi bộ mới ", StringComparison.Ordinal))
+            .ToArray();
         made.Length.ShouldBe(4);
         made.Select(one => one.Code).ShouldBeUnique();
         await WholeAsync(host);
     }
 
-    private static PersonId[] Members() => [.. TimersHost.Demo.Members().Select(row => row.Record).Where(one => one.Cell == DemoProvince.MainCell && one.State == MemberStates.Official && one.Id != TimersHost.Secretary.Person).Select(one => one.Id).Take(4)];
+    private static PersonId[] Members() =>
+        [
+            .. TimersHost
+                .Demo.Members()
+                .Select(row => row.Record)
+                .Where(one =>
+                    one.Cell == DemoProvince.MainCell
+                    && one.State == MemberStates.Official
+                    && one.Id != TimersHost.Secretary.Person
+                )
+                .Select(one => one.Id)
+                .Take(4),
+        ];
 
-    private static async Task<CaseState> OpenAsync(TimersHost host) => (await host.Runner.OpenAsync(SmallProcedures.Elections,
-        new OpenCase(CaseIds.New(), DemoProvince.MainCell, new Subject(Subject.OrganisationKind, null, null, ""), JsonSerializer.SerializeToElement(new { })) { By = TimersHost.Secretary })).ShouldBeOfType<RunResult.Done>().Case;
+    private static async Task<CaseState> OpenAsync(TimersHost host) =>
+        (
+            await host.Runner.OpenAsync(
+                SmallProcedures.Elections,
+                new OpenCase(
+                    CaseIds.New(),
+                    DemoProvince.MainCell,
+                    new Subject(Subject.OrganisationKind, null, null, ""),
+                    JsonSerializer.SerializeToElement(new { })
+                )
+                {
+                    By = TimersHost.Secretary,
+                }
+            )
+        )
+            .ShouldBeOfType<RunResult.Done>()
+            .Case;
 
     private static async Task WholeAsync(TimersHost host)
     {
@@ -71,5 +142,6 @@ public sealed class SqliteTreeEffectTests : TreeEffectTests
 [Trait("needs", "postgres")]
 public sealed class PostgresTreeEffectTests(PostgresServer server) : TreeEffectTests
 {
-    private protected override async Task<TimersHost> StartAsync() => await TimersHost.StartAsync(postgres: await server.NewDatabaseAsync());
+    private protected override async Task<TimersHost> StartAsync() =>
+        await TimersHost.StartAsync(postgres: await server.NewDatabaseAsync());
 }

@@ -29,7 +29,11 @@ internal static class Filler
     }
 
     private static readonly Statement SetNumbers = new(
-        "insert into case_numbers (prefix, year, last) values ($1, $2, $3) on conflict (prefix, year) do update set last = $3", Column.Str, Column.Int, Column.Int);
+        "insert into case_numbers (prefix, year, last) values ($1, $2, $3) on conflict (prefix, year) do update set last = $3",
+        Column.Str,
+        Column.Int,
+        Column.Int
+    );
 
     private static List<Call> RowsOf(Host host, OpenCase open, int number)
     {
@@ -42,11 +46,24 @@ internal static class Filler
         var calls = new List<Call>();
         CaseState? before = null;
         var head = EventChain.Start;
-        for (Command? command = open; command is not null; command = before.Version < 2 ? ApprovalWork.Next(before) : null)
+        for (
+            Command? command = open;
+            command is not null;
+            command = before.Version < 2 ? ApprovalWork.Next(before) : null
+        )
         {
             var accepted = (Accepted)Engine.Decide(before, definition, facts, command, now);
             var after = accepted.State;
-            var entry = new CaseEntry(after.Version, now, command.By.Person, command.By.Name, command.By.Role, command.By.Organisation, now.Day, accepted.Events);
+            var entry = new CaseEntry(
+                after.Version,
+                now,
+                command.By.Person,
+                command.By.Name,
+                command.By.Role,
+                command.By.Organisation,
+                now.Day,
+                accepted.Events
+            );
             var rows = new StepRows();
             rows.AddEntry(after.Id, entry, head);
             rows.AddProjected(after, entry, Projection.Of(before, after, entry, definition, path, before is null), now);
@@ -57,8 +74,19 @@ internal static class Filler
         // one row for the case as it stands in the end
         var last = new StepRows();
         last.AddCase(null, before!, path, true);
-        last.AddSubject(null, before!, StepRows.SubjectKey(open.Subject, host.Get<SettingStore>().SubjectKey), another: false);
-        calls.AddRange(last.Calls.Select(call => call.Statement == StepStatements.InsertCase ? call.Statement.With([.. call.Values[..17], head, .. call.Values[18..]]) : call));
+        last.AddSubject(
+            null,
+            before!,
+            StepRows.SubjectKey(open.Subject, host.Get<SettingStore>().SubjectKey),
+            another: false
+        );
+        calls.AddRange(
+            last.Calls.Select(call =>
+                call.Statement == StepStatements.InsertCase
+                    ? call.Statement.With([.. call.Values[..17], head, .. call.Values[18..]])
+                    : call
+            )
+        );
         return calls;
     }
 }

@@ -12,14 +12,24 @@ internal static partial class ImportTables
         var tables = new Dictionary<Statement, Dictionary<(object?, object?, object?), object?[]>>();
         var keys = new Dictionary<Statement, int>
         {
-            [StepStatements.InsertCase] = 1, [StepStatements.InsertEvent] = 2, [StepStatements.PutWorkItem] = 2, [StepStatements.PutAssignee] = 3, [StepStatements.PutDeadline] = 2, [StepStatements.OpenSubject] = 3,
+            [StepStatements.InsertCase] = 1,
+            [StepStatements.InsertEvent] = 2,
+            [StepStatements.PutWorkItem] = 2,
+            [StepStatements.PutAssignee] = 3,
+            [StepStatements.PutDeadline] = 2,
+            [StepStatements.OpenSubject] = 3,
         };
         foreach (var call in calls)
         {
-            if (call.Statement == StepStatements.DropDrafts) continue;
-            var (statement, key) = keys.FirstOrDefault(one => one.Key == call.Statement || one.Key.OfNew() == call.Statement);
-            if (statement is null) throw new InvalidOperationException($"No open case writes this: {call.Statement.Sql}");
-            if (!tables.TryGetValue(statement, out var rows)) tables.Add(statement, rows = []);
+            if (call.Statement == StepStatements.DropDrafts)
+                continue;
+            var (statement, key) = keys.FirstOrDefault(one =>
+                one.Key == call.Statement || one.Key.OfNew() == call.Statement
+            );
+            if (statement is null)
+                throw new InvalidOperationException($"No open case writes this: {call.Statement.Sql}");
+            if (!tables.TryGetValue(statement, out var rows))
+                tables.Add(statement, rows = []);
             rows[(call.Values[0], key > 1 ? call.Values[1] : null, key > 2 ? call.Values[2] : null)] = call.Values;
         }
         return tables.Select(table => Named(table.Key, table.Value.Values));
@@ -28,7 +38,12 @@ internal static partial class ImportTables
     private static ImportTable Named(Statement statement, IEnumerable<object?[]> rows)
     {
         var insert = Insert().Match(statement.Sql);
-        return new ImportTable(insert.Groups[1].Value, insert.Groups[2].Value.Split(',', StringSplitOptions.TrimEntries), statement.Columns, rows);
+        return new ImportTable(
+            insert.Groups[1].Value,
+            insert.Groups[2].Value.Split(',', StringSplitOptions.TrimEntries),
+            statement.Columns,
+            rows
+        );
     }
 
     [GeneratedRegex(@"^\s*insert into (\w+) \(([^)]+)\)")]

@@ -11,7 +11,8 @@ namespace Procedures.Benchmarks.Importing;
 /// <summary>A province's list of members as a file: how long it takes to write and to read, and what the process grows by meanwhile.</summary>
 internal static class ListBenchmark
 {
-    private const int Communes = 139, CellsOfEach = 25;
+    private const int Communes = 139,
+        CellsOfEach = 25;
     private static readonly DateOnly Today = new(2026, 12, 17);
 
     public static void Run(int members)
@@ -20,11 +21,25 @@ internal static class ListBenchmark
         try
         {
             Console.WriteLine($"a list of {members:N0} members");
-            Measure("written", () => { WriteList(path, members); return new FileInfo(path).Length / 1_000_000 + " MB"; });
-            var context = new ReadContext(Province(), Today, new OrganisationId(1), ImmutableDictionary<string, string>.Empty);
+            Measure("written", () =>
+            {
+                WriteList(path, members);
+                return new FileInfo(path).Length / 1_000_000 + " MB";
+            });
+            var context = new ReadContext(
+                Province(),
+                Today,
+                new OrganisationId(1),
+                ImmutableDictionary<string, string>.Empty
+            );
             IListFile? file = null;
-            Measure("looked through", () => (file = ListFiles.Open(path, "", ListKind.Members, context)).Head.Refusal?.Code ?? $"{file.Head.Notes.Length} notes");
-            Measure("lines taken", () => file!.Members().Count(line => line.Faults.IsEmpty).ToString("N0", CultureInfo.InvariantCulture));
+            Measure("looked through", () =>
+                (file = ListFiles.Open(path, "", ListKind.Members, context)).Head.Refusal?.Code
+                ?? $"{file.Head.Notes.Length} notes"
+            );
+            Measure("lines taken", () =>
+                file!.Members().Count(line => line.Faults.IsEmpty).ToString("N0", CultureInfo.InvariantCulture)
+            );
         }
         finally
         {
@@ -35,15 +50,59 @@ internal static class ListBenchmark
     /// <summary>What is read out of a file, a line for each: to see how it is understood.</summary>
     public static void Print(string path)
     {
-        var context = new ReadContext(Province(), Today, new OrganisationId(1), ImmutableDictionary<string, string>.Empty);
+        var context = new ReadContext(
+            Province(),
+            Today,
+            new OrganisationId(1),
+            ImmutableDictionary<string, string>.Empty
+        );
         var members = ListFiles.Open(path, "file", ListKind.Members, context);
-        var read = members.Head.Refusal?.Code == "other-list" ? ListFiles.Open(path, "file", ListKind.Organisations, context) : members;
-        Console.WriteLine($"{read.Head.Kind} {read.Head.Refusal?.Code} {read.Head.AsOf} [{string.Join(", ", read.Head.Notes.Select(n => n.Id).Concat(read.Head.Questions.Select(q => q.Id)))}]");
+        var read =
+            members.Head.Refusal?.Code == "other-list"
+                ? ListFiles.Open(path, "file", ListKind.Organisations, context)
+                : members;
+        Console.WriteLine(
+            $"{read.Head.Kind} {read.Head.Refusal?.Code} {read.Head.AsOf} [{string.Join(", ", read.Head.Notes.Select(n => n.Id).Concat(read.Head.Questions.Select(q => q.Id)))}]"
+        );
         foreach (var line in read.Members())
-            Console.WriteLine(string.Join(" | ", line.Name, line.BirthDate, line.Sex, line.Ethnicity, line.CellWords, line.JoinDate, line.OfficialDate, line.DecisionDate, line.State, line.PersonalId, line.CardNumber,
-                line.MemberNumber, line.PostWords, line.Email, line.Skipped, string.Join(',', line.Faults.Select(f => f.Code).Where(code => code != "unknown-cell"))));
+            Console.WriteLine(
+                string.Join(
+                    " | ",
+                    line.Name,
+                    line.BirthDate,
+                    line.Sex,
+                    line.Ethnicity,
+                    line.CellWords,
+                    line.JoinDate,
+                    line.OfficialDate,
+                    line.DecisionDate,
+                    line.State,
+                    line.PersonalId,
+                    line.CardNumber,
+                    line.MemberNumber,
+                    line.PostWords,
+                    line.Email,
+                    line.Skipped,
+                    string.Join(',', line.Faults.Select(f => f.Code).Where(code => code != "unknown-cell"))
+                )
+            );
         foreach (var line in read.Organisations())
-            Console.WriteLine(string.Join(" | ", line.Code, line.Name, line.NameEn, line.Type, line.Parent, line.Area, string.Join(',', line.Flags ?? []), line.Founded, line.Members, line.Skipped, string.Join(',', line.Faults.Select(f => f.Code))));
+            Console.WriteLine(
+                string.Join(
+                    " | ",
+                    line.Code,
+                    line.Name,
+                    line.NameEn,
+                    line.Type,
+                    line.Parent,
+                    line.Area,
+                    string.Join(',', line.Flags ?? []),
+                    line.Founded,
+                    line.Members,
+                    line.Skipped,
+                    string.Join(',', line.Faults.Select(f => f.Code))
+                )
+            );
         if (read.Head.Refusal is { Code: not "other-list" })
             Environment.ExitCode = 1;
     }
@@ -67,7 +126,9 @@ internal static class ListBenchmark
         clock.Stop();
         Volatile.Write(ref ended, true);
         watch.Join();
-        Console.WriteLine($"  {what,-16}{clock.Elapsed.TotalSeconds,6:0.0} s  +{Math.Max(0, most - before) / 1_000_000,4} MB  {result}");
+        Console.WriteLine(
+            $"  {what, -16}{clock.Elapsed.TotalSeconds, 6:0.0} s  +{Math.Max(0, most - before) / 1_000_000, 4} MB  {result}"
+        );
     }
 
     private static void WriteList(string path, int members)
@@ -76,26 +137,57 @@ internal static class ListBenchmark
         using var writer = new SheetWriter(to, "Đảng viên", SampleFiles.Members);
         for (var i = 0; i < members; i++)
         {
-            var (commune, cell, number) = (i % Communes + 1, i / Communes % CellsOfEach + 1, i.ToString("000000", CultureInfo.InvariantCulture));
+            var (commune, cell, number) = (
+                i % Communes + 1,
+                i / Communes % CellsOfEach + 1,
+                i.ToString("000000", CultureInfo.InvariantCulture)
+            );
             var born = new DateOnly(1950, 1, 1).AddDays(i % 18_000);
             var joined = born.AddYears(25);
-            writer.Row($"99.{commune:000}.{cell:000}", $"Chi bộ thôn {cell}", $"Nguyễn Văn Mẫu {number}", born, "Nam", "Kinh", $"0990{born.Year % 100:00}{number}", $"99{number}", $"{number}-MAU",
-                joined.AddDays(-20), joined, joined.AddYears(1), "Chính thức", default, $"dv{number}@example.invalid");
+            writer.Row(
+                $"99.{commune:000}.{cell:000}",
+                $"Chi bộ thôn {cell}",
+                $"Nguyễn Văn Mẫu {number}",
+                born,
+                "Nam",
+                "Kinh",
+                $"0990{born.Year % 100:00}{number}",
+                $"99{number}",
+                $"{number}-MAU",
+                joined.AddDays(-20),
+                joined,
+                joined.AddYears(1),
+                "Chính thức",
+                default,
+                $"dv{number}@example.invalid"
+            );
         }
     }
 
     private static OrganisationDirectory Province()
     {
         var since = new DateOnly(2025, 7, 1);
-        Organisation Of(int id, string code, string name, int? parent, string type) => new(new OrganisationId(id), code, name, name,
-            Dated.Since(parent is { } above ? new OrganisationId(above) : (OrganisationId?)null, since), Dated.Since(type, since), [], null, since);
+        Organisation Of(int id, string code, string name, int? parent, string type) =>
+            new(
+                new OrganisationId(id),
+                code,
+                name,
+                name,
+                Dated.Since(parent is { } above ? new OrganisationId(above) : (OrganisationId?)null, since),
+                Dated.Since(type, since),
+                [],
+                null,
+                since
+            );
         var all = new List<Organisation> { Of(1, "99", "Đảng bộ tỉnh Mẫu", null, OrganisationTypes.Province) };
         for (var commune = 1; commune <= Communes; commune++)
         {
             var id = all.Count + 1;
             all.Add(Of(id, $"99.{commune:000}", $"Đảng bộ xã Mẫu {commune}", 1, OrganisationTypes.GrassrootsCommittee));
             for (var cell = 1; cell <= CellsOfEach; cell++)
-                all.Add(Of(all.Count + 1, $"99.{commune:000}.{cell:000}", $"Chi bộ thôn {cell}", id, OrganisationTypes.Cell));
+                all.Add(
+                    Of(all.Count + 1, $"99.{commune:000}.{cell:000}", $"Chi bộ thôn {cell}", id, OrganisationTypes.Cell)
+                );
         }
         return new OrganisationDirectory(1, all, [], [], []);
     }

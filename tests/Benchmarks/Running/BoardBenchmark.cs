@@ -10,15 +10,59 @@ namespace Procedures.Benchmarks.Running;
 /// <summary>A leader's first page and the board of a whole province, from the published build: all its members, a year of meetings of every cell, open cases and late work.</summary>
 internal static class BoardBenchmark
 {
-    private const int Warm = 10, Measured = 100, LateCases = 2_000, OpenCases = 10_000;
+    private const int Warm = 10,
+        Measured = 100,
+        LateCases = 2_000,
+        OpenCases = 10_000;
     private const double Most = 200;
 
     private static readonly string[] Columns =
-        ["id", "number", "procedure", "definition_version", "organisation", "unit_path", "subject_kind", "subject_name", "search", "class", "status", "outcome", "opened_at", "closed_at", "version", "faults", "head", "period"];
+    [
+        "id",
+        "number",
+        "procedure",
+        "definition_version",
+        "organisation",
+        "unit_path",
+        "subject_kind",
+        "subject_name",
+        "search",
+        "class",
+        "status",
+        "outcome",
+        "opened_at",
+        "closed_at",
+        "version",
+        "faults",
+        "head",
+        "period",
+    ];
     private static readonly Column[] Types =
-        [Column.Case, Column.Str, Column.Str, Column.Str, Column.Int, Column.Str, Column.Str, Column.Str, Column.Str, Column.Int, Column.Str, Column.Str, Column.Long, Column.Long, Column.Int, Column.Int, Column.Bytes, Column.Str];
+    [
+        Column.Case,
+        Column.Str,
+        Column.Str,
+        Column.Str,
+        Column.Int,
+        Column.Str,
+        Column.Str,
+        Column.Str,
+        Column.Str,
+        Column.Int,
+        Column.Str,
+        Column.Str,
+        Column.Long,
+        Column.Long,
+        Column.Int,
+        Column.Int,
+        Column.Bytes,
+        Column.Str,
+    ];
 
-    private static readonly Statement MakeLate = new($"update deadlines set due = $1 where case_id in (select case_id from deadlines order by case_id limit {LateCases})", Column.Day);
+    private static readonly Statement MakeLate = new(
+        $"update deadlines set due = $1 where case_id in (select case_id from deadlines order by case_id limit {LateCases})",
+        Column.Day
+    );
 
     public static async Task RunAsync(Databases databases)
     {
@@ -33,11 +77,19 @@ internal static class BoardBenchmark
         }
         await databases.SettleAsync(database);
         await using var program = await PublishedProgram.StartAsync(database);
-        using var leader = await program.BrowserAsync(Host.Province.Accounts.First(account => account.Role == Roles.ProvincialOrganisationHead).UserName);
+        using var leader = await program.BrowserAsync(
+            Host.Province.Accounts.First(account => account.Role == Roles.ProvincialOrganisationHead).UserName
+        );
         await PageAsync("/", "a leader's first page, the whole province");
         await PageAsync("/figures", "the board of the province, by unit");
         await PageAsync("/figures?period=2026-H1&by=kind", "the board of the province, by kind");
-        Limits.Row("memory of the host with the register's people in it", databases, program.Resident / 1_048_576.0, null, "MB");
+        Limits.Row(
+            "memory of the host with the register's people in it",
+            databases,
+            program.Resident / 1_048_576.0,
+            null,
+            "MB"
+        );
 
         async Task PageAsync(string path, string what)
         {
@@ -48,9 +100,20 @@ internal static class BoardBenchmark
                 using var answer = await leader.GetAsync(address);
                 answer.EnsureSuccessStatusCode();
                 await answer.Content.ReadAsByteArrayAsync();
-                (i == 0 ? first : i < Warm ? new Sample() : sample).Add(started);
+                (
+                    i == 0 ? first
+                    : i < Warm ? new Sample()
+                    : sample
+                ).Add(started);
             }
-            Limits.Row($"{what}, p95", databases, sample.Percentile(0.95), Most, "ms", $"p50 {Table.Ms(sample.Percentile(0.5))} ms, the first {Table.Ms(first.Percentile(0.5))} ms");
+            Limits.Row(
+                $"{what}, p95",
+                databases,
+                sample.Percentile(0.95),
+                Most,
+                "ms",
+                $"p50 {Table.Ms(sample.Percentile(0.5))} ms, the first {Table.Ms(first.Percentile(0.5))} ms"
+            );
         }
     }
 
@@ -58,16 +121,49 @@ internal static class BoardBenchmark
     private static IEnumerable<object?[]> Meetings(Host host)
     {
         var (tree, today, number) = (host.Register.Directory, host.Clock.Today, 0);
-        var months = Enumerable.Range(1, 12).Select(back => today.AddMonths(-back)).Select(day => (Procedure: "cell-meeting", Period: $"{day:yyyy-MM}", Day: day));
-        var quarters = Enumerable.Range(1, 4).Select(back => today.AddMonths(-3 * back)).Select(day => (Procedure: "thematic-meeting", Period: $"{day:yyyy}-Q{(day.Month + 2) / 3}", Day: day));
-        var all = months.Concat(quarters).Select(one => (one.Procedure, one.Period, At: Instant.StartOf(one.Day), Version: host.Register.Definitions.LatestDrawn(one.Procedure)!.VersionId)).ToArray();
+        var months = Enumerable
+            .Range(1, 12)
+            .Select(back => today.AddMonths(-back))
+            .Select(day => (Procedure: "cell-meeting", Period: $"{day:yyyy-MM}", Day: day));
+        var quarters = Enumerable
+            .Range(1, 4)
+            .Select(back => today.AddMonths(-3 * back))
+            .Select(day => (Procedure: "thematic-meeting", Period: $"{day:yyyy}-Q{(day.Month + 2) / 3}", Day: day));
+        var all = months
+            .Concat(quarters)
+            .Select(one =>
+                (
+                    one.Procedure,
+                    one.Period,
+                    At: Instant.StartOf(one.Day),
+                    Version: host.Register.Definitions.LatestDrawn(one.Procedure)!.VersionId
+                )
+            )
+            .ToArray();
         foreach (var cell in tree.All.Where(one => OrganisationTypes.IsCell(tree.TypeAt(one.Id, today))))
         {
             var path = tree.PathAt(cell.Id, today);
             foreach (var (procedure, period, at, version) in all)
                 yield return
                 [
-                    new CaseId(Guid.CreateVersion7()), $"SH-{++number:0000000}", procedure, version, cell.Id, path, "organisation", cell.Name, "", 0, CaseStatus.Finished, number % 10 == 0 ? PeriodEnds.NoEntry : "held", at, at, 3, 0, new byte[32], period,
+                    new CaseId(Guid.CreateVersion7()),
+                    $"SH-{++number:0000000}",
+                    procedure,
+                    version,
+                    cell.Id,
+                    path,
+                    "organisation",
+                    cell.Name,
+                    "",
+                    0,
+                    CaseStatus.Finished,
+                    number % 10 == 0 ? PeriodEnds.NoEntry : "held",
+                    at,
+                    at,
+                    3,
+                    0,
+                    new byte[32],
+                    period,
                 ];
         }
     }

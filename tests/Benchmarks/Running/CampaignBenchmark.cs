@@ -13,11 +13,20 @@ namespace Procedures.Benchmarks.Running;
 /// <summary>Launches a case of a small procedure for every member of a province, and reads its board of 1,950 organisations while nothing is kept in memory of it.</summary>
 internal static class CampaignBenchmark
 {
-    private const int Warm = 10, Measured = 100;
+    private const int Warm = 10,
+        Measured = 100;
 
     public static async Task RunAsync(Databases databases)
     {
-        var table = new Table($"A campaign over the whole province, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})", "what", "how many", "seconds", "per second", "CPU s, process / server", "heap before / most");
+        var table = new Table(
+            $"A campaign over the whole province, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})",
+            "what",
+            "how many",
+            "seconds",
+            "per second",
+            "CPU s, process / server",
+            "heap before / most"
+        );
         // an office's host has run for weeks: its code is compiled for what it does most
         await using (var warm = await Host.StartAsync(await databases.NewAsync()))
         {
@@ -33,15 +42,33 @@ internal static class CampaignBenchmark
         using (var watch = new Timer(_ => most = Math.Max(most, GC.GetTotalMemory(false)), null, 0, 50))
         {
             var opened = await host.Get<Launching>().RunAsync();
-            if (opened != Host.Province.MemberCount) throw new InvalidOperationException($"Only {opened} cases were opened.");
+            if (opened != Host.Province.MemberCount)
+                throw new InvalidOperationException($"Only {opened} cases were opened.");
         }
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
-        table.Row("cases launched, their scope and counts included", Table.Count(Host.Province.MemberCount), $"{seconds:0.0}", Table.Count(Host.Province.MemberCount / seconds),
-            $"{(Environment.CpuUsage.TotalTime - own).TotalSeconds:0.0} / {(databases.Cpu() - server).TotalSeconds:0.0}", $"{Table.Size(before)} / {Table.Size(most)}");
+        table.Row(
+            "cases launched, their scope and counts included",
+            Table.Count(Host.Province.MemberCount),
+            $"{seconds:0.0}",
+            Table.Count(Host.Province.MemberCount / seconds),
+            $"{(Environment.CpuUsage.TotalTime - own).TotalSeconds:0.0} / {(databases.Cpu() - server).TotalSeconds:0.0}",
+            $"{Table.Size(before)} / {Table.Size(most)}"
+        );
         if (databases is SqliteDatabases)
         {
-            var bare = await LaunchLimit.CopyAsync(database, await databases.NewAsync(), host.Get<Launching>().Block * host.Store.BlocksInCommit);
-            table.Row("their rows alone, copied by the database in equal commits", Table.Count(Host.Province.MemberCount), $"{bare.TotalSeconds:0.0}", Table.Count(Host.Province.MemberCount / bare.TotalSeconds), "", "");
+            var bare = await LaunchLimit.CopyAsync(
+                database,
+                await databases.NewAsync(),
+                host.Get<Launching>().Block * host.Store.BlocksInCommit
+            );
+            table.Row(
+                "their rows alone, copied by the database in equal commits",
+                Table.Count(Host.Province.MemberCount),
+                $"{bare.TotalSeconds:0.0}",
+                Table.Count(Host.Province.MemberCount / bare.TotalSeconds),
+                "",
+                ""
+            );
         }
 
         var (sample, reads) = (new Sample(), host.Get<CampaignQueries>());
@@ -50,8 +77,13 @@ internal static class CampaignBenchmark
         for (var i = 0; i < Warm + Measured; i++)
         {
             var asked = Stopwatch.GetTimestamp();
-            if (await reads.BoardAsync(viewer, campaign, null, null, null, Language.Vietnamese) is not { Total.Scope: > 100_000 }) throw new InvalidOperationException("The board is empty.");
-            if (i >= Warm) sample.Add(asked);
+            if (
+                await reads.BoardAsync(viewer, campaign, null, null, null, Language.Vietnamese)
+                is not { Total.Scope: > 100_000 }
+            )
+                throw new InvalidOperationException("The board is empty.");
+            if (i >= Warm)
+                sample.Add(asked);
         }
         var board = new Table($"Its board, {databases.Name}", "organisations", "p50 ms", "p95 ms");
         board.Row(Table.Count(1_950), Table.Ms(sample.Percentile(0.5)), Table.Ms(sample.Percentile(0.95)));
@@ -61,14 +93,40 @@ internal static class CampaignBenchmark
     {
         await host.SeedAsync(allMembers);
         foreach (var file in new[] { "rating", "ratings" })
-            await host.Get<DefinitionStore>().ImportAsync(await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "Campaign", $"{file}.json")), publish: true);
+            await host.Get<DefinitionStore>()
+                .ImportAsync(
+                    await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "Campaign", $"{file}.json")),
+                    publish: true
+                );
         var post = Host.Province.Positions.First(one => one.Role == Roles.ProvincialOrganisationOfficer);
         var officer = new Actor(post.Person, post.Name, post.Role, post.Organisation);
         var cell = Host.Province.Organisations.First(one => one.Types[0].Value == OrganisationTypes.Cell).Id;
-        var open = new OpenCase(CaseIds.New(), cell, new Subject(Subject.OrganisationKind, null, cell, "Đảng bộ tỉnh"), JsonSerializer.SerializeToElement(new { })) { By = officer };
+        var open = new OpenCase(
+            CaseIds.New(),
+            cell,
+            new Subject(Subject.OrganisationKind, null, cell, "Đảng bộ tỉnh"),
+            JsonSerializer.SerializeToElement(new { })
+        )
+        {
+            By = officer,
+        };
         var opened = (RunResult.Done)await host.Runner.OpenAsync("benchmark-ratings", open);
         var item = opened.Case.WorkItems.Values.Single();
-        await host.Runner.HandleAsync(opened.Case.Id, new CompleteWorkItem(item.Id, null, null, JsonSerializer.SerializeToElement(new { }), ImmutableSortedDictionary<string, DossierTick>.Empty, null, null) { By = officer });
+        await host.Runner.HandleAsync(
+            opened.Case.Id,
+            new CompleteWorkItem(
+                item.Id,
+                null,
+                null,
+                JsonSerializer.SerializeToElement(new { }),
+                ImmutableSortedDictionary<string, DossierTick>.Empty,
+                null,
+                null
+            )
+            {
+                By = officer,
+            }
+        );
         return opened.Case.Id;
     }
 }

@@ -17,8 +17,14 @@ internal static class DeadlinesBenchmark
         await using var host = await Host.StartAsync(database);
         var work = new ApprovalWork(host.Register, host.Clock.Today);
         work.Skip(openCases + 1);
-        var table = new Table($"{Table.Count(openCases)} deadlines due in the same second, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})",
-            "acted on", "seconds", "per second", "other steps alone p50/p99 ms", "other steps meanwhile p50/p99 ms");
+        var table = new Table(
+            $"{Table.Count(openCases)} deadlines due in the same second, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})",
+            "acted on",
+            "seconds",
+            "per second",
+            "other steps alone p50/p99 ms",
+            "other steps meanwhile p50/p99 ms"
+        );
         await Officials.WorkAsync(host, work, () => Task.Delay(TimeSpan.FromSeconds(2)));
         var alone = await Officials.WorkAsync(host, work, () => Task.Delay(TimeSpan.FromSeconds(3)));
         await host.Clock.MoveToAsync(Due, host.Get<SettingStore>());
@@ -30,6 +36,12 @@ internal static class DeadlinesBenchmark
             seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
         });
         var acted = run.Deadlines + run.Reminders;
-        table.Row(Table.Count(acted), $"{seconds:0.0}", Table.Count(acted / seconds), $"{Table.Ms(alone.Percentile(0.5))} / {Table.Ms(alone.Percentile(0.99))}", $"{Table.Ms(meanwhile.Percentile(0.5))} / {Table.Ms(meanwhile.Percentile(0.99))}");
+        table.Row(
+            Table.Count(acted),
+            $"{seconds:0.0}",
+            Table.Count(acted / seconds),
+            $"{Table.Ms(alone.Percentile(0.5))} / {Table.Ms(alone.Percentile(0.99))}",
+            $"{Table.Ms(meanwhile.Percentile(0.5))} / {Table.Ms(meanwhile.Percentile(0.99))}"
+        );
     }
 }

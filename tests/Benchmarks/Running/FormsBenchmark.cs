@@ -13,20 +13,33 @@ internal static class FormsBenchmark
     {
         PublishedProgram.PublishOnce();
         var database = await databases.NewAsync();
-        await using (var host = await Host.StartAsync(database)) await host.SeedAsync(allMembers: true);
+        await using (var host = await Host.StartAsync(database))
+            await host.SeedAsync(allMembers: true);
         await databases.SettleAsync(database);
         await using var program = await PublishedProgram.StartAsync(database);
-        using var officer = await program.ClientAsync(Host.Province.Accounts.First(account => account.Role == Roles.ProvincialOrganisationOfficer).UserName);
+        using var officer = await program.ClientAsync(
+            Host.Province.Accounts.First(account => account.Role == Roles.ProvincialOrganisationOfficer).UserName
+        );
         var (first, others, size) = (new Sample(), new Sample(), 0L);
         for (var i = 0; i <= Measured; i++)
         {
             var started = Stopwatch.GetTimestamp();
-            using var answer = await officer.PostAsJsonAsync(new Uri("/api/figures/forms/excel", UriKind.Relative), new { period = "2026-H1" });
+            using var answer = await officer.PostAsJsonAsync(
+                new Uri("/api/figures/forms/excel", UriKind.Relative),
+                new { period = "2026-H1" }
+            );
             answer.EnsureSuccessStatusCode();
             size = (await answer.Content.ReadAsByteArrayAsync()).LongLength;
             (i == 0 ? first : others).Add(started);
         }
-        Limits.Row($"forms of {Table.Count(Host.Province.MemberCount)} members as a workbook, the first after a start", databases, first.Percentile(0.5) / 1000, 10, "s", Table.Size(size));
+        Limits.Row(
+            $"forms of {Table.Count(Host.Province.MemberCount)} members as a workbook, the first after a start",
+            databases,
+            first.Percentile(0.5) / 1000,
+            10,
+            "s",
+            Table.Size(size)
+        );
         Limits.Row("the same again", databases, others.Percentile(0.5) / 1000, 10, "s");
     }
 }

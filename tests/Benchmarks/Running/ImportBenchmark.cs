@@ -13,7 +13,13 @@ internal static class ImportBenchmark
 {
     public static async Task RunAsync(Databases databases)
     {
-        var table = new Table($"A file with the whole province, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})", "what", "lines", "seconds", "memory, MB more");
+        var table = new Table(
+            $"A file with the whole province, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})",
+            "what",
+            "lines",
+            "seconds",
+            "memory, MB more"
+        );
         await using var host = await Host.StartAsync(await databases.NewAsync());
         await host.SeedAsync();
         var directory = host.Register.Directory;
@@ -22,7 +28,8 @@ internal static class ImportBenchmark
         var path = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());
         try
         {
-            await using (var to = File.Create(path)) Write(to, directory);
+            await using (var to = File.Create(path))
+                Write(to, directory);
             var before = Memory();
             var (acts, reader) = (host.Get<ImportCommands>(), host.Get<ImportReader>());
             var first = await ReadAsync("preview");
@@ -46,7 +53,12 @@ internal static class ImportBenchmark
             {
                 var started = Stopwatch.GetTimestamp();
                 await act();
-                table.Row(what, Table.Count(Host.Province.MemberCount), $"{Stopwatch.GetElapsedTime(started).TotalSeconds:0.0}", Table.Count(Memory() - before));
+                table.Row(
+                    what,
+                    Table.Count(Host.Province.MemberCount),
+                    $"{Stopwatch.GetElapsedTime(started).TotalSeconds:0.0}",
+                    Table.Count(Memory() - before)
+                );
             }
         }
         finally
@@ -70,8 +82,21 @@ internal static class ImportBenchmark
         foreach (var row in Host.Province.Members())
         {
             var (one, id) = (row.Record, ++number);
-            writer.Row(directory.Get(one.Cell).Code, directory.NameOf(one.Cell), $"{one.Name} B", one.Born, one.Sex == "male" ? "Nam" : "Nữ", Ethnicities.NameOf(one.Ethnicity), default, $"{id:00000000}", $"{id:000000}-B",
-                one.DecisionDate, one.Joined, one.OfficialDate, one.State == MemberStates.Official ? "Chính thức" : "Dự bị");
+            writer.Row(
+                directory.Get(one.Cell).Code,
+                directory.NameOf(one.Cell),
+                $"{one.Name} B",
+                one.Born,
+                one.Sex == "male" ? "Nam" : "Nữ",
+                Ethnicities.NameOf(one.Ethnicity),
+                default,
+                $"{id:00000000}",
+                $"{id:000000}-B",
+                one.DecisionDate,
+                one.Joined,
+                one.OfficialDate,
+                one.State == MemberStates.Official ? "Chính thức" : "Dự bị"
+            );
         }
     }
 }

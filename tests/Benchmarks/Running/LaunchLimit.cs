@@ -6,7 +6,14 @@ namespace Procedures.Benchmarks.Running;
 /// <summary>What a launch cannot be quicker than: SQLite copies the rows that it left, from file to file, with as many cases in a commit. Nobody reads, decides or counts anything.</summary>
 internal static class LaunchLimit
 {
-    private static readonly string[] Written = ["case_events", "cases", "work_items", "work_item_assignees", "open_subjects"];
+    private static readonly string[] Written =
+    [
+        "case_events",
+        "cases",
+        "work_items",
+        "work_item_assignees",
+        "open_subjects",
+    ];
 
     public static async Task<TimeSpan> CopyAsync(Database launched, Database into, int block)
     {
@@ -14,9 +21,13 @@ internal static class LaunchLimit
         await using (await Host.StartAsync(into)) { }
         using var connection = new SqliteConnection($"Data Source={into.Connection};Pooling=false");
         connection.Open();
-        Execute("pragma journal_mode = wal; pragma synchronous = full; pragma wal_autocheckpoint = 4000; pragma cache_size = -16000; pragma foreign_keys = off");
+        Execute(
+            "pragma journal_mode = wal; pragma synchronous = full; pragma wal_autocheckpoint = 4000; pragma cache_size = -16000; pragma foreign_keys = off"
+        );
         Execute($"attach '{launched.Connection}' as launched");
-        Execute("insert into sub_cases select * from launched.sub_cases; update sub_cases set state = 'planned', case_id = null, next_due = null, due_1 = null");
+        Execute(
+            "insert into sub_cases select * from launched.sub_cases; update sub_cases set state = 'planned', case_id = null, next_due = null, due_1 = null"
+        );
         var last = Number("select max(rowid) from launched.sub_cases");
 
         var started = Stopwatch.GetTimestamp();
@@ -24,12 +35,17 @@ internal static class LaunchLimit
         {
             // rows are numbered as they came, and the campaign's own case came first
             var some = $"rowid > {first} and rowid <= {first + block}";
-            Execute($"""
+            Execute(
+                $"""
                 begin immediate;
-                {string.Join('\n', Written.Select(table => $"insert into {table} select * from launched.{table} where {some};"))}
+                {string.Join(
+                    '\n',
+                    Written.Select(table => $"insert into {table} select * from launched.{table} where {some};")
+                )}
                 update sub_cases set (state, case_id, next_due, due_1) = (select state, case_id, next_due, due_1 from launched.sub_cases one where one.rowid = sub_cases.rowid) where {some};
                 commit
-                """);
+                """
+            );
         }
         return Stopwatch.GetElapsedTime(started);
 

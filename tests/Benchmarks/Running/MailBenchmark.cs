@@ -12,7 +12,9 @@ namespace Procedures.Benchmarks.Running;
 internal static class MailBenchmark
 {
     private const string Silent = "benchmark-silent";
-    private const int Writers = 16, Laps = 7;
+    private const int Writers = 16,
+        Laps = 7;
+
     // people get such notices gathered in one mail of the morning; here each is a mail of its own
     private static readonly Statement Alone = new("update outbox set state = 'queued' where state = 'gathering'");
 
@@ -22,23 +24,43 @@ internal static class MailBenchmark
         await using var host = await Host.StartAsync(await databases.NewAsync(), settings: server.Settings());
         await host.SeedAsync();
         var work = new ApprovalWork(host.Register, host.Clock.Today);
-        await Parallel.ForAsync(0, mails, new ParallelOptions { MaxDegreeOfParallelism = Writers }, async (_, _) => await CaseOf.RunAsync(host.Runner, work.Open(), _ => { }));
+        await Parallel.ForAsync(0, mails, new ParallelOptions { MaxDegreeOfParallelism = Writers }, async (_, _) =>
+            await CaseOf.RunAsync(host.Runner, work.Open(), _ => { })
+        );
         await host.Store.WriteAsync([Alone.With()]);
-        var drain = new Table($"Mail, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})", "mails sent", "seconds", "per second", "CPU ms a mail, without the server's");
+        var drain = new Table(
+            $"Mail, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})",
+            "mails sent",
+            "seconds",
+            "per second",
+            "CPU ms a mail, without the server's"
+        );
         var (started, own, database) = (Stopwatch.GetTimestamp(), Environment.CpuUsage.TotalTime, databases.Cpu());
         var run = await host.Get<OutboxSender>().SendDueAsync();
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
-        if (run.Sent != mails) throw new InvalidOperationException($"Only {run.Sent} of {mails} mails left.");
-        drain.Row(Table.Count(run.Sent), $"{seconds:0.0}", Table.Count(run.Sent / seconds), $"{(Environment.CpuUsage.TotalTime - own + databases.Cpu() - database).TotalMilliseconds / mails:0.00}");
+        if (run.Sent != mails)
+            throw new InvalidOperationException($"Only {run.Sent} of {mails} mails left.");
+        drain.Row(
+            Table.Count(run.Sent),
+            $"{seconds:0.0}",
+            Table.Count(run.Sent / seconds),
+            $"{(Environment.CpuUsage.TotalTime - own + databases.Cpu() - database).TotalMilliseconds / mails:0.00}"
+        );
 
-        await host.Get<DefinitionStore>().ImportAsync(SilentOf(await File.ReadAllTextAsync(ApprovalWork.File)), publish: true);
+        await host.Get<DefinitionStore>()
+            .ImportAsync(SilentOf(await File.ReadAllTextAsync(ApprovalWork.File)), publish: true);
         var (with, without) = (new List<double>(), new List<double>());
         for (var i = 0; i < Laps; i++)
         {
             with.Add(await LastStepAsync(ApprovalWork.Procedure));
             without.Add(await LastStepAsync(Silent));
         }
-        var cost = new Table($"The step that calls for a mail, {databases.Name}, one writer, median of {Laps} turns", "with it p50 ms", "the same step without", "cost");
+        var cost = new Table(
+            $"The step that calls for a mail, {databases.Name}, one writer, median of {Laps} turns",
+            "with it p50 ms",
+            "the same step without",
+            "cost"
+        );
         var (mailed, silent) = (Sample.Median(with), Sample.Median(without));
         cost.Row(Table.Ms(mailed), Table.Ms(silent), $"{(mailed / silent - 1) * 100:+0;-0} %");
 
@@ -46,26 +68,38 @@ internal static class MailBenchmark
         async Task<double> LastStepAsync(string procedure)
         {
             var sample = new Sample();
-            for (var begun = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(begun) < lap;)
+            for (var begun = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(begun) < lap; )
             {
                 var at = Stopwatch.GetTimestamp();
-                await CaseOf.RunAsync(host.Runner, work.Open(), state =>
-                {
-                    if (state.IsClosed) sample.Add(at);
-                    at = Stopwatch.GetTimestamp();
-                }, procedure);
+                await CaseOf.RunAsync(
+                    host.Runner,
+                    work.Open(),
+                    state =>
+                    {
+                        if (state.IsClosed)
+                            sample.Add(at);
+                        at = Stopwatch.GetTimestamp();
+                    },
+                    procedure
+                );
             }
             return sample.Percentile(0.5);
         }
     }
 
     /// <summary>The same procedure, whose notice goes to nobody.</summary>
-    private static string SilentOf(string json) => json.Replace(ApprovalWork.Procedure, Silent, StringComparison.Ordinal)
-        .Replace("\"prefix\": \"PD\"", "\"prefix\": \"PK\"", StringComparison.Ordinal).Replace(Notified(json), "\"to\": []", StringComparison.Ordinal);
+    private static string SilentOf(string json) =>
+        json.Replace(ApprovalWork.Procedure, Silent, StringComparison.Ordinal)
+            .Replace("\"prefix\": \"PD\"", "\"prefix\": \"PK\"", StringComparison.Ordinal)
+            .Replace(Notified(json), "\"to\": []", StringComparison.Ordinal);
 
     private static string Notified(string json)
     {
-        var from = json.IndexOf("\"to\": [", json.IndexOf("Procedures.Notice", StringComparison.Ordinal), StringComparison.Ordinal);
+        var from = json.IndexOf(
+            "\"to\": [",
+            json.IndexOf("Procedures.Notice", StringComparison.Ordinal),
+            StringComparison.Ordinal
+        );
         return json[from..(json.IndexOf(']', from) + 1)];
     }
 }

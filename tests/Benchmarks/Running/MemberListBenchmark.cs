@@ -14,12 +14,19 @@ internal static class MemberListBenchmark
     {
         PublishedProgram.PublishOnce();
         var database = await databases.NewAsync();
-        await using (var host = await Host.StartAsync(database)) await host.SeedAsync(allMembers: true);
+        await using (var host = await Host.StartAsync(database))
+            await host.SeedAsync(allMembers: true);
         await databases.SettleAsync(database);
         await using var program = await PublishedProgram.StartAsync(database);
-        using var officer = await program.ClientAsync(Host.Province.Accounts.First(account => account.Role == Roles.ProvincialOrganisationOfficer).UserName);
+        using var officer = await program.ClientAsync(
+            Host.Province.Accounts.First(account => account.Role == Roles.ProvincialOrganisationOfficer).UserName
+        );
         // a commune's list first: what the program needs for any workbook is not counted
-        await TakeAsync(Host.Province.Organisations.First(one => one.Types[0].Value == OrganisationTypes.GrassrootsCommittee).Id.Value);
+        await TakeAsync(
+            Host.Province.Organisations.First(one =>
+                one.Types[0].Value == OrganisationTypes.GrassrootsCommittee
+            ).Id.Value
+        );
         var (sample, before, most, size) = (new Sample(), program.Resident, 0L, 0L);
         for (var i = 0; i < Measured; i++)
         {
@@ -33,12 +40,28 @@ internal static class MemberListBenchmark
             size = await taken;
             sample.Add(started);
         }
-        Limits.Row($"{Table.Count(Host.Province.MemberCount)} members as Excel", databases, sample.Percentile(0.5) / 1000, 3, "s", Table.Size(size));
-        Limits.Row("memory of the program meanwhile, more than before", databases, (most - before) / 1024.0 / 1024, 100, "MB");
+        Limits.Row(
+            $"{Table.Count(Host.Province.MemberCount)} members as Excel",
+            databases,
+            sample.Percentile(0.5) / 1000,
+            3,
+            "s",
+            Table.Size(size)
+        );
+        Limits.Row(
+            "memory of the program meanwhile, more than before",
+            databases,
+            (most - before) / 1024.0 / 1024,
+            100,
+            "MB"
+        );
 
         async Task<long> TakeAsync(int? organisation)
         {
-            using var answer = await officer.PostAsJsonAsync(new Uri("/api/lists/members/excel", UriKind.Relative), new { filter = new { organisation }, purpose = "Đo tốc độ" });
+            using var answer = await officer.PostAsJsonAsync(
+                new Uri("/api/lists/members/excel", UriKind.Relative),
+                new { filter = new { organisation }, purpose = "Đo tốc độ" }
+            );
             answer.EnsureSuccessStatusCode();
             return (await answer.Content.ReadAsByteArrayAsync()).LongLength;
         }

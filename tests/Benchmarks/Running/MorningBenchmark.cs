@@ -16,7 +16,14 @@ internal static class MorningBenchmark
         await host.SeedAsync(allMembers: true);
         await host.Get<FirstDayStore>().SetAsync(Meeting, host.Clock.Today);
         var work = new ApprovalWork(host.Register, host.Clock.Today);
-        var table = new Table($"A monthly morning, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})", "meetings opened", "seconds", "per second", "other steps alone p50/p99 ms", "other steps meanwhile p50/p99 ms");
+        var table = new Table(
+            $"A monthly morning, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})",
+            "meetings opened",
+            "seconds",
+            "per second",
+            "other steps alone p50/p99 ms",
+            "other steps meanwhile p50/p99 ms"
+        );
         await Officials.WorkAsync(host, work, () => Task.Delay(TimeSpan.FromSeconds(2)));
         var alone = await Officials.WorkAsync(host, work, () => Task.Delay(TimeSpan.FromSeconds(3)));
         var (opened, seconds) = (0, 0.0);
@@ -26,6 +33,12 @@ internal static class MorningBenchmark
             opened = await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
             seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
         });
-        table.Row(Table.Count(opened), $"{seconds:0.0}", Table.Count(opened / seconds), $"{Table.Ms(alone.Percentile(0.5))} / {Table.Ms(alone.Percentile(0.99))}", $"{Table.Ms(meanwhile.Percentile(0.5))} / {Table.Ms(meanwhile.Percentile(0.99))}");
+        table.Row(
+            Table.Count(opened),
+            $"{seconds:0.0}",
+            Table.Count(opened / seconds),
+            $"{Table.Ms(alone.Percentile(0.5))} / {Table.Ms(alone.Percentile(0.99))}",
+            $"{Table.Ms(meanwhile.Percentile(0.5))} / {Table.Ms(meanwhile.Percentile(0.99))}"
+        );
     }
 }

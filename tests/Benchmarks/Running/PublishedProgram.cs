@@ -22,11 +22,27 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
 
     /// <summary>Starts it and waits until it is ready.</summary>
     /// <param name="settings">what else it is told</param>
-    public static async Task<PublishedProgram> StartAsync(Database database, IReadOnlyDictionary<string, string?>? settings = null)
+    public static async Task<PublishedProgram> StartAsync(
+        Database database,
+        IReadOnlyDictionary<string, string?>? settings = null
+    )
     {
         var url = new Uri($"http://127.0.0.1:{Repository.FreePort()}");
-        var process = ChildProcess.StartGuarded("dotnet",
-            ["Procedures.Api.dll", "--urls", url.ToString(), $"--{database.Setting}={database.Connection}", "--Demo:Enabled=true", $"--Clock:Start={Host.Start}", .. (settings ?? new Dictionary<string, string?>()).Select(setting => $"--{setting.Key}={setting.Value}")], Published.Value.Path);
+        var process = ChildProcess.StartGuarded(
+            "dotnet",
+            [
+                "Procedures.Api.dll",
+                "--urls",
+                url.ToString(),
+                $"--{database.Setting}={database.Connection}",
+                "--Demo:Enabled=true",
+                $"--Clock:Start={Host.Start}",
+                .. (settings ?? new Dictionary<string, string?>()).Select(setting =>
+                    $"--{setting.Key}={setting.Value}"
+                ),
+            ],
+            Published.Value.Path
+        );
         var program = new PublishedProgram(process, url);
         using var http = new HttpClient { BaseAddress = url };
         for (var started = Stopwatch.GetTimestamp(); ; await Task.Delay(10))
@@ -34,9 +50,11 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
             try
             {
                 using var answer = await http.GetAsync(new Uri("/health/ready", UriKind.Relative));
-                if (answer.IsSuccessStatusCode) return program;
+                if (answer.IsSuccessStatusCode)
+                    return program;
             }
-            catch (HttpRequestException) when (!process.HasEnded && Stopwatch.GetElapsedTime(started) < TimeSpan.FromMinutes(2))
+            catch (HttpRequestException)
+                when (!process.HasEnded && Stopwatch.GetElapsedTime(started) < TimeSpan.FromMinutes(2))
             {
                 // it does not listen yet
             }
@@ -51,20 +69,29 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
         var browser = new HttpClient(new HttpClientHandler()) { BaseAddress = url };
         var page = await browser.GetStringAsync(new Uri("/sign-in", UriKind.Relative));
         var form = page[page.IndexOf("action=\"/sign-in\"", StringComparison.Ordinal)..];
-        var fields = Hidden().Matches(form[..form.IndexOf("</form>", StringComparison.Ordinal)]).ToDictionary(match => match.Groups[1].Value, match => match.Groups[2].Value);
+        var fields = Hidden()
+            .Matches(form[..form.IndexOf("</form>", StringComparison.Ordinal)])
+            .ToDictionary(match => match.Groups[1].Value, match => match.Groups[2].Value);
         (fields["userName"], fields["password"]) = (userName, "demo");
         using var content = new FormUrlEncodedContent(fields);
         using var answer = await browser.PostAsync(new Uri("/sign-in", UriKind.Relative), content);
         answer.EnsureSuccessStatusCode();
-        return answer.RequestMessage!.RequestUri!.AbsolutePath == "/sign-in" ? throw new InvalidOperationException($"{userName} could not sign in.") : browser;
+        return answer.RequestMessage!.RequestUri!.AbsolutePath == "/sign-in"
+            ? throw new InvalidOperationException($"{userName} could not sign in.")
+            : browser;
     }
 
     /// <summary>A client of the API.</summary>
     public async Task<HttpClient> ClientAsync(string userName)
     {
         var client = Anonymous();
-        using var answer = await client.PostAsJsonAsync(new Uri("/api/sign-in", UriKind.Relative), new { userName, password = "demo" });
-        var token = (await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>()).GetProperty("accessToken").GetString();
+        using var answer = await client.PostAsJsonAsync(
+            new Uri("/api/sign-in", UriKind.Relative),
+            new { userName, password = "demo" }
+        );
+        var token = (await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>())
+            .GetProperty("accessToken")
+            .GetString();
         client.DefaultRequestHeaders.Authorization = new("Bearer", token);
         return client;
     }
@@ -75,10 +102,16 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
     {
         var folder = new TemporaryFolder();
         AppDomain.CurrentDomain.ProcessExit += (_, _) => folder.Dispose();
-        using var publish = Process.Start(new ProcessStartInfo("dotnet", ["publish", "src/Api/Host/Host.csproj", "-c", "Release", "-o", folder.Path, "-v", "q", "-nologo"])
-        {
-            WorkingDirectory = Repository.Root, RedirectStandardOutput = true,
-        })!;
+        using var publish = Process.Start(
+            new ProcessStartInfo(
+                "dotnet",
+                ["publish", "src/Api/Host/Host.csproj", "-c", "Release", "-o", folder.Path, "-v", "q", "-nologo"]
+            )
+            {
+                WorkingDirectory = Repository.Root,
+                RedirectStandardOutput = true,
+            }
+        )!;
         var output = publish.StandardOutput.ReadToEnd();
         publish.WaitForExit();
         return publish.ExitCode == 0 ? folder : throw new InvalidOperationException(output);

@@ -14,14 +14,25 @@ internal sealed class RatedMembers(Host host)
     private const string Procedure = "member-rating";
 
     /// <summary>The grassroots committee with the most cells, and these.</summary>
-    public static (OrganisationId Committee, ImmutableArray<OrganisationId> Cells) LargestCommittee { get; } = Host.Province.Organisations
-        .Where(one => one.Types[0].Value == OrganisationTypes.Cell).GroupBy(cell => cell.Parents[0].Value!.Value).Select(cells => (cells.Key, cells.Select(cell => cell.Id).ToImmutableArray())).MaxBy(one => one.Item2.Length);
+    public static (OrganisationId Committee, ImmutableArray<OrganisationId> Cells) LargestCommittee { get; } =
+        Host
+            .Province.Organisations.Where(one => one.Types[0].Value == OrganisationTypes.Cell)
+            .GroupBy(cell => cell.Parents[0].Value!.Value)
+            .Select(cells => (cells.Key, cells.Select(cell => cell.Id).ToImmutableArray()))
+            .MaxBy(one => one.Item2.Length);
 
     /// <summary>People without a post, who live in these cells for as long as it is measured.</summary>
     public static IEnumerable<MemberRow> Moved(int count, ImmutableArray<OrganisationId> cells, int after = 0)
     {
-        var busy = Host.Province.Positions.Select(post => post.Person).Concat(Host.Province.BodyMembers.Select(seat => seat.Person)).ToHashSet();
-        return Host.Province.Members().Where(member => member.Record.State == MemberStates.Official && !busy.Contains(member.Person)).Skip(after).Take(count)
+        var busy = Host
+            .Province.Positions.Select(post => post.Person)
+            .Concat(Host.Province.BodyMembers.Select(seat => seat.Person))
+            .ToHashSet();
+        return Host
+            .Province.Members()
+            .Where(member => member.Record.State == MemberStates.Official && !busy.Contains(member.Person))
+            .Skip(after)
+            .Take(count)
             .Select((member, at) => member with { Record = member.Record with { Cell = cells[at % cells.Length] } });
     }
 
@@ -30,14 +41,58 @@ internal sealed class RatedMembers(Host host)
     {
         var cases = ImmutableArray.CreateBuilder<CaseId>();
         foreach (var block in members.OrderBy(member => member.Cell.Value).Chunk(500))
-            foreach (var result in await host.Runner.OpenManyAsync(Procedure, [.. block.Select(member => new OpenCase(CaseIds.New(), member.Cell, new Subject(Subject.Member, member.Person, null, member.Record.Name), CaseJson.Empty) { By = SecretaryOf(member.Cell) })]))
-                cases.Add(result is RunResult.Done opened ? opened.Case.Id : throw new InvalidOperationException($"Not opened: {result}"));
+        foreach (
+            var result in await host.Runner.OpenManyAsync(
+                Procedure,
+                [
+                    .. block.Select(member => new OpenCase(
+                        CaseIds.New(),
+                        member.Cell,
+                        new Subject(Subject.Member, member.Person, null, member.Record.Name),
+                        CaseJson.Empty
+                    )
+                    {
+                        By = SecretaryOf(member.Cell),
+                    }),
+                ]
+            )
+        )
+            cases.Add(
+                result is RunResult.Done opened
+                    ? opened.Case.Id
+                    : throw new InvalidOperationException($"Not opened: {result}")
+            );
         while (await WaitingAsync(cases, step) is { Length: > 0 } waiting)
         {
             var offers = await host.Get<CaseDryRun>().OfferManyAsync(waiting);
-            var commands = waiting.Select((one, at) => (one.Case.Id, (Command)new CompleteWorkItem(one.Item.Id, null, offers[at].Outcomes.FirstOrDefault()?.Outcome.Id, DataOf(offers[at], best: at % 5 == 0), TicksOf(offers[at].Step!), null, null) { By = one.By })).ToArray();
-            if ((await host.Runner.HandleInOrderAsync(commands)).OfType<RunResult.Refused>().FirstOrDefault() is { } refused)
-                throw new InvalidOperationException($"{waiting[0].Item.Step}: {refused.Refusal.Sentence} {string.Join(' ', refused.Refusal.Errors.SelectMany(error => error.Value.Select(text => $"{error.Key}: {text}")))}");
+            var commands = waiting
+                .Select(
+                    (one, at) =>
+                        (
+                            one.Case.Id,
+                            (Command)
+                                new CompleteWorkItem(
+                                    one.Item.Id,
+                                    null,
+                                    offers[at].Outcomes.FirstOrDefault()?.Outcome.Id,
+                                    DataOf(offers[at], best: at % 5 == 0),
+                                    TicksOf(offers[at].Step!),
+                                    null,
+                                    null
+                                )
+                                {
+                                    By = one.By,
+                                }
+                        )
+                )
+                .ToArray();
+            if (
+                (await host.Runner.HandleInOrderAsync(commands)).OfType<RunResult.Refused>().FirstOrDefault() is
+                { } refused
+            )
+                throw new InvalidOperationException(
+                    $"{waiting[0].Item.Step}: {refused.Refusal.Sentence} {string.Join(' ', refused.Refusal.Errors.SelectMany(error => error.Value.Select(text => $"{error.Key}: {text}")))}"
+                );
         }
         return cases.ToImmutable();
     }
@@ -48,8 +103,14 @@ internal sealed class RatedMembers(Host host)
         var state = (await StatesAsync([id]))[id];
         var item = state.WorkItems.Values.Single();
         var offer = await host.Get<CaseDryRun>().OfferAsync(state, item.Id, ActorOf(item));
-        var head = offer.Step!.Together!.Header.Append(GradedFields.ListFor).Where(field => offer.Examples.TryGetProperty(field, out var value) && value.ValueKind != JsonValueKind.Null).ToDictionary(field => field, field => offer.Examples.GetProperty(field));
-        if (offer.Step.Field(GradedFields.ListFor) is not null) head[GradedFields.ListFor] = head[VoteSheetFields.Present];
+        var head = offer
+            .Step!.Together!.Header.Append(GradedFields.ListFor)
+            .Where(field =>
+                offer.Examples.TryGetProperty(field, out var value) && value.ValueKind != JsonValueKind.Null
+            )
+            .ToDictionary(field => field, field => offer.Examples.GetProperty(field));
+        if (offer.Step.Field(GradedFields.ListFor) is not null)
+            head[GradedFields.ListFor] = head[VoteSheetFields.Present];
         head[VoteSheetFields.SecondPerson] = JsonSerializer.SerializeToElement(second.Value);
         return head;
     }
@@ -57,23 +118,43 @@ internal sealed class RatedMembers(Host host)
     private async Task<SheetDryRun[]> WaitingAsync(IReadOnlyCollection<CaseId> cases, string step)
     {
         var states = await StatesAsync(cases);
-        return [.. cases.Select(id => (State: states[id], Item: states[id].WorkItems.Values.First())).Where(one => one.Item.Step != step).Select(one => new SheetDryRun(one.State, one.Item, ActorOf(one.Item)))];
+        return
+        [
+            .. cases
+                .Select(id => (State: states[id], Item: states[id].WorkItems.Values.First()))
+                .Where(one => one.Item.Step != step)
+                .Select(one => new SheetDryRun(one.State, one.Item, ActorOf(one.Item))),
+        ];
     }
 
-    private Task<Dictionary<CaseId, CaseState>> StatesAsync(IEnumerable<CaseId> cases) => StoredCases.ReadAsync(queries => host.Store.ReadAsync(default, queries), cases);
+    private Task<Dictionary<CaseId, CaseState>> StatesAsync(IEnumerable<CaseId> cases) =>
+        StoredCases.ReadAsync(queries => host.Store.ReadAsync(default, queries), cases);
 
     /// <summary>An appraisal says what the cell says; everything else is as good as its example.</summary>
     private static JsonElement DataOf(Offer offer, bool best)
     {
-        if (offer.Sheet?.Ballot is null) return offer.Step!.Decides ? offer.Prefill : offer.Examples;
+        if (offer.Sheet?.Ballot is null)
+            return offer.Step!.Decides ? offer.Prefill : offer.Examples;
         var data = JsonNode.Parse(offer.Examples.GetRawText())!.AsObject();
-        if (!best && data[GradedFields.Votes] is JsonArray { Count: > 1 } votes) (votes[0]![GradedFields.Count], votes[1]![GradedFields.Count]) = (0, votes[0]![GradedFields.Count]!.GetValue<int>());
+        if (!best && data[GradedFields.Votes] is JsonArray { Count: > 1 } votes)
+            (votes[0]![GradedFields.Count], votes[1]![GradedFields.Count]) = (
+                0,
+                votes[0]![GradedFields.Count]!.GetValue<int>()
+            );
         return JsonSerializer.SerializeToElement(data);
     }
 
-    private static ImmutableSortedDictionary<string, DossierTick> TicksOf(HumanStep step) => step.Dossier.Select(line => line.Code).Distinct().ToImmutableSortedDictionary(code => code, _ => new DossierTick(DossierState.Checked, null, null, null, null));
+    private static ImmutableSortedDictionary<string, DossierTick> TicksOf(HumanStep step) =>
+        step
+            .Dossier.Select(line => line.Code)
+            .Distinct()
+            .ToImmutableSortedDictionary(
+                code => code,
+                _ => new DossierTick(DossierState.Checked, null, null, null, null)
+            );
 
-    private static Actor ActorOf(WorkItem item) => new(item.Assignees[0].Person, item.Assignees[0].Name, item.Assignees[0].Role, item.Assignees[0].Organisation);
+    private static Actor ActorOf(WorkItem item) =>
+        new(item.Assignees[0].Person, item.Assignees[0].Name, item.Assignees[0].Role, item.Assignees[0].Organisation);
 
     private Actor SecretaryOf(OrganisationId cell)
     {

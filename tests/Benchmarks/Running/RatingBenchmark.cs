@@ -21,8 +21,10 @@ namespace Procedures.Benchmarks.Running;
 /// </summary>
 internal static class RatingBenchmark
 {
-    private const int Warm = 10, Measured = 100;
-    private const double MostForBoard = 200, MostSlower = 5;
+    private const int Warm = 10,
+        Measured = 100;
+    private const double MostForBoard = 200,
+        MostSlower = 5;
 
     public static async Task RunAsync(Databases databases)
     {
@@ -32,7 +34,13 @@ internal static class RatingBenchmark
         {
             await host.SeedAsync(allMembers: true);
             foreach (var procedure in new[] { "member-rating", "organisation-rating", "rating-campaign" })
-                await host.Get<DefinitionStore>().ImportAsync(await File.ReadAllTextAsync(Path.Combine(Repository.Root, "workflows", procedure, "workflow.json")), publish: true);
+                await host.Get<DefinitionStore>()
+                    .ImportAsync(
+                        await File.ReadAllTextAsync(
+                            Path.Combine(Repository.Root, "workflows", procedure, "workflow.json")
+                        ),
+                        publish: true
+                    );
             campaign = await LaunchAsync(host);
         }
         var (first, equal) = (await databases.CopyAsync(database), await databases.CopyAsync(database));
@@ -60,9 +68,16 @@ internal static class RatingBenchmark
         var (before, most) = (GC.GetTotalMemory(forceFullCollection: true), 0L);
         var (started, own, server) = (Stopwatch.GetTimestamp(), Environment.CpuUsage.TotalTime, databases.Cpu());
         int opened;
-        using (new Timer(_ => most = Math.Max(most, GC.GetTotalMemory(false)), null, 0, 50)) opened = await host.Get<Launching>().RunAsync();
-        Limits.Row($"{Table.Count(opened)} ratings launched, of {Table.Count(Host.Province.MemberCount)} members and of organisations, scope and counts included", databases, Stopwatch.GetElapsedTime(started).TotalSeconds, databases is SqliteDatabases ? 15 : 25, "s",
-            $"the first launch of the process {first.TotalSeconds:0.0} s; CPU of process / server {(Environment.CpuUsage.TotalTime - own).TotalSeconds:0.0} / {(databases.Cpu() - server).TotalSeconds:0.0} s; heap before {Table.Size(before)}, most {Table.Size(most)}");
+        using (new Timer(_ => most = Math.Max(most, GC.GetTotalMemory(false)), null, 0, 50))
+            opened = await host.Get<Launching>().RunAsync();
+        Limits.Row(
+            $"{Table.Count(opened)} ratings launched, of {Table.Count(Host.Province.MemberCount)} members and of organisations, scope and counts included",
+            databases,
+            Stopwatch.GetElapsedTime(started).TotalSeconds,
+            databases is SqliteDatabases ? 15 : 25,
+            "s",
+            $"the first launch of the process {first.TotalSeconds:0.0} s; CPU of process / server {(Environment.CpuUsage.TotalTime - own).TotalSeconds:0.0} / {(databases.Cpu() - server).TotalSeconds:0.0} s; heap before {Table.Size(before)}, most {Table.Size(most)}"
+        );
 
         var reads = host.Get<CampaignQueries>();
         var viewer = ViewerOf(Roles.ProvincialOrganisationOfficer, host);
@@ -72,10 +87,30 @@ internal static class RatingBenchmark
             for (var i = 0; i < Warm + Measured; i++)
             {
                 var asked = Stopwatch.GetTimestamp();
-                scope = (await reads.BoardAsync(viewer, campaign, null, null, null, Language.Vietnamese, new UnitFilter { Procedure = procedure }))!.Total.Scope;
-                if (i >= Warm) sample.Add(asked);
+                scope = (
+                    await reads.BoardAsync(
+                        viewer,
+                        campaign,
+                        null,
+                        null,
+                        null,
+                        Language.Vietnamese,
+                        new UnitFilter { Procedure = procedure }
+                    )
+                )!
+                    .Total
+                    .Scope;
+                if (i >= Warm)
+                    sample.Add(asked);
             }
-            Limits.Row($"the board of {procedure}, p95", databases, sample.Percentile(0.95), MostForBoard, "ms", $"{Table.Count(scope)} cases, p50 {Table.Ms(sample.Percentile(0.5))} ms");
+            Limits.Row(
+                $"the board of {procedure}, p95",
+                databases,
+                sample.Percentile(0.95),
+                MostForBoard,
+                "ms",
+                $"{Table.Count(scope)} cases, p50 {Table.Ms(sample.Percentile(0.5))} ms"
+            );
         }
     }
 
@@ -88,19 +123,53 @@ internal static class RatingBenchmark
         var started = Stopwatch.GetTimestamp();
         var meanwhile = await Officials.WorkAsync(host, work, () => host.Get<Launching>().RunAsync());
         var (quiet, busy) = (alone.Percentile(0.99), meanwhile.Percentile(0.99));
-        Limits.Row("steps of officials meanwhile, p99, in times of the quiet one", databases, busy / quiet, MostSlower, "×", $"{Table.Ms(busy)} ms, alone {Table.Ms(quiet)} ms; launched in {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s");
+        Limits.Row(
+            "steps of officials meanwhile, p99, in times of the quiet one",
+            databases,
+            busy / quiet,
+            MostSlower,
+            "×",
+            $"{Table.Ms(busy)} ms, alone {Table.Ms(quiet)} ms; launched in {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s"
+        );
     }
 
     private static async Task<CaseId> LaunchAsync(Host host)
     {
-        var open = new OpenCase(CaseIds.New(), host.Register.Directory.Root, new Subject(Subject.OrganisationKind, null, host.Register.Directory.Root, ""), JsonSerializer.SerializeToElement(new { })) { By = As(Roles.ProvincialOrganisationOfficer, host) };
-        var opened = (RunResult.Done)await host.Runner.OpenAsync("rating-campaign", open);
-        await CompleteAsync(host, opened.Case.Id, "accept", Roles.ProvincialOrganisationOfficer, new
+        var open = new OpenCase(
+            CaseIds.New(),
+            host.Register.Directory.Root,
+            new Subject(Subject.OrganisationKind, null, host.Register.Directory.Root, ""),
+            JsonSerializer.SerializeToElement(new { })
+        )
         {
-            name = "Xếp loại năm 2026", launchOn = "2026-03-02", countingDay = "2026-03-02", papersBy = "2026-03-16", cellsBy = "2026-03-30", membersBy = "2026-04-09", organisationsBy = "2026-04-15", provinceBy = "2026-05-05",
-        });
+            By = As(Roles.ProvincialOrganisationOfficer, host),
+        };
+        var opened = (RunResult.Done)await host.Runner.OpenAsync("rating-campaign", open);
+        await CompleteAsync(
+            host,
+            opened.Case.Id,
+            "accept",
+            Roles.ProvincialOrganisationOfficer,
+            new
+            {
+                name = "Xếp loại năm 2026",
+                launchOn = "2026-03-02",
+                countingDay = "2026-03-02",
+                papersBy = "2026-03-16",
+                cellsBy = "2026-03-30",
+                membersBy = "2026-04-09",
+                organisationsBy = "2026-04-15",
+                provinceBy = "2026-05-05",
+            }
+        );
         await CompleteAsync(host, opened.Case.Id, "agree", Roles.ProvincialOrganisationHead, new { });
-        await CompleteAsync(host, opened.Case.Id, null, Roles.Clerk, new { number = "1-HD/BTCTU", signedOn = "2026-03-02" });
+        await CompleteAsync(
+            host,
+            opened.Case.Id,
+            null,
+            Roles.Clerk,
+            new { number = "1-HD/BTCTU", signedOn = "2026-03-02" }
+        );
         await CompleteAsync(host, opened.Case.Id, null, Roles.ProvincialOrganisationOfficer, new { });
         return opened.Case.Id;
     }
@@ -108,11 +177,29 @@ internal static class RatingBenchmark
     private static async Task CompleteAsync(Host host, CaseId id, string? outcome, string role, object data)
     {
         var item = (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!.State.WorkItems.Values.Single();
-        if (await host.Runner.HandleAsync(id, new CompleteWorkItem(item.Id, null, outcome, JsonSerializer.SerializeToElement(data), ImmutableSortedDictionary<string, DossierTick>.Empty, null, null) { By = As(role, host) }) is RunResult.Refused refused)
+        if (
+            await host.Runner.HandleAsync(
+                id,
+                new CompleteWorkItem(
+                    item.Id,
+                    null,
+                    outcome,
+                    JsonSerializer.SerializeToElement(data),
+                    ImmutableSortedDictionary<string, DossierTick>.Empty,
+                    null,
+                    null
+                )
+                {
+                    By = As(role, host),
+                }
+            )
+            is RunResult.Refused refused
+        )
             throw new InvalidOperationException($"{item.Step}: {refused.Refusal}");
     }
 
-    private static Position PostOf(string role, Host host) => Host.Province.Positions.First(one => one.Role == role && one.Organisation == host.Register.Directory.Root);
+    private static Position PostOf(string role, Host host) =>
+        Host.Province.Positions.First(one => one.Role == role && one.Organisation == host.Register.Directory.Root);
 
     private static Actor As(string role, Host host)
     {

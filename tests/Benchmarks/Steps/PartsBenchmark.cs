@@ -17,7 +17,18 @@ internal static class PartsBenchmark
         var register = host.Register;
         var definition = register.Definitions.Latest(ApprovalWork.Procedure)!;
         var now = host.Clock.Now;
-        var table = new Table($"Parts of a step, microseconds (idle before: {Table.Percent(await Machine.IdleAsync())})", "step", "read state", "decide", "write state", "write events", "pack", "hash", "project", "all rows");
+        var table = new Table(
+            $"Parts of a step, microseconds (idle before: {Table.Percent(await Machine.IdleAsync())})",
+            "step",
+            "read state",
+            "decide",
+            "write state",
+            "write events",
+            "pack",
+            "hash",
+            "project",
+            "all rows"
+        );
         CaseState? before = null;
         Command? command = work.Open();
         while (command is not null)
@@ -27,9 +38,19 @@ internal static class PartsBenchmark
             var packed = was is null ? [] : Packed.Of(CaseJson.WriteUtf8(was));
             var accepted = (Accepted)Decide(was, asked);
             var after = accepted.State;
-            var entry = new CaseEntry(after.Version, now, asked.By.Person, asked.By.Name, asked.By.Role, asked.By.Organisation, now.Day, accepted.Events);
+            var entry = new CaseEntry(
+                after.Version,
+                now,
+                asked.By.Person,
+                asked.By.Name,
+                asked.By.Role,
+                asked.By.Organisation,
+                now.Day,
+                accepted.Events
+            );
             var payload = CaseJson.WriteUtf8(accepted.Events);
-            table.Row(asked is OpenCase ? "open" : was!.WorkItems.First().Value.Step,
+            table.Row(
+                asked is OpenCase ? "open" : was!.WorkItems.First().Value.Step,
                 was is null ? "" : Each(() => CaseJson.ReadState(Packed.Open(packed))),
                 Each(() => Decide(was, asked)),
                 Each(() => CaseJson.WriteUtf8(after)),
@@ -42,9 +63,15 @@ internal static class PartsBenchmark
                     var rows = new StepRows();
                     rows.AddEntry(after.Id, entry, EventChain.Start);
                     rows.AddCase(was, after, "/1/2/3/", was is null);
-                    rows.AddProjected(after, entry, Projection.Of(was, after, entry, definition, "/1/2/3/", was is null), now);
+                    rows.AddProjected(
+                        after,
+                        entry,
+                        Projection.Of(was, after, entry, definition, "/1/2/3/", was is null),
+                        now
+                    );
                     return rows;
-                }));
+                })
+            );
             before = after;
             command = ApprovalWork.Next(before);
         }
@@ -58,9 +85,11 @@ internal static class PartsBenchmark
 
         string Each(Func<object> part)
         {
-            for (var i = 0; i < 2_000; i++) part();
+            for (var i = 0; i < 2_000; i++)
+                part();
             var (started, count) = (Stopwatch.GetTimestamp(), 0);
-            for (; Stopwatch.GetElapsedTime(started) < time / 8; count++) part();
+            for (; Stopwatch.GetElapsedTime(started) < time / 8; count++)
+                part();
             return $"{Stopwatch.GetElapsedTime(started).TotalMicroseconds / count:0.0}";
         }
     }

@@ -10,7 +10,12 @@ internal sealed class SqliteLimit : Contender
 {
     private readonly Trace trace;
     private readonly SqliteConnection connection;
-    private readonly SqliteCommand begin, commit, read, readVersion, readSubject, take;
+    private readonly SqliteCommand begin,
+        commit,
+        read,
+        readVersion,
+        readSubject,
+        take;
     private readonly Write[][] writes;
 
     public SqliteLimit(Database database, Trace trace)
@@ -18,14 +23,27 @@ internal sealed class SqliteLimit : Contender
         this.trace = trace;
         connection = new SqliteConnection($"Data Source={database.Connection};Pooling=false");
         connection.Open();
-        Command("pragma journal_mode = wal; pragma synchronous = full; pragma busy_timeout = 10000; pragma cache_size = -16000; pragma temp_store = memory;").ExecuteNonQuery();
+        Command(
+                "pragma journal_mode = wal; pragma synchronous = full; pragma busy_timeout = 10000; pragma cache_size = -16000; pragma temp_store = memory;"
+            )
+            .ExecuteNonQuery();
         begin = Command("begin immediate");
         commit = Command("commit");
         read = Command($"select {StoredCases.Of("cases")}, version, head from cases where id = $1", 1);
         readVersion = Command("select version from register_version where id = 1");
-        readSubject = Command("select case_id from open_subjects where procedure = 'benchmark-approval' and subject_key = $1", 1);
-        take = Command($"insert into case_numbers (prefix, year, last) values ('{Trace.NumberPrefix}', 2026, 1) on conflict (prefix, year) do update set last = last + 1 returning last");
-        writes = [.. trace.Commits.Select(calls => calls.Select(call => new Write(call, Command(call.Statement.Sql, call.Values.Length))).ToArray())];
+        readSubject = Command(
+            "select case_id from open_subjects where procedure = 'benchmark-approval' and subject_key = $1",
+            1
+        );
+        take = Command(
+            $"insert into case_numbers (prefix, year, last) values ('{Trace.NumberPrefix}', 2026, 1) on conflict (prefix, year) do update set last = last + 1 returning last"
+        );
+        writes =
+        [
+            .. trace.Commits.Select(calls =>
+                calls.Select(call => new Write(call, Command(call.Statement.Sql, call.Values.Length))).ToArray()
+            ),
+        ];
     }
 
     protected override Task WriteAsync(int writer, Sample sample, Func<bool> goOn)
@@ -47,7 +65,8 @@ internal sealed class SqliteLimit : Contender
                 {
                     Read(read, Bytes(id));
                 }
-                foreach (var write in writes[i]) Execute(write, id, number);
+                foreach (var write in writes[i])
+                    Execute(write, id, number);
                 commit.ExecuteNonQuery();
                 sample.Add(started);
             }
@@ -67,10 +86,12 @@ internal sealed class SqliteLimit : Contender
 
     private static void Read(SqliteCommand command, params object[] values)
     {
-        for (var i = 0; i < values.Length; i++) command.Parameters[i].Value = values[i];
+        for (var i = 0; i < values.Length; i++)
+            command.Parameters[i].Value = values[i];
         using var reader = command.ExecuteReader();
         while (reader.Read())
-            for (var i = 0; i < reader.FieldCount; i++) reader.GetValue(i);
+            for (var i = 0; i < reader.FieldCount; i++)
+                reader.GetValue(i);
     }
 
     private static byte[] Bytes(CaseId id) => id.Value.ToByteArray(bigEndian: true);
@@ -79,7 +100,8 @@ internal sealed class SqliteLimit : Contender
     {
         var command = connection.CreateCommand();
         command.CommandText = sql;
-        for (var i = 1; i <= parameters; i++) command.Parameters.Add(new SqliteParameter { ParameterName = $"${i}" });
+        for (var i = 1; i <= parameters; i++)
+            command.Parameters.Add(new SqliteParameter { ParameterName = $"${i}" });
         return command;
     }
 

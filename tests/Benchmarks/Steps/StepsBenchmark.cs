@@ -12,8 +12,17 @@ internal static class StepsBenchmark
     public static async Task RunAsync(Databases databases, int openCases, TimeSpan lap)
     {
         var trace = await Trace.RecordAsync(await databases.NewAsync());
-        var table = new Table($"Steps, {databases.Name}, {Table.Count(openCases)} open cases (idle before: {Table.Percent(await Machine.IdleAsync())}; state up to {trace.StateBytes} bytes, {trace.Rows} statements in {trace.Commits.Length} commits)",
-            "writers", "limit/s", "ours/s", "ratio", "limit CPU ms", "ours CPU ms", "limit p50/p99 ms", "ours p50/p99 ms");
+        var table = new Table(
+            $"Steps, {databases.Name}, {Table.Count(openCases)} open cases (idle before: {Table.Percent(await Machine.IdleAsync())}; state up to {trace.StateBytes} bytes, {trace.Rows} statements in {trace.Commits.Length} commits)",
+            "writers",
+            "limit/s",
+            "ours/s",
+            "ratio",
+            "limit CPU ms",
+            "ours CPU ms",
+            "limit p50/p99 ms",
+            "ours p50/p99 ms"
+        );
         var filled = await databases.NewAsync();
         await using (var host = await Host.StartAsync(filled))
         {
@@ -28,7 +37,8 @@ internal static class StepsBenchmark
         var work = new ApprovalWork(started.Register, started.Clock.Today);
         work.Skip(openCases + 1);
         await using Contender ours = new Ours(started, work);
-        await using Contender limit = databases is SqliteDatabases ? new SqliteLimit(copy, trace) : new PostgresLimit(copy, trace);
+        await using Contender limit =
+            databases is SqliteDatabases ? new SqliteLimit(copy, trace) : new PostgresLimit(copy, trace);
         await ours.RunAsync(databases, 4, TimeSpan.FromSeconds(2));
         await limit.RunAsync(databases, 1, TimeSpan.FromSeconds(1));
 
@@ -42,8 +52,16 @@ internal static class StepsBenchmark
                 laps.Add(await ours.RunAsync(databases, writers, lap));
             }
             var (most, mine) = (Lap.Median(limits), Lap.Median(laps));
-            table.Row($"{writers}", Table.Count(most.Rate), Table.Count(mine.Rate), $"**{mine.Rate / most.Rate:0.00}**", $"{most.Cpu:0.00}", $"{mine.Cpu:0.00}",
-                $"{Table.Ms(most.P50)} / {Table.Ms(most.P99)}", $"{Table.Ms(mine.P50)} / {Table.Ms(mine.P99)}");
+            table.Row(
+                $"{writers}",
+                Table.Count(most.Rate),
+                Table.Count(mine.Rate),
+                $"**{mine.Rate / most.Rate:0.00}**",
+                $"{most.Cpu:0.00}",
+                $"{mine.Cpu:0.00}",
+                $"{Table.Ms(most.P50)} / {Table.Ms(most.P99)}",
+                $"{Table.Ms(mine.P50)} / {Table.Ms(mine.P99)}"
+            );
         }
     }
 }

@@ -11,7 +11,8 @@ public sealed class MouseJourney(Browser browser, DemoApp shared)
     /// <summary>Cards of a row of the canvas, and how far they lie apart on the screen.</summary>
     private const int Columns = 5;
     private const string OrganisationOfficer = "tochuc.trungtam";
-    private const float Across = 282, Down = 88;
+    private const float Across = 282,
+        Down = 88;
 
     [Fact, Trait("run", "all")]
     public async Task Every_kind_of_step_is_drawn_with_the_mouse_published_and_a_case_begins()
@@ -77,7 +78,9 @@ public sealed class MouseJourney(Browser browser, DemoApp shared)
         await official.Page.GetByLabel("Họ tên hoặc số thẻ").FillAsync("Người xin vào Đảng 014");
         await official.PressAsync("Lọc");
         await official.Page.Locator("main table a").First.ClickAsync();
-        await Assertions.Expect(official.Page.Locator("main .summary")).ToContainTextAsync("Dự bị", new() { IgnoreCase = true });
+        await Assertions
+            .Expect(official.Page.Locator("main .summary"))
+            .ToContainTextAsync("Dự bị", new() { IgnoreCase = true });
     }
 
     /// <summary>From the list of procedures to the published version; gives the procedure's id.</summary>
@@ -87,14 +90,24 @@ public sealed class MouseJourney(Browser browser, DemoApp shared)
         var drawer = await Drawer.AtAsync(browser, url);
         var page = drawer.Page;
         var faults = new List<string>();
-        page.Console += (_, message) => { if (message.Type == "error") faults.Add($"{message.Text} {message.Location}"); };
+        page.Console += (_, message) =>
+        {
+            if (message.Type == "error")
+                faults.Add($"{message.Text} {message.Location}");
+        };
         page.PageError += (_, fault) => faults.Add(fault);
         await page.SetViewportSizeAsync(2240, 1320);
         await page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.Reduce });
 
         var id = await drawer.BeginAsync(blueprint.Name);
         var inspector = new MouseInspector(page, blueprint, await RuleNamesAsync(page));
-        await page.Locator(".react-flow__pane").ClickAsync(new() { Position = new() { X = 20, Y = 20 } });
+        await page.Locator(".react-flow__pane")
+            .ClickAsync(
+                new()
+                {
+                    Position = new() { X = 20, Y = 20 },
+                }
+            );
         await drawer.KeysAsync("Control+a", "Delete");
         await Assertions.Expect(drawer.Cards).ToHaveCountAsync(0);
         await page.GetByLabel("Hiện chữ tiếng Anh").CheckAsync();
@@ -104,7 +117,8 @@ public sealed class MouseJourney(Browser browser, DemoApp shared)
         {
             await drawer.DragKindAsync(step.Kind.Name.Vi, 170 + place % Columns * Across, 60 + place / Columns * Down);
             await inspector.NameAsync(step);
-            if (place == 0) await drawer.MakeRoomAsync();
+            if (place == 0)
+                await drawer.MakeRoomAsync();
         }
         await Assertions.Expect(drawer.Cards).ToHaveCountAsync(blueprint.Steps.Count);
 
@@ -113,8 +127,19 @@ public sealed class MouseJourney(Browser browser, DemoApp shared)
             await drawer.Card(step.Name).Locator(".card-name").ClickAsync();
             await inspector.FillAsync(step);
         }
-        foreach (var line in blueprint.Lines) await drawer.ConnectAsync(blueprint.Step(line.From).Name, line.Port is "Done" or WaitStep.Due ? null : line.PortWords, blueprint.Step(line.To).Name);
-        await page.Locator(".react-flow__pane").ClickAsync(new() { Position = new() { X = 20, Y = 20 } });
+        foreach (var line in blueprint.Lines)
+            await drawer.ConnectAsync(
+                blueprint.Step(line.From).Name,
+                line.Port is "Done" or WaitStep.Due ? null : line.PortWords,
+                blueprint.Step(line.To).Name
+            );
+        await page.Locator(".react-flow__pane")
+            .ClickAsync(
+                new()
+                {
+                    Position = new() { X = 20, Y = 20 },
+                }
+            );
         await Assertions.Expect(drawer.Lines).ToHaveCountAsync(blueprint.Lines.Count);
         await inspector.ProcedureOfStepsAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Sắp xếp lại sơ đồ" }).ClickAsync();
@@ -148,7 +173,15 @@ public sealed class MouseJourney(Browser browser, DemoApp shared)
     /// <summary>Rule values by the words that the designer shows.</summary>
     private static async Task<IReadOnlyDictionary<string, string>> RuleNamesAsync(IPage page)
     {
-        var vocabulary = (await (await page.Context.APIRequest.GetAsync("/api/designer/vocabulary")).JsonAsync())!.Value;
-        return vocabulary.GetProperty("rules").EnumerateArray().ToDictionary(rule => rule.GetProperty("id").GetString()!, rule => rule.GetProperty("label").GetProperty("vi").GetString()!);
+        var vocabulary = (
+            await (await page.Context.APIRequest.GetAsync("/api/designer/vocabulary")).JsonAsync()
+        )!.Value;
+        return vocabulary
+            .GetProperty("rules")
+            .EnumerateArray()
+            .ToDictionary(
+                rule => rule.GetProperty("id").GetString()!,
+                rule => rule.GetProperty("label").GetProperty("vi").GetString()!
+            );
     }
 }

@@ -9,7 +9,20 @@ namespace Procedures.Journeys.Designer;
 internal sealed record Blueprint
 {
     /// <summary>Stamped by the host, or where things stand on the canvas: nobody draws it.</summary>
-    private static readonly string[] Stamps = ["id", "definitionId", "version", "createdAt", "isLatest", "isPublished", "links", "revision", "state", "savedAt", "savedBy"];
+    private static readonly string[] Stamps =
+    [
+        "id",
+        "definitionId",
+        "version",
+        "createdAt",
+        "isLatest",
+        "isPublished",
+        "links",
+        "revision",
+        "state",
+        "savedAt",
+        "savedBy",
+    ];
 
     private readonly JsonObject _whole;
 
@@ -18,6 +31,7 @@ internal sealed record Blueprint
     /// <summary>The name it is drawn under; the shipped one unless told otherwise.</summary>
     public required string Name { get; init; }
     public required string Description { get; init; }
+
     /// <summary>What belongs to the procedure: prefix, subject, class, start, terms, dossier, spans, papers, interrupts, and its English.</summary>
     public required JsonObject Procedure { get; init; }
     public required IReadOnlyList<BlueprintStep> Steps { get; init; }
@@ -59,13 +73,22 @@ internal sealed record Blueprint
 
     private static BlueprintLine Line(JsonObject line, IReadOnlyList<BlueprintStep> steps)
     {
-        var (from, port) = (line["source"]!["activity"]!.GetValue<string>(), line["source"]!["port"]!.GetValue<string>());
-        return new(from, port, steps.Single(step => step.Id == from).WordsOf(port), line["target"]!["activity"]!.GetValue<string>());
+        var (from, port) = (
+            line["source"]!["activity"]!.GetValue<string>(),
+            line["source"]!["port"]!.GetValue<string>()
+        );
+        return new(
+            from,
+            port,
+            steps.Single(step => step.Id == from).WordsOf(port),
+            line["target"]!["activity"]!.GetValue<string>()
+        );
     }
 
     private static JsonObject Bare(JsonObject whole)
     {
-        foreach (var stamp in Stamps) whole.Remove(stamp);
+        foreach (var stamp in Stamps)
+            whole.Remove(stamp);
         var root = whole["root"]!.AsObject();
         root.Remove("nodeId");
         var activities = new JsonObject();
@@ -80,7 +103,8 @@ internal sealed record Blueprint
         foreach (var line in Connections(whole))
         {
             line.Remove("vertices");
-            lines[$"{line["source"]!["activity"]}:{line["source"]!["port"]}>{line["target"]!["activity"]}"] = line.DeepClone();
+            lines[$"{line["source"]!["activity"]}:{line["source"]!["port"]}>{line["target"]!["activity"]}"] =
+                line.DeepClone();
         }
         root["activities"] = activities;
         root["connections"] = lines;
@@ -93,59 +117,110 @@ internal sealed record Blueprint
         {
             case (JsonObject a, JsonObject b):
                 foreach (var name in a.Select(each => each.Key).Union(b.Select(each => each.Key)))
-                    if (a.ContainsKey(name) && b.ContainsKey(name)) Compare($"{path}/{name}", a[name], b[name], found);
-                    else found.Add(b.ContainsKey(name) ? $"{path}/{name}: drawn {Said(b[name])}, not shipped" : $"{path}/{name}: shipped {Said(a[name])}, not drawn");
+                    if (a.ContainsKey(name) && b.ContainsKey(name))
+                        Compare($"{path}/{name}", a[name], b[name], found);
+                    else
+                        found.Add(
+                            b.ContainsKey(name)
+                                ? $"{path}/{name}: drawn {Said(b[name])}, not shipped"
+                                : $"{path}/{name}: shipped {Said(a[name])}, not drawn"
+                        );
                 break;
             case (JsonArray a, JsonArray b) when a.Count == b.Count:
-                for (var index = 0; index < a.Count; index++) Compare($"{path}/{index}", a[index], b[index], found);
+                for (var index = 0; index < a.Count; index++)
+                    Compare($"{path}/{index}", a[index], b[index], found);
                 break;
-            case var _ when JsonNode.DeepEquals(shipped, drawn): break;
-            default: found.Add($"{path}: shipped {Said(shipped)}, drawn {Said(drawn)}"); break;
+            case var _ when JsonNode.DeepEquals(shipped, drawn):
+                break;
+            default:
+                found.Add($"{path}: shipped {Said(shipped)}, drawn {Said(drawn)}");
+                break;
         }
     }
 
-    private static string Said(JsonNode? value) => value is null ? "null" : value.ToJsonString(new() { Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping });
-    private static IEnumerable<JsonObject> Activities(JsonObject whole) => whole["root"]!["activities"]!.AsArray().Select(each => each!.AsObject());
-    private static IEnumerable<JsonObject> Connections(JsonObject whole) => whole["root"]!["connections"]!.AsArray().Select(each => each!.AsObject());
+    private static string Said(JsonNode? value) =>
+        value is null
+            ? "null"
+            : value.ToJsonString(
+                new() { Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping }
+            );
+
+    private static IEnumerable<JsonObject> Activities(JsonObject whole) =>
+        whole["root"]!["activities"]!.AsArray().Select(each => each!.AsObject());
+
+    private static IEnumerable<JsonObject> Connections(JsonObject whole) =>
+        whole["root"]!["connections"]!.AsArray().Select(each => each!.AsObject());
 }
 
 /// <summary>A step: its kind as the palette names it, its names, and what its inspector holds.</summary>
 /// <param name="Ports">Words of the ways of a switch or fork, by their id: <c>{vi, en}</c>.</param>
 /// <param name="English">English words that stand beside the Vietnamese ones: displayText, instructions.</param>
-internal sealed record BlueprintStep(string Id, StepKind Kind, string Name, IReadOnlyList<BlueprintInput> Inputs, JsonObject Ports, JsonObject English)
+internal sealed record BlueprintStep(
+    string Id,
+    StepKind Kind,
+    string Name,
+    IReadOnlyList<BlueprintInput> Inputs,
+    JsonObject Ports,
+    JsonObject English
+)
 {
     /// <summary>The value of a property, without Elsa's wrapping; null when it has none.</summary>
     public JsonNode? this[string property] => Inputs.FirstOrDefault(each => each.Input.Property == property)?.Value;
 
     /// <summary>The property that says who acts, where nobody does: a new step asks for somebody until it is told so.</summary>
-    public StepInput? ForNobody => Kind.Unattended is not null && this["who"] is null ? Kind.Inputs.Single(input => input.Property == "who") : null;
+    public StepInput? ForNobody =>
+        Kind.Unattended is not null && this["who"] is null
+            ? Kind.Inputs.Single(input => input.Property == "who")
+            : null;
 
     /// <summary>What a field of its form is called.</summary>
-    internal string FieldName(string id) => this["fields"]!.AsArray().Single(field => field!["id"]!.GetValue<string>() == id)!["vi"]!.GetValue<string>();
+    internal string FieldName(string id) =>
+        this["fields"]!.AsArray().Single(field => field!["id"]!.GetValue<string>() == id)!["vi"]!.GetValue<string>();
 
     internal static BlueprintStep Of(JsonObject activity)
     {
         var kind = StepKinds.Of(activity["type"]!.GetValue<string>())!;
         var metadata = activity["metadata"]!.AsObject();
         string[] own = ["id", "name", "type", "version", "customProperties", "metadata", "en"];
-        var inputs = activity.Where(each => !own.Contains(each.Key))
-            .Select(each => new BlueprintInput(kind.Inputs.SingleOrDefault(input => input.Property == each.Key) ?? throw new InvalidOperationException($"{activity["id"]}: “{each.Key}” is no input of its kind"), Unwrapped(each.Value!)));
-        return new(activity["id"]!.GetValue<string>(), kind, metadata["displayText"]!.GetValue<string>(), [.. inputs], metadata["ports"]?.AsObject() ?? [], activity["en"]?.AsObject() ?? []);
+        var inputs = activity
+            .Where(each => !own.Contains(each.Key))
+            .Select(each => new BlueprintInput(
+                kind.Inputs.SingleOrDefault(input => input.Property == each.Key)
+                    ?? throw new InvalidOperationException($"{activity["id"]}: “{each.Key}” is no input of its kind"),
+                Unwrapped(each.Value!)
+            ));
+        return new(
+            activity["id"]!.GetValue<string>(),
+            kind,
+            metadata["displayText"]!.GetValue<string>(),
+            [.. inputs],
+            metadata["ports"]?.AsObject() ?? [],
+            activity["en"]?.AsObject() ?? []
+        );
     }
 
     /// <summary>A port as the card names it.</summary>
     internal string WordsOf(string port) =>
-        Kind.TypeName == "Elsa.FlowDecision" ? port == "True" ? "Đúng" : "Không"
-        : this["outcomes"]?.AsArray().FirstOrDefault(each => each!["id"]!.GetValue<string>() == port)?["vi"]!.GetValue<string>()
-        ?? Ports[port]?["vi"]?.GetValue<string>()
-        ?? Kind.Ports.FirstOrDefault(each => each.Id == port)?.Label.Vi
-        ?? Kind.Outcomes.FirstOrDefault(each => each.Id == port)?.Label.Vi
-        ?? port;
+        Kind.TypeName == "Elsa.FlowDecision"
+            ? port == "True"
+                ? "Đúng"
+                : "Không"
+            : this["outcomes"]
+                ?.AsArray()
+                .FirstOrDefault(each => each!["id"]!.GetValue<string>() == port)
+                ?["vi"]!.GetValue<string>()
+                ?? Ports[port]?["vi"]?.GetValue<string>()
+                ?? Kind.Ports.FirstOrDefault(each => each.Id == port)?.Label.Vi
+                ?? Kind.Outcomes.FirstOrDefault(each => each.Id == port)?.Label.Vi
+                ?? port;
 
     private static JsonNode Unwrapped(JsonNode value)
     {
-        if (value is not JsonObject { } wrapped || wrapped["expression"] is not JsonObject expression) return value;
-        return expression["type"]!.GetValue<string>() == "Object" ? JsonNode.Parse(expression["value"]!.GetValue<string>())! : expression["value"]!;
+        if (value is not JsonObject { } wrapped || wrapped["expression"] is not JsonObject expression)
+            return value;
+        return expression["type"]!.GetValue<string>() == "Object"
+            ? JsonNode.Parse(expression["value"]!.GetValue<string>())!
+            : expression["value"]!;
     }
 }
 
@@ -154,17 +229,39 @@ internal sealed record BlueprintInput(StepInput Input, JsonNode Value)
 {
     /// <summary>Names stand together under "Chung", what is compound has a section of its own.</summary>
     public bool IsPlain =>
-        Input.Editor is InputEditor.Text or InputEditor.LongText or InputEditor.Choice or InputEditor.YesNo or InputEditor.Class or InputEditor.Rule or InputEditor.Step
-            or InputEditor.Words or InputEditor.Path or InputEditor.Place or InputEditor.Number or InputEditor.Procedure || Input.Property is "neutral" or "question";
+        Input.Editor
+            is InputEditor.Text
+                or InputEditor.LongText
+                or InputEditor.Choice
+                or InputEditor.YesNo
+                or InputEditor.Class
+                or InputEditor.Rule
+                or InputEditor.Step
+                or InputEditor.Words
+                or InputEditor.Path
+                or InputEditor.Place
+                or InputEditor.Number
+                or InputEditor.Procedure
+        || Input.Property is "neutral" or "question";
 
     /// <summary>Every editor that it takes, those of its objects too.</summary>
-    public IEnumerable<InputEditor> Editors => [Input.Editor, .. Objects.SelectMany(PartsOf).SelectMany(part => part.Editors)];
+    public IEnumerable<InputEditor> Editors =>
+        [Input.Editor, .. Objects.SelectMany(PartsOf).SelectMany(part => part.Editors)];
 
     /// <summary>The one object, or those of the rows.</summary>
-    private IEnumerable<JsonNode> Objects => Input.Editor switch { InputEditor.Object => [Value], InputEditor.List => Value.AsArray().Select(row => row!), _ => [] };
+    private IEnumerable<JsonNode> Objects =>
+        Input.Editor switch
+        {
+            InputEditor.Object => [Value],
+            InputEditor.List => Value.AsArray().Select(row => row!),
+            _ => [],
+        };
 
     /// <summary>What an object says, in the order of its editors.</summary>
-    public IEnumerable<BlueprintInput> PartsOf(JsonNode one) => Input.Fields.Where(field => one[field.Property] is not null).Select(field => new BlueprintInput(field, one[field.Property]!));
+    public IEnumerable<BlueprintInput> PartsOf(JsonNode one) =>
+        Input
+            .Fields.Where(field => one[field.Property] is not null)
+            .Select(field => new BlueprintInput(field, one[field.Property]!));
 }
 
 /// <summary>A line, from a port (id, and its words on the card) to a step.</summary>

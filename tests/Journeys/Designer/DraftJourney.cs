@@ -9,7 +9,10 @@ public sealed class DraftJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task Two_browsers_that_save_the_same_draft_are_told_and_lose_nothing()
     {
-        var (one, other) = (await Drawer.AtAsync(browser, await app.UrlAsync()), await Drawer.AtAsync(browser, await app.UrlAsync()));
+        var (one, other) = (
+            await Drawer.AtAsync(browser, await app.UrlAsync()),
+            await Drawer.AtAsync(browser, await app.UrlAsync())
+        );
         var id = await one.BeginAsync("Hai người cùng sửa");
         await other.OpenAsync(id);
         await TakeOverAsync(other);
@@ -31,18 +34,30 @@ public sealed class DraftJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task Two_who_changed_different_things_keep_both_and_are_asked_nothing()
     {
-        var (one, other) = (await Drawer.AtAsync(browser, await app.UrlAsync()), await Drawer.AtAsync(browser, await app.UrlAsync()));
+        var (one, other) = (
+            await Drawer.AtAsync(browser, await app.UrlAsync()),
+            await Drawer.AtAsync(browser, await app.UrlAsync())
+        );
         var id = await one.BeginAsync("Hai người sửa hai chỗ");
         await other.OpenAsync(id);
         await TakeOverAsync(other);
         await Name(one).FillAsync("Tên mới");
         await one.SavedAsync();
         await other.DragKindAsync("Thực hiện", 300, 300);
-        await Assertions.Expect(other.Page.Locator(".banner").GetByText("đã gộp vào đây")).ToContainTextAsync("Đổi tên của quy trình");
+        await Assertions
+            .Expect(other.Page.Locator(".banner").GetByText("đã gộp vào đây"))
+            .ToContainTextAsync("Đổi tên của quy trình");
         await other.SavedAsync();
         await Assertions.Expect(other.Page.Locator("dialog")).ToHaveCountAsync(0);
         var draft = await other.DraftAsync(id);
-        (draft.GetProperty("name").GetString(), draft.GetProperty("root").GetProperty("activities").EnumerateArray().Count(step => step.GetProperty("type").GetString() == "Procedures.Task")).ShouldBe(("Tên mới", 1));
+        (
+            draft.GetProperty("name").GetString(),
+            draft
+                .GetProperty("root")
+                .GetProperty("activities")
+                .EnumerateArray()
+                .Count(step => step.GetProperty("type").GetString() == "Procedures.Task")
+        ).ShouldBe(("Tên mới", 1));
         // undo takes back one's own step, not the other's name
         await other.KeysAsync("Control+z");
         await Assertions.Expect(other.Card("Thực hiện")).ToHaveCountAsync(0);
@@ -70,7 +85,9 @@ public sealed class DraftJourney(Browser browser, DemoApp app)
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
         var id = await drawer.BeginAsync("Đóng trang khi mất mạng");
-        await drawer.Page.RouteAsync("**/elsa/api/workflow-definitions", route => route.Request.Method == "POST" ? route.AbortAsync() : route.ContinueAsync());
+        await drawer.Page.RouteAsync("**/elsa/api/workflow-definitions", route =>
+            route.Request.Method == "POST" ? route.AbortAsync() : route.ContinueAsync()
+        );
         await Name(drawer).FillAsync("Chưa gửi được");
         await drawer.StateAsync("offline");
         await drawer.Page.UnrouteAllAsync();
@@ -91,7 +108,9 @@ public sealed class DraftJourney(Browser browser, DemoApp app)
         var elsewhere = await drawer.Page.Context.NewPageAsync();
         await new Official(elsewhere, await app.UrlAsync()).SignInAsync(Accounts.Administrator);
         // nobody has to press anything: it is tried again by itself
-        await Assertions.Expect(drawer.SaveState).ToHaveAttributeAsync("data-state", "saved", new() { Timeout = 40_000 });
+        await Assertions
+            .Expect(drawer.SaveState)
+            .ToHaveAttributeAsync("data-state", "saved", new() { Timeout = 40_000 });
         (await drawer.DraftAsync(id)).GetProperty("name").GetString().ShouldBe("Sửa khi hết phiên");
     }
 
@@ -105,7 +124,9 @@ public sealed class DraftJourney(Browser browser, DemoApp app)
         await drawer.Page.GotoAsync("/designer");
         await drawer.Page.Locator(".procedures").WaitForAsync();
         await ImportAsync(drawer, "đây không phải JSON");
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("không đọc được theo định dạng JSON");
+        await Assertions
+            .Expect(drawer.Page.GetByRole(AriaRole.Alert))
+            .ToContainTextAsync("không đọc được theo định dạng JSON");
         await ImportAsync(drawer, file.GetRawText().Replace("\"Nhập đè\"", "\"Tên mới\"", StringComparison.Ordinal));
         var dialog = drawer.Page.GetByRole(AriaRole.Dialog, new() { Name = "Nhập quy trình" });
         await Assertions.Expect(dialog).ToContainTextAsync("Đổi tên của quy trình");
@@ -116,7 +137,16 @@ public sealed class DraftJourney(Browser browser, DemoApp app)
     }
 
     private static Task ImportAsync(Drawer drawer, string content) =>
-        drawer.Page.Locator("[data-import]").SetInputFilesAsync(new FilePayload { Name = "quy-trinh.json", MimeType = "application/json", Buffer = System.Text.Encoding.UTF8.GetBytes(content) });
+        drawer
+            .Page.Locator("[data-import]")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = "quy-trinh.json",
+                    MimeType = "application/json",
+                    Buffer = System.Text.Encoding.UTF8.GetBytes(content),
+                }
+            );
 
     private static ILocator Name(Drawer drawer) => drawer.Inspector.GetByLabel("Tên quy trình", new() { Exact = true });
 
@@ -124,6 +154,7 @@ public sealed class DraftJourney(Browser browser, DemoApp app)
     private static async Task TakeOverAsync(Drawer drawer)
     {
         var button = drawer.Page.GetByRole(AriaRole.Button, new() { Name = "Sửa thay" });
-        if (await button.CountAsync() > 0) await button.ClickAsync();
+        if (await button.CountAsync() > 0)
+            await button.ClickAsync();
     }
 }

@@ -38,17 +38,31 @@ internal sealed class Drawer(IPage page)
     }
 
     public Task SavedAsync() => Assertions.Expect(SaveState).ToHaveAttributeAsync("data-state", "saved");
+
     public Task StateAsync(string state) => Assertions.Expect(SaveState).ToHaveAttributeAsync("data-state", state);
 
     /// <summary>Drags a kind from the palette to a place of the canvas.</summary>
     public Task DragKindAsync(string kind, float x, float y) =>
-        page.Locator(".palette").GetByRole(AriaRole.Button, new() { Name = kind, Exact = true }).DragToAsync(page.Locator(".canvas"), new() { TargetPosition = new() { X = x, Y = y } });
+        page.Locator(".palette")
+            .GetByRole(AriaRole.Button, new() { Name = kind, Exact = true })
+            .DragToAsync(
+                page.Locator(".canvas"),
+                new()
+                {
+                    TargetPosition = new() { X = x, Y = y },
+                }
+            );
 
     /// <summary>Draws a line from a port to a card.</summary>
     public async Task ConnectAsync(string from, string? port, string to)
     {
         var card = Card(from);
-        var source = port switch { null => card.Locator(".dot"), "Quá hạn" => card.Locator(".late"), _ => card.Locator(".port").Filter(new() { Has = page.GetByText(port, new() { Exact = true }) }) };
+        var source = port switch
+        {
+            null => card.Locator(".dot"),
+            "Quá hạn" => card.Locator(".late"),
+            _ => card.Locator(".port").Filter(new() { Has = page.GetByText(port, new() { Exact = true }) }),
+        };
         // a step that leads to itself is met at the place where lines arrive
         await DragAsync(await MiddleAsync(source), await MiddleAsync(from == to ? card.Locator(".arrives") : Card(to)));
     }
@@ -70,7 +84,8 @@ internal sealed class Drawer(IPage page)
     /// <summary>Makes the canvas small enough for many steps, and puts the place where drawing begins into its upper left corner.</summary>
     public async Task MakeRoomAsync()
     {
-        for (var times = 0; times < 3; times++) await page.Locator(".react-flow__controls-zoomout").ClickAsync();
+        for (var times = 0; times < 3; times++)
+            await page.Locator(".react-flow__controls-zoomout").ClickAsync();
         var canvas = (await page.Locator(".canvas").BoundingBoxAsync())!;
         var start = await MiddleAsync(Card("Bắt đầu"));
         var free = (X: canvas.X + 60, Y: canvas.Y + canvas.Height / 2);
@@ -80,13 +95,18 @@ internal sealed class Drawer(IPage page)
     /// <summary>Moves the mouse over the middle of a line.</summary>
     public async Task PointAtLineAsync(string id)
     {
-        var at = await page.EvaluateAsync<float[]>("""
+        var at = await page.EvaluateAsync<float[]>(
+            """
             id => { const path = document.querySelector(`[data-id="${CSS.escape(id)}"] path`); const half = path.getPointAtLength(path.getTotalLength() / 2).matrixTransform(path.getScreenCTM()); return [half.x, half.y]; }
-            """, id);
+            """,
+            id
+        );
         await page.Mouse.MoveAsync(at[0], at[1], new() { Steps = 5 });
     }
 
-    public ILocator Card(string name) => page.Locator(".react-flow__node").Filter(new() { Has = page.Locator(".card-name").GetByText(name, new() { Exact = true }) });
+    public ILocator Card(string name) =>
+        page.Locator(".react-flow__node")
+            .Filter(new() { Has = page.Locator(".card-name").GetByText(name, new() { Exact = true }) });
 
     public Task NameAsync(string name) => Inspector.GetByLabel("Tên bước", new() { Exact = true }).FillAsync(name);
 
@@ -95,8 +115,10 @@ internal sealed class Drawer(IPage page)
     private async Task TypeAsync(string[] keys)
     {
         foreach (var key in keys)
-            if (key.StartsWith('"')) await page.Keyboard.TypeAsync(key.Trim('"'));
-            else await page.Keyboard.PressAsync(key);
+            if (key.StartsWith('"'))
+                await page.Keyboard.TypeAsync(key.Trim('"'));
+            else
+                await page.Keyboard.PressAsync(key);
     }
 
     /// <summary>With Tab alone to the canvas.</summary>
@@ -104,7 +126,12 @@ internal sealed class Drawer(IPage page)
     {
         for (var stops = 0; stops < 80; stops++)
         {
-            if (await page.EvaluateAsync<bool>("() => document.activeElement?.classList.contains('canvas-focus') ?? false")) return;
+            if (
+                await page.EvaluateAsync<bool>(
+                    "() => document.activeElement?.classList.contains('canvas-focus') ?? false"
+                )
+            )
+                return;
             await page.Keyboard.PressAsync("Tab");
         }
         throw new InvalidOperationException("Tab does not come to the canvas.");
@@ -112,8 +139,22 @@ internal sealed class Drawer(IPage page)
 
     /// <summary>The draft as the server holds it.</summary>
     public async Task<JsonElement> DraftAsync(string id, string version = "Latest") =>
-        (await (await page.Context.APIRequest.GetAsync($"/elsa/api/workflow-definitions/by-definition-id/{id}?versionOptions={version}")).JsonAsync())!.Value;
+        (
+            await (
+                await page.Context.APIRequest.GetAsync(
+                    $"/elsa/api/workflow-definitions/by-definition-id/{id}?versionOptions={version}"
+                )
+            ).JsonAsync()
+        )!.Value;
 
     public async Task<IReadOnlyList<string>> LinesOfAsync(string id) =>
-        [.. (await DraftAsync(id)).GetProperty("root").GetProperty("connections").EnumerateArray().Select(line => $"{line.GetProperty("source").GetProperty("activity")}:{line.GetProperty("source").GetProperty("port")}>{line.GetProperty("target").GetProperty("activity")}")];
+        [
+            .. (await DraftAsync(id))
+                .GetProperty("root")
+                .GetProperty("connections")
+                .EnumerateArray()
+                .Select(line =>
+                    $"{line.GetProperty("source").GetProperty("activity")}:{line.GetProperty("source").GetProperty("port")}>{line.GetProperty("target").GetProperty("activity")}"
+                ),
+        ];
 }

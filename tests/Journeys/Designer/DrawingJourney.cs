@@ -24,7 +24,15 @@ public sealed class DrawingJourney(Browser browser, DemoApp app)
         await drawer.ConnectAsync("Duyệt đơn", "Trả lại", "Nhận đơn");
         await Assertions.Expect(drawer.Lines).ToHaveCountAsync(4);
         await drawer.SavedAsync();
-        (await drawer.LinesOfAsync(id)).ShouldBe(["start:Done>tiep-nhan-ho-so", "tiep-nhan-ho-so:accept>phe-duyet", "phe-duyet:approve>ket-thuc", "phe-duyet:return>tiep-nhan-ho-so"], ignoreOrder: true);
+        (await drawer.LinesOfAsync(id)).ShouldBe(
+            [
+                "start:Done>tiep-nhan-ho-so",
+                "tiep-nhan-ho-so:accept>phe-duyet",
+                "phe-duyet:approve>ket-thuc",
+                "phe-duyet:return>tiep-nhan-ho-so",
+            ],
+            ignoreOrder: true
+        );
 
         // a step is put on a line, the straight way goes on
         await drawer.PointAtLineAsync("start:Done>tiep-nhan-ho-so");
@@ -52,7 +60,10 @@ public sealed class DrawingJourney(Browser browser, DemoApp app)
         await BackAsync(drawer, "c", "\"dong y\"", "Enter", "\"buoc moi ket thuc\"", "Enter");
         await Assertions.Expect(drawer.Cards).ToHaveCountAsync(4);
         await drawer.SavedAsync();
-        (await drawer.LinesOfAsync(id)).ShouldBe(["start:Done>tiep-nhan-ho-so", "tiep-nhan-ho-so:accept>phe-duyet", "phe-duyet:approve>ket-thuc"], ignoreOrder: true);
+        (await drawer.LinesOfAsync(id)).ShouldBe(
+            ["start:Done>tiep-nhan-ho-so", "tiep-nhan-ho-so:accept>phe-duyet", "phe-duyet:approve>ket-thuc"],
+            ignoreOrder: true
+        );
 
         // the same in the outline: a way that leads nowhere is connected there
         await drawer.Page.Keyboard.PressAsync("Control+2");
@@ -71,7 +82,9 @@ public sealed class DrawingJourney(Browser browser, DemoApp app)
         await Assertions.Expect(way).ToContainTextAsync("chưa nối");
         await drawer.Page.GetByRole(AriaRole.Treeitem).Filter(new() { HasText = "Duyệt đơn" }).FocusAsync();
         await drawer.KeysAsync("Enter", "\"Duyệt đơn xin vào\"");
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Treeitem).Filter(new() { HasText = "Duyệt đơn xin vào" })).ToBeVisibleAsync();
+        await Assertions
+            .Expect(drawer.Page.GetByRole(AriaRole.Treeitem).Filter(new() { HasText = "Duyệt đơn xin vào" }))
+            .ToBeVisibleAsync();
     }
 
     /// <summary>Out of the inspector to the canvas, then keys.</summary>
@@ -123,7 +136,10 @@ public sealed class DrawingJourney(Browser browser, DemoApp app)
         await drawer.DragKindAsync("Thực hiện", 250, 250);
         await drawer.NameAsync("Soạn");
         await drawer.Page.Locator(".problems-bar").ClickAsync();
-        var (line, listed) = (drawer.Page.Locator(".untranslated"), drawer.Page.Locator(".problems-list").GetByText("chưa có tiếng Anh"));
+        var (line, listed) = (
+            drawer.Page.Locator(".untranslated"),
+            drawer.Page.Locator(".problems-list").GetByText("chưa có tiếng Anh")
+        );
         await Assertions.Expect(line).ToContainTextAsync("Chưa có tiếng Anh: ");
         await Assertions.Expect(listed).ToHaveCountAsync(0);
         await line.GetByRole(AriaRole.Button, new() { Name = "Liệt kê từng chỗ" }).ClickAsync();
@@ -138,7 +154,10 @@ public sealed class DrawingJourney(Browser browser, DemoApp app)
         await drawer.OpenAsync("admission");
         await drawer.Page.Keyboard.PressAsync("Control+1");
         await drawer.Cards.First.WaitForAsync();
-        var (map, canvas) = ((await drawer.Page.Locator(".react-flow__minimap").BoundingBoxAsync())!, (await drawer.Page.Locator(".canvas").BoundingBoxAsync())!);
+        var (map, canvas) = (
+            (await drawer.Page.Locator(".react-flow__minimap").BoundingBoxAsync())!,
+            (await drawer.Page.Locator(".canvas").BoundingBoxAsync())!
+        );
         (map.X + map.Width).ShouldBeLessThanOrEqualTo(canvas.X);
         (await drawer.Page.Locator(".react-flow__minimap-node").CountAsync()).ShouldBe(await drawer.Cards.CountAsync());
     }
@@ -154,9 +173,18 @@ public sealed class DrawingJourney(Browser browser, DemoApp app)
         await drawer.Page.Locator("[data-row=cell-vote]").ClickAsync(new() { Modifiers = [KeyboardModifier.Control] });
         await drawer.KeysAsync("Control+c");
         var id = await drawer.BeginAsync("Chép từ kết nạp");
-        await drawer.Page.Locator("body").ClickAsync(new() { Position = new() { X = 640, Y = 20 } });
+        await drawer
+            .Page.Locator("body")
+            .ClickAsync(
+                new()
+                {
+                    Position = new() { X = 640, Y = 20 },
+                }
+            );
         await drawer.KeysAsync("Control+v");
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Treeitem).Filter(new() { HasText = "biểu quyết từng người một" })).ToBeVisibleAsync();
+        await Assertions
+            .Expect(drawer.Page.GetByRole(AriaRole.Treeitem).Filter(new() { HasText = "biểu quyết từng người một" }))
+            .ToBeVisibleAsync();
         await drawer.SavedAsync();
         (await drawer.LinesOfAsync(id)).ShouldContain("cell-committee-check:meet>cell-vote");
     }
@@ -180,11 +208,27 @@ public sealed class DrawingJourney(Browser browser, DemoApp app)
     private static string Bare(JsonElement definition, string step)
     {
         var root = System.Text.Json.Nodes.JsonNode.Parse(definition.GetRawText())!.AsObject();
-        foreach (var stamp in new[] { "id", "version", "isLatest", "isPublished", "createdAt", "links", "revision", "state", "savedAt", "savedBy" }) root.Remove(stamp);
+        foreach (
+            var stamp in new[]
+            {
+                "id",
+                "version",
+                "isLatest",
+                "isPublished",
+                "createdAt",
+                "links",
+                "revision",
+                "state",
+                "savedAt",
+                "savedBy",
+            }
+        )
+            root.Remove(stamp);
         foreach (var activity in root["root"]!["activities"]!.AsArray())
         {
             activity!.AsObject().Remove("nodeId");
-            if (activity["id"]!.GetValue<string>() == step) activity["metadata"]!.AsObject().Remove("displayText");
+            if (activity["id"]!.GetValue<string>() == step)
+                activity["metadata"]!.AsObject().Remove("displayText");
         }
         root["root"]!.AsObject().Remove("nodeId");
         return root.ToJsonString();
@@ -195,7 +239,11 @@ public sealed class DrawingJourney(Browser browser, DemoApp app)
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
         var alarmed = false;
-        drawer.Page.Dialog += (_, dialog) => { alarmed = true; _ = dialog.DismissAsync(); };
+        drawer.Page.Dialog += (_, dialog) =>
+        {
+            alarmed = true;
+            _ = dialog.DismissAsync();
+        };
         var name = "<img src=x onerror=alert(1)>" + new string('ờ', 300);
         await drawer.BeginAsync("<script>alert(1)</script>" + new string('m', 150));
         await drawer.DragKindAsync("Thực hiện", 250, 300);
@@ -203,7 +251,9 @@ public sealed class DrawingJourney(Browser browser, DemoApp app)
         await Assertions.Expect(drawer.Card(name)).ToBeVisibleAsync();
         await drawer.Page.ShouldFitItsWidthAsync();
         await drawer.Page.Keyboard.PressAsync("Control+2");
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Treeitem).Filter(new() { HasText = "<img src=x" })).ToBeVisibleAsync();
+        await Assertions
+            .Expect(drawer.Page.GetByRole(AriaRole.Treeitem).Filter(new() { HasText = "<img src=x" }))
+            .ToBeVisibleAsync();
         await drawer.Page.ShouldFitItsWidthAsync();
         await drawer.SavedAsync();
         await drawer.Page.GotoAsync("/designer");

@@ -13,7 +13,16 @@ public sealed class ElsaImportJourney(Browser browser, DemoApp app)
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
         await drawer.Page.GotoAsync("/designer");
         await drawer.Page.Locator(".procedures").WaitForAsync();
-        await drawer.Page.Locator("[data-import]").SetInputFilesAsync(new FilePayload { Name = "mua-sam.json", MimeType = "application/json", Buffer = [.. Encoding.UTF8.Preamble, .. Encoding.UTF8.GetBytes(File)] });
+        await drawer
+            .Page.Locator("[data-import]")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = "mua-sam.json",
+                    MimeType = "application/json",
+                    Buffer = [.. Encoding.UTF8.Preamble, .. Encoding.UTF8.GetBytes(File)],
+                }
+            );
         var before = drawer.Page.GetByRole(AriaRole.Dialog, new() { Name = "Nhập quy trình" });
         await Assertions.Expect(before).ToContainTextAsync("3 bước cần quyết định thêm");
         await before.GetByLabel("Bỏ 1 bước chỉ máy tính làm").CheckAsync();
@@ -26,7 +35,16 @@ public sealed class ElsaImportJourney(Browser browser, DemoApp app)
         await drawer.Page.Locator(".designer").WaitForAsync();
         await Assertions.Expect(drawer.Card("Xét đề nghị")).ToBeVisibleAsync();
         (await drawer.LinesOfAsync("de-nghi-mua-sam")).ShouldBe(
-            ["nhan-de-nghi:Done>xet-de-nghi", "xet-de-nghi:done>duoc-khong", "duoc-khong:True>ba-ngay", "ba-ngay:due>bao-tin", "bao-tin:Done>ket-thuc", "duoc-khong:False>ket-thuc"], ignoreOrder: true);
+            [
+                "nhan-de-nghi:Done>xet-de-nghi",
+                "xet-de-nghi:done>duoc-khong",
+                "duoc-khong:True>ba-ngay",
+                "ba-ngay:due>bao-tin",
+                "bao-tin:Done>ket-thuc",
+                "duoc-khong:False>ket-thuc",
+            ],
+            ignoreOrder: true
+        );
         // a place where a script decided is an error until somebody has decided
         await Assertions.Expect(drawer.Page.Locator(".problems-bar")).ToContainTextAsync("phải sửa");
     }

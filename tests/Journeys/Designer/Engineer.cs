@@ -9,7 +9,8 @@ namespace Procedures.Journeys.Designer;
 internal sealed class Engineer
 {
     /// <summary>How long somebody looks at what he has typed before he types it again, and how long the page has to be still before he goes on.</summary>
-    private static readonly TimeSpan Seen = TimeSpan.FromSeconds(15), Still = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Seen = TimeSpan.FromSeconds(15),
+        Still = TimeSpan.FromSeconds(1);
 
     private readonly ConcurrentQueue<string> wrong = [];
     private readonly Drawer drawer;
@@ -26,7 +27,14 @@ internal sealed class Engineer
         Page.WebSocket += (_, socket) => Ours(socket.Url, url.Replace("http", "ws", StringComparison.Ordinal));
         Page.PageError += (_, error) => wrong.Enqueue(error);
         // a refusal of publishing is a 400, which the browser writes down too
-        Page.Console += (_, message) => { if (message.Type == "error" && !message.Text.Contains("the server responded with a status of 400", StringComparison.Ordinal)) wrong.Enqueue(message.Text); };
+        Page.Console += (_, message) =>
+        {
+            if (
+                message.Type == "error"
+                && !message.Text.Contains("the server responded with a status of 400", StringComparison.Ordinal)
+            )
+                wrong.Enqueue(message.Text);
+        };
     }
 
     public IPage Page => drawer.Page;
@@ -47,7 +55,15 @@ internal sealed class Engineer
     {
         await Page.GotoAsync("/designer");
         await Page.Locator(".procedures").WaitForAsync();
-        await Page.Locator("[data-import]").SetInputFilesAsync(new FilePayload { Name = "quy-trinh.json", MimeType = "application/json", Buffer = System.Text.Encoding.UTF8.GetBytes(json) });
+        await Page.Locator("[data-import]")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = "quy-trinh.json",
+                    MimeType = "application/json",
+                    Buffer = System.Text.Encoding.UTF8.GetBytes(json),
+                }
+            );
         await Page.GetByRole(AriaRole.Button, new() { Name = "Nhập thành bản nháp" }).ClickAsync();
         await Page.GetByRole(AriaRole.Status).WaitForAsync();
     }
@@ -59,17 +75,26 @@ internal sealed class Engineer
     }
 
     public Task<JsonElement> DraftAsync(string id) => drawer.DraftAsync(id);
+
     public Task<IReadOnlyList<string>> LinesOfAsync(string id) => drawer.LinesOfAsync(id);
 
     /// <summary>Does something that Studio saves by itself a moment later.</summary>
     public Task SavedAfterAsync(Func<Task> act) => AnsweredAfterAsync(act, 200);
 
-    public Task PublishAsync(bool refused = false) => AnsweredAfterAsync(() => Page.Locator("button.mud-icon-button.mud-primary-text").First.ClickAsync(), refused ? 400 : 200);
+    public Task PublishAsync(bool refused = false) =>
+        AnsweredAfterAsync(
+            () => Page.Locator("button.mud-icon-button.mud-primary-text").First.ClickAsync(),
+            refused ? 400 : 200
+        );
 
     private async Task AnsweredAfterAsync(Func<Task> act, int status)
     {
-        var answer = await Page.RunAndWaitForResponseAsync(act, answer => answer.Request.Method == "POST" && answer.Url.EndsWith("/elsa/api/workflow-definitions", StringComparison.Ordinal));
-        if (answer.Status != status) await Sentences.First.WaitForAsync();
+        var answer = await Page.RunAndWaitForResponseAsync(act, answer =>
+            answer.Request.Method == "POST"
+            && answer.Url.EndsWith("/elsa/api/workflow-definitions", StringComparison.Ordinal)
+        );
+        if (answer.Status != status)
+            await Sentences.First.WaitForAsync();
         answer.Status.ShouldBe(status, string.Join(" | ", await Sentences.AllInnerTextsAsync()));
     }
 
@@ -78,22 +103,39 @@ internal sealed class Engineer
     {
         var before = await IdsAsync();
         await Page.GetByText(category, new() { Exact = true }).ClickAsync();
-        await SavedAfterAsync(() => Page.Locator("[draggable=true]").Filter(new() { Has = Page.GetByText(kind, new() { Exact = true }) }).DragToAsync(Canvas, new() { TargetPosition = new() { X = x, Y = y } }));
+        await SavedAfterAsync(() =>
+            Page.Locator("[draggable=true]")
+                .Filter(new() { Has = Page.GetByText(kind, new() { Exact = true }) })
+                .DragToAsync(
+                    Canvas,
+                    new()
+                    {
+                        TargetPosition = new() { X = x, Y = y },
+                    }
+                )
+        );
         return (await IdsAsync()).Except(before).Single();
     }
 
-    private async Task<string[]> IdsAsync() => await Steps.EvaluateAllAsync<string[]>("steps => steps.map(step => step.dataset.cellId)");
+    private async Task<string[]> IdsAsync() =>
+        await Steps.EvaluateAllAsync<string[]>("steps => steps.map(step => step.dataset.cellId)");
 
-    public Task ConnectAsync(string from, string port, string to) => SavedAfterAsync(async () =>
-    {
-        // what is selected would be moved by its port
-        await Canvas.ClickAsync(new() { Position = new() { X = 30, Y = 30 } });
-        var (source, target) = (await MiddleAsync(from, port), await MiddleAsync(to, "In"));
-        await Page.Mouse.MoveAsync(source.X, source.Y);
-        await Page.Mouse.DownAsync();
-        await Page.Mouse.MoveAsync(target.X, target.Y, new() { Steps = 12 });
-        await Page.Mouse.UpAsync();
-    });
+    public Task ConnectAsync(string from, string port, string to) =>
+        SavedAfterAsync(async () =>
+        {
+            // what is selected would be moved by its port
+            await Canvas.ClickAsync(
+                new()
+                {
+                    Position = new() { X = 30, Y = 30 },
+                }
+            );
+            var (source, target) = (await MiddleAsync(from, port), await MiddleAsync(to, "In"));
+            await Page.Mouse.MoveAsync(source.X, source.Y);
+            await Page.Mouse.DownAsync();
+            await Page.Mouse.MoveAsync(target.X, target.Y, new() { Steps = 12 });
+            await Page.Mouse.UpAsync();
+        });
 
     private async Task<(float X, float Y)> MiddleAsync(string step, string port)
     {
@@ -105,25 +147,36 @@ internal sealed class Engineer
     public async Task<string> SelectTaskInSightAsync()
     {
         await Page.Locator("button.mud-icon-button").Locator("visible=true").First.ClickAsync();
-        var step = (await (await Page.WaitForFunctionAsync("""
-            () => {
-              const frame = document.querySelector('.graph-container').parentElement.getBoundingClientRect();
-              const inSight = box => box.left > frame.left + 40 && box.right < frame.right - 40 && box.top > frame.top + 40 && box.bottom < frame.top + 300;
-              return [...document.querySelectorAll('.x6-node elsa-activity-wrapper')].find(step => step.getAttribute('activity-json').includes('"type":"Procedures.Task"') && inSight(step.getBoundingClientRect()))?.getAttribute('activity-id');
-            }
-            """)).JsonValueAsync<string>());
+        var step = (
+            await (
+                await Page.WaitForFunctionAsync(
+                    """
+                    () => {
+                      const frame = document.querySelector('.graph-container').parentElement.getBoundingClientRect();
+                      const inSight = box => box.left > frame.left + 40 && box.right < frame.right - 40 && box.top > frame.top + 40 && box.bottom < frame.top + 300;
+                      return [...document.querySelectorAll('.x6-node elsa-activity-wrapper')].find(step => step.getAttribute('activity-json').includes('"type":"Procedures.Task"') && inSight(step.getBoundingClientRect()))?.getAttribute('activity-id');
+                    }
+                    """
+                )
+            ).JsonValueAsync<string>()
+        );
         await SelectAsync(step);
         return step;
     }
 
-    public Task SelectAsync(string step) => Page.Locator($".x6-node[data-cell-id='{step}'] elsa-activity-wrapper").ClickAsync();
+    public Task SelectAsync(string step) =>
+        Page.Locator($".x6-node[data-cell-id='{step}'] elsa-activity-wrapper").ClickAsync();
 
     /// <summary>Writes an input that Studio edits as JSON.</summary>
-    public Task TypeJsonAsync(string label, string json) => SavedAfterAsync(async () =>
-    {
-        await Page.Locator(".mud-input-control").Filter(new() { Has = Page.Locator("legend").GetByText(label, new() { Exact = true }) }).Locator(".monaco-editor").ClickAsync();
-        await Page.Keyboard.InsertTextAsync(json);
-    });
+    public Task TypeJsonAsync(string label, string json) =>
+        SavedAfterAsync(async () =>
+        {
+            await Page.Locator(".mud-input-control")
+                .Filter(new() { Has = Page.Locator("legend").GetByText(label, new() { Exact = true }) })
+                .Locator(".monaco-editor")
+                .ClickAsync();
+            await Page.Keyboard.InsertTextAsync(json);
+        });
 
     /// <summary>Fills a field in. Studio draws its fields anew with the answer to an earlier change: he waits for that, and types again what was lost by it.</summary>
     public async Task FillAsync(string label, string text)
@@ -136,7 +189,8 @@ internal sealed class Engineer
             await Page.Keyboard.PressAsync("Tab");
             for (var looked = Stopwatch.StartNew(); looked.Elapsed < Seen; await Task.Delay(100))
             {
-                if (!Texts(await DraftAsync(id)).Contains(text)) continue;
+                if (!Texts(await DraftAsync(id)).Contains(text))
+                    continue;
                 await RestAsync();
                 return;
             }
@@ -149,7 +203,8 @@ internal sealed class Engineer
         var begun = Stopwatch.StartNew();
         while (Volatile.Read(ref asked) > 0 || Stopwatch.GetElapsedTime(Volatile.Read(ref answered)) < Still)
         {
-            if (begun.Elapsed > Seen * 4) throw new TimeoutException($"{Page.Url} does not come to rest.");
+            if (begun.Elapsed > Seen * 4)
+                throw new TimeoutException($"{Page.Url} does not come to rest.");
             await Task.Delay(50);
         }
     }
@@ -160,13 +215,14 @@ internal sealed class Engineer
         Interlocked.Decrement(ref asked);
     }
 
-    private static IEnumerable<string> Texts(JsonElement json) => json.ValueKind switch
-    {
-        JsonValueKind.String => [json.GetString()!],
-        JsonValueKind.Array => json.EnumerateArray().SelectMany(Texts),
-        JsonValueKind.Object => json.EnumerateObject().SelectMany(property => Texts(property.Value)),
-        _ => [],
-    };
+    private static IEnumerable<string> Texts(JsonElement json) =>
+        json.ValueKind switch
+        {
+            JsonValueKind.String => [json.GetString()!],
+            JsonValueKind.Array => json.EnumerateArray().SelectMany(Texts),
+            JsonValueKind.Object => json.EnumerateObject().SelectMany(property => Texts(property.Value)),
+            _ => [],
+        };
 
     /// <summary>Watches a case.</summary>
     public async Task WatchAsync(string @case)
@@ -176,10 +232,16 @@ internal sealed class Engineer
     }
 
     /// <summary>The entries of the journal about a step, as "kind - state".</summary>
-    public ILocator JournalOf(string step) => Page.Locator(".mud-timeline-item-content").Filter(new() { Has = Page.GetByText(step, new() { Exact = true }) });
+    public ILocator JournalOf(string step) =>
+        Page.Locator(".mud-timeline-item-content").Filter(new() { Has = Page.GetByText(step, new() { Exact = true }) });
 
     private void Ours(string address, string url)
     {
-        if (!address.StartsWith(url, StringComparison.Ordinal) && !address.StartsWith("data:", StringComparison.Ordinal) && !address.StartsWith("blob:", StringComparison.Ordinal)) wrong.Enqueue(address);
+        if (
+            !address.StartsWith(url, StringComparison.Ordinal)
+            && !address.StartsWith("data:", StringComparison.Ordinal)
+            && !address.StartsWith("blob:", StringComparison.Ordinal)
+        )
+            wrong.Enqueue(address);
     }
 }

@@ -11,8 +11,11 @@ namespace Procedures.Journeys.Designer;
 [Trait("needs", "browser")]
 public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app)
 {
-    private const string Name = "Kiến nghị, đề xuất lên cấp trên", Asked = "Đề nghị sửa đường vào thôn 1 trước mùa mưa", Attached = "duong-thon-1.pdf";
-    private const int MostClicks = 30, MostEntries = 25;
+    private const string Name = "Kiến nghị, đề xuất lên cấp trên",
+        Asked = "Đề nghị sửa đường vào thôn 1 trước mùa mưa",
+        Attached = "duong-thon-1.pdf";
+    private const int MostClicks = 30,
+        MostEntries = 25;
 
     [Fact]
     public async Task A_proposal_to_the_level_above_is_drawn_sent_and_answered_in_30_clicks_and_25_entries()
@@ -35,14 +38,21 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app)
         await secretary.Page.GotoAsync($"/cases/{@case}");
         await Assertions.Expect(secretary.Page.GetByRole(AriaRole.Main)).ToContainTextAsync("Đã trả lời");
         await secretary.Page.GotoAsync($"/cases/{@case}?tab=content");
-        await Assertions.Expect(secretary.Page.GetByRole(AriaRole.Main)).ToContainTextAsync("Đã đưa vào kế hoạch quý II");
+        await Assertions
+            .Expect(secretary.Page.GetByRole(AriaRole.Main))
+            .ToContainTextAsync("Đã đưa vào kế hoạch quý II");
         effort.Clicks.ShouldBeLessThanOrEqualTo(MostClicks);
         effort.Entries.ShouldBeLessThanOrEqualTo(MostEntries);
     }
 
     private static async Task DrawAsync(Newcomer hand)
     {
-        var (page, dialog, palette, inspector) = (hand.Page, hand.Page.Locator("dialog"), hand.Page.Locator(".palette"), hand.Page.Locator(".inspector"));
+        var (page, dialog, palette, inspector) = (
+            hand.Page,
+            hand.Page.Locator("dialog"),
+            hand.Page.Locator(".palette"),
+            hand.Page.Locator(".inspector")
+        );
         await hand.PressAsync("Quy trình mới");
         await hand.FillAsync("Tên quy trình", Name, dialog);
         await hand.ChooseAsync("Hồ sơ về", "Tổ chức đảng (đề nghị, báo cáo, góp ý …)", dialog);
@@ -57,7 +67,11 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app)
         await FieldAsync(0, "Nội dung kiến nghị", "Đoạn văn");
         await hand.PressAsync(Row("fields[0]").GetByLabel("Bắt buộc", new() { Exact = true }));
         await FieldAsync(1, "Lĩnh vực", "Chọn một");
-        await hand.FillAsync("Các lựa chọn, mỗi dòng một lựa chọn", "Hạ tầng\nĐời sống\nCông tác đảng", Row("fields[1]"));
+        await hand.FillAsync(
+            "Các lựa chọn, mỗi dòng một lựa chọn",
+            "Hạ tầng\nĐời sống\nCông tác đảng",
+            Row("fields[1]")
+        );
         await FieldAsync(2, "Tệp kèm theo", "Tệp đính kèm");
 
         // who answers, and by when
@@ -72,7 +86,10 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app)
         await hand.PressAsync("Dẫn cả 2 lối về đây", inspector);
         await Assertions.Expect(page.Locator(".problems-bar [role=status]")).ToHaveTextAsync(Checked());
 
-        ILocator Section(string title) => inspector.Locator("summary").Filter(new() { Has = page.Locator(".section-title").GetByText(title, new() { Exact = true }) });
+        ILocator Section(string title) =>
+            inspector
+                .Locator("summary")
+                .Filter(new() { Has = page.Locator(".section-title").GetByText(title, new() { Exact = true }) });
         ILocator Row(string path) => inspector.Locator($"li[data-path='{path}']");
 
         async Task WhoAsync(string post, string? place)
@@ -80,7 +97,8 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app)
             await hand.PressAsync(Section("Ai xử lý"));
             await hand.PressAsync("Thêm chức danh", inspector);
             await hand.ChooseAsync("Chức danh", post, Row("who[0]"));
-            if (place is not null) await hand.ChooseAsync("Ở", place, Row("who[0]"));
+            if (place is not null)
+                await hand.ChooseAsync("Ở", place, Row("who[0]"));
         }
 
         async Task FieldAsync(int number, string label, string type)
@@ -113,7 +131,15 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app)
         await hand.PressAsync("Làm việc này");
         await hand.FillAsync("Nội dung kiến nghị", Asked);
         await hand.TickAsync("Hạ tầng");
-        await hand.AttachAsync("Tệp kèm theo", new() { Name = Attached, MimeType = "application/pdf", Buffer = Encoding.ASCII.GetBytes("%PDF-1.4\n1 0 obj <<>> endobj\ntrailer <<>>\n%%EOF\n") });
+        await hand.AttachAsync(
+            "Tệp kèm theo",
+            new()
+            {
+                Name = Attached,
+                MimeType = "application/pdf",
+                Buffer = Encoding.ASCII.GetBytes("%PDF-1.4\n1 0 obj <<>> endobj\ntrailer <<>>\n%%EOF\n"),
+            }
+        );
         await hand.TickAsync("Tiếp nhận");
         await page.LeaveAsync(() => hand.PressAsync(page.Locator("main button[value=send]")));
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
@@ -124,7 +150,9 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app)
     private static async Task AnswerAsync(Newcomer hand)
     {
         var page = hand.Page;
-        await hand.PressAsync(page.Locator("main .task").Filter(new() { HasText = Asked }).GetByRole(AriaRole.Link).First);
+        await hand.PressAsync(
+            page.Locator("main .task").Filter(new() { HasText = Asked }).GetByRole(AriaRole.Link).First
+        );
         await Assertions.Expect(page).ToHaveURLAsync(AtWork());
         var main = page.GetByRole(AriaRole.Main);
         await Assertions.Expect(main.Locator("dd").GetByText(Asked)).ToBeVisibleAsync();

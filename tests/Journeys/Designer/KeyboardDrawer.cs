@@ -28,16 +28,19 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await SectionAsync("Ai bắt đầu", async () =>
         {
             await WhoIsAsync(procedure["start"]!["who"]);
-            await TickAsync("Một đối tượng có thể có nhiều hồ sơ cùng lúc", procedure["start"]!["single"]?.GetValue<bool>() == false);
+            await TickAsync(
+                "Một đối tượng có thể có nhiều hồ sơ cùng lúc",
+                procedure["start"]!["single"]?.GetValue<bool>() == false
+            );
         });
         await SectionAsync("Danh mục giấy tờ", () => RowsAsync(procedure["dossier"]!, async line =>
-        {
-            await PairAsync("Tên giấy tờ", line);
-            await FillAsync("Mẫu số", line["code"]);
-            await TickAsync("Phải có", line["required"]);
-            await BasisAsync("Căn cứ", line["basis"]);
-            await SelectAsync("Mức bảo mật", line["class"]);
-        }));
+            {
+                await PairAsync("Tên giấy tờ", line);
+                await FillAsync("Mẫu số", line["code"]);
+                await TickAsync("Phải có", line["required"]);
+                await BasisAsync("Căn cứ", line["basis"]);
+                await SelectAsync("Mức bảo mật", line["class"]);
+            }));
         await SectionAsync("Giá trị tính sẵn", async () =>
         {
             foreach (var (name, term) in procedure["terms"]!.AsObject())
@@ -69,24 +72,24 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
             }
         });
         await SectionAsync("Thời hạn nhiều bước", () => RowsAsync(procedure["spans"]!, async span =>
-        {
-            await PairAsync("Tên thời hạn", span);
-            await RuleAsync("Thời gian", span["rule"]);
-            await hand.ToAsync("Tính từ: cách tính");
-            await TermAsync(span["from"]!, "Tính từ");
-            await TermFieldAsync("Hoặc đến ngày đã định", span["due"]);
-            await SeveralAsync("Bắt đầu khi xong bước", span["startsAt"]);
-            await SeveralAsync("Kết thúc khi xong bước", span["until"]);
-            await SeveralAsync("Không tính các bước", span["without"]);
-            await WhoIsAsync(span["who"]);
-            await TickAsync("Thời hạn pháp định", span["statutory"]);
-            await TickAsync("Chỉ để nhắc, không tính quá hạn", span["watch"]);
-            await RuleAsync("Mốc nhắc", span["ladder"]);
-            await RuleAsync("Gia hạn theo", span["extension"]);
-            await WhoIsAsync(span["extendedBy"]);
-            await FillAsync("Trường ghi lý do quá hạn", span["breachReason"]);
-            await FillAsync("Mã", span["id"]);
-        }));
+            {
+                await PairAsync("Tên thời hạn", span);
+                await RuleAsync("Thời gian", span["rule"]);
+                await hand.ToAsync("Tính từ: cách tính");
+                await TermAsync(span["from"]!, "Tính từ");
+                await TermFieldAsync("Hoặc đến ngày đã định", span["due"]);
+                await SeveralAsync("Bắt đầu khi xong bước", span["startsAt"]);
+                await SeveralAsync("Kết thúc khi xong bước", span["until"]);
+                await SeveralAsync("Không tính các bước", span["without"]);
+                await WhoIsAsync(span["who"]);
+                await TickAsync("Thời hạn pháp định", span["statutory"]);
+                await TickAsync("Chỉ để nhắc, không tính quá hạn", span["watch"]);
+                await RuleAsync("Mốc nhắc", span["ladder"]);
+                await RuleAsync("Gia hạn theo", span["extension"]);
+                await WhoIsAsync(span["extendedBy"]);
+                await FillAsync("Trường ghi lý do quá hạn", span["breachReason"]);
+                await FillAsync("Mã", span["id"]);
+            }));
         await SectionAsync("Sự việc giữa chừng", async () =>
         {
             // the withdrawal that every new drawing has
@@ -96,16 +99,16 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         });
         // printed from steps, and from what happens meanwhile
         await SectionAsync("Văn bản in ra", () => RowsAsync(procedure["papers"]!, async paper =>
-        {
-            await PairAsync("Tên văn bản", paper);
-            await FillAsync("Mẫu số", paper["code"]);
-            await SeveralAsync("In từ bước, sự việc", paper["of"]);
-            await FillAsync("Chỉ với kết quả", Listed(paper["outcomes"]));
-            await FillAsync("Ký hiệu", paper["series"]);
-            await SelectAsync("Nơi ban hành", paper["issuer"]);
-            await FillAsync("Ngày lấy từ trường", paper["dateField"]);
-            await PrintedAsync(paper);
-        }));
+            {
+                await PairAsync("Tên văn bản", paper);
+                await FillAsync("Mẫu số", paper["code"]);
+                await SeveralAsync("In từ bước, sự việc", paper["of"]);
+                await FillAsync("Chỉ với kết quả", Listed(paper["outcomes"]));
+                await FillAsync("Ký hiệu", paper["series"]);
+                await SelectAsync("Nơi ban hành", paper["issuer"]);
+                await FillAsync("Ngày lấy từ trường", paper["dateField"]);
+                await PrintedAsync(paper);
+            }));
         await hand.PressAsync("Escape");
     }
 
@@ -138,7 +141,8 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await hand.GoAsync("Mã bước");
         await hand.TypeAsync(step.Id);
         await hand.PressAsync("Escape");
-        if (step.ForNobody is { } who) await SectionAsync(who.Label.Vi, () => TickAsync(step.Kind.Unattended!.Vi, true));
+        if (step.ForNobody is { } who)
+            await SectionAsync(who.Label.Vi, () => TickAsync(step.Kind.Unattended!.Vi, true));
         await PropertiesAsync(step, step.Inputs.Where(each => !SpeaksOf(each.Value, later)));
     }
 
@@ -146,7 +150,8 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
     public async Task CompleteAsync(BlueprintStep step, IReadOnlySet<string> later)
     {
         var left = step.Inputs.Where(each => SpeaksOf(each.Value, later)).ToList();
-        if (left.Count == 0) return;
+        if (left.Count == 0)
+            return;
         await StandOnAsync(step);
         await hand.PressAsync("Enter");
         _step = step;
@@ -158,30 +163,43 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
     {
         var (plain, others) = (inputs.Where(each => each.IsPlain).ToList(), inputs.Where(each => !each.IsPlain));
         // in the order of the properties: nobody jumps back and forth; but the outcomes come first and then the form: the others name them
-        foreach (var input in others.OrderBy(each => each.Input.Editor is InputEditor.Outcomes ? 0 : each.Input.Editor is InputEditor.Form ? 1 : 2).ThenBy(each => step.Kind.Inputs.IndexOf(each.Input)))
+        foreach (
+            var input in others
+                .OrderBy(each =>
+                    each.Input.Editor is InputEditor.Outcomes ? 0
+                    : each.Input.Editor is InputEditor.Form ? 1
+                    : 2
+                )
+                .ThenBy(each => step.Kind.Inputs.IndexOf(each.Input))
+        )
             await SectionAsync(input.Input.Label.Vi, () => InputAsync(input, step));
-        if (plain.Count == 0) return;
+        if (plain.Count == 0)
+            return;
         await SectionAsync("Chung", async () =>
         {
-            foreach (var input in plain.OrderBy(each => step.Kind.Inputs.IndexOf(each.Input))) await InputAsync(input, step);
+            foreach (var input in plain.OrderBy(each => step.Kind.Inputs.IndexOf(each.Input)))
+                await InputAsync(input, step);
             await FillAsync("Hướng dẫn – tiếng Anh", step.English["instructions"]);
         });
     }
 
     /// <summary>Whether a condition in it compares with one of these steps: they are choices only when they are there.</summary>
-    private static bool SpeaksOf(JsonNode? value, IReadOnlySet<string> steps) => value switch
-    {
-        JsonObject condition when condition.ContainsKey("op") => condition["value"] is JsonValue one && steps.Contains(one.ToString()),
-        JsonObject several => several.Any(each => SpeaksOf(each.Value, steps)),
-        JsonArray several => several.Any(each => SpeaksOf(each, steps)),
-        _ => false,
-    };
+    private static bool SpeaksOf(JsonNode? value, IReadOnlySet<string> steps) =>
+        value switch
+        {
+            JsonObject condition when condition.ContainsKey("op") => condition["value"] is JsonValue one
+                && steps.Contains(one.ToString()),
+            JsonObject several => several.Any(each => SpeaksOf(each.Value, steps)),
+            JsonArray several => several.Any(each => SpeaksOf(each, steps)),
+            _ => false,
+        };
 
     /// <summary>With the step chosen in the drawing: the way leads there. The words of the way are asked for where it has more than one.</summary>
     public async Task ConnectAsync(BlueprintLine line, string to)
     {
         await hand.PressAsync("c");
-        if ((await hand.HereAsync()).Name != "Nối đến bước") await hand.PickAsync(line.PortWords);
+        if ((await hand.HereAsync()).Name != "Nối đến bước")
+            await hand.PickAsync(line.PortWords);
         await hand.PickAsync(to);
     }
 
@@ -204,10 +222,13 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
     {
         for (var rooms = 0; rooms < 8; rooms++)
         {
-            if ((await hand.HereAsync()).Kind == "treeitem") return;
+            if ((await hand.HereAsync()).Kind == "treeitem")
+                return;
             await hand.PressAsync("Escape");
         }
-        throw new InvalidOperationException($"Escape does not lead to the drawing, but to “{(await hand.HereAsync()).Name}”.");
+        throw new InvalidOperationException(
+            $"Escape does not lead to the drawing, but to “{(await hand.HereAsync()).Name}”."
+        );
     }
 
     private async Task InputAsync(BlueprintInput input, BlueprintStep step)
@@ -215,8 +236,12 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         var (label, value) = (input.Input.Label.Vi, input.Value);
         switch (input.Input.Editor)
         {
-            case InputEditor.Who: await WhoIsAsync(value); break;
-            case InputEditor.Form: await RowsAsync(value, FieldAsync); break;
+            case InputEditor.Who:
+                await WhoIsAsync(value);
+                break;
+            case InputEditor.Form:
+                await RowsAsync(value, FieldAsync);
+                break;
             case InputEditor.Dossier:
                 await RowsAsync(value, async line =>
                 {
@@ -224,43 +249,92 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
                     await ManyAsync(Strings(line["outcomes"]).Select(step.WordsOf));
                 });
                 break;
-            case InputEditor.Outcomes: await OutcomesAsync(value.AsArray(), step); break;
-            case InputEditor.Checks: await RowsAsync(value, check => CheckAsync(check, step)); break;
-            case InputEditor.Deadline: await DeadlineAsync(value.AsObject()); break;
-            case InputEditor.Reminders: await RowsAsync(value, ReminderAsync); break;
-            case InputEditor.Effects: await RowsAsync(value, EffectAsync); break;
+            case InputEditor.Outcomes:
+                await OutcomesAsync(value.AsArray(), step);
+                break;
+            case InputEditor.Checks:
+                await RowsAsync(value, check => CheckAsync(check, step));
+                break;
+            case InputEditor.Deadline:
+                await DeadlineAsync(value.AsObject());
+                break;
+            case InputEditor.Reminders:
+                await RowsAsync(value, ReminderAsync);
+                break;
+            case InputEditor.Effects:
+                await RowsAsync(value, EffectAsync);
+                break;
             case InputEditor.Body:
                 await hand.NextAsync(label);
                 await hand.SelectAsync((value is JsonObject ? value["kind"] : value)!.ToString());
-                if (value is JsonObject) await SelectAsync("Ở", value["of"]);
+                if (value is JsonObject)
+                    await SelectAsync("Ở", value["of"]);
                 break;
-            case InputEditor.Document: await DocumentAsync(value.AsObject()); break;
+            case InputEditor.Document:
+                await DocumentAsync(value.AsObject());
+                break;
             case InputEditor.Term:
                 // some steps begin with a value
-                if ((await InsideAsync(label)).Kind == "button") await hand.PressAsync("Enter");
+                if ((await InsideAsync(label)).Kind == "button")
+                    await hand.PressAsync("Enter");
                 await TermAsync(value, label);
                 break;
             case InputEditor.Condition:
                 // a decision begins with a condition
-                if ((await hand.HereAsync()).Ahead.FirstOrDefault() == "Dạng điều kiện") await hand.ToAsync("Dạng điều kiện");
-                else { await InsideAsync(label); await hand.PressAsync("Enter"); }
+                if ((await hand.HereAsync()).Ahead.FirstOrDefault() == "Dạng điều kiện")
+                    await hand.ToAsync("Dạng điều kiện");
+                else
+                {
+                    await InsideAsync(label);
+                    await hand.PressAsync("Enter");
+                }
                 await ConditionAsync(value.AsObject());
                 break;
-            case InputEditor.List: await ListAsync(input, step); break;
-            case InputEditor.Object: await PartsAsync(input, value, step); break;
-            case InputEditor.Cases: await CasesAsync(value.AsArray(), step); break;
-            case InputEditor.Branches: await BranchesAsync(value.AsArray(), step); break;
-            case InputEditor.Mail: await MailAsync(value.AsObject()); break;
-            case InputEditor.LongText or InputEditor.Text when input.Input.Property == "eventDate": await SelectAsync(label, value); break;
-            case InputEditor.LongText or InputEditor.Text or InputEditor.Number: await FillAsync(label, value); break;
-            case InputEditor.YesNo: await TickAsync(label, value); break;
-            case InputEditor.Class or InputEditor.Choice or InputEditor.Place or InputEditor.Procedure: await SelectAsync(label, value); break;
-            case InputEditor.Rule when input.Input.Property == "basis": await BasisAsync(label, value); break;
-            case InputEditor.Rule: await RuleAsync(label, value); break;
-            case InputEditor.Step: await SeveralAsync(label, value); break;
-            case InputEditor.Path: await PathAsync(label, value); break;
-            case InputEditor.Words: await TextAsync(label, value); break;
-            case InputEditor.Fields: await ManyAsync(Strings(value.AsArray()).Select(step.FieldName)); break;
+            case InputEditor.List:
+                await ListAsync(input, step);
+                break;
+            case InputEditor.Object:
+                await PartsAsync(input, value, step);
+                break;
+            case InputEditor.Cases:
+                await CasesAsync(value.AsArray(), step);
+                break;
+            case InputEditor.Branches:
+                await BranchesAsync(value.AsArray(), step);
+                break;
+            case InputEditor.Mail:
+                await MailAsync(value.AsObject());
+                break;
+            case InputEditor.LongText or InputEditor.Text when input.Input.Property == "eventDate":
+                await SelectAsync(label, value);
+                break;
+            case InputEditor.LongText or InputEditor.Text or InputEditor.Number:
+                await FillAsync(label, value);
+                break;
+            case InputEditor.YesNo:
+                await TickAsync(label, value);
+                break;
+            case InputEditor.Class or InputEditor.Choice or InputEditor.Place or InputEditor.Procedure:
+                await SelectAsync(label, value);
+                break;
+            case InputEditor.Rule when input.Input.Property == "basis":
+                await BasisAsync(label, value);
+                break;
+            case InputEditor.Rule:
+                await RuleAsync(label, value);
+                break;
+            case InputEditor.Step:
+                await SeveralAsync(label, value);
+                break;
+            case InputEditor.Path:
+                await PathAsync(label, value);
+                break;
+            case InputEditor.Words:
+                await TextAsync(label, value);
+                break;
+            case InputEditor.Fields:
+                await ManyAsync(Strings(value.AsArray()).Select(step.FieldName));
+                break;
             case InputEditor.Given:
                 foreach (var (field, term) in value.AsObject())
                 {
@@ -269,9 +343,13 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
                     await TermAsync(term!, (await hand.HereAsync()).Name.Split(": cách tính")[0]);
                 }
                 break;
-            case InputEditor.Json when input.Input.Property is "neutral" or "question": await TextAsync(label, value); break;
-            case InputEditor.Json: throw new InvalidOperationException($"“{label}” has no editor");
-            default: throw new InvalidOperationException($"{input.Input.Editor}");
+            case InputEditor.Json when input.Input.Property is "neutral" or "question":
+                await TextAsync(label, value);
+                break;
+            case InputEditor.Json:
+                throw new InvalidOperationException($"“{label}” has no editor");
+            default:
+                throw new InvalidOperationException($"{input.Input.Editor}");
         }
     }
 
@@ -282,20 +360,24 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         foreach (var row in list.Value.AsArray())
         {
             await hand.PressAsync("Control+Enter");
-            if (list.Input.IsNamed) await PairAsync("Tên", row!.AsObject());
+            if (list.Input.IsNamed)
+                await PairAsync("Tên", row!.AsObject());
             await PartsAsync(list, row!, step);
-            if (list.Input.IsNamed) await FillAsync("Mã", row!["id"]);
+            if (list.Input.IsNamed)
+                await FillAsync("Mã", row!["id"]);
             await CloseRowAsync();
         }
     }
 
     private async Task PartsAsync(BlueprintInput owner, JsonNode one, BlueprintStep step)
     {
-        foreach (var part in owner.PartsOf(one)) await InputAsync(part, step);
+        foreach (var part in owner.PartsOf(one))
+            await InputAsync(part, step);
     }
 
     /// <summary>Comes to a property; the section one stands at may have its name.</summary>
-    private async Task<Stop> InsideAsync(string label) => (await hand.HereAsync()).Kind == "summary" ? await hand.NextAsync(label) : await hand.ToAsync(label);
+    private async Task<Stop> InsideAsync(string label) =>
+        (await hand.HereAsync()).Kind == "summary" ? await hand.NextAsync(label) : await hand.ToAsync(label);
 
     private Task WhoIsAsync(JsonNode? who) => RowsInsideAsync("Thêm chức danh", who, OneWhoAsync);
 
@@ -328,7 +410,10 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await FillAsync("Từ", field["min"]);
         await FillAsync("Đến", field["max"]);
         await TickAsync("Số nguyên (đếm người, phiếu)", field["whole"]);
-        await FillAsync(field["type"]!.GetValue<string>() == "file" ? "Ít nhất (tệp)" : "Ít nhất (dòng)", field["minItems"]);
+        await FillAsync(
+            field["type"]!.GetValue<string>() == "file" ? "Ít nhất (tệp)" : "Ít nhất (dòng)",
+            field["minItems"]
+        );
         await FillAsync("Nhiều nhất", field["maxItems"]);
         await RowsInsideAsync("Thêm cột", field["fields"], FieldAsync);
         await TickAsync("Được chọn ngày trong tương lai", field["future"]);
@@ -342,14 +427,17 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await TickAsync("Chỉ để xem", field["readOnly"]);
         await TickAsync("Riêng tư: không hiện ở danh sách, thư, nhật ký", field["private"]);
         await TickAsync("Nhận dạng: không có hai hồ sơ đang mở cùng giá trị", field["identity"]);
-        if ((field["example"] as JsonObject)?["rows"] is { } rows) await FillAsync("Ví dụ (bản dùng thử): số dòng", rows);
-        else await TermFieldAsync("Ví dụ (bản dùng thử)", field["example"]);
+        if ((field["example"] as JsonObject)?["rows"] is { } rows)
+            await FillAsync("Ví dụ (bản dùng thử): số dòng", rows);
+        else
+            await TermFieldAsync("Ví dụ (bản dùng thử)", field["example"]);
         await FillAsync("Mã trường", field["id"]);
     }
 
     private async Task BoundsAsync(string label, JsonNode? bounds)
     {
-        if (bounds is null) return;
+        if (bounds is null)
+            return;
         var all = bounds as JsonArray ?? [bounds.DeepClone()];
         for (var index = 0; index < all.Count; index++)
         {
@@ -365,8 +453,11 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         {
             var outcome = outcomes[index]!.AsObject();
             // a new step has the outcomes of its kind; those that are drawn take their place
-            var there = step.Kind.DrawsOutcomes ? step.Kind.Outcomes.ElementAtOrDefault(index) : step.Kind.Outcomes.Single(each => each.Id == outcome["id"]!.GetValue<string>());
-            if (there is null) await hand.PressAsync("Control+Enter");
+            var there = step.Kind.DrawsOutcomes
+                ? step.Kind.Outcomes.ElementAtOrDefault(index)
+                : step.Kind.Outcomes.Single(each => each.Id == outcome["id"]!.GetValue<string>());
+            if (there is null)
+                await hand.PressAsync("Control+Enter");
             else
             {
                 await hand.NextAsync(there.Label.Vi);
@@ -375,9 +466,11 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
             await OutcomeAsync(outcome, step, there);
             await CloseRowAsync();
         }
-        if (!step.Kind.DrawsOutcomes || outcomes.Count >= step.Kind.Outcomes.Length) return;
+        if (!step.Kind.DrawsOutcomes || outcomes.Count >= step.Kind.Outcomes.Length)
+            return;
         await hand.PressAsync("ArrowDown");
-        for (var left = outcomes.Count; left < step.Kind.Outcomes.Length; left++) await hand.PressAsync("Delete");
+        for (var left = outcomes.Count; left < step.Kind.Outcomes.Length; left++)
+            await hand.PressAsync("Delete");
     }
 
     /// <param name="given">what a new step says in its place: it is taken away where it is not drawn</param>
@@ -392,9 +485,25 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await TickAsync("Không cần điền hết biểu mẫu", outcome["unfinished"]);
         await TickAsync("Hỏi lại một lần trước khi thực hiện", outcome["final"]);
         var papers = blueprint.Procedure["dossier"]!.AsArray();
-        await ManyAsync(Strings(outcome["lapse"]).Select(code => $"{code} – {papers.Single(paper => paper!["code"]!.GetValue<string>() == code)!["vi"]}"));
-        string[] more = ["when", "otherwise", "document", "movesTo", "suspendsUntil", "byItself", "closesHost", "extendsHost", "class", "neutral"];
-        if (!step.Kind.DrawsOutcomes && !more.Any(outcome.ContainsKey)) return;
+        await ManyAsync(
+            Strings(outcome["lapse"])
+                .Select(code => $"{code} – {papers.Single(paper => paper!["code"]!.GetValue<string>() == code)!["vi"]}")
+        );
+        string[] more =
+        [
+            "when",
+            "otherwise",
+            "document",
+            "movesTo",
+            "suspendsUntil",
+            "byItself",
+            "closesHost",
+            "extendsHost",
+            "class",
+            "neutral",
+        ];
+        if (!step.Kind.DrawsOutcomes && !more.Any(outcome.ContainsKey))
+            return;
         await MoreAsync("Thêm cho kết quả này");
         await ConditionAsync("Chỉ cho chọn khi", outcome["when"]);
         await TextAsync("Câu nói khi chưa chọn được", outcome["otherwise"]);
@@ -406,17 +515,26 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await TermFieldAsync("Trên đường quá hạn: gia hạn bước chính đến", outcome["extendsHost"]);
         await SelectAsync("Mức bảo mật", outcome["class"]);
         await TextAsync("Người khác thấy", outcome["neutral"]);
-        if (step.Kind.DrawsOutcomes) await FillAsync("Mã kết quả", outcome["id"]);
+        if (step.Kind.DrawsOutcomes)
+            await FillAsync("Mã kết quả", outcome["id"]);
 
-        JsonNode? Drawn(string name, bool? isGiven) => outcome[name] ?? (step.Kind.DrawsOutcomes && isGiven == true ? JsonValue.Create(false) : null);
+        JsonNode? Drawn(string name, bool? isGiven) =>
+            outcome[name] ?? (step.Kind.DrawsOutcomes && isGiven == true ? JsonValue.Create(false) : null);
     }
 
     private async Task CheckAsync(JsonObject check, BlueprintStep step)
     {
         var wanted = Strings(check["outcomes"]).ToList();
         // the first outcome is ticked in a new one
-        foreach (var outcome in step["outcomes"]?.AsArray().Select(each => each!["id"]!.GetValue<string>()) ?? step.Kind.Outcomes.Select(each => each.Id))
-            if (wanted.Contains(outcome) || outcome == (step["outcomes"]?[0]!["id"]!.GetValue<string>() ?? step.Kind.Outcomes[0].Id)) await TickAsync(step.WordsOf(outcome), wanted.Contains(outcome));
+        foreach (
+            var outcome in step["outcomes"]?.AsArray().Select(each => each!["id"]!.GetValue<string>())
+                ?? step.Kind.Outcomes.Select(each => each.Id)
+        )
+            if (
+                wanted.Contains(outcome)
+                || outcome == (step["outcomes"]?[0]!["id"]!.GetValue<string>() ?? step.Kind.Outcomes[0].Id)
+            )
+                await TickAsync(step.WordsOf(outcome), wanted.Contains(outcome));
         await hand.ToAsync("Dạng điều kiện");
         await ConditionAsync(check["that"]!.AsObject());
         await FillAsync("Câu nói khi không đạt", check["vi"]);
@@ -429,7 +547,9 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
     {
         await SelectAsync("Khi kết quả là", effect["on"]);
         await SelectAsync("Thay đổi", effect["kind"]);
-        var kind = (await Vocabulary.Value)["effects"]!.AsArray().Single(each => each!["kind"]!.GetValue<string>() == effect["kind"]!.GetValue<string>())!;
+        var kind = (await Vocabulary.Value)["effects"]!
+            .AsArray()
+            .Single(each => each!["kind"]!.GetValue<string>() == effect["kind"]!.GetValue<string>())!;
         foreach (var value in kind["values"]!.AsArray())
             await TermFieldAsync(value!["label"]!["vi"]!.GetValue<string>(), effect[value["name"]!.GetValue<string>()]);
         await ConditionAsync("Chỉ khi", effect["when"]);
@@ -458,7 +578,8 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
             });
         }
         await TickAsync("Thời hạn pháp định", deadline["statutory"]);
-        if (deadline["ladder"]?.GetValue<string>() != "ladder.internal") await RuleAsync("Mốc nhắc", deadline["ladder"]);
+        if (deadline["ladder"]?.GetValue<string>() != "ladder.internal")
+            await RuleAsync("Mốc nhắc", deadline["ladder"]);
         await SelectAsync("Trường ghi lý do quá hạn", deadline["breachReason"]);
     }
 
@@ -505,11 +626,11 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
     }
 
     private Task CasesAsync(JsonArray cases, BlueprintStep step) => RowsAsync(cases, async each =>
-    {
-        await WayAsync(each["label"]!.GetValue<string>(), step);
-        await hand.ToAsync("Dạng điều kiện");
-        await ConditionAsync(each["condition"]!["value"]!.AsObject());
-    });
+        {
+            await WayAsync(each["label"]!.GetValue<string>(), step);
+            await hand.ToAsync("Dạng điều kiện");
+            await ConditionAsync(each["condition"]!["value"]!.AsObject());
+        });
 
     private async Task BranchesAsync(JsonArray branches, BlueprintStep step)
     {
@@ -517,8 +638,13 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         string[] first = ["a", "b"];
         for (var index = 0; index < branches.Count; index++)
         {
-            if (index < first.Length) { await hand.ToAsync(first[index]); await hand.PressAsync("Enter"); }
-            else await hand.PressAsync("Control+Enter");
+            if (index < first.Length)
+            {
+                await hand.ToAsync(first[index]);
+                await hand.PressAsync("Enter");
+            }
+            else
+                await hand.PressAsync("Control+Enter");
             await WayAsync(branches[index]!.GetValue<string>(), step);
             await CloseRowAsync();
         }
@@ -539,7 +665,8 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
 
     private async Task ConditionAsync(string label, JsonNode? condition)
     {
-        if (condition is null) return;
+        if (condition is null)
+            return;
         await hand.ToAsync(label);
         await hand.PressAsync("Enter");
         await ConditionAsync(condition.AsObject());
@@ -552,15 +679,18 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         var form = ConditionForms.FirstOrDefault(condition.ContainsKey);
         // what is drawn anew begins with one row
         await hand.SelectAsync("row");
-        if (form is not null) await hand.SelectAsync(form);
+        if (form is not null)
+            await hand.SelectAsync(form);
         switch (form)
         {
             case "all" or "any":
                 var parts = condition[form]!.AsArray();
                 for (var index = 0; index < parts.Count; index++)
                 {
-                    if (index > 0) await hand.PressAsync("Enter");
-                    else await hand.NextAsync("Dạng điều kiện");
+                    if (index > 0)
+                        await hand.PressAsync("Enter");
+                    else
+                        await hand.NextAsync("Dạng điều kiện");
                     await ConditionAsync(parts[index]!.AsObject());
                     await hand.NextAsync("Thêm dòng");
                 }
@@ -574,7 +704,9 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
                 await hand.NextAsync("Dạng điều kiện");
                 await ConditionAsync(condition["that"]!.AsObject());
                 break;
-            default: await RowAsync(condition); break;
+            default:
+                await RowAsync(condition);
+                break;
         }
     }
 
@@ -585,37 +717,49 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await SelectAsync("So sánh", row["op"]);
         switch (row["value"])
         {
-            case null: break;
+            case null:
+                break;
             case JsonObject computed:
                 await hand.ToAsync("So với quy định hoặc trường khác");
                 await hand.PressAsync("Enter");
                 await hand.BackToAsync("Giá trị: cách tính");
                 await TermAsync(computed["field"] ?? computed, "Giá trị");
                 break;
-            case JsonArray several: await SeveralAsync(row["field"]!.ToString(), several); break;
-            case var value: await hand.ToAsync("Giá trị"); await LiteralAsync(value); break;
+            case JsonArray several:
+                await SeveralAsync(row["field"]!.ToString(), several);
+                break;
+            case var value:
+                await hand.ToAsync("Giá trị");
+                await LiteralAsync(value);
+                break;
         }
     }
 
     private async Task SeveralAsync(string path, JsonArray values)
     {
         const string Typed = "Giá trị, cách nhau bằng dấu phẩy";
-        if ((await hand.HereAsync()).Ahead.Take(2).Contains(Typed)) await FillAsync(Typed, Listed(values));
-        else await ManyAsync(Strings(values).Select(value => OptionWords(path, value)));
+        if ((await hand.HereAsync()).Ahead.Take(2).Contains(Typed))
+            await FillAsync(Typed, Listed(values));
+        else
+            await ManyAsync(Strings(values).Select(value => OptionWords(path, value)));
     }
 
     /// <summary>What a condition shows of an option of a field, or of an outcome.</summary>
     private string OptionWords(string path, string option)
     {
         var (step, field) = path.Split('.') is [var id, var named] ? (blueprint.Step(id), named) : (_step!, path);
-        if (field == "outcome") return step.WordsOf(option);
-        var options = step["fields"]!.AsArray().Single(each => each!["id"]!.GetValue<string>() == field)!["options"]!.AsArray();
+        if (field == "outcome")
+            return step.WordsOf(option);
+        var options = step["fields"]!.AsArray().Single(each => each!["id"]!.GetValue<string>() == field)![
+            "options"
+        ]!.AsArray();
         return options.Single(each => each!["id"]!.GetValue<string>() == option)!["vi"]!.GetValue<string>();
     }
 
     private async Task TermFieldAsync(string label, JsonNode? term)
     {
-        if (term is null) return;
+        if (term is null)
+            return;
         await hand.ToAsync(label);
         await hand.PressAsync("Enter");
         await TermAsync(term, label);
@@ -630,18 +774,35 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         var value = form is null ? term : term[form]!;
         switch (form)
         {
-            case null: await PathAsync(label, term); break;
-            case "value": await hand.PressAsync("Tab"); await LiteralAsync(value); break;
-            case "rule": await RuleAsync("Quy định", value); break;
-            case "count" or "figures": await PathAsync(label, value); break;
-            case "minus" or "lastWorkingDayOnOrBefore": await hand.PressAsync("Tab"); await TermAsync(value, label); break;
+            case null:
+                await PathAsync(label, term);
+                break;
+            case "value":
+                await hand.PressAsync("Tab");
+                await LiteralAsync(value);
+                break;
+            case "rule":
+                await RuleAsync("Quy định", value);
+                break;
+            case "count" or "figures":
+                await PathAsync(label, value);
+                break;
+            case "minus" or "lastWorkingDayOnOrBefore":
+                await hand.PressAsync("Tab");
+                await TermAsync(value, label);
+                break;
             default:
                 var parts = value.AsArray();
                 var drawn = form.StartsWith("add", StringComparison.Ordinal) || form == "monthsBetween" ? 2 : 1;
                 for (var index = 0; index < parts.Count; index++)
                 {
-                    if (index < drawn) await hand.ToAsync($"{label}, phần {index + 1}: cách tính");
-                    else { await hand.ToAsync("Thêm phần"); await hand.PressAsync("Enter"); }
+                    if (index < drawn)
+                        await hand.ToAsync($"{label}, phần {index + 1}: cách tính");
+                    else
+                    {
+                        await hand.ToAsync("Thêm phần");
+                        await hand.PressAsync("Enter");
+                    }
                     await TermAsync(parts[index]!, $"{label}, phần {index + 1}");
                 }
                 break;
@@ -650,15 +811,18 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
 
     private async Task LiteralAsync(JsonNode value)
     {
-        if ((await hand.HereAsync()).Kind == "select") await hand.SelectAsync(value.ToString());
-        else await hand.TypeAsync(value.ToString());
+        if ((await hand.HereAsync()).Kind == "select")
+            await hand.SelectAsync(value.ToString());
+        else
+            await hand.TypeAsync(value.ToString());
     }
 
     // single controls
 
     private async Task FillAsync(string label, JsonNode? value)
     {
-        if (value is null) return;
+        if (value is null)
+            return;
         await hand.TypeAsync(value.ToString(), await hand.ToAsync(label));
     }
 
@@ -670,29 +834,34 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
 
     private async Task TextAsync(string label, JsonNode? words)
     {
-        if (words is not null) await PairAsync(label, words.AsObject());
+        if (words is not null)
+            await PairAsync(label, words.AsObject());
     }
 
     private async Task SelectAsync(string label, JsonNode? value)
     {
-        if (value is null) return;
+        if (value is null)
+            return;
         await hand.SelectAsync(value.ToString(), await hand.ToAsync(label));
     }
 
     private async Task TickAsync(string label, JsonNode? value)
     {
-        if (value is null) return;
+        if (value is null)
+            return;
         await hand.TickAsync(value.GetValue<bool>(), await hand.ToAsync(label));
     }
 
     private async Task ManyAsync(IEnumerable<string> labels)
     {
-        foreach (var label in labels) await TickAsync(label, true);
+        foreach (var label in labels)
+            await TickAsync(label, true);
     }
 
     private async Task PathAsync(string label, JsonNode? path)
     {
-        if (path is null) return;
+        if (path is null)
+            return;
         await hand.ToAsync(label);
         await hand.ChooseFromListAsync(path.ToString());
     }
@@ -701,9 +870,16 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
 
     private async Task BasisAsync(string label, JsonNode? basis)
     {
-        if (basis is null) return;
-        var isRule = (await Vocabulary.Value)["rules"]!.AsArray().Any(rule => rule!["id"]!.GetValue<string>() == basis.ToString());
-        if (!isRule) { await FillAsync(label, basis); return; }
+        if (basis is null)
+            return;
+        var isRule = (await Vocabulary.Value)["rules"]!
+            .AsArray()
+            .Any(rule => rule!["id"]!.GetValue<string>() == basis.ToString());
+        if (!isRule)
+        {
+            await FillAsync(label, basis);
+            return;
+        }
         await hand.ToAsync("Chọn từ các quy định");
         await hand.PressAsync("Enter");
         await hand.BackToAsync(label);
@@ -713,11 +889,14 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
     /// <summary>One, or several one after another while the list stays.</summary>
     private async Task SeveralAsync(string label, JsonNode? ids)
     {
-        if (ids is null) return;
+        if (ids is null)
+            return;
         await hand.ToAsync(label);
         await hand.PressAsync("Enter");
-        foreach (var id in ids is JsonArray several ? Strings(several) : [ids.ToString()]) await hand.PickAsync(id);
-        if ((await hand.HereAsync()).Kind == "input") await hand.PressAsync("Escape");
+        foreach (var id in ids is JsonArray several ? Strings(several) : [ids.ToString()])
+            await hand.PickAsync(id);
+        if ((await hand.HereAsync()).Kind == "input")
+            await hand.PressAsync("Escape");
     }
 
     // sections and lists
@@ -725,9 +904,14 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
     private async Task SectionAsync(string title, Func<Task> fill)
     {
         var section = await hand.ToAsync(title);
-        if (!section.Open) await hand.PressAsync("Enter");
+        if (!section.Open)
+            await hand.PressAsync("Enter");
         await fill();
-        for (var rooms = 0; (await hand.HereAsync()) is var here && (here.Kind != "summary" || here.Name != title); rooms++)
+        for (
+            var rooms = 0;
+            (await hand.HereAsync()) is var here && (here.Kind != "summary" || here.Name != title);
+            rooms++
+        )
         {
             rooms.ShouldBeLessThan(8, $"Escape does not lead to “{title}”, but to “{here.Name}”");
             await hand.PressAsync("Escape");
@@ -736,7 +920,8 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
 
     private async Task MoreAsync(string title)
     {
-        if (!(await hand.ToAsync(title)).Open) await hand.PressAsync("Enter");
+        if (!(await hand.ToAsync(title)).Open)
+            await hand.PressAsync("Enter");
     }
 
     /// <summary>The list of the section one stands at.</summary>
@@ -752,13 +937,15 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
     /// <summary>A list inside a row of another.</summary>
     private async Task RowsInsideAsync(string add, JsonNode? rows, Func<JsonObject, Task> fill)
     {
-        if (rows is null || rows.AsArray().Count == 0) return;
+        if (rows is null || rows.AsArray().Count == 0)
+            return;
         await hand.ToAsync(add);
         await hand.PressAsync("Enter");
         var first = true;
         foreach (var row in rows.AsArray())
         {
-            if (!first) await hand.PressAsync("Control+Enter");
+            if (!first)
+                await hand.PressAsync("Control+Enter");
             first = false;
             await fill(row!.AsObject());
         }
@@ -772,10 +959,17 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         while (!(await hand.HereAsync()).Head);
     }
 
-    private Lazy<Task<JsonNode>> Vocabulary { get; } = new(async () =>
-        JsonNode.Parse(await (await hand.Page.Context.APIRequest.GetAsync("/api/designer/vocabulary")).TextAsync())!);
+    private Lazy<Task<JsonNode>> Vocabulary { get; } =
+        new(async () =>
+            JsonNode.Parse(await (await hand.Page.Context.APIRequest.GetAsync("/api/designer/vocabulary")).TextAsync())!
+        );
 
-    private static IEnumerable<string> Strings(JsonNode? value) => value is null ? [] : value.AsArray().Select(each => each!.GetValue<string>());
-    private static JsonNode? Listed(JsonNode? value) => value is null ? null : JsonValue.Create(string.Join(", ", Strings(value)));
-    private static string Spaced(string camel) => string.Concat(camel.Select(letter => char.IsUpper(letter) ? $" {char.ToLowerInvariant(letter)}" : $"{letter}"));
+    private static IEnumerable<string> Strings(JsonNode? value) =>
+        value is null ? [] : value.AsArray().Select(each => each!.GetValue<string>());
+
+    private static JsonNode? Listed(JsonNode? value) =>
+        value is null ? null : JsonValue.Create(string.Join(", ", Strings(value)));
+
+    private static string Spaced(string camel) =>
+        string.Concat(camel.Select(letter => char.IsUpper(letter) ? $" {char.ToLowerInvariant(letter)}" : $"{letter}"));
 }

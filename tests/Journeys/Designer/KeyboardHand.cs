@@ -9,7 +9,8 @@ namespace Procedures.Journeys.Designer;
 internal sealed class KeyboardHand(IPage page)
 {
     /// <summary>Further than this one asks for the place by name (Ctrl+G) instead of pressing Tab.</summary>
-    private const int TabsAhead = 9, TabsBack = 5;
+    private const int TabsAhead = 9,
+        TabsBack = 5;
 
     /// <summary>What has the focus, and what Tab would come to, ahead and behind, as a screen reader names it.</summary>
     private const string Listen = """
@@ -31,11 +32,13 @@ internal sealed class KeyboardHand(IPage page)
 
     public IPage Page => page;
 
-    public async Task<Stop> HereAsync() => (await page.EvaluateAsync<JsonElement>(Listen)).Deserialize<Stop>(JsonSerializerOptions.Web)!;
+    public async Task<Stop> HereAsync() =>
+        (await page.EvaluateAsync<JsonElement>(Listen)).Deserialize<Stop>(JsonSerializerOptions.Web)!;
 
     public async Task PressAsync(params string[] keys)
     {
-        foreach (var key in keys) await page.Keyboard.PressAsync(key);
+        foreach (var key in keys)
+            await page.Keyboard.PressAsync(key);
     }
 
     /// <summary>Words into the field that has the focus, in place of what stands there.</summary>
@@ -43,9 +46,15 @@ internal sealed class KeyboardHand(IPage page)
     {
         var here = at ?? await HereAsync();
         here.Kind.ShouldBeOneOf("input", "textarea");
-        if (here.Value == words) return;
-        if (here.Type == "date") { await TypeDateAsync(words); return; }
-        if (here.Value != "") await PressAsync("Control+a");
+        if (here.Value == words)
+            return;
+        if (here.Type == "date")
+        {
+            await TypeDateAsync(words);
+            return;
+        }
+        if (here.Value != "")
+            await PressAsync("Control+a");
         await page.Keyboard.InsertTextAsync(words);
     }
 
@@ -54,7 +63,8 @@ internal sealed class KeyboardHand(IPage page)
     {
         var (year, month, date) = (day[..4], day[5..7], day[8..]);
         await page.Keyboard.TypeAsync(month + date + year);
-        if ((await HereAsync()).Value == day) return;
+        if ((await HereAsync()).Value == day)
+            return;
         await PressAsync("Shift+Tab", "Shift+Tab");
         await page.Keyboard.TypeAsync(date + month + year);
         (await HereAsync()).Value.ShouldBe(day);
@@ -64,7 +74,9 @@ internal sealed class KeyboardHand(IPage page)
     public async Task<Stop> ToAsync(string name)
     {
         var here = await HereAsync();
-        return here.Name == name || (here.Kind == "button" && Named(here.Name, name)) ? here : await NextAsync(name, here);
+        return here.Name == name || (here.Kind == "button" && Named(here.Name, name))
+            ? here
+            : await NextAsync(name, here);
     }
 
     /// <summary>Comes to the next control of that name, where the one that has the focus has it too.</summary>
@@ -72,9 +84,14 @@ internal sealed class KeyboardHand(IPage page)
 
     private async Task<Stop> NextAsync(string name, Stop here)
     {
-        var (ahead, behind) = (here.Ahead.FindIndex(each => Named(each, name)), here.Behind.FindIndex(each => Named(each, name)));
-        if (ahead >= 0 && ahead < TabsAhead) return await TabAsync("Tab", ahead + 1, name);
-        if (ahead < 0 && behind >= 0 && behind < TabsBack) return await TabAsync("Shift+Tab", behind + 1, name);
+        var (ahead, behind) = (
+            here.Ahead.FindIndex(each => Named(each, name)),
+            here.Behind.FindIndex(each => Named(each, name))
+        );
+        if (ahead >= 0 && ahead < TabsAhead)
+            return await TabAsync("Tab", ahead + 1, name);
+        if (ahead < 0 && behind >= 0 && behind < TabsBack)
+            return await TabAsync("Shift+Tab", behind + 1, name);
         return await GoAsync(name);
     }
 
@@ -83,7 +100,8 @@ internal sealed class KeyboardHand(IPage page)
     {
         for (var stop = 0; stop < 80; stop++)
         {
-            if (await HereAsync() is var here && here.Name.StartsWith(name, StringComparison.Ordinal)) return here;
+            if (await HereAsync() is var here && here.Name.StartsWith(name, StringComparison.Ordinal))
+                return here;
             await PressAsync("Tab");
         }
         throw new InvalidOperationException($"Tab does not come to “{name}”.");
@@ -94,7 +112,10 @@ internal sealed class KeyboardHand(IPage page)
     {
         var here = await HereAsync();
         var behind = here.Behind.FindIndex(each => Named(each, name));
-        behind.ShouldBeGreaterThanOrEqualTo(0, $"“{name}” is not behind “{here.Name}”, but {string.Join(" | ", here.Behind)}");
+        behind.ShouldBeGreaterThanOrEqualTo(
+            0,
+            $"“{name}” is not behind “{here.Name}”, but {string.Join(" | ", here.Behind)}"
+        );
         return await TabAsync("Shift+Tab", behind + 1, name);
     }
 
@@ -128,38 +149,63 @@ internal sealed class KeyboardHand(IPage page)
         var here = at ?? await HereAsync();
         here.Kind.ShouldBe("select", here.Name);
         var wanted = here.Options.IndexOf(choice);
-        wanted.ShouldBeGreaterThanOrEqualTo(0, $"“{choice}” is not among the choices of “{here.Name}”: {string.Join(" | ", here.Options)}");
-        if (wanted == here.Chosen) return;
+        wanted.ShouldBeGreaterThanOrEqualTo(
+            0,
+            $"“{choice}” is not among the choices of “{here.Name}”: {string.Join(" | ", here.Options)}"
+        );
+        if (wanted == here.Chosen)
+            return;
         // the list is opened, so that passing a choice does not take it
         await PressAsync("Space");
-        for (var step = here.Chosen; step != wanted; step += Math.Sign(wanted - here.Chosen)) await PressAsync(wanted > here.Chosen ? "ArrowDown" : "ArrowUp");
+        for (var step = here.Chosen; step != wanted; step += Math.Sign(wanted - here.Chosen))
+            await PressAsync(wanted > here.Chosen ? "ArrowDown" : "ArrowUp");
         await PressAsync("Enter");
         (await HereAsync()).Value.ShouldBe(choice, here.Name);
     }
 
     public async Task TickAsync(bool on, Stop? at = null)
     {
-        if ((at ?? await HereAsync()).On != on) await PressAsync("Space");
+        if ((at ?? await HereAsync()).On != on)
+            await PressAsync("Space");
     }
 
     private async Task<Stop> TabAsync(string key, int times, string name)
     {
-        for (var stop = 0; stop < times; stop++) await PressAsync(key);
+        for (var stop = 0; stop < times; stop++)
+            await PressAsync(key);
         // a date is three stops: day, month, year
         var here = await HereAsync();
-        for (var more = 0; more < 6 && !Named(here.Name, name); more++, here = await HereAsync()) await PressAsync(key);
+        for (var more = 0; more < 6 && !Named(here.Name, name); more++, here = await HereAsync())
+            await PressAsync(key);
         return AtName(here, name);
     }
 
     private static Stop AtName(Stop here, string name)
     {
-        Named(here.Name, name).ShouldBeTrue($"stands at “{here.Name}”, not at “{name}”; ahead: {string.Join(" | ", here.Ahead)}; behind: {string.Join(" | ", here.Behind)}");
+        Named(here.Name, name)
+            .ShouldBeTrue(
+                $"stands at “{here.Name}”, not at “{name}”; ahead: {string.Join(" | ", here.Ahead)}; behind: {string.Join(" | ", here.Behind)}"
+            );
         return here;
     }
 
     // a button says what it holds: "Rule: 10 working days"
-    private static bool Named(string called, string name) => called == name || called.StartsWith(name + ": ", StringComparison.Ordinal);
+    private static bool Named(string called, string name) =>
+        called == name || called.StartsWith(name + ": ", StringComparison.Ordinal);
 }
 
 /// <summary>What has the focus, as a screen reader says it. <c>Head</c>: the head of a row of a list.</summary>
-internal sealed record Stop(string Name, string Kind, string Row, bool Head, string Value, string Type, bool On, bool Open, List<string> Options, int Chosen, List<string> Ahead, List<string> Behind);
+internal sealed record Stop(
+    string Name,
+    string Kind,
+    string Row,
+    bool Head,
+    string Value,
+    string Type,
+    bool On,
+    bool Open,
+    List<string> Options,
+    int Chosen,
+    List<string> Ahead,
+    List<string> Behind
+);

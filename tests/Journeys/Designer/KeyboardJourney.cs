@@ -25,7 +25,9 @@ public sealed class KeyboardJourney(Browser browser, DemoApp shared)
         var admission = Blueprint.Of("admission") with { Name = "Kết nạp, vẽ bằng bàn phím" };
         await DrawAsync(app.Url, admission);
         await BeginCaseAsync(app.Url, admission, "open-dossier", "application");
-        Console.WriteLine($"the admission drawn and published with the keyboard alone: {watch.Elapsed.TotalSeconds:0} s");
+        Console.WriteLine(
+            $"the admission drawn and published with the keyboard alone: {watch.Elapsed.TotalSeconds:0} s"
+        );
     }
 
     /// <summary>From the list of procedures to the published version.</summary>
@@ -42,7 +44,8 @@ public sealed class KeyboardJourney(Browser browser, DemoApp shared)
         foreach (var step in blueprint.Steps)
         {
             var left = blueprint.Lines.Where(line => line.From == step.Id && !drawn.Contains(line)).ToList();
-            if (left.Count == 0) continue;
+            if (left.Count == 0)
+                continue;
             await keyboard.StandOnAsync(step);
             foreach (var line in left)
             {
@@ -99,7 +102,9 @@ public sealed class KeyboardJourney(Browser browser, DemoApp shared)
         await hand.TabToAsync(blueprint.Step(first).WordsOf("accept"));
         await hand.PressAsync("Space");
         await FollowAsync(hand, "Tiếp tục");
-        await Assertions.Expect(hand.Page.GetByRole(AriaRole.Heading, new() { Name = blueprint.Step(next).Name })).ToBeVisibleAsync();
+        await Assertions
+            .Expect(hand.Page.GetByRole(AriaRole.Heading, new() { Name = blueprint.Step(next).Name }))
+            .ToBeVisibleAsync();
     }
 
     /// <summary>Presses a link or a button and waits for the page it leads to.</summary>
@@ -107,7 +112,11 @@ public sealed class KeyboardJourney(Browser browser, DemoApp shared)
     {
         await hand.TabToAsync(name);
         var arrived = new TaskCompletionSource();
-        void Arrive(object? _, IFrame frame) { if (frame == hand.Page.MainFrame) arrived.TrySetResult(); }
+        void Arrive(object? _, IFrame frame)
+        {
+            if (frame == hand.Page.MainFrame)
+                arrived.TrySetResult();
+        }
         hand.Page.FrameNavigated += Arrive;
         await hand.PressAsync("Enter");
         await arrived.Task.WaitAsync(TimeSpan.FromMinutes(1));
@@ -129,7 +138,11 @@ public sealed class KeyboardJourney(Browser browser, DemoApp shared)
     }
 
     /// <summary>Step after step, each along the first way that leads to it; gives the lines drawn so.</summary>
-    private static async Task<HashSet<BlueprintLine>> DrawStepsAsync(KeyboardHand hand, KeyboardDrawer keyboard, Blueprint blueprint)
+    private static async Task<HashSet<BlueprintLine>> DrawStepsAsync(
+        KeyboardHand hand,
+        KeyboardDrawer keyboard,
+        Blueprint blueprint
+    )
     {
         var (drawn, there) = (new HashSet<BlueprintLine>(), new HashSet<string> { blueprint.Steps[0].Id });
         foreach (var step in blueprint.Steps.Skip(1))
@@ -144,12 +157,15 @@ public sealed class KeyboardJourney(Browser browser, DemoApp shared)
             drawn.Add(line);
             there.Add(step.Id);
         }
-        foreach (var step in blueprint.Steps) await keyboard.CompleteAsync(step, Later(blueprint, step));
+        foreach (var step in blueprint.Steps)
+            await keyboard.CompleteAsync(step, Later(blueprint, step));
         return drawn;
     }
 
-    private static HashSet<string> Later(Blueprint blueprint, BlueprintStep step) => [.. blueprint.Steps.SkipWhile(each => each != step).Skip(1).Select(each => each.Id)];
+    private static HashSet<string> Later(Blueprint blueprint, BlueprintStep step) =>
+        [.. blueprint.Steps.SkipWhile(each => each != step).Skip(1).Select(each => each.Id)];
 
     /// <summary>What is spoken to who does not see the drawing.</summary>
-    private static async Task SaysAsync(IPage page, string words) => (await page.Locator(".designer > [aria-live]").TextContentAsync())!.TrimEnd('\u200b').ShouldBe(words);
+    private static async Task SaysAsync(IPage page, string words) =>
+        (await page.Locator(".designer > [aria-live]").TextContentAsync())!.TrimEnd('\u200b').ShouldBe(words);
 }

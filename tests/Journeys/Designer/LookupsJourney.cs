@@ -12,7 +12,10 @@ public sealed class LookupsJourney(Browser browser, DemoApp app)
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
         await OpenStepAsync(drawer, "sponsor-statements", "who");
-        await drawer.Inspector.GetByRole(AriaRole.List, new() { Name = "Ai xử lý" }).Locator(".item-open").First.ClickAsync();
+        await drawer
+            .Inspector.GetByRole(AriaRole.List, new() { Name = "Ai xử lý" })
+            .Locator(".item-open")
+            .First.ClickAsync();
         var holders = drawer.Inspector.Locator(".holders");
         await Assertions.Expect(holders).ToContainTextAsync("Hôm nay, ");
         await Assertions.Expect(holders.Locator("strong")).Not.ToBeEmptyAsync();
@@ -22,7 +25,10 @@ public sealed class LookupsJourney(Browser browser, DemoApp app)
         await holders.GetByRole(AriaRole.Button, new() { Name = "Xem ở đơn vị khác" }).ClickAsync();
         await drawer.Inspector.GetByLabel("Tên đơn vị").FillAsync("chi bo thon 3");
         // the list of before the search stands there until the answer comes
-        await drawer.Inspector.Locator(".unit-finder li button").Filter(new() { HasText = "thôn 3" }).First.ClickAsync();
+        await drawer
+            .Inspector.Locator(".unit-finder li button")
+            .Filter(new() { HasText = "thôn 3" })
+            .First.ClickAsync();
         await Assertions.Expect(holders).ToContainTextAsync("thôn 3");
         await Assertions.Expect(holders.Locator("strong")).Not.ToHaveTextAsync(before);
 
@@ -32,8 +38,14 @@ public sealed class LookupsJourney(Browser browser, DemoApp app)
         await drawer.DragKindAsync("Thực hiện", 250, 300);
         await drawer.Inspector.Locator("[data-path=who] > summary").ClickAsync();
         await drawer.Inspector.GetByRole(AriaRole.Button, new() { Name = "Thêm chức danh" }).ClickAsync();
-        await drawer.Inspector.Locator("[data-path='who[0]']").GetByLabel("Chức danh", new() { Exact = true }).SelectOptionAsync(new SelectOptionValue { Value = "cell-deputy" });
-        await drawer.Inspector.Locator("[data-path='who[0]']").GetByLabel("Ở", new() { Exact = true }).SelectOptionAsync(new SelectOptionValue { Value = "province" });
+        await drawer
+            .Inspector.Locator("[data-path='who[0]']")
+            .GetByLabel("Chức danh", new() { Exact = true })
+            .SelectOptionAsync(new SelectOptionValue { Value = "cell-deputy" });
+        await drawer
+            .Inspector.Locator("[data-path='who[0]']")
+            .GetByLabel("Ở", new() { Exact = true })
+            .SelectOptionAsync(new SelectOptionValue { Value = "province" });
         await Assertions.Expect(holders).ToContainTextAsync("chưa có ai");
         await Assertions.Expect(holders.Locator(".soon")).ToContainTextAsync("đơn vị chưa có ai giữ chức danh này");
     }
@@ -48,7 +60,9 @@ public sealed class LookupsJourney(Browser browser, DemoApp app)
         await dates.GetByLabel("Nếu “").FillAsync("2026-02-09");
         await Assertions.Expect(dates).ToContainTextAsync("15 ngày làm việc kể từ 09/02/2026");
         var due = await dates.Locator("p strong").InnerTextAsync();
-        DateOnly.ParseExact(due, "dd/MM/yyyy", System.Globalization.CultureInfo.InvariantCulture).ShouldBeGreaterThan(new DateOnly(2026, 3, 2));
+        DateOnly
+            .ParseExact(due, "dd/MM/yyyy", System.Globalization.CultureInfo.InvariantCulture)
+            .ShouldBeGreaterThan(new DateOnly(2026, 3, 2));
         var reminders = dates.Locator("li");
         await Assertions.Expect(reminders).ToHaveCountAsync(3);
         await Assertions.Expect(reminders.Nth(1)).ToContainTextAsync($"{due} nhắc người xử lý");
@@ -73,8 +87,19 @@ public sealed class LookupsJourney(Browser browser, DemoApp app)
         await drawer.Page.ShouldBeAccessibleAsync();
 
         // it is in the file, with its author
-        var note = (await drawer.DraftAsync(id)).GetProperty("root").GetProperty("activities").EnumerateArray().SelectMany(step => step.GetProperty("metadata").TryGetProperty("comments", out var comments) ? comments.EnumerateArray() : []).ShouldHaveSingleItem();
-        (note.GetProperty("text").GetString(), string.IsNullOrEmpty(note.GetProperty("author").GetString())).ShouldBe((Words, false));
+        var note = (await drawer.DraftAsync(id))
+            .GetProperty("root")
+            .GetProperty("activities")
+            .EnumerateArray()
+            .SelectMany(step =>
+                step.GetProperty("metadata").TryGetProperty("comments", out var comments)
+                    ? comments.EnumerateArray()
+                    : []
+            )
+            .ShouldHaveSingleItem();
+        (note.GetProperty("text").GetString(), string.IsNullOrEmpty(note.GetProperty("author").GetString())).ShouldBe(
+            (Words, false)
+        );
 
         // and comes back after the page is opened anew; removing it can be undone
         await drawer.OpenAsync(id);

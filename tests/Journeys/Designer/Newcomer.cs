@@ -18,7 +18,12 @@ internal sealed class Newcomer(IPage page, Effort effort)
     public IPage Page => page;
 
     /// <summary>A button or a link by its words.</summary>
-    public Task PressAsync(string words, ILocator? within = null) => PressAsync(Within(within).GetByRole(AriaRole.Button, new() { Name = words, Exact = true }).Or(Within(within).GetByRole(AriaRole.Link, new() { Name = words, Exact = true })));
+    public Task PressAsync(string words, ILocator? within = null) =>
+        PressAsync(
+            Within(within)
+                .GetByRole(AriaRole.Button, new() { Name = words, Exact = true })
+                .Or(Within(within).GetByRole(AriaRole.Link, new() { Name = words, Exact = true }))
+        );
 
     public async Task PressAsync(ILocator what)
     {
@@ -43,7 +48,9 @@ internal sealed class Newcomer(IPage page, Effort effort)
     public async Task ChooseAsync(string label, string line, ILocator? within = null)
     {
         effort.Entries++;
-        await Within(within).GetByLabel(label, new() { Exact = true }).SelectOptionAsync(new SelectOptionValue { Label = line });
+        await Within(within)
+            .GetByLabel(label, new() { Exact = true })
+            .SelectOptionAsync(new SelectOptionValue { Label = line });
     }
 
     public async Task AttachAsync(string label, FilePayload file)

@@ -17,19 +17,32 @@ public sealed class PictureJourney(Browser browser, DemoApp app)
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
         await drawer.OpenAsync("admission");
-        var steps = (await drawer.DraftAsync("admission", "Published")).GetProperty("root").GetProperty("activities").EnumerateArray().Select(step => step.GetProperty("id").GetString()!).ToArray();
+        var steps = (await drawer.DraftAsync("admission", "Published"))
+            .GetProperty("root")
+            .GetProperty("activities")
+            .EnumerateArray()
+            .Select(step => step.GetProperty("id").GetString()!)
+            .ToArray();
 
         var svg = XDocument.Parse(Encoding.UTF8.GetString(await SavedAsync(drawer, "Lưu sơ đồ thành ảnh SVG", "svg")));
         svg.Root!.Name.ShouldBe(Svg + "svg");
         svg.Root.Element(Svg + "title")!.Value.ShouldBe("Kết nạp đảng viên");
-        svg.Descendants(Svg + "g").Select(group => (string?)group.Attribute("data-step")).OfType<string>().ShouldBe(steps, ignoreOrder: true);
+        svg.Descendants(Svg + "g")
+            .Select(group => (string?)group.Attribute("data-step"))
+            .OfType<string>()
+            .ShouldBe(steps, ignoreOrder: true);
         var vote = svg.Descendants(Svg + "g").Single(group => (string?)group.Attribute("data-step") == "cell-vote");
         string.Join(' ', vote.Descendants(Svg + "text").Select(text => text.Value)).ShouldContain("Biểu quyết");
         svg.Descendants().Where(element => element.Name.LocalName is "script" or "foreignObject").ShouldBeEmpty();
 
         var png = await SavedAsync(drawer, "Lưu sơ đồ thành ảnh PNG", "png");
         png[..8].ShouldBe([0x89, (byte)'P', (byte)'N', (byte)'G', 0x0D, 0x0A, 0x1A, 0x0A]);
-        BinaryPrimitives.ReadInt32BigEndian(png.AsSpan(20)).ShouldBeGreaterThan(BinaryPrimitives.ReadInt32BigEndian(png.AsSpan(16)), "a procedure is higher than wide");
+        BinaryPrimitives
+            .ReadInt32BigEndian(png.AsSpan(20))
+            .ShouldBeGreaterThan(
+                BinaryPrimitives.ReadInt32BigEndian(png.AsSpan(16)),
+                "a procedure is higher than wide"
+            );
         png.Length.ShouldBeGreaterThan(100_000, "there is something on it");
     }
 

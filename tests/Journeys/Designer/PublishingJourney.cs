@@ -33,30 +33,56 @@ public sealed class PublishingJourney(Browser browser)
         await drawer.Page.Keyboard.PressAsync("Control+2");
         await drawer.Page.Locator($"[data-row={Statements}]").DblClickAsync();
         await drawer.Inspector.Locator("[data-path=deadline] > summary").ClickAsync();
-        await Assertions.Expect(drawer.Inspector.Locator("[data-path=deadline] .section-summary")).ToHaveTextAsync("10 ngày làm việc");
+        await Assertions
+            .Expect(drawer.Inspector.Locator("[data-path=deadline] .section-summary"))
+            .ToHaveTextAsync("10 ngày làm việc");
         await drawer.Inspector.GetByRole(AriaRole.Button, new() { NameRegex = new Regex("^Thời gian:") }).ClickAsync();
-        await drawer.Page.GetByRole(AriaRole.Combobox, new() { Name = "Chọn quy định" }).FillAsync("chứng nhận lý lịch");
+        await drawer
+            .Page.GetByRole(AriaRole.Combobox, new() { Name = "Chọn quy định" })
+            .FillAsync("chứng nhận lý lịch");
         await drawer.Page.Keyboard.PressAsync("Enter");
-        await Assertions.Expect(drawer.Inspector.Locator("[data-path=deadline] .section-summary")).ToHaveTextAsync("5 ngày làm việc");
+        await Assertions
+            .Expect(drawer.Inspector.Locator("[data-path=deadline] .section-summary"))
+            .ToHaveTextAsync("5 ngày làm việc");
         await Assertions.Expect(drawer.Inspector.Locator(".real-dates")).ToContainTextAsync("20/01/2026");
         await drawer.SavedAsync();
 
         // what changes, which cases come along, and what that does to them
         await PublishPageAsync(drawer, "admission");
-        await Assertions.Expect(drawer.Page.Locator(".changes li")).ToHaveTextAsync(new Regex("“Giấy giới thiệu của đảng viên”: hạn 5 thay vì 10 ngày làm việc"));
-        var group = drawer.Page.GetByRole(AriaRole.Row).Filter(new() { Has = drawer.Page.GetByRole(AriaRole.Checkbox, new() { NameRegex = new Regex("^Chuyển 2 hồ sơ ở bước") }) });
+        await Assertions
+            .Expect(drawer.Page.Locator(".changes li"))
+            .ToHaveTextAsync(new Regex("“Giấy giới thiệu của đảng viên”: hạn 5 thay vì 10 ngày làm việc"));
+        var group = drawer
+            .Page.GetByRole(AriaRole.Row)
+            .Filter(
+                new()
+                {
+                    Has = drawer.Page.GetByRole(
+                        AriaRole.Checkbox,
+                        new() { NameRegex = new Regex("^Chuyển 2 hồ sơ ở bước") }
+                    ),
+                }
+            );
         await Assertions.Expect(group).ToContainTextAsync("1 hồ sơ thành quá hạn");
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Checkbox, new() { NameRegex = new Regex("^Chuyển 1 hồ sơ ở bước") })).ToHaveCountAsync(1);
+        await Assertions
+            .Expect(drawer.Page.GetByRole(AriaRole.Checkbox, new() { NameRegex = new Regex("^Chuyển 1 hồ sơ ở bước") }))
+            .ToHaveCountAsync(1);
         await LookAsync(drawer, "designer-publish");
         await group.GetByRole(AriaRole.Checkbox).CheckAsync();
-        await Assertions.Expect(drawer.Page.GetByText("2 hồ sơ đang chạy chuyển sang, trong đó 1 hồ sơ thành quá hạn")).ToBeVisibleAsync();
+        await Assertions
+            .Expect(drawer.Page.GetByText("2 hồ sơ đang chạy chuyển sang, trong đó 1 hồ sơ thành quá hạn"))
+            .ToBeVisibleAsync();
         await PublishAsync(drawer, "Thử rút ngắn");
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Status)).ToContainTextAsync("2 hồ sơ đã chuyển sang bản mới");
+        await Assertions
+            .Expect(drawer.Page.GetByRole(AriaRole.Status))
+            .ToContainTextAsync("2 hồ sơ đã chuyển sang bản mới");
         (await DueAsync(app.Url, early)).ShouldBe("2026-01-10");
 
         // taken back while nobody has acted: the cases are as they were, and the drawing is a draft again
         await drawer.Page.GetByRole(AriaRole.Button, new() { Name = "Thu hồi công bố" }).ClickAsync();
-        await Assertions.Expect(drawer.Page.Locator(".changes li")).ToHaveTextAsync(new Regex("hạn 5 thay vì 10 ngày làm việc"));
+        await Assertions
+            .Expect(drawer.Page.Locator(".changes li"))
+            .ToHaveTextAsync(new Regex("hạn 5 thay vì 10 ngày làm việc"));
         (await DueAsync(app.Url, early)).ShouldBe("2026-01-16");
         await group.GetByRole(AriaRole.Checkbox).CheckAsync();
         await PublishAsync(drawer, "Rút ngắn để kịp đợt kết nạp 3/2");
@@ -70,15 +96,31 @@ public sealed class PublishingJourney(Browser browser)
         await Assertions.Expect(deadline).ToContainTextAsync("Quá hạn");
         (await OthersAsync(app.Url, early)).ShouldBe(others);
         await page.GotoAsync($"/cases/{late}");
-        await Assertions.Expect(page.Locator(".tasks li").Filter(new() { HasText = "Giấy giới thiệu của đảng viên" })).ToContainTextAsync("Hạn 20/01/2026");
+        await Assertions
+            .Expect(page.Locator(".tasks li").Filter(new() { HasText = "Giấy giới thiệu của đảng viên" }))
+            .ToContainTextAsync("Hạn 20/01/2026");
         await page.GotoAsync("/deadlines?state=late");
-        await Assertions.Expect(page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Người xin vào Đảng 201" }).Filter(new() { HasText = "Giấy giới thiệu của đảng viên" })).ToContainTextAsync("10/01/2026");
+        await Assertions
+            .Expect(
+                page.GetByRole(AriaRole.Row)
+                    .Filter(new() { HasText = "Người xin vào Đảng 201" })
+                    .Filter(new() { HasText = "Giấy giới thiệu của đảng viên" })
+            )
+            .ToContainTextAsync("10/01/2026");
 
         // the history of a case that moved, in sentences; one that stayed has none
         await page.GotoAsync($"/cases/{early}?tab=history");
         var history = page.Locator(".history");
-        await Assertions.Expect(history).ToContainTextAsync(new Regex("Chuyển hồ sơ sang phiên bản \\d+ của quy trình\\. “Rút ngắn để kịp đợt kết nạp 3/2”"));
-        await Assertions.Expect(history).ToContainTextAsync("Hạn của “Giấy giới thiệu của đảng viên” nay là 10/01/2026 (5 ngày làm việc kể từ 05/01/2026");
+        await Assertions
+            .Expect(history)
+            .ToContainTextAsync(
+                new Regex("Chuyển hồ sơ sang phiên bản \\d+ của quy trình\\. “Rút ngắn để kịp đợt kết nạp 3/2”")
+            );
+        await Assertions
+            .Expect(history)
+            .ToContainTextAsync(
+                "Hạn của “Giấy giới thiệu của đảng viên” nay là 10/01/2026 (5 ngày làm việc kể từ 05/01/2026"
+            );
         await page.PictureAsync("history", height: 900);
         await page.GotoAsync($"/cases/{stays}?tab=history");
         await Assertions.Expect(history).Not.ToContainTextAsync("Chuyển hồ sơ sang phiên bản");
@@ -103,15 +145,27 @@ public sealed class PublishingJourney(Browser browser)
         await official.SignInAsync(Accounts.CellSecretary);
         await official.DoAsync(await ItemAsync(app.Url, early));
         await drawer.Page.ReloadAsync();
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Heading, new() { NameRegex = new Regex("^ ?Đã công bố phiên bản") })).ToBeVisibleAsync();
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Button, new() { Name = "Thu hồi công bố" })).ToHaveCountAsync(0);
+        await Assertions
+            .Expect(drawer.Page.GetByRole(AriaRole.Heading, new() { NameRegex = new Regex("^ ?Đã công bố phiên bản") }))
+            .ToBeVisibleAsync();
+        await Assertions
+            .Expect(drawer.Page.GetByRole(AriaRole.Button, new() { Name = "Thu hồi công bố" }))
+            .ToHaveCountAsync(0);
         await drawer.Page.GetByRole(AriaRole.Link, new() { Name = "Xem các phiên bản" }).ClickAsync();
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Rút ngắn để kịp đợt kết nạp 3/2" })).ToContainTextAsync("Đang dùng");
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Thử rút ngắn" })).ToContainTextAsync("Đã thu hồi");
+        await Assertions
+            .Expect(drawer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Rút ngắn để kịp đợt kết nạp 3/2" }))
+            .ToContainTextAsync("Đang dùng");
+        await Assertions
+            .Expect(drawer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Thử rút ngắn" }))
+            .ToContainTextAsync("Đã thu hồi");
         await LookAsync(drawer, "designer-versions");
 
         // how long the steps of the version took, on the same drawing and in a table
-        await drawer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Đang dùng" }).GetByRole(AriaRole.Link, new() { NameRegex = new Regex("^Thời gian xử lý theo phiên bản") }).ClickAsync();
+        await drawer
+            .Page.GetByRole(AriaRole.Row)
+            .Filter(new() { HasText = "Đang dùng" })
+            .GetByRole(AriaRole.Link, new() { NameRegex = new Regex("^Thời gian xử lý theo phiên bản") })
+            .ClickAsync();
         await Assertions.Expect(drawer.Page.Locator("main")).ToContainTextAsync("Tính trên 2 hồ sơ");
         var row = drawer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Giấy giới thiệu của đảng viên" });
         await Assertions.Expect(row).ToContainTextAsync("50 % trễ");
@@ -126,7 +180,16 @@ public sealed class PublishingJourney(Browser browser)
         var drawer = await Drawer.AtAsync(browser, app.Url);
         await drawer.Page.GotoAsync("/designer");
         await drawer.Page.Locator(".procedures").WaitForAsync();
-        await drawer.Page.Locator("[data-import]").SetInputFilesAsync(new FilePayload { Name = "don.json", MimeType = "application/json", Buffer = Encoding.UTF8.GetBytes(Request) });
+        await drawer
+            .Page.Locator("[data-import]")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = "don.json",
+                    MimeType = "application/json",
+                    Buffer = Encoding.UTF8.GetBytes(Request),
+                }
+            );
         await drawer.Page.GetByRole(AriaRole.Button, new() { Name = "Nhập thành bản nháp" }).ClickAsync();
         await drawer.Page.GetByRole(AriaRole.Status).WaitForAsync();
         await PublishPageAsync(drawer, "request");
@@ -146,7 +209,10 @@ public sealed class PublishingJourney(Browser browser)
         await drawer.Page.Keyboard.PressAsync("Control+2");
         await drawer.Page.Locator("[data-row=take]").DblClickAsync();
         await drawer.NameAsync("Tiếp nhận đơn và vào sổ");
-        await drawer.Inspector.Locator(".section > summary").Filter(new() { HasTextRegex = new(@"^\s*Chung") }).ClickAsync();
+        await drawer
+            .Inspector.Locator(".section > summary")
+            .Filter(new() { HasTextRegex = new(@"^\s*Chung") })
+            .ClickAsync();
         await drawer.Inspector.GetByLabel("Mã bước").FillAsync("enter");
         await drawer.Page.Keyboard.PressAsync("Tab");
         await drawer.Page.Locator("[data-row=enter]").WaitForAsync();
@@ -160,9 +226,13 @@ public sealed class PublishingJourney(Browser browser)
         var button = drawer.Page.Locator("form button[type=submit]");
         await Assertions.Expect(button).ToBeDisabledAsync();
         await LookAsync(drawer, null);
-        await drawer.Page.GetByLabel("Bước này không còn; chuyển đến").SelectOptionAsync(new SelectOptionValue { Value = "enter" });
+        await drawer
+            .Page.GetByLabel("Bước này không còn; chuyển đến")
+            .SelectOptionAsync(new SelectOptionValue { Value = "enter" });
         await button.ClickAsync();
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Status)).ToContainTextAsync("1 hồ sơ đã chuyển sang bản mới");
+        await Assertions
+            .Expect(drawer.Page.GetByRole(AriaRole.Status))
+            .ToContainTextAsync("1 hồ sơ đã chuyển sang bản mới");
 
         await official.CarryAsync(id);
         await official.Page.GotoAsync($"/cases/{id}");
@@ -192,7 +262,8 @@ public sealed class PublishingJourney(Browser browser)
             await drawer.Page.ShouldBeAccessibleAsync();
             await drawer.Page.ShouldFitItsWidthAsync();
         }
-        if (picture is not null) await drawer.Page.PictureAsync(picture, 1440, 900);
+        if (picture is not null)
+            await drawer.Page.PictureAsync(picture, 1440, 900);
     }
 
     /// <summary>An admission of which the statements of the sponsors are asked for, among others.</summary>
@@ -222,19 +293,32 @@ public sealed class PublishingJourney(Browser browser)
     private static async Task ReadMailAsync(IPage page, string kind, string @case)
     {
         await page.GotoAsync("/administration/outbox");
-        var row = page.GetByRole(AriaRole.Row).Filter(new() { Has = page.Locator($"a[href='/cases/{@case}']") }).Filter(new() { HasText = kind }).First;
-        while (await row.CountAsync() == 0) await page.Locator("a[rel=next]").ClickAsync();
+        var row = page.GetByRole(AriaRole.Row)
+            .Filter(new() { Has = page.Locator($"a[href='/cases/{@case}']") })
+            .Filter(new() { HasText = kind })
+            .First;
+        while (await row.CountAsync() == 0)
+            await page.Locator("a[rel=next]").ClickAsync();
         await row.Locator("a[href^='/administration/outbox/']").ClickAsync();
         await page.Locator(".mailbody").WaitForAsync();
     }
 
     private static JsonElement? Open(JsonElement @case, string step) =>
-        @case.GetProperty("openWorkItems").EnumerateArray().Where(item => item.GetProperty("step").GetProperty("id").GetString() == step).Select(item => (JsonElement?)item).FirstOrDefault();
+        @case
+            .GetProperty("openWorkItems")
+            .EnumerateArray()
+            .Where(item => item.GetProperty("step").GetProperty("id").GetString() == step)
+            .Select(item => (JsonElement?)item)
+            .FirstOrDefault();
 
     private static async Task<string?> DueAsync(string url, string id)
     {
         using var onlooker = new Onlooker(url);
-        return Open(await onlooker.CaseAsync(id), Statements).ShouldNotBeNull().GetProperty("deadline").GetProperty("due").GetString();
+        return Open(await onlooker.CaseAsync(id), Statements)
+            .ShouldNotBeNull()
+            .GetProperty("deadline")
+            .GetProperty("due")
+            .GetString();
     }
 
     private static async Task<string> ItemAsync(string url, string id)
@@ -247,7 +331,15 @@ public sealed class PublishingJourney(Browser browser)
     private static async Task<string[]> OthersAsync(string url, string id)
     {
         using var onlooker = new Onlooker(url);
-        return [.. (await onlooker.CaseAsync(id)).GetProperty("deadlines").EnumerateArray().Where(each => each.GetProperty("of").GetString() != Statements).Select(each => $"{each.GetProperty("name")} {each.GetProperty("due")}").Order(StringComparer.Ordinal)];
+        return
+        [
+            .. (await onlooker.CaseAsync(id))
+                .GetProperty("deadlines")
+                .EnumerateArray()
+                .Where(each => each.GetProperty("of").GetString() != Statements)
+                .Select(each => $"{each.GetProperty("name")} {each.GetProperty("due")}")
+                .Order(StringComparer.Ordinal),
+        ];
     }
 
     private const string Request = """

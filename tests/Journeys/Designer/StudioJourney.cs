@@ -36,13 +36,17 @@ public sealed class StudioJourney(Browser browser, DemoApp app)
         await search.PressAsync("Enter");
         await engineer.Page.GetByText("Xác minh trước khi xong").ClickAsync();
         await engineer.Steps.First.WaitForAsync();
-        Console.WriteLine($"Elsa Studio from a cold browser: list and editor drawn after {clock.Elapsed.TotalSeconds:0.0} s, {bytes() / 1e6:0.0} MB");
+        Console.WriteLine(
+            $"Elsa Studio from a cold browser: list and editor drawn after {clock.Elapsed.TotalSeconds:0.0} s, {bytes() / 1e6:0.0} MB"
+        );
         await Assertions.Expect(engineer.Steps).ToHaveCountAsync(3);
 
         var step = await engineer.DragKindAsync("Thủ tục", "Thực hiện", 560, 140);
         await engineer.ConnectAsync("request", "pass-on", step);
         await engineer.PublishAsync(refused: true);
-        await Assertions.Expect(engineer.Sentences.Filter(new() { HasText = "Bước “Task1” chưa có người xử lý." })).ToBeVisibleAsync();
+        await Assertions
+            .Expect(engineer.Sentences.Filter(new() { HasText = "Bước “Task1” chưa có người xử lý." }))
+            .ToBeVisibleAsync();
 
         await engineer.ConnectAsync(step, "done", "finished");
         await engineer.SelectAsync(step);
@@ -53,20 +57,27 @@ public sealed class StudioJourney(Browser browser, DemoApp app)
         await engineer.PublishAsync();
         await Assertions.Expect(engineer.Sentences.Filter(new() { HasText = "published" })).ToBeVisibleAsync();
         await engineer.Page.PictureAsync("studio-editor");
-        (await engineer.LinesOfAsync("verified")).ShouldBe(["start:Done>request", $"request:pass-on>{step}", $"{step}:done>finished"], ignoreOrder: true);
+        (await engineer.LinesOfAsync("verified")).ShouldBe(
+            ["start:Done>request", $"request:pass-on>{step}", $"{step}:done>finished"],
+            ignoreOrder: true
+        );
 
         var official = await Official.AtAsync(browser, app.Url);
         await official.SignInAsync(Accounts.CellSecretary);
         var id = await official.StartAsync("Xác minh trước khi xong", "Người xin nghỉ 301");
         await official.CarryAsync(id, until: step);
         await engineer.WatchAsync(id);
-        await Assertions.Expect(engineer.JournalOf("Xác minh thêm")).ToHaveTextAsync(["Xác minh thêm Thực hiện - Started", "Xác minh thêm Thực hiện - Suspended"]);
+        await Assertions
+            .Expect(engineer.JournalOf("Xác minh thêm"))
+            .ToHaveTextAsync(["Xác minh thêm Thực hiện - Started", "Xác minh thêm Thực hiện - Suspended"]);
         await official.OpenAsync(await official.ItemAsync(id));
         await Assertions.Expect(official.Page.Locator("main")).ToContainTextAsync("Xác minh thêm");
         await Assertions.Expect(official.Page.Locator("main")).ToContainTextAsync("Hỏi người giới thiệu trước");
         await official.CarryAsync(id);
         // the open page learns of it by itself
-        await Assertions.Expect(engineer.JournalOf("Xác minh thêm").Filter(new() { HasText = "Completed" })).ToHaveCountAsync(1);
+        await Assertions
+            .Expect(engineer.JournalOf("Xác minh thêm").Filter(new() { HasText = "Completed" }))
+            .ToHaveCountAsync(1);
         await Assertions.Expect(engineer.Page.Locator("main")).Not.ToContainTextAsync("Người xin nghỉ 301");
         engineer.Wrong.ShouldBeEmpty();
     }
@@ -80,7 +91,9 @@ public sealed class StudioJourney(Browser browser, DemoApp app)
         await engineer.ImportAsync(copy.ToJsonString());
         var before = await engineer.DraftAsync("recognition-in-studio");
         await engineer.OpenAsync("recognition-in-studio");
-        await Assertions.Expect(engineer.Steps).ToHaveCountAsync(before.GetProperty("root").GetProperty("activities").GetArrayLength());
+        await Assertions
+            .Expect(engineer.Steps)
+            .ToHaveCountAsync(before.GetProperty("root").GetProperty("activities").GetArrayLength());
         var step = await engineer.SelectTaskInSightAsync();
         await engineer.FillAsync("Hướng dẫn", "Viết tay, có chữ ký");
         var after = await engineer.DraftAsync("recognition-in-studio");
@@ -92,7 +105,9 @@ public sealed class StudioJourney(Browser browser, DemoApp app)
         await drawer.Page.Locator(".designer").WaitForAsync();
         await drawer.Page.Keyboard.PressAsync("Control+2");
         await drawer.Page.Locator($"[data-row={step}]").ClickAsync();
-        await Assertions.Expect(drawer.Inspector.GetByLabel("Hướng dẫn", new() { Exact = true })).ToHaveValueAsync("Viết tay, có chữ ký");
+        await Assertions
+            .Expect(drawer.Inspector.GetByLabel("Hướng dẫn", new() { Exact = true }))
+            .ToHaveValueAsync("Viết tay, có chữ ký");
         engineer.Wrong.ShouldBeEmpty();
     }
 
@@ -100,7 +115,9 @@ public sealed class StudioJourney(Browser browser, DemoApp app)
     public async Task A_sign_in_that_has_ended_is_asked_for_and_what_was_changed_is_sent_afterwards()
     {
         var engineer = await Engineer.AtAsync(browser, await app.UrlAsync());
-        await engineer.ImportAsync(Unfinished.Replace("\"verified\"", "\"signed-out-in-studio\"", StringComparison.Ordinal));
+        await engineer.ImportAsync(
+            Unfinished.Replace("\"verified\"", "\"signed-out-in-studio\"", StringComparison.Ordinal)
+        );
         await engineer.OpenAsync("signed-out-in-studio");
         await engineer.Page.Context.ClearCookiesAsync();
         var name = engineer.Page.GetByLabel("Name", new() { Exact = true }).First;
@@ -108,33 +125,64 @@ public sealed class StudioJourney(Browser browser, DemoApp app)
         await name.PressAsync("Tab");
         var dialog = engineer.Page.GetByRole(AriaRole.Dialog, new() { Name = "Phiên đăng nhập đã hết." });
         await Assertions.Expect(dialog).ToBeVisibleAsync();
-        var elsewhere = await engineer.Page.Context.RunAndWaitForPageAsync(() => dialog.GetByRole(AriaRole.Link).ClickAsync());
+        var elsewhere = await engineer.Page.Context.RunAndWaitForPageAsync(() =>
+            dialog.GetByRole(AriaRole.Link).ClickAsync()
+        );
         elsewhere.Url.ShouldContain("/sign-in");
         await new Official(elsewhere, await app.UrlAsync()).SignInAsync(Accounts.Administrator);
         await engineer.SavedAfterAsync(() => dialog.GetByRole(AriaRole.Button).ClickAsync());
-        (await engineer.DraftAsync("signed-out-in-studio")).GetProperty("name").GetString().ShouldBe("Đặt tên khi hết phiên");
+        (await engineer.DraftAsync("signed-out-in-studio"))
+            .GetProperty("name")
+            .GetString()
+            .ShouldBe("Đặt tên khi hết phiên");
     }
 
     [Fact]
     public async Task The_files_of_Elsa_Studio_come_packed_and_are_kept_by_the_browser()
     {
-        var name = Path.GetFileName(Directory.GetFiles(Path.Combine(Repository.Root, "src", "Designer", "studio", "node_modules", "@elsa-workflows", "elsa-studio-wasm", "_framework"), "dotnet.native.*.wasm").Single());
+        var name = Path.GetFileName(
+            Directory
+                .GetFiles(
+                    Path.Combine(
+                        Repository.Root,
+                        "src",
+                        "Designer",
+                        "studio",
+                        "node_modules",
+                        "@elsa-workflows",
+                        "elsa-studio-wasm",
+                        "_framework"
+                    ),
+                    "dotnet.native.*.wasm"
+                )
+                .Single()
+        );
         using var http = new HttpClient { BaseAddress = new Uri(await app.UrlAsync()) };
         async Task<HttpResponseMessage> AskAsync(string path, string encoding, string? seen = null)
         {
             using var request = new HttpRequestMessage(HttpMethod.Get, path);
             request.Headers.AcceptEncoding.ParseAdd(encoding);
-            if (seen is not null) request.Headers.IfNoneMatch.ParseAdd(seen);
+            if (seen is not null)
+                request.Headers.IfNoneMatch.ParseAdd(seen);
             return await http.SendAsync(request);
         }
-        foreach (var coding in new[] { "br", "gzip" }) (await AskAsync($"/studio/_framework/{name}", coding)).Content.Headers.ContentEncoding.ShouldBe([coding]);
+        foreach (var coding in new[] { "br", "gzip" })
+            (await AskAsync($"/studio/_framework/{name}", coding)).Content.Headers.ContentEncoding.ShouldBe([coding]);
         (await AskAsync($"/studio/_framework/{name}", "identity")).Content.Headers.ContentEncoding.ShouldBeEmpty();
-        (await AskAsync($"/studio/_framework/{name}", "br")).Headers.CacheControl!.ToString().ShouldContain("immutable");
+        (await AskAsync($"/studio/_framework/{name}", "br"))
+            .Headers.CacheControl!.ToString()
+            .ShouldContain("immutable");
         // a name without a fingerprint is asked for again, and answered without its content
         var loader = await AskAsync("/studio/_framework/blazor.webassembly.js", "br");
         loader.Headers.CacheControl!.NoCache.ShouldBeTrue();
-        (await AskAsync("/studio/_framework/blazor.webassembly.js", "br", loader.Headers.ETag!.ToString())).StatusCode.ShouldBe(System.Net.HttpStatusCode.NotModified);
-        foreach (var nothing in new[] { "index.html", "_framework/..%2f..%2f..%2f..%2fpackage.json", "nothing.js" }) (await AskAsync($"/studio/{nothing}", "br")).StatusCode.ShouldBe(System.Net.HttpStatusCode.NotFound, nothing);
+        (
+            await AskAsync("/studio/_framework/blazor.webassembly.js", "br", loader.Headers.ETag!.ToString())
+        ).StatusCode.ShouldBe(System.Net.HttpStatusCode.NotModified);
+        foreach (var nothing in new[] { "index.html", "_framework/..%2f..%2f..%2f..%2fpackage.json", "nothing.js" })
+            (await AskAsync($"/studio/{nothing}", "br")).StatusCode.ShouldBe(
+                System.Net.HttpStatusCode.NotFound,
+                nothing
+            );
     }
 
     /// <summary>Counts what comes over the line from now on.</summary>
@@ -143,33 +191,55 @@ public sealed class StudioJourney(Browser browser, DemoApp app)
         var cdp = await page.Context.NewCDPSessionAsync(page);
         await cdp.SendAsync("Network.enable");
         long bytes = 0;
-        cdp.Event("Network.loadingFinished").OnEvent += (_, done) => Interlocked.Add(ref bytes, done!.Value.GetProperty("encodedDataLength").GetInt64());
+        cdp.Event("Network.loadingFinished").OnEvent += (_, done) =>
+            Interlocked.Add(ref bytes, done!.Value.GetProperty("encodedDataLength").GetInt64());
         return () => Interlocked.Read(ref bytes);
     }
 
-    private static JsonElement Step(JsonElement definition, string step) => definition.GetProperty("root").GetProperty("activities").EnumerateArray().First(each => each.GetProperty("id").GetString() == step);
+    private static JsonElement Step(JsonElement definition, string step) =>
+        definition
+            .GetProperty("root")
+            .GetProperty("activities")
+            .EnumerateArray()
+            .First(each => each.GetProperty("id").GetString() == step);
 
     /// <summary>All of a drawing but one input and what the host stamps on a version. Order, measured sizes and what says nothing (null, no bends, an option at its default) are no difference.</summary>
     private static string Bare(JsonElement definition, string step)
     {
         var root = JsonNode.Parse(definition.GetRawText())!.AsObject();
-        foreach (var stamp in new[] { "links", "revision", "state", "savedAt", "savedBy", "isReadonly" }) root.Remove(stamp);
+        foreach (var stamp in new[] { "links", "revision", "state", "savedAt", "savedBy", "isReadonly" })
+            root.Remove(stamp);
         (root["options"] as JsonObject)?.Remove("autoUpdateConsumingWorkflows");
         var flowchart = root["root"]!.AsObject();
         foreach (var activity in flowchart["activities"]!.AsArray().OfType<JsonObject>())
         {
             (activity["metadata"]?["designer"] as JsonObject)?.Remove("size");
-            if ((string?)activity["id"] == step) activity.Remove("instructions");
+            if ((string?)activity["id"] == step)
+                activity.Remove("instructions");
         }
-        foreach (var line in flowchart["connections"]!.AsArray().OfType<JsonObject>().Where(line => line["vertices"] is null)) line["vertices"] = new JsonArray();
-        foreach (var list in new[] { "activities", "connections" }) flowchart[list] = new JsonArray([.. flowchart[list]!.AsArray().Select(Ordered).OrderBy(each => each!.ToJsonString(), StringComparer.Ordinal)]);
+        foreach (
+            var line in flowchart["connections"]!.AsArray().OfType<JsonObject>().Where(line => line["vertices"] is null)
+        )
+            line["vertices"] = new JsonArray();
+        foreach (var list in new[] { "activities", "connections" })
+            flowchart[list] = new JsonArray([
+                .. flowchart[list]!
+                    .AsArray()
+                    .Select(Ordered)
+                    .OrderBy(each => each!.ToJsonString(), StringComparer.Ordinal),
+            ]);
         return Ordered(root)!.ToJsonString();
     }
 
-    private static JsonNode? Ordered(JsonNode? node) => node switch
-    {
-        JsonObject json => new JsonObject(json.Where(pair => pair.Value is not null).OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => KeyValuePair.Create(pair.Key, Ordered(pair.Value)))),
-        JsonArray list => new JsonArray([.. list.Select(Ordered)]),
-        _ => node?.DeepClone(),
-    };
+    private static JsonNode? Ordered(JsonNode? node) =>
+        node switch
+        {
+            JsonObject json => new JsonObject(
+                json.Where(pair => pair.Value is not null)
+                    .OrderBy(pair => pair.Key, StringComparer.Ordinal)
+                    .Select(pair => KeyValuePair.Create(pair.Key, Ordered(pair.Value)))
+            ),
+            JsonArray list => new JsonArray([.. list.Select(Ordered)]),
+            _ => node?.DeepClone(),
+        };
 }

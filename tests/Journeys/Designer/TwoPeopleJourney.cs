@@ -30,8 +30,14 @@ public sealed class TwoPeopleJourney(Browser browser)
         await Assertions.Expect(banner).ToContainTextAsync("đang sửa quy trình này. Đồng chí chỉ xem được.");
         await second.Page.Keyboard.PressAsync("Control+1");
         await second.Card("Việc của người thứ nhất").ClickAsync();
-        await Assertions.Expect(second.Inspector.GetByLabel("Tên bước", new() { Exact = true })).Not.ToBeEditableAsync();
-        await Assertions.Expect(second.Page.Locator(".palette").GetByRole(AriaRole.Button, new() { Name = "Thực hiện", Exact = true })).ToBeDisabledAsync();
+        await Assertions
+            .Expect(second.Inspector.GetByLabel("Tên bước", new() { Exact = true }))
+            .Not.ToBeEditableAsync();
+        await Assertions
+            .Expect(
+                second.Page.Locator(".palette").GetByRole(AriaRole.Button, new() { Name = "Thực hiện", Exact = true })
+            )
+            .ToBeDisabledAsync();
         foreach (var width in (int[])[360, 1280])
         {
             await second.Page.SetViewportSizeAsync(width, 800);
@@ -48,18 +54,46 @@ public sealed class TwoPeopleJourney(Browser browser)
         await first.Page.Clock.FastForwardAsync(31_000);
         await Assertions.Expect(first.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("đang sửa quy trình này");
         await Assertions.Expect(first.Inspector.GetByLabel("Tên bước", new() { Exact = true })).Not.ToBeEditableAsync();
-        (await second.DraftAsync(id)).GetProperty("root").GetProperty("activities").EnumerateArray().Select(step => step.GetProperty("metadata").GetProperty("displayText").GetString()).ShouldContain("Việc của người thứ hai");
+        (await second.DraftAsync(id))
+            .GetProperty("root")
+            .GetProperty("activities")
+            .EnumerateArray()
+            .Select(step => step.GetProperty("metadata").GetProperty("displayText").GetString())
+            .ShouldContain("Việc của người thứ hai");
     }
 
     /// <summary>The administrator makes the commune's organisation officer a second one.</summary>
     private static async Task MakeAdministratorAsync(string url)
     {
         using var http = new HttpClient { BaseAddress = new Uri(url) };
-        var token = (await ReadAsync(await http.PostAsJsonAsync("/api/sign-in", new { userName = Accounts.Administrator, password = "demo" }))).GetProperty("accessToken").GetString();
+        var token = (
+            await ReadAsync(
+                await http.PostAsJsonAsync("/api/sign-in", new { userName = Accounts.Administrator, password = "demo" })
+            )
+        )
+            .GetProperty("accessToken")
+            .GetString();
         http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
-        var province = (await http.GetFromJsonAsync<JsonElement>("/api/me")).GetProperty("posts")[0].GetProperty("organisation").GetProperty("id").GetInt32();
-        var person = (await ReadAsync(await http.PostAsJsonAsync("/api/users/search", new { q = Officer }))).GetProperty("items")[0].GetProperty("person").GetInt32();
-        await ReadAsync(await http.PostAsJsonAsync($"/api/users/{person}/posts", new { role = "administrator", organisation = province, from = "2026-01-05" }));
+        var province = (await http.GetFromJsonAsync<JsonElement>("/api/me"))
+            .GetProperty("posts")[0]
+            .GetProperty("organisation")
+            .GetProperty("id")
+            .GetInt32();
+        var person = (await ReadAsync(await http.PostAsJsonAsync("/api/users/search", new { q = Officer })))
+            .GetProperty("items")[0]
+            .GetProperty("person")
+            .GetInt32();
+        await ReadAsync(
+            await http.PostAsJsonAsync(
+                $"/api/users/{person}/posts",
+                new
+                {
+                    role = "administrator",
+                    organisation = province,
+                    from = "2026-01-05",
+                }
+            )
+        );
     }
 
     private static async Task<JsonElement> ReadAsync(HttpResponseMessage answer)

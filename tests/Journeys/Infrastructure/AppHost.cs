@@ -44,9 +44,12 @@ public sealed class AppHost : IAsyncDisposable
         protected override void ConfigureWebHost(IWebHostBuilder builder)
         {
             builder.UseEnvironment("Production");
-            foreach (var (name, value) in settings) builder.UseSetting(name, value);
+            foreach (var (name, value) in settings)
+                builder.UseSetting(name, value);
             // the journey is over: nobody waits for what its pages still have open
-            builder.ConfigureServices(services => services.Configure<HostOptions>(options => options.ShutdownTimeout = TimeSpan.FromSeconds(1)));
+            builder.ConfigureServices(services =>
+                services.Configure<HostOptions>(options => options.ShutdownTimeout = TimeSpan.FromSeconds(1))
+            );
         }
     }
 }

@@ -13,7 +13,16 @@ public sealed class Browser : IAsyncDisposable
 {
     // without a sandbox because the tests may run as root, which Chromium's sandbox refuses; the pages are our own
     private static readonly string[] Flags =
-        ["--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync"];
+    [
+        "--no-sandbox",
+        "--disable-gpu",
+        "--disable-dev-shm-usage",
+        "--disable-quic",
+        "--no-first-run",
+        "--disable-background-networking",
+        "--disable-component-update",
+        "--disable-sync",
+    ];
 
     /// <summary>Milliseconds. It costs nothing when all is well, and machines are busy.</summary>
     private const float Patience = 60_000;
@@ -27,14 +36,16 @@ public sealed class Browser : IAsyncDisposable
     public async Task<IPage> NewPageAsync(string url, int width = 1280, bool javaScript = true)
     {
         var (_, browser) = await _running.Value;
-        var context = await browser.NewContextAsync(new()
-        {
-            BaseURL = url,
-            Locale = "vi-VN",
-            TimezoneId = "Asia/Ho_Chi_Minh",
-            JavaScriptEnabled = javaScript,
-            ViewportSize = new() { Width = width, Height = 800 },
-        });
+        var context = await browser.NewContextAsync(
+            new()
+            {
+                BaseURL = url,
+                Locale = "vi-VN",
+                TimezoneId = "Asia/Ho_Chi_Minh",
+                JavaScriptEnabled = javaScript,
+                ViewportSize = new() { Width = width, Height = 800 },
+            }
+        );
         context.SetDefaultTimeout(Patience);
         Here.GetOrAdd(TestContext.Current.Test!.UniqueID, _ => []).Add(context);
         return await context.NewPageAsync();
@@ -43,7 +54,8 @@ public sealed class Browser : IAsyncDisposable
     /// <summary>Closes what a test has opened.</summary>
     internal static async Task LeaveAsync(string test)
     {
-        if (!Here.TryRemove(test, out var contexts)) return;
+        if (!Here.TryRemove(test, out var contexts))
+            return;
         foreach (var context in contexts)
         {
             try
@@ -59,7 +71,8 @@ public sealed class Browser : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (!_running.IsValueCreated) return;
+        if (!_running.IsValueCreated)
+            return;
         var (playwright, browser) = await _running.Value;
         await browser.DisposeAsync();
         playwright.Dispose();
@@ -70,8 +83,21 @@ public sealed class Browser : IAsyncDisposable
         Assertions.SetDefaultExpectTimeout(Patience);
         var playwright = await Playwright.CreateAsync();
         var chromium = Environment.GetEnvironmentVariable("CHROMIUM") ?? "/usr/bin/chromium-headless-shell";
-        if (!File.Exists(chromium)) throw new InvalidOperationException("The journeys need Chromium: install the package 'chromium-headless-shell', or set CHROMIUM to a browser's path.");
-        return (playwright, await playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium, Headless = true, Args = Flags }));
+        if (!File.Exists(chromium))
+            throw new InvalidOperationException(
+                "The journeys need Chromium: install the package 'chromium-headless-shell', or set CHROMIUM to a browser's path."
+            );
+        return (
+            playwright,
+            await playwright.Chromium.LaunchAsync(
+                new()
+                {
+                    ExecutablePath = chromium,
+                    Headless = true,
+                    Args = Flags,
+                }
+            )
+        );
     }
 }
 
@@ -80,5 +106,6 @@ public sealed class Browser : IAsyncDisposable
 public sealed class LeavesTheBrowserAttribute : BeforeAfterTestAttribute
 {
     // nobody waits for it: this may be the very thread that reads what the browser answers
-    public override void After(MethodInfo methodUnderTest, IXunitTest test) => _ = Task.Run(() => Browser.LeaveAsync(test.UniqueID));
+    public override void After(MethodInfo methodUnderTest, IXunitTest test) =>
+        _ = Task.Run(() => Browser.LeaveAsync(test.UniqueID));
 }

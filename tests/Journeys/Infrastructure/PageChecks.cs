@@ -8,7 +8,9 @@ namespace Procedures.Journeys;
 /// <summary>What every page is held to, and its picture for the documentation.</summary>
 internal static class PageChecks
 {
-    private static readonly string Axe = File.ReadAllText(Path.Combine(Repository.Peers, "node_modules", "axe-core", "axe.min.js"));
+    private static readonly string Axe = File.ReadAllText(
+        Path.Combine(Repository.Peers, "node_modules", "axe-core", "axe.min.js")
+    );
 
     /// <summary>What a page is built of, without its words and numbers: rows of a list that are alike count once.</summary>
     private const string Build = """
@@ -59,13 +61,17 @@ internal static class PageChecks
     {
         var seen = (await page.EvaluateAsync<string>(Build), page.ViewportSize?.Width);
         var passed = Accessible.GetOrCreateValue(page);
-        if (passed.Contains(seen)) return;
+        if (passed.Contains(seen))
+            return;
         // evaluated, not added as a script: the page's content security policy stays as it is
-        if (await page.EvaluateAsync<bool>("() => window.axe === undefined")) await page.EvaluateAsync(Axe);
-        var found = await page.EvaluateAsync<JsonElement>("""
+        if (await page.EvaluateAsync<bool>("() => window.axe === undefined"))
+            await page.EvaluateAsync(Axe);
+        var found = await page.EvaluateAsync<JsonElement>(
+            """
             async () => (await axe.run(document, { resultTypes: ['violations'], runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] }))
                 .violations.map(v => `${v.id}: ${v.help}\n${v.nodes.map(n => '    ' + n.html).join('\n')}`)
-            """);
+            """
+        );
         found.EnumerateArray().Select(v => v.GetString()).ShouldBeEmpty($"{page.Url} at {page.ViewportSize?.Width} px");
         (await page.EvaluateAsync<string[]>(Unreadable)).ShouldBeEmpty($"{page.Url} at {page.ViewportSize?.Width} px");
         passed.Add(seen);
@@ -79,18 +85,38 @@ internal static class PageChecks
     /// <summary>Nothing has to be scrolled sideways, and no field is squeezed.</summary>
     public static async Task ShouldFitItsWidthAsync(this IPage page)
     {
-        (await page.EvaluateAsync<int>("() => document.documentElement.scrollWidth - document.documentElement.clientWidth")).ShouldBe(0, $"{page.Url} at {page.ViewportSize?.Width} px");
+        (
+            await page.EvaluateAsync<int>(
+                "() => document.documentElement.scrollWidth - document.documentElement.clientWidth"
+            )
+        ).ShouldBe(0, $"{page.Url} at {page.ViewportSize?.Width} px");
         (await page.EvaluateAsync<string[]>(TooNarrow)).ShouldBeEmpty($"{page.Url} at {page.ViewportSize?.Width} px");
     }
 
     /// <summary>With SCREENSHOTS=1: writes docs/screenshots/NAME.jpg for README, what a window of this size shows, scrolled to a place when one is named.</summary>
-    public static async Task PictureAsync(this IPage page, string name, int width = 1280, int height = 800, string? at = null)
+    public static async Task PictureAsync(
+        this IPage page,
+        string name,
+        int width = 1280,
+        int height = 800,
+        string? at = null
+    )
     {
-        if (Environment.GetEnvironmentVariable("SCREENSHOTS") != "1") return;
+        if (Environment.GetEnvironmentVariable("SCREENSHOTS") != "1")
+            return;
         var before = page.ViewportSize!;
         await page.SetViewportSizeAsync(width, height);
-        if (at is not null) await page.Locator(at).First.EvaluateAsync("place => place.scrollIntoView()");
-        await page.ScreenshotAsync(new() { Path = Path.Combine(Repository.Root, "docs", "screenshots", name + ".jpg"), Type = ScreenshotType.Jpeg, Quality = 60, Animations = ScreenshotAnimations.Disabled });
+        if (at is not null)
+            await page.Locator(at).First.EvaluateAsync("place => place.scrollIntoView()");
+        await page.ScreenshotAsync(
+            new()
+            {
+                Path = Path.Combine(Repository.Root, "docs", "screenshots", name + ".jpg"),
+                Type = ScreenshotType.Jpeg,
+                Quality = 60,
+                Animations = ScreenshotAnimations.Disabled,
+            }
+        );
         await page.SetViewportSizeAsync(before.Width, before.Height);
     }
 }

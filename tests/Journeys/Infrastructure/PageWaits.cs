@@ -16,7 +16,10 @@ internal static class PageWaits
     {
         await page.EvaluateAsync("() => { document.documentElement.dataset.left = ''; }");
         await act();
-        await UntilAsync(page, "() => document.documentElement.dataset.left === undefined && document.readyState === 'complete'");
+        await UntilAsync(
+            page,
+            "() => document.documentElement.dataset.left === undefined && document.readyState === 'complete'"
+        );
     }
 
     private static async Task UntilAsync(IPage page, string holds)
@@ -25,13 +28,15 @@ internal static class PageWaits
         {
             try
             {
-                if (await page.EvaluateAsync<bool>(holds)) return;
+                if (await page.EvaluateAsync<bool>(holds))
+                    return;
             }
             catch (PlaywrightException) when (Stopwatch.GetElapsedTime(begun) < Patience)
             {
                 // the page that was asked has just gone
             }
-            if (Stopwatch.GetElapsedTime(begun) > Patience) throw new TimeoutException($"{page.Url} does not come to: {holds}");
+            if (Stopwatch.GetElapsedTime(begun) > Patience)
+                throw new TimeoutException($"{page.Url} does not come to: {holds}");
         }
     }
 }

@@ -36,7 +36,9 @@ public sealed class AbsenceJourney(Browser browser)
         await MoveAsync(official, "12/01/2026");
         await official.SignInAsync(Substitute);
         await page.GotoAsync("/work");
-        await Assertions.Expect(page.GetByText("vì đồng chí được phân công thay bí thư chi bộ đang vắng").First).ToBeVisibleAsync();
+        await Assertions
+            .Expect(page.GetByText("vì đồng chí được phân công thay bí thư chi bộ đang vắng").First)
+            .ToBeVisibleAsync();
         using (var onlooker = new Onlooker(demo.Url))
         {
             var item = (await onlooker.NextAsync(first))!.Value;
@@ -47,7 +49,8 @@ public sealed class AbsenceJourney(Browser browser)
         await Assertions.Expect(page.GetByText("làm thay.").First).ToBeVisibleAsync();
 
         await MoveAsync(official, "17/01/2026");
-        using (var onlooker = new Onlooker(demo.Url)) (await onlooker.NextAsync(second))!.Value.User.ShouldBe(Accounts.CellSecretary);
+        using (var onlooker = new Onlooker(demo.Url))
+            (await onlooker.NextAsync(second))!.Value.User.ShouldBe(Accounts.CellSecretary);
         await official.SignInAsync(Accounts.CellSecretary);
         await page.GotoAsync("/work");
         await Assertions.Expect(page.GetByText("Người xin vào Đảng 802").First).ToBeVisibleAsync();
@@ -72,7 +75,10 @@ public sealed class AbsenceJourney(Browser browser)
         await CheckAsync(page);
         await official.PressAsync("Tạo tài khoản");
         await CheckAsync(page);
-        var (name, password) = (await page.Locator("main dl dd").First.InnerTextAsync(), await page.Locator("code.secret").InnerTextAsync());
+        var (name, password) = (
+            await page.Locator("main dl dd").First.InnerTextAsync(),
+            await page.Locator("code.secret").InnerTextAsync()
+        );
 
         await page.GotoAsync($"/administration/users/{user}/post");
         await page.GetByLabel("Tìm tổ chức theo tên").FillAsync("thon 1");

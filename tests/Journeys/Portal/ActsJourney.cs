@@ -13,7 +13,8 @@ public sealed class ActsJourney(Browser browser, DemoApp app)
         await page.ShouldSuitBothWidthsAsync();
     }
 
-    private async Task<Official> SecretaryAsync(int width) => await (await Official.AtAsync(browser, await app.UrlAsync(), width)).SignInAsync(Accounts.CellSecretary);
+    private async Task<Official> SecretaryAsync(int width) =>
+        await (await Official.AtAsync(browser, await app.UrlAsync(), width)).SignInAsync(Accounts.CellSecretary);
 
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_scan_is_uploaded_and_a_step_that_parked_is_repaired_by_an_administrator(int width)
@@ -32,14 +33,30 @@ public sealed class ActsJourney(Browser browser, DemoApp app)
 
         // of the wrong kind: told at the field, the rest kept
         await page.GetByLabel("Ghi chú").FillAsync("Bản quét tờ đơn");
-        await page.Locator("#f-scan").SetInputFilesAsync(new FilePayload { Name = "don.pdf", MimeType = "application/pdf", Buffer = Encoding.UTF8.GetBytes("#!/bin/sh\necho xin chào") });
+        await page.Locator("#f-scan")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = "don.pdf",
+                    MimeType = "application/pdf",
+                    Buffer = Encoding.UTF8.GetBytes("#!/bin/sh\necho xin chào"),
+                }
+            );
         await page.Locator("main button[value=send]").ClickAsync();
         await Assertions.Expect(page.Locator(".errors a[href$='#f-scan']")).ToHaveCountAsync(1);
         await Assertions.Expect(page.GetByLabel("Ghi chú")).ToHaveValueAsync("Bản quét tờ đơn");
         await LookAsync(page);
 
         var scan = Encoding.ASCII.GetBytes("%PDF-1.4\n1 0 obj <<>> endobj\ntrailer <<>>\n%%EOF\n");
-        await page.Locator("#f-scan").SetInputFilesAsync(new FilePayload { Name = "đơn xin.pdf", MimeType = "application/pdf", Buffer = scan });
+        await page.Locator("#f-scan")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = "đơn xin.pdf",
+                    MimeType = "application/pdf",
+                    Buffer = scan,
+                }
+            );
         // the session ends meanwhile: what was typed comes back, the file is asked for again
         await page.Context.ClearCookiesAsync(new() { Name = "session" });
         await page.GetByLabel("Ghi chú").FillAsync("Bản quét tờ đơn, có chữ ký");
@@ -50,7 +67,15 @@ public sealed class ActsJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.GetByText("Tệp thì đề nghị chọn lại.")).ToBeVisibleAsync();
         await Assertions.Expect(page.GetByLabel("Ghi chú")).ToHaveValueAsync("Bản quét tờ đơn, có chữ ký");
 
-        await page.Locator("#f-scan").SetInputFilesAsync(new FilePayload { Name = "đơn xin.pdf", MimeType = "application/pdf", Buffer = scan });
+        await page.Locator("#f-scan")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = "đơn xin.pdf",
+                    MimeType = "application/pdf",
+                    Buffer = scan,
+                }
+            );
         await official.PressAsync("Lưu nháp");
         var kept = page.GetByRole(AriaRole.Link, new() { Name = "1 tệp" });
         await LookAsync(page);
@@ -107,10 +132,14 @@ public sealed class ActsJourney(Browser browser, DemoApp app)
         await official.PressAsync("Lấy lại");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã lấy lại");
         await official.OpenAsync(await official.ItemAsync(id));
-        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Nhận đơn xin vào Đảng" })).ToBeVisibleAsync();
+        await Assertions
+            .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Nhận đơn xin vào Đảng" }))
+            .ToBeVisibleAsync();
         await Assertions.Expect(page.GetByLabel("Ngày").First).ToHaveValueAsync("04/01/2026");
         await page.GotoAsync($"/cases/{id}");
-        await Assertions.Expect(page.GetByRole(AriaRole.Link, new() { Name = "Lấy lại việc vừa gửi" })).ToHaveCountAsync(0);
+        await Assertions
+            .Expect(page.GetByRole(AriaRole.Link, new() { Name = "Lấy lại việc vừa gửi" }))
+            .ToHaveCountAsync(0);
     }
 
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
@@ -157,8 +186,13 @@ public sealed class ActsJourney(Browser browser, DemoApp app)
         await official.PressAsync("Xem trước văn bản");
         // as the tellers wrote it: how many came that day other cases of the cell may have said before
         using var onlooker = new Onlooker(await app.UrlAsync());
-        var vote = (await onlooker.CaseAsync(id)).GetProperty("votes").EnumerateArray().Single(each => each.GetProperty("step").GetString() == "cell-vote");
-        await Assertions.Expect(page.Locator("article.paper")).ToContainTextAsync($"Tán thành: {vote.GetProperty("for")}/20");
+        var vote = (await onlooker.CaseAsync(id))
+            .GetProperty("votes")
+            .EnumerateArray()
+            .Single(each => each.GetProperty("step").GetString() == "cell-vote");
+        await Assertions
+            .Expect(page.Locator("article.paper"))
+            .ToContainTextAsync($"Tán thành: {vote.GetProperty("for")}/20");
         await Assertions.Expect(page.Locator("article.paper")).ToContainTextAsync("Căn cứ Điều lệ Đảng");
         await LookAsync(page);
         await page.GetByRole(AriaRole.Link, new() { Name = "Quay lại bước này" }).ClickAsync();
@@ -226,10 +260,20 @@ public sealed class ActsJourney(Browser browser, DemoApp app)
         await page.GotoAsync("/cases?procedure=recognition");
         await page.Locator("main table a").First.ClickAsync();
         var id = new Uri(page.Url).Segments[2].TrimEnd('/');
-        var name = (await page.Locator("main .head").InnerTextAsync()).Split('\n').First(line => line.Contains("Mẫu", StringComparison.Ordinal)).Trim();
+        var name = (await page.Locator("main .head").InnerTextAsync())
+            .Split('\n')
+            .First(line => line.Contains("Mẫu", StringComparison.Ordinal))
+            .Trim();
         await official.SignInAsync(Accounts.Administrator);
         await page.GotoAsync($"/cases/{id}/move");
-        await page.GetByLabel("Tổ chức nhận hồ sơ").SelectOptionAsync(new SelectOptionValue { Label = await page.Locator("#f-organisation option", new() { HasText = "Chi bộ thôn 3" }).First.InnerTextAsync() });
+        await page.GetByLabel("Tổ chức nhận hồ sơ")
+            .SelectOptionAsync(
+                new SelectOptionValue
+                {
+                    Label = await page.Locator("#f-organisation option", new() { HasText = "Chi bộ thôn 3" })
+                        .First.InnerTextAsync(),
+                }
+            );
         await page.GetByLabel("Lý do").FillAsync("Chuyển sinh hoạt đảng");
         await official.PressAsync("Tiếp tục");
         // what is asked for is shown before it is demanded

@@ -9,7 +9,9 @@ public sealed class AdmissionJourney(Browser browser)
     public async Task An_applicant_is_admitted_and_a_year_later_recognised_through_the_pages_without_script()
     {
         await using var app = await DemoApp.StartAsync();
-        var official = await (await Official.AtAsync(browser, app.Url, javaScript: false)).SignInAsync(Accounts.CellSecretary);
+        var official = await (await Official.AtAsync(browser, app.Url, javaScript: false)).SignInAsync(
+            Accounts.CellSecretary
+        );
         var page = official.Page;
 
         var admission = await official.StartAdmissionAsync("Người xin vào Đảng 014");
@@ -18,7 +20,10 @@ public sealed class AdmissionJourney(Browser browser)
         await page.GotoAsync($"/cases/{admission}");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Đã kết nạp");
         await page.GotoAsync($"/cases/{admission}?tab=papers");
-        await page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Quyết định kết nạp" }).GetByRole(AriaRole.Link).ClickAsync();
+        await page.GetByRole(AriaRole.Row)
+            .Filter(new() { HasText = "Quyết định kết nạp" })
+            .GetByRole(AriaRole.Link)
+            .ClickAsync();
         await Assertions.Expect(page.Locator(".paper")).ToContainTextAsync("ĐẢNG CỘNG SẢN VIỆT NAM");
         await page.PictureAsync("paper", height: 1000);
 
@@ -41,7 +46,9 @@ public sealed class AdmissionJourney(Browser browser)
         var recognition = new Uri(page.Url).Segments[2].TrimEnd('/');
         await official.CarryAsync(recognition);
         await page.GotoAsync($"/cases/{recognition}");
-        await Assertions.Expect(page.Locator("main .head")).ToContainTextAsync("công nhận", new() { IgnoreCase = true });
+        await Assertions
+            .Expect(page.Locator("main .head"))
+            .ToContainTextAsync("công nhận", new() { IgnoreCase = true });
 
         await official.SignInAsync(Accounts.CellSecretary);
         await page.GotoAsync("/members");
@@ -54,7 +61,9 @@ public sealed class AdmissionJourney(Browser browser)
         // the mails tell the same story
         foreach (var width in (int[])[1280, 360])
         {
-            var reader = (await (await Official.AtAsync(browser, app.Url, width)).SignInAsync(Accounts.Administrator)).Page;
+            var reader = (
+                await (await Official.AtAsync(browser, app.Url, width)).SignInAsync(Accounts.Administrator)
+            ).Page;
             await reader.GotoAsync("/administration/outbox");
             await reader.Locator("main table a[href^='/administration/outbox/']").First.ClickAsync();
             await Assertions.Expect(reader.Locator("main")).ToContainTextAsync("Mỗi ngày làm việc một thư");

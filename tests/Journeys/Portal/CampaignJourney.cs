@@ -11,7 +11,10 @@ public sealed class CampaignJourney(Browser browser)
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task An_officer_launches_a_campaign_and_reminds_the_units_that_are_late(int width)
     {
-        var (demo, folder) = await DemoApp.StartWithAsync((CampaignProcedures.Campaign, CampaignProcedures.CampaignJson()), (CampaignProcedures.Congress, CampaignProcedures.CongressJson()));
+        var (demo, folder) = await DemoApp.StartWithAsync(
+            (CampaignProcedures.Campaign, CampaignProcedures.CampaignJson()),
+            (CampaignProcedures.Congress, CampaignProcedures.CongressJson())
+        );
         using var files = folder;
         await using var app = demo;
         var (officer, id) = await OpenAsync(app.Url);
@@ -27,7 +30,9 @@ public sealed class CampaignJourney(Browser browser)
         await page.GotoAsync("/campaigns");
         await CheckAsync(page, null, width);
         await page.Locator("main table a").First.ClickAsync();
-        await Assertions.Expect(page.Locator(".headline")).ToContainTextAsync("chi bộ hoàn thành đại hội", new() { Timeout = 60_000 });
+        await Assertions
+            .Expect(page.Locator(".headline"))
+            .ToContainTextAsync("chi bộ hoàn thành đại hội", new() { Timeout = 60_000 });
 
         await page.GotoAsync("/clock");
         await page.GetByLabel("Đến ngày").FillAsync("16/02/2026");
@@ -73,12 +78,30 @@ public sealed class CampaignJourney(Browser browser)
     private static async Task<(string Officer, string Id)> OpenAsync(string url)
     {
         using var http = new HttpClient { BaseAddress = new Uri(url) };
-        var accounts = (await http.GetFromJsonAsync<JsonElement>("/api/demo/accounts")).GetProperty("items").EnumerateArray().ToArray();
-        var officer = accounts.First(account => account.GetProperty("role").GetString() == "provincial-organisation-officer").GetProperty("userName").GetString()!;
+        var accounts = (await http.GetFromJsonAsync<JsonElement>("/api/demo/accounts"))
+            .GetProperty("items")
+            .EnumerateArray()
+            .ToArray();
+        var officer = accounts
+            .First(account => account.GetProperty("role").GetString() == "provincial-organisation-officer")
+            .GetProperty("userName")
+            .GetString()!;
         var cell = accounts[0].GetProperty("organisation").GetProperty("id").GetInt32();
         using var signedIn = await http.PostAsJsonAsync("/api/sign-in", new { userName = officer, password = "demo" });
-        http.DefaultRequestHeaders.Authorization = new("Bearer", (await signedIn.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("accessToken").GetString());
-        using var opened = await http.PostAsJsonAsync("/api/campaigns", new { procedure = CampaignProcedures.Campaign, organisation = cell, subject = new { kind = "organisation", organisation = cell }, data = new { } });
+        http.DefaultRequestHeaders.Authorization = new(
+            "Bearer",
+            (await signedIn.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("accessToken").GetString()
+        );
+        using var opened = await http.PostAsJsonAsync(
+            "/api/campaigns",
+            new
+            {
+                procedure = CampaignProcedures.Campaign,
+                organisation = cell,
+                subject = new { kind = "organisation", organisation = cell },
+                data = new { },
+            }
+        );
         opened.IsSuccessStatusCode.ShouldBeTrue(await opened.Content.ReadAsStringAsync());
         return (officer, (await opened.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetString()!);
     }
@@ -87,6 +110,7 @@ public sealed class CampaignJourney(Browser browser)
     {
         await page.LoadedAsync();
         await page.ShouldSuitBothWidthsAsync();
-        if (picture is not null && width == 1280) await page.PictureAsync(picture);
+        if (picture is not null && width == 1280)
+            await page.PictureAsync(picture);
     }
 }

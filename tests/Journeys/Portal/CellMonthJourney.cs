@@ -11,9 +11,15 @@ namespace Procedures.Journeys.Portal;
 [Trait("needs", "browser")]
 public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
 {
-    private const string Bridge = "Làm cầu qua suối Ia Mơ", Planned = "Đã đưa vào kế hoạch quý II", Resolution = "Nghị quyết 57-NQ/TW", ToRead = "Mỗi hộ một điện thoại thông minh", Lamps = "Lắp đèn đường thôn 1";
-    private const string Propaganda = "tuyengiao.trungtam", Leaving = "Mẫu 0018";
-    private const int MostMinutes = 10, MostTaps = 40;
+    private const string Bridge = "Làm cầu qua suối Ia Mơ",
+        Planned = "Đã đưa vào kế hoạch quý II",
+        Resolution = "Nghị quyết 57-NQ/TW",
+        ToRead = "Mỗi hộ một điện thoại thông minh",
+        Lamps = "Lắp đèn đường thôn 1";
+    private const string Propaganda = "tuyengiao.trungtam",
+        Leaving = "Mẫu 0018";
+    private const int MostMinutes = 10,
+        MostTaps = 40;
     private static readonly string[] Absent = ["Mẫu 0013", "Mẫu 0014"];
 
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
@@ -33,12 +39,16 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
         await EnterMeetingAsync(hand);
         await TellTheAbsentAsync(hand);
         var (seconds, taps) = (effort.Seconds(forms: 4), effort.Clicks + effort.Entries);
-        log.WriteLine($"{width} px: {taps} taps, {effort.Entries} of them to say or type something: {seconds / 60}:{seconds % 60:00} minutes");
+        log.WriteLine(
+            $"{width} px: {taps} taps, {effort.Entries} of them to say or type something: {seconds / 60}:{seconds % 60:00} minutes"
+        );
 
         // what the meeting heard is settled, what it asked for is on its way, and the clerk has the letter to write
         await others.MoveToAsync("2026-02-05");
         (await others.CaseAsync(asked)).GetProperty("state").GetString().ShouldBe("finished");
-        (await others.NextAsync((await others.CasesAsync("proposal")).Single(one => one != asked))).ShouldNotBeNull().Step.ShouldBe("handle");
+        (await others.NextAsync((await others.CasesAsync("proposal")).Single(one => one != asked)))
+            .ShouldNotBeNull()
+            .Step.ShouldBe("handle");
         (await others.NextAsync(transfer)).ShouldNotBeNull().Step.ShouldBe("letter");
         taps.ShouldBeLessThanOrEqualTo(MostTaps);
         seconds.ShouldBeLessThan(MostMinutes * 60);
@@ -47,12 +57,25 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
     /// <summary>January's meeting asked for a bridge and set a task; the level above has answered, and sends a resolution that every member is to hear.</summary>
     private static async Task<string> JanuaryAsync(Onlooker others)
     {
-        await others.HoldMeetingAsync(new { proposal = Bridge, tasks = new[] { new { task = "Dọn đường thôn" }, new { task = "Rà soát hộ nghèo" } } });
+        await others.HoldMeetingAsync(
+            new
+            {
+                proposal = Bridge,
+                tasks = new[] { new { task = "Dọn đường thôn" }, new { task = "Rà soát hộ nghèo" } },
+            }
+        );
         await others.MoveToAsync("2026-01-12");
         var asked = (await others.CasesAsync("proposal")).ShouldHaveSingleItem();
         var above = (await others.NextAsync(asked)).ShouldNotBeNull("the level above has the proposal");
         await others.DoAsync(above.Item, above.User, new { reply = Planned });
-        await others.BeginAsync(Propaganda, "dissemination", Accounts.MainCommittee, null, new { about = Resolution, secret = false }, new { rural = ToRead });
+        await others.BeginAsync(
+            Propaganda,
+            "dissemination",
+            Accounts.MainCommittee,
+            null,
+            new { about = Resolution, secret = false },
+            new { rural = ToRead }
+        );
         await others.MoveToAsync("2026-01-26");
         await others.AwaitOnAgendaAsync(Resolution);
         return asked;
@@ -98,8 +121,14 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
         await hand.PressAsync(page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Có mặt đủ") }));
         foreach (var name in Absent)
         {
-            await hand.AnswerAsync("^Vắng có lý do$", page.GetByRole(AriaRole.Radiogroup, new() { NameRegex = new($"^(?!Lý do).* {name}$") }));
-            await hand.AnswerAsync("^Ốm$", page.GetByRole(AriaRole.Radiogroup, new() { NameRegex = new($"^Lý do vắng của .* {name}$") }));
+            await hand.AnswerAsync(
+                "^Vắng có lý do$",
+                page.GetByRole(AriaRole.Radiogroup, new() { NameRegex = new($"^(?!Lý do).* {name}$") })
+            );
+            await hand.AnswerAsync(
+                "^Ốm$",
+                page.GetByRole(AriaRole.Radiogroup, new() { NameRegex = new($"^Lý do vắng của .* {name}$") })
+            );
         }
         await hand.CheckAsync();
         await hand.PressAsync(page.GetByRole(AriaRole.Link, new() { Name = "Tiếp tục", Exact = true }));
@@ -108,9 +137,14 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
         await Assertions.Expect(main).ToContainTextAsync(Planned);
         await Assertions.Expect(main).ToContainTextAsync(ToRead);
         await hand.PressAsync(page.GetByRole(AriaRole.Checkbox, new() { NameRegex = new("^Rà soát hộ nghèo") }));
-        await hand.PressAsync(page.GetByRole(AriaRole.Checkbox, new() { NameRegex = new($"^Tự kiểm điểm.*{Leaving}") }));
+        await hand.PressAsync(
+            page.GetByRole(AriaRole.Checkbox, new() { NameRegex = new($"^Tự kiểm điểm.*{Leaving}") })
+        );
         // whom the list for a badge has of this cell, if anybody
-        foreach (var due in await page.GetByRole(AriaRole.Checkbox, new() { NameRegex = new("^Chi bộ xác nhận") }).AllAsync()) await hand.PressAsync(due);
+        foreach (
+            var due in await page.GetByRole(AriaRole.Checkbox, new() { NameRegex = new("^Chi bộ xác nhận") }).AllAsync()
+        )
+            await hand.PressAsync(due);
         await hand.FillAsync("Kết luận (không bắt buộc)", "Vận động 12 hộ góp đất làm đường thôn.");
         await hand.PressAsync(page.Locator("summary", new() { HasText = "Kiến nghị với cấp trên" }));
         await hand.FillAsync("Kiến nghị với cấp trên (không bắt buộc)", Lamps);
@@ -124,7 +158,12 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
         var page = hand.Page;
         await hand.GoToAsync("Việc của tôi");
         await hand.PressAsync("Phổ biến cho đồng chí vắng");
-        foreach (var row in Absent.Select((_, at) => page.GetByRole(AriaRole.Group, new() { Name = $"Đồng chí chưa được nghe {at + 1}", Exact = true })))
+        foreach (
+            var row in Absent.Select(
+                (_, at) =>
+                    page.GetByRole(AriaRole.Group, new() { Name = $"Đồng chí chưa được nghe {at + 1}", Exact = true })
+            )
+        )
             await hand.AnswerAsync("^Qua điện thoại$", row);
         await hand.AnswerAsync("^Đã đến từng đồng chí");
         await hand.CheckAsync();

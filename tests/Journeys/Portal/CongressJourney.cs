@@ -28,8 +28,12 @@ public sealed class CongressJourney(Browser browser)
         // a tie across the last seat, said while typing
         await official.OpenAsync(await official.ItemAsync(congress));
         var votes = page.Locator(".typed input[name$='.for']");
-        var ballots = int.Parse(await page.Locator("[name='f.valid']").InputValueAsync(), System.Globalization.CultureInfo.InvariantCulture);
-        foreach (var (at, count) in new[] { ballots, ballots - 2, ballots / 2 + 1, ballots / 2 + 1 }.Index()) await votes.Nth(at).FillAsync($"{count}");
+        var ballots = int.Parse(
+            await page.Locator("[name='f.valid']").InputValueAsync(),
+            System.Globalization.CultureInfo.InvariantCulture
+        );
+        foreach (var (at, count) in new[] { ballots, ballots - 2, ballots / 2 + 1, ballots / 2 + 1 }.Index())
+            await votes.Nth(at).FillAsync($"{count}");
         await Assertions.Expect(page.Locator(".watch")).ToContainTextAsync("Trúng cử 2/3");
         await Assertions.Expect(page.Locator(".typed .result").Last).ToContainTextAsync("bằng phiếu, bầu lại");
         await LookAsync(page, "election-tie");
@@ -47,7 +51,9 @@ public sealed class CongressJourney(Browser browser)
         await page.GotoAsync($"/cases/{congress}");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Bầu bí thư");
         await page.GotoAsync($"/cases/{congress}?tab=papers");
-        var minutes = page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Biên bản kiểm phiếu" }).GetByRole(AriaRole.Link);
+        var minutes = page.GetByRole(AriaRole.Row)
+            .Filter(new() { HasText = "Biên bản kiểm phiếu" })
+            .GetByRole(AriaRole.Link);
         await Assertions.Expect(minutes).ToHaveCountAsync(2);
         await minutes.Last.ClickAsync();
         await Assertions.Expect(page.Locator(".paper")).ToContainTextAsync("lần bầu thứ 2");
@@ -75,7 +81,8 @@ public sealed class CongressJourney(Browser browser)
         await official.SendAsync();
         (await official.Page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
         await official.OpenAsync(await official.ItemAsync(congress));
-        if (await official.Page.Locator("input[name=outcome][value=confirm]").CountAsync() == 0) return;
+        if (await official.Page.Locator("input[name=outcome][value=confirm]").CountAsync() == 0)
+            return;
         await official.Page.Locator("input[name=outcome][value=confirm]").CheckAsync();
         await official.SendAsync();
     }

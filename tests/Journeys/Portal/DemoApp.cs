@@ -12,13 +12,19 @@ public sealed class DemoApp : IAsyncDisposable
     public async Task<string> UrlAsync() => (await _running.Value).Url;
 
     /// <summary>A demo of one's own, for who moves the clock.</summary>
-    public static Task<AppHost> StartAsync() => AppHost.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true" });
+    public static Task<AppHost> StartAsync() =>
+        AppHost.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true" });
 
     /// <summary>A demo with the shipped procedures and some more, on a folder that goes away with the returned owner.</summary>
-    public static Task<(AppHost App, TemporaryFolder Folder)> StartWithAsync(params (string Name, string Json)[] procedures) => StartOnAsync(null, procedures);
+    public static Task<(AppHost App, TemporaryFolder Folder)> StartWithAsync(
+        params (string Name, string Json)[] procedures
+    ) => StartOnAsync(null, procedures);
 
     /// <summary>The same on another first day than the demo's own.</summary>
-    public static async Task<(AppHost App, TemporaryFolder Folder)> StartOnAsync(string? day, params (string Name, string Json)[] procedures)
+    public static async Task<(AppHost App, TemporaryFolder Folder)> StartOnAsync(
+        string? day,
+        params (string Name, string Json)[] procedures
+    )
     {
         var folder = new TemporaryFolder();
         var shipped = Path.Combine(Repository.Root, "workflows");
@@ -34,13 +40,15 @@ public sealed class DemoApp : IAsyncDisposable
             await File.WriteAllTextAsync(folder.File(Path.Combine(name, "workflow.json")), json);
         }
         var settings = new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Workflows"] = folder.Path };
-        if (day is not null) settings["Clock:Start"] = $"{day}T08:00";
+        if (day is not null)
+            settings["Clock:Start"] = $"{day}T08:00";
         return (await AppHost.StartAsync(settings), folder);
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (_running.IsValueCreated) await (await _running.Value).DisposeAsync();
+        if (_running.IsValueCreated)
+            await (await _running.Value).DisposeAsync();
     }
 }
 
@@ -48,7 +56,10 @@ public sealed class DemoApp : IAsyncDisposable
 internal static class Accounts
 {
     public const string CellSecretary = "bithu.thon1";
-    public const string CellDeputy = "phobithu.thon1", CellDeputyId = "2";
-    public const int Province = 1, MainCommittee = 3, MainCell = 4;
+    public const string CellDeputy = "phobithu.thon1",
+        CellDeputyId = "2";
+    public const int Province = 1,
+        MainCommittee = 3,
+        MainCell = 4;
     public const string Administrator = "quantri";
 }

@@ -12,29 +12,86 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app)
         var official = await Official.AtAsync(browser, await app.UrlAsync(), width);
         var page = official.Page;
         var complaints = new List<string>();
-        page.Console += (_, message) => { if (message.Type == "error" && !message.Text.Contains("404", StringComparison.Ordinal)) complaints.Add($"{page.Url}: {message.Text}"); };
+        page.Console += (_, message) =>
+        {
+            if (message.Type == "error" && !message.Text.Contains("404", StringComparison.Ordinal))
+                complaints.Add($"{page.Url}: {message.Text}");
+        };
 
         await page.GotoAsync("/sign-in");
         await CheckAsync(page, null, width);
         await official.SignInAsync(Accounts.CellSecretary);
         var id = await official.StartAdmissionAsync($"Người xin vào Đảng 12{width % 7}");
-        await VisitAsync(page, width, ("/cases/start", null), ("/cases/start/admission", "start"), ("/cases/start/recognition", null));
+        await VisitAsync(
+            page,
+            width,
+            ("/cases/start", null),
+            ("/cases/start/admission", "start"),
+            ("/cases/start/recognition", null)
+        );
         await official.OpenAsync(await official.ItemAsync(id));
         await CheckAsync(page, null, width);
         await page.Locator("main button[value=send]").ClickAsync();
         await CheckAsync(page, "step", width);
         // by hand on the phone; at the desk the same steps are only needed
-        await (width == 360 ? official.CarryAsync(id, until: "cell-vote") : official.BringAsync(id, until: "cell-vote"));
+        await (
+            width == 360 ? official.CarryAsync(id, until: "cell-vote") : official.BringAsync(id, until: "cell-vote")
+        );
         var item = await official.ItemAsync(id);
-        await VisitAsync(page, width,
-            ("/work", null), ("/work?box=queue", null), ("/work?box=waiting", null), ("/work?box=returned", null), ("/work?box=done", null), ("/cases", null),
-            ($"/cases/{id}", "case"), ($"/cases/{id}?tab=dossier", null), ($"/cases/{id}?tab=votes", null), ($"/cases/{id}?tab=papers", null), ($"/cases/{id}?tab=history", null),
-            ($"/cases/{id}/suspend", null), ($"/cases/{id}/withdraw", null), ($"/cases/{id}/move", null), ($"/cases/{id}/comment", null), ($"/cases/{id}/reassign/{item}", null),
+        await VisitAsync(
+            page,
+            width,
+            ("/work", null),
+            ("/work?box=queue", null),
+            ("/work?box=waiting", null),
+            ("/work?box=returned", null),
+            ("/work?box=done", null),
+            ("/cases", null),
+            ($"/cases/{id}", "case"),
+            ($"/cases/{id}?tab=dossier", null),
+            ($"/cases/{id}?tab=votes", null),
+            ($"/cases/{id}?tab=papers", null),
+            ($"/cases/{id}?tab=history", null),
+            ($"/cases/{id}/suspend", null),
+            ($"/cases/{id}/withdraw", null),
+            ($"/cases/{id}/move", null),
+            ($"/cases/{id}/comment", null),
+            ($"/cases/{id}/reassign/{item}", null),
             ($"/cases/{id}/interrupt/stale", null),
-            ($"/cases/{id}/dossier/1-KN%C4%90", null), ($"/cases/{id}/scans/1-KN%C4%90", null), ($"/work-items/{item}", null), ($"/work-items/{item}/pick?field=chair", null), ($"/work-items/{item}/delegate", null),
-            ("/organisations", null), ("/organisations/4", null), ("/organisations?q=thon", null), ("/members", null), ("/lists/members/excel", null), ("/deadlines", null), ("/statistics", null), ("/statistics?procedure=recognition", null), ("/papers", null), ("/papers/note", null), ("/papers/hold", null), ("/papers/print", null), ("/figures", null), ("/figures/list/admitted?period=2025", null), ("/digest", null), ("/guide", null), ("/clock", null), ("/no-right", null), ("/nowhere", null), ("/status/400", null), ("/status/500", null), ("/rules/vote.cell.admit", null));
+            ($"/cases/{id}/dossier/1-KN%C4%90", null),
+            ($"/cases/{id}/scans/1-KN%C4%90", null),
+            ($"/work-items/{item}", null),
+            ($"/work-items/{item}/pick?field=chair", null),
+            ($"/work-items/{item}/delegate", null),
+            ("/organisations", null),
+            ("/organisations/4", null),
+            ("/organisations?q=thon", null),
+            ("/members", null),
+            ("/lists/members/excel", null),
+            ("/deadlines", null),
+            ("/statistics", null),
+            ("/statistics?procedure=recognition", null),
+            ("/papers", null),
+            ("/papers/note", null),
+            ("/papers/hold", null),
+            ("/papers/print", null),
+            ("/figures", null),
+            ("/figures/list/admitted?period=2025", null),
+            ("/digest", null),
+            ("/guide", null),
+            ("/clock", null),
+            ("/no-right", null),
+            ("/nowhere", null),
+            ("/status/400", null),
+            ("/status/500", null),
+            ("/rules/vote.cell.admit", null)
+        );
         await page.GotoAsync($"/cases/{id}");
-        await page.PictureAsync(width == 360 ? "case-360" : "case-drawing", width, at: width == 360 ? null : "h2:text('Sơ đồ quy trình')");
+        await page.PictureAsync(
+            width == 360 ? "case-360" : "case-drawing",
+            width,
+            at: width == 360 ? null : "h2:text('Sơ đồ quy trình')"
+        );
         await page.GotoAsync("/members");
         await page.Locator("main table a").First.ClickAsync();
         await CheckAsync(page, null, width);
@@ -44,10 +101,41 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app)
         await page.Locator("main button[value=send]").ClickAsync();
         await CheckAsync(page, "check-answers", width);
         await official.SignInAsync(Accounts.Administrator);
-        await VisitAsync(page, width, ("/figures", null), ("/figures?period=2025&by=kind", null), ("/figures/list/village-committees?missing=true", null), ("/figures/forms?period=2025-H2", null), ("/figures/forms?period=2025-H2&form=3&typing=true", null), ("/figures/half-year?period=2025-H2", null), ("/administration/trouble", null), ("/administration/outbox", null), ("/administration/anchors", null), ("/administration/paper-books", null), ("/administration/paper-books?organisation=2", null), ("/administration/calendar?year=2026", null), ("/administration/calendar/day?day=2026-01-02", null), ("/administration/calendar/remove?day=2026-01-10", null));
-        await VisitAsync(page, width,
-            ("/rules", null), ("/rules?kind=rule&q=k%E1%BA%BFt+n%E1%BA%A1p&state=reported", null), ("/rules/rule/vote.cell.admit", null), ("/rules/rule/vote.cell.admit/change", null), ("/rules/rule/grades.member/change", null), ("/rules/rule/meeting.criteria/change", null),
-            ("/rules/rule/ladder.meeting/change", null), ("/rules/rule/new?as=duration", null), ("/rules/template/admission-decision/change", null), ("/rules/mail/morning/change", null), ("/rules/file", null), ("/rules/changed", null), ("/administration/calendar/remove?day=2026-01-10", null));
+        await VisitAsync(
+            page,
+            width,
+            ("/figures", null),
+            ("/figures?period=2025&by=kind", null),
+            ("/figures/list/village-committees?missing=true", null),
+            ("/figures/forms?period=2025-H2", null),
+            ("/figures/forms?period=2025-H2&form=3&typing=true", null),
+            ("/figures/half-year?period=2025-H2", null),
+            ("/administration/trouble", null),
+            ("/administration/outbox", null),
+            ("/administration/anchors", null),
+            ("/administration/paper-books", null),
+            ("/administration/paper-books?organisation=2", null),
+            ("/administration/calendar?year=2026", null),
+            ("/administration/calendar/day?day=2026-01-02", null),
+            ("/administration/calendar/remove?day=2026-01-10", null)
+        );
+        await VisitAsync(
+            page,
+            width,
+            ("/rules", null),
+            ("/rules?kind=rule&q=k%E1%BA%BFt+n%E1%BA%A1p&state=reported", null),
+            ("/rules/rule/vote.cell.admit", null),
+            ("/rules/rule/vote.cell.admit/change", null),
+            ("/rules/rule/grades.member/change", null),
+            ("/rules/rule/meeting.criteria/change", null),
+            ("/rules/rule/ladder.meeting/change", null),
+            ("/rules/rule/new?as=duration", null),
+            ("/rules/template/admission-decision/change", null),
+            ("/rules/mail/morning/change", null),
+            ("/rules/file", null),
+            ("/rules/changed", null),
+            ("/administration/calendar/remove?day=2026-01-10", null)
+        );
         await page.GetByLabel("Lý do thay đổi").FillAsync("Thử xem trước");
         await official.PressAsync("Xem trước thời hạn bị dời");
         await CheckAsync(page, "calendar", width);
@@ -67,6 +155,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app)
     {
         await page.LoadedAsync();
         await page.ShouldSuitBothWidthsAsync();
-        if (picture is not null && width == 1280) await page.PictureAsync(picture);
+        if (picture is not null && width == 1280)
+            await page.PictureAsync(picture);
     }
 }

@@ -13,7 +13,8 @@ namespace Procedures.Journeys.Portal;
 /// </summary>
 public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
 {
-    private const string Own = "mot cau de nho cua toi ", Applicant = "Người xin vào Đảng 001";
+    private const string Own = "mot cau de nho cua toi ",
+        Applicant = "Người xin vào Đảng 001";
 
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task An_office_starts_and_certifies_its_first_CV_the_same_morning(int width)
@@ -40,9 +41,19 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Tạo tài khoản" }));
         await page.GetByRole(AriaRole.Heading, new() { Name = "Đã giao tài khoản" }).WaitForAsync();
         await LookAsync("slips");
-        var slips = await page.Locator(".slip").EvaluateAllAsync<string[][]>("all => all.map(one => [one.querySelector('p').innerText, ...[...one.querySelectorAll('dd')].map(each => each.textContent)])");
-        (string User, string Once) Slip(string post) => slips.First(slip => slip[0].Contains("\n" + post, StringComparison.Ordinal)) is [_, _, var user, var secret] ? (user, secret) : throw new InvalidOperationException(post);
-        var (secretary, officer, leader) = (Slip("Bí thư chi bộ, Chi bộ thôn 1"), Slip("Cán bộ tổ chức"), Slip("Bí thư đảng ủy, Đảng bộ xã Mẫu 201"));
+        var slips = await page.Locator(".slip")
+            .EvaluateAllAsync<string[][]>(
+                "all => all.map(one => [one.querySelector('p').innerText, ...[...one.querySelectorAll('dd')].map(each => each.textContent)])"
+            );
+        (string User, string Once) Slip(string post) =>
+            slips.First(slip => slip[0].Contains("\n" + post, StringComparison.Ordinal)) is [_, _, var user, var secret]
+                ? (user, secret)
+                : throw new InvalidOperationException(post);
+        var (secretary, officer, leader) = (
+            Slip("Bí thư chi bộ, Chi bộ thôn 1"),
+            Slip("Cán bộ tổ chức"),
+            Slip("Bí thư đảng ủy, Đảng bộ xã Mẫu 201")
+        );
 
         await EnterAsync(secretary.User, secretary.Once);
         await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Lập hồ sơ", Exact = true }));
@@ -68,7 +79,9 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         await ClickAsync(page.Locator("main button[value=send]"));
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/cases/[^/]+\\?done="));
         await LookAsync("certified");
-        output.WriteLine($"{width} px: {clicks} clicks, {begun.Elapsed.TotalMinutes:0.0} minutes by a browser that does not read");
+        output.WriteLine(
+            $"{width} px: {clicks} clicks, {begun.Elapsed.TotalMinutes:0.0} minutes by a browser that does not read"
+        );
 
         async Task ClickAsync(ILocator what)
         {
@@ -80,7 +93,8 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         async Task LookAsync(string name)
         {
             await page.ShouldSuitBothWidthsAsync();
-            if (name is "begin" or "slips" or "certify") await page.PictureAsync($"first-day-{name}-{width}", width);
+            if (name is "begin" or "slips" or "certify")
+                await page.PictureAsync($"first-day-{name}-{width}", width);
         }
 
         // signs in with what stands on the slip and chooses an own password
@@ -112,12 +126,20 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
             await button.WaitForAsync();
             await LookAsync("preview");
             await ClickAsync(button);
-            await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1 })).ToContainTextAsync("Đã ghi đợt nhập");
+            await Assertions
+                .Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1 }))
+                .ToContainTextAsync("Đã ghi đợt nhập");
         }
 
         async Task GiveAsync(string post, string person)
         {
-            await ClickAsync(page.Locator("tr").Filter(new() { HasText = post }).Filter(new() { HasText = "Đảng bộ xã Mẫu 201" }).Filter(new() { HasNotText = "khu Trung tâm" }).GetByRole(AriaRole.Link, new() { Name = "Chọn người" }));
+            await ClickAsync(
+                page.Locator("tr")
+                    .Filter(new() { HasText = post })
+                    .Filter(new() { HasText = "Đảng bộ xã Mẫu 201" })
+                    .Filter(new() { HasNotText = "khu Trung tâm" })
+                    .GetByRole(AriaRole.Link, new() { Name = "Chọn người" })
+            );
             await ClickAsync(page.GetByLabel(person));
             await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Giao chức danh từ hôm nay" }));
             await Assertions.Expect(page).ToHaveURLAsync(new Regex("done=post$"));
@@ -129,39 +151,117 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
     {
         using var http = new HttpClient { BaseAddress = new Uri(url) };
         var today = (await AskAsync(secretary, HttpMethod.Get, "/api/me")).GetProperty("now").GetString()![..10];
-        string Before(int days) => DateOnly.Parse(today, System.Globalization.CultureInfo.InvariantCulture).AddDays(-days).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
-        var helper = (await OpenAsync(secretary, "open-dossier")).GetProperty("form").GetProperty("fields").EnumerateArray().Single(field => field.GetProperty("id").GetString() == "helper").GetProperty("options")[0].GetProperty("id");
-        await DoAsync(secretary, "open-dossier", "accept", new
-        {
-            fullName = Applicant, birthDate = "1998-03-10", idNumber = "052098000001", sex = "female", ethnicity = "kinh", citizen = true, residence = "Thôn 1, xã Mẫu 201", education = "upper-secondary",
-            youthUnion = false, tradeUnion = false, formerMember = false, movedIn = false, helper, helperFrom = Before(730), certificateNo = "12/GCN", certificateDate = Before(300),
-        });
+        string Before(int days) =>
+            DateOnly
+                .Parse(today, System.Globalization.CultureInfo.InvariantCulture)
+                .AddDays(-days)
+                .ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
+        var helper = (await OpenAsync(secretary, "open-dossier"))
+            .GetProperty("form")
+            .GetProperty("fields")
+            .EnumerateArray()
+            .Single(field => field.GetProperty("id").GetString() == "helper")
+            .GetProperty("options")[0]
+            .GetProperty("id");
+        await DoAsync(
+            secretary,
+            "open-dossier",
+            "accept",
+            new
+            {
+                fullName = Applicant,
+                birthDate = "1998-03-10",
+                idNumber = "052098000001",
+                sex = "female",
+                ethnicity = "kinh",
+                citizen = true,
+                residence = "Thôn 1, xã Mẫu 201",
+                education = "upper-secondary",
+                youthUnion = false,
+                tradeUnion = false,
+                formerMember = false,
+                movedIn = false,
+                helper,
+                helperFrom = Before(730),
+                certificateNo = "12/GCN",
+                certificateDate = Before(300),
+            }
+        );
         await DoAsync(secretary, "application", "accept", new { applicationDate = today, handwritten = true });
-        await DoAsync(officer, "cv", "complete", new { cvDate = today, stampedOn = today, family = new[] { new { relation = "father", fullName = "Nguyễn Văn Mẫu 9001", birthYear = 1965, member = true, fullyDeclared = true } } });
+        await DoAsync(
+            officer,
+            "cv",
+            "complete",
+            new
+            {
+                cvDate = today,
+                stampedOn = today,
+                family = new[]
+                {
+                    new
+                    {
+                        relation = "father",
+                        fullName = "Nguyễn Văn Mẫu 9001",
+                        birthYear = 1965,
+                        member = true,
+                        fullyDeclared = true,
+                    },
+                },
+            }
+        );
         await DoAsync(officer, "plan-verification", "none-needed", new { });
-        await DoAsync(secretary, "cell-comment", "done", new { cellComment = "Lý lịch rõ ràng, gia đình chấp hành tốt.", commentDate = today });
+        await DoAsync(
+            secretary,
+            "cell-comment",
+            "done",
+            new { cellComment = "Lý lịch rõ ràng, gia đình chấp hành tốt.", commentDate = today }
+        );
 
         async Task<JsonElement> OpenAsync(string user, string step)
         {
-            var item = (await AskAsync(secretary, HttpMethod.Get, $"/api/cases/{id}")).GetProperty("openWorkItems").EnumerateArray().Single(one => one.GetProperty("step").GetProperty("id").GetString() == step);
+            var item = (await AskAsync(secretary, HttpMethod.Get, $"/api/cases/{id}"))
+                .GetProperty("openWorkItems")
+                .EnumerateArray()
+                .Single(one => one.GetProperty("step").GetProperty("id").GetString() == step);
             return await AskAsync(user, HttpMethod.Get, $"/api/work-items/{item.GetProperty("id").GetString()}");
         }
 
         async Task DoAsync(string user, string step, string outcome, object data)
         {
             var item = await OpenAsync(user, step);
-            await AskAsync(user, HttpMethod.Post, $"/api/work-items/{item.GetProperty("id").GetString()}/complete", new
-            {
-                outcome, data, version = item.GetProperty("version").GetInt32(),
-                dossier = item.GetProperty("dossier").EnumerateArray().ToDictionary(line => line.GetProperty("code").GetString()!, _ => new { state = "checked", paperDate = today }),
-            });
+            await AskAsync(
+                user,
+                HttpMethod.Post,
+                $"/api/work-items/{item.GetProperty("id").GetString()}/complete",
+                new
+                {
+                    outcome,
+                    data,
+                    version = item.GetProperty("version").GetInt32(),
+                    dossier = item.GetProperty("dossier")
+                        .EnumerateArray()
+                        .ToDictionary(
+                            line => line.GetProperty("code").GetString()!,
+                            _ => new { state = "checked", paperDate = today }
+                        ),
+                }
+            );
         }
 
         async Task<JsonElement> AskAsync(string user, HttpMethod method, string path, object? body = null)
         {
-            using var signedIn = await http.PostAsJsonAsync("/api/sign-in", new { userName = user, password = Own + user });
-            using var request = new HttpRequestMessage(method, path) { Content = body is null ? null : JsonContent.Create(body) };
-            request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", (await signedIn.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("accessToken").GetString());
+            using var signedIn = await http.PostAsJsonAsync(
+                "/api/sign-in",
+                new { userName = user, password = Own + user }
+            );
+            using var request = new HttpRequestMessage(method, path)
+            {
+                Content = body is null ? null : JsonContent.Create(body),
+            };
+            request.Headers.Authorization = new AuthenticationHeaderValue(
+                "Bearer",
+                (await signedIn.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("accessToken").GetString()
+            );
             using var answer = await http.SendAsync(request);
             answer.IsSuccessStatusCode.ShouldBeTrue($"{path}: {await answer.Content.ReadAsStringAsync()}");
             return await answer.Content.ReadFromJsonAsync<JsonElement>();
@@ -171,7 +271,21 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
     /// <summary>The command of the server, which says the one-time password once.</summary>
     private static async Task<string> CreateAdministratorAsync(Dictionary<string, string?> database)
     {
-        await using var process = ChildProcess.StartGuarded("dotnet", ["exec", AppProcess.Program, "create-administrator", "--user-name", "quantri", "--name", "Trần Thị Bình", .. database.Select(one => $"--{one.Key}={one.Value}")], Path.Combine(Repository.Root, "src", "Api"));
-        return (await process.LinesAsync(line => line.Contains("one-time password", StringComparison.Ordinal)))[0].Split(' ')[^1];
+        await using var process = ChildProcess.StartGuarded(
+            "dotnet",
+            [
+                "exec",
+                AppProcess.Program,
+                "create-administrator",
+                "--user-name",
+                "quantri",
+                "--name",
+                "Trần Thị Bình",
+                .. database.Select(one => $"--{one.Key}={one.Value}"),
+            ],
+            Path.Combine(Repository.Root, "src", "Api")
+        );
+        return (await process.LinesAsync(line => line.Contains("one-time password", StringComparison.Ordinal)))[0]
+            .Split(' ')[^1];
     }
 }

@@ -20,7 +20,9 @@ public sealed class FormsJourney(Browser browser, DemoApp app)
         await page.GetByRole(AriaRole.Link, new() { Name = "Ghi số còn thiếu" }).ClickAsync();
         await page.GetByLabel("Nông dân, Kỳ này").FillAsync("12");
         await official.PressAsync("Ghi các số này");
-        await Assertions.Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync("Đề nghị ghi các số này lấy từ đâu.");
+        await Assertions
+            .Expect(page.GetByRole(AriaRole.Alert))
+            .ToContainTextAsync("Đề nghị ghi các số này lấy từ đâu.");
         await page.GetByLabel("Các số này lấy từ đâu").FillAsync("Sổ của văn phòng");
         await official.PressAsync("Ghi các số này");
         await Assertions.Expect(page.GetByRole(AriaRole.Row, new() { Name = "Nông dân" })).ToContainTextAsync("12");

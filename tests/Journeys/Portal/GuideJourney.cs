@@ -18,7 +18,9 @@ public sealed partial class GuideJourney(Browser browser)
     [Fact]
     public async Task Each_guide_names_what_its_reader_finds_and_prints_on_two_pages()
     {
-        await using var app = await AppHost.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Demo:LivedIn"] = "true" });
+        await using var app = await AppHost.StartAsync(
+            new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Demo:LivedIn"] = "true" }
+        );
         var official = await Official.AtAsync(browser, app.Url, width: 1000);
         var page = official.Page;
 
@@ -76,7 +78,18 @@ public sealed partial class GuideJourney(Browser browser)
         await SeeAsync(page, "/administration/users", "administrator-users", to: "main table tbody tr >> nth=4");
         await page.GotoAsync("/designer");
         var running = DemoCase.All.Count(one => one.Waits is not null);
-        await Assertions.Expect(page.GetByRole(AriaRole.Row).Filter(new() { Has = page.GetByRole(AriaRole.Link, new() { Name = "Kết nạp đảng viên", Exact = true }) }).Locator("td.number")).ToHaveTextAsync($"{running}");
+        await Assertions
+            .Expect(
+                page.GetByRole(AriaRole.Row)
+                    .Filter(
+                        new()
+                        {
+                            Has = page.GetByRole(AriaRole.Link, new() { Name = "Kết nạp đảng viên", Exact = true }),
+                        }
+                    )
+                    .Locator("td.number")
+            )
+            .ToHaveTextAsync($"{running}");
         await PictureAsync(page, "administrator-procedures", from: "main", to: "main");
         await ReadAsync(page, "Quản trị");
     }
@@ -84,9 +97,13 @@ public sealed partial class GuideJourney(Browser browser)
     /// <summary>Looks at a page: an address, or the one that is open.</summary>
     private async Task SeeAsync(IPage page, string? path = null, string? picture = null, string? to = null)
     {
-        if (path is not null) await page.GotoAsync(path);
-        _seen.Append(Spaces().Replace(await page.Locator("body").EvaluateAsync<string>("body => body.textContent"), " ")).Append('\n');
-        if (picture is not null) await PictureAsync(page, picture, from: "main h1", to!);
+        if (path is not null)
+            await page.GotoAsync(path);
+        _seen
+            .Append(Spaces().Replace(await page.Locator("body").EvaluateAsync<string>("body => body.textContent"), " "))
+            .Append('\n');
+        if (picture is not null)
+            await PictureAsync(page, picture, from: "main h1", to!);
     }
 
     private async Task PressAsync(IPage page, string link)
@@ -103,27 +120,50 @@ public sealed partial class GuideJourney(Browser browser)
         await page.GetByRole(AriaRole.Link, new() { Name = "Hướng dẫn" }).First.ClickAsync();
         await Assertions.Expect(page.Locator("main .tabs [aria-current=page]")).ToHaveTextAsync(post);
         var seen = _seen.ToString();
-        foreach (var name in await page.Locator(".guide b").AllTextContentsAsync()) seen.ShouldContain(name, customMessage: post);
+        foreach (var name in await page.Locator(".guide b").AllTextContentsAsync())
+            seen.ShouldContain(name, customMessage: post);
         await page.ShouldBeAccessibleAsync();
         await page.ShouldFitItsWidthAsync();
         if (Environment.GetEnvironmentVariable("SCREENSHOTS") != "1")
-            (await page.Locator(".guide img").EvaluateAllAsync<int[]>("all => all.map(one => one.naturalWidth)")).ShouldAllBe(width => width > 0, post);
-        PdfPage().Count(Encoding.Latin1.GetString(await page.PdfAsync(new() { PreferCSSPageSize = true }))).ShouldBeLessThanOrEqualTo(2, post);
+            (
+                await page.Locator(".guide img").EvaluateAllAsync<int[]>("all => all.map(one => one.naturalWidth)")
+            ).ShouldAllBe(width => width > 0, post);
+        PdfPage()
+            .Count(Encoding.Latin1.GetString(await page.PdfAsync(new() { PreferCSSPageSize = true })))
+            .ShouldBeLessThanOrEqualTo(2, post);
     }
 
     /// <summary>From the top of one element to the foot of another, as wide as the page's content.</summary>
     private static async Task PictureAsync(IPage page, string name, string from, string to)
     {
         await Assertions.Expect(page.Locator(to).First).ToBeVisibleAsync();
-        if (Environment.GetEnvironmentVariable("SCREENSHOTS") != "1") return;
-        var (main, first, last) = ((await page.Locator("main").BoundingBoxAsync())!, (await page.Locator(from).First.BoundingBoxAsync())!, (await page.Locator(to).First.BoundingBoxAsync())!);
+        if (Environment.GetEnvironmentVariable("SCREENSHOTS") != "1")
+            return;
+        var (main, first, last) = (
+            (await page.Locator("main").BoundingBoxAsync())!,
+            (await page.Locator(from).First.BoundingBoxAsync())!,
+            (await page.Locator(to).First.BoundingBoxAsync())!
+        );
         var scrolled = await page.EvaluateAsync<float>("() => scrollY");
-        const int Over = 4, Under = 12;
-        await page.ScreenshotAsync(new()
-        {
-            Path = Path.Combine(Repository.Root, "src", "Api", "Host", "wwwroot", "guide", name + ".jpg"), Type = ScreenshotType.Jpeg, Quality = 60, FullPage = true, Animations = ScreenshotAnimations.Disabled,
-            Clip = new() { X = main.X, Y = first.Y + scrolled - Over, Width = main.Width, Height = last.Y + last.Height - first.Y + Over + Under },
-        });
+        const int Over = 4,
+            Under = 12;
+        await page.ScreenshotAsync(
+            new()
+            {
+                Path = Path.Combine(Repository.Root, "src", "Api", "Host", "wwwroot", "guide", name + ".jpg"),
+                Type = ScreenshotType.Jpeg,
+                Quality = 60,
+                FullPage = true,
+                Animations = ScreenshotAnimations.Disabled,
+                Clip = new()
+                {
+                    X = main.X,
+                    Y = first.Y + scrolled - Over,
+                    Width = main.Width,
+                    Height = last.Y + last.Height - first.Y + Over + Under,
+                },
+            }
+        );
     }
 
     [GeneratedRegex(@"\s+")]

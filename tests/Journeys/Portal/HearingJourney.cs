@@ -49,7 +49,9 @@ public sealed class HearingJourney(Browser browser)
         await page.GetByLabel("Nơi lưu biên bản").FillAsync("Tủ hồ sơ chi bộ");
         await page.GetByLabel("Vắng mặt, đã mời đủ lần").CheckAsync();
         await page.Locator("main button[value=send]").ClickAsync();
-        await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync("Mới có 0/3 lần mời có giấy tờ chứng minh; mời đủ rồi mới ghi vắng mặt.");
+        await Assertions
+            .Expect(page.Locator(".errors"))
+            .ToContainTextAsync("Mới có 0/3 lần mời có giấy tờ chứng minh; mời đủ rồi mới ghi vắng mặt.");
         await Assertions.Expect(page.GetByLabel("Nơi lưu biên bản")).ToHaveValueAsync("Tủ hồ sơ chi bộ");
 
         await official.PressAsync("Điền mẫu");

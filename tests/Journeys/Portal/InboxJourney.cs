@@ -23,14 +23,16 @@ public sealed class InboxJourney(Browser browser)
         var page = official.Page;
         await official.SignInAsync(Accounts.CellSecretary);
         await page.ShouldFitItsWidthAsync();
-        await page.GetByRole(AriaRole.Searchbox, new() { Name = "Tìm trong danh sách này" }).FillAsync($"ngo van mau {good}");
+        await page.GetByRole(AriaRole.Searchbox, new() { Name = "Tìm trong danh sách này" })
+            .FillAsync($"ngo van mau {good}");
         await page.Locator("main form.filters button").ClickAsync();
         await Assertions.Expect(page.Locator(".task")).ToHaveCountAsync(1);
         page.Url.ShouldNotContain(good, Case.Sensitive, "no name in an address");
         await page.GetByRole(AriaRole.Link, new() { Name = "Bỏ lọc" }).First.ClickAsync();
 
         // the same step of two cases: one has its paper, the other has not
-        foreach (var one in (string[])[good, bad]) await page.GetByRole(AriaRole.Checkbox, new() { Name = $"{one}, Nhận đơn xin vào Đảng" }).CheckAsync();
+        foreach (var one in (string[])[good, bad])
+            await page.GetByRole(AriaRole.Checkbox, new() { Name = $"{one}, Nhận đơn xin vào Đảng" }).CheckAsync();
         await official.PressAsync("Làm cùng lúc");
         await LookAsync(page, looked);
         await page.GetByLabel("Ngày ghi trên đơn").FillAsync("05/01/2026");
@@ -41,7 +43,10 @@ public sealed class InboxJourney(Browser browser)
         await Assertions.Expect(page.GetByText("Đã ghi 1 hồ sơ.")).ToBeVisibleAsync();
         await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync($"{bad}: 1-KNĐ");
         await page.ReloadAsync();
-        (await page.GetByLabel("Ngày ghi trên đơn").InputValueAsync()).ShouldBe("05/01/2026", "what was typed for the bad row is kept");
+        (await page.GetByLabel("Ngày ghi trên đơn").InputValueAsync()).ShouldBe(
+            "05/01/2026",
+            "what was typed for the bad row is kept"
+        );
         await page.GetByRole(AriaRole.Checkbox, new() { Name = bad }).CheckAsync();
         await official.PressAsync("Ghi 1 hồ sơ còn lại");
         await Assertions.Expect(page.GetByText("Đã ghi 2 hồ sơ.")).ToBeVisibleAsync();
@@ -56,14 +61,17 @@ public sealed class InboxJourney(Browser browser)
         await page.Locator("main form button.main").ClickAsync();
         await Assertions.Expect(page.Locator(".note.done")).ToContainTextAsync("Đã giao");
         await page.GetByRole(AriaRole.Button, new() { NameRegex = new("Lấy lại") }).ClickAsync();
-        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { NameRegex = new("Lập hồ sơ đề nghị") })).ToBeVisibleAsync();
+        await Assertions
+            .Expect(page.GetByRole(AriaRole.Heading, new() { NameRegex = new("Lập hồ sơ đề nghị") }))
+            .ToBeVisibleAsync();
     }
 
     /// <param name="looked">whether scripts run, which the look needs</param>
     private static async Task LookAsync(IPage page, bool looked)
     {
         await page.ShouldFitItsWidthAsync();
-        if (looked) await page.ShouldBeAccessibleAsync();
+        if (looked)
+            await page.ShouldBeAccessibleAsync();
     }
 
     /// <summary>45 admissions of the cell; the first ten wait for their application.</summary>
@@ -76,21 +84,59 @@ public sealed class InboxJourney(Browser browser)
             answer.IsSuccessStatusCode.ShouldBeTrue(await answer.Content.ReadAsStringAsync());
             return await answer.Content.ReadFromJsonAsync<JsonElement>();
         }
-        http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", (await SendAsync("/api/sign-in", new { userName = Accounts.CellSecretary, password = "demo" })).GetProperty("accessToken").GetString());
-        var cell = (await http.GetFromJsonAsync<JsonElement>("/api/me")).GetProperty("posts")[0].GetProperty("organisation").GetProperty("id").GetInt32();
+        http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
+            "Bearer",
+            (await SendAsync("/api/sign-in", new { userName = Accounts.CellSecretary, password = "demo" }))
+                .GetProperty("accessToken")
+                .GetString()
+        );
+        var cell = (await http.GetFromJsonAsync<JsonElement>("/api/me"))
+            .GetProperty("posts")[0]
+            .GetProperty("organisation")
+            .GetProperty("id")
+            .GetInt32();
         for (var i = 1; i <= 45; i++)
         {
-            var opened = await SendAsync("/api/cases", new { procedure = "admission", organisation = cell, subject = new { kind = "applicant", name = $"Ngô Văn Mẫu {i:0000}", birthDate = "1996-03-10" }, data = new { } });
-            if (i > 10) continue;
-            var item = await http.GetFromJsonAsync<JsonElement>($"/api/work-items/{opened.GetProperty("openWorkItems")[0].GetProperty("id").GetString()}");
+            var opened = await SendAsync(
+                "/api/cases",
+                new
+                {
+                    procedure = "admission",
+                    organisation = cell,
+                    subject = new
+                    {
+                        kind = "applicant",
+                        name = $"Ngô Văn Mẫu {i:0000}",
+                        birthDate = "1996-03-10",
+                    },
+                    data = new { },
+                }
+            );
+            if (i > 10)
+                continue;
+            var item = await http.GetFromJsonAsync<JsonElement>(
+                $"/api/work-items/{opened.GetProperty("openWorkItems")[0].GetProperty("id").GetString()}"
+            );
             var data = new JsonObject();
             foreach (var field in item.GetProperty("form").GetProperty("fields").EnumerateArray())
-                if (field.TryGetProperty("example", out var example) && example.ValueKind != JsonValueKind.Null && !field.GetProperty("readOnly").GetBoolean()) data[field.GetProperty("id").GetString()!] = JsonNode.Parse(example.GetRawText());
-            await SendAsync($"/api/work-items/{item.GetProperty("id").GetString()}/complete", new
-            {
-                version = item.GetProperty("version").GetInt32(), outcome = "accept", data,
-                dossier = item.GetProperty("dossier").EnumerateArray().ToDictionary(line => line.GetProperty("code").GetString()!, _ => new { state = "checked" }),
-            });
+                if (
+                    field.TryGetProperty("example", out var example)
+                    && example.ValueKind != JsonValueKind.Null
+                    && !field.GetProperty("readOnly").GetBoolean()
+                )
+                    data[field.GetProperty("id").GetString()!] = JsonNode.Parse(example.GetRawText());
+            await SendAsync(
+                $"/api/work-items/{item.GetProperty("id").GetString()}/complete",
+                new
+                {
+                    version = item.GetProperty("version").GetInt32(),
+                    outcome = "accept",
+                    data,
+                    dossier = item.GetProperty("dossier")
+                        .EnumerateArray()
+                        .ToDictionary(line => line.GetProperty("code").GetString()!, _ => new { state = "checked" }),
+                }
+            );
         }
     }
 }

@@ -104,7 +104,8 @@ public sealed class MeetingJourney(Browser browser, ITestOutputHelper log)
     }
 
     /// <summary>A large answer: its radio button lies over the words.</summary>
-    private static ILocator Choice(ILocator among, string answer) => among.GetByRole(AriaRole.Radio, new() { Name = answer, Exact = true });
+    private static ILocator Choice(ILocator among, string answer) =>
+        among.GetByRole(AriaRole.Radio, new() { Name = answer, Exact = true });
 
     private Task TapAsync(ILocator where)
     {

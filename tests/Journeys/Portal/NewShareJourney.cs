@@ -14,7 +14,10 @@ public sealed class NewShareJourney(Browser browser)
     {
         await using var app = await DemoApp.StartAsync();
         var official = await (await Official.AtAsync(browser, app.Url)).SignInAsync(Accounts.CellSecretary);
-        var (early, late) = (await AtTheVoteAsync(official, "Người xin vào Đảng 131"), await AtTheVoteAsync(official, "Người xin vào Đảng 132"));
+        var (early, late) = (
+            await AtTheVoteAsync(official, "Người xin vào Đảng 131"),
+            await AtTheVoteAsync(official, "Người xin vào Đảng 132")
+        );
 
         // found by its words, changed from a day on, on a document
         await official.SignInAsync(Accounts.Administrator);
@@ -22,7 +25,11 @@ public sealed class NewShareJourney(Browser browser)
         await page.GotoAsync("/rules");
         await page.GetByLabel("Tìm theo nội dung, số văn bản").FillAsync("kết nạp ít nhất 2/3 chi bộ");
         await official.PressAsync("Lọc");
-        await page.GetByRole(AriaRole.Link, new() { Name = "Kết nạp: ít nhất 2/3 đảng viên chính thức của chi bộ tán thành" }).ClickAsync();
+        await page.GetByRole(
+                AriaRole.Link,
+                new() { Name = "Kết nạp: ít nhất 2/3 đảng viên chính thức của chi bộ tán thành" }
+            )
+            .ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Nhập nội dung mới" }).ClickAsync();
         await page.GetByLabel("Số phần", new() { Exact = true }).FillAsync("3");
         await page.GetByLabel("Trên tổng số phần", new() { Exact = true }).FillAsync("4");
@@ -39,7 +46,8 @@ public sealed class NewShareJourney(Browser browser)
         // both cases are named before anything is entered
         var preview = page.Locator("#preview-section");
         await Assertions.Expect(preview).ToContainTextAsync("ít nhất 3/4");
-        foreach (var applicant in new[] { "Người xin vào Đảng 131", "Người xin vào Đảng 132" }) await Assertions.Expect(preview).ToContainTextAsync(applicant);
+        foreach (var applicant in new[] { "Người xin vào Đảng 131", "Người xin vào Đảng 132" })
+            await Assertions.Expect(preview).ToContainTextAsync(applicant);
         await page.ShouldBeAccessibleAsync();
         await official.PressAsync("Xác nhận, ghi nội dung mới");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã ghi");
@@ -71,7 +79,18 @@ public sealed class NewShareJourney(Browser browser)
         await official.PressAsync("Điền mẫu");
         var page = official.Page;
         await page.GetByLabel("Ngày họp chi bộ").FillAsync(day);
-        foreach (var (name, count) in new[] { ("present", 20), ("issued", 20), ("collected", 20), ("valid", 20), ("for", 14), ("against", 6) }) await page.Locator($"[name='f.{name}']").FillAsync($"{count}");
+        foreach (
+            var (name, count) in new[]
+            {
+                ("present", 20),
+                ("issued", 20),
+                ("collected", 20),
+                ("valid", 20),
+                ("for", 14),
+                ("against", 6),
+            }
+        )
+            await page.Locator($"[name='f.{name}']").FillAsync($"{count}");
         await page.GetByRole(AriaRole.Button, new() { Name = "Kiểm tra lại", Exact = true }).Last.ClickAsync();
         await page.LoadedAsync();
         await Assertions.Expect(page.Locator("[data-result]")).ToContainTextAsync(says);
@@ -85,7 +104,11 @@ public sealed class NewShareJourney(Browser browser)
     {
         await official.SignInAsync(Accounts.CellSecretary);
         await official.Page.GotoAsync($"/cases/{id}?tab=papers");
-        await official.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Biên bản họp, kiểm phiếu của chi bộ" }).GetByRole(AriaRole.Link).ClickAsync();
+        await official
+            .Page.GetByRole(AriaRole.Row)
+            .Filter(new() { HasText = "Biên bản họp, kiểm phiếu của chi bộ" })
+            .GetByRole(AriaRole.Link)
+            .ClickAsync();
         await Assertions.Expect(official.Page.Locator(".paper")).ToContainTextAsync(cites);
     }
 }

@@ -11,7 +11,10 @@ internal static class NewcomerActs
 
     /// <summary>By the menu, which is at the side of a wide page and at the foot of a narrow one.</summary>
     public static Task GoToAsync(this Newcomer hand, string entry) =>
-        hand.PressAsync(hand.Page.GetByRole(AriaRole.Navigation, new() { NameRegex = new("^(Chính|Thanh dưới)$") }).GetByRole(AriaRole.Link, new() { Name = entry, Exact = true }));
+        hand.PressAsync(
+            hand.Page.GetByRole(AriaRole.Navigation, new() { NameRegex = new("^(Chính|Thanh dưới)$") })
+                .GetByRole(AriaRole.Link, new() { Name = entry, Exact = true })
+        );
 
     /// <summary>One of several answers.</summary>
     /// <param name="words">a pattern of how it reads</param>
@@ -24,7 +27,8 @@ internal static class NewcomerActs
         var page = hand.Page;
         await page.LeaveAsync(() => hand.PressAsync(page.Locator("main button[value=send]:visible").First));
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
-        if (page.Url.Contains("/check", StringComparison.Ordinal)) await page.LeaveAsync(() => hand.PressAsync(page.Locator("main form button.main")));
+        if (page.Url.Contains("/check", StringComparison.Ordinal))
+            await page.LeaveAsync(() => hand.PressAsync(page.Locator("main form button.main")));
         await Assertions.Expect(page.GetByRole(AriaRole.Status).First).ToContainTextAsync("Đã ghi nhận");
     }
 

@@ -8,6 +8,7 @@ namespace Procedures.Journeys.Portal;
 internal sealed class Official(IPage page, string url)
 {
     public IPage Page => page;
+
     /// <summary>Somebody who sees the cases that are carried on.</summary>
     public string Watcher { get; set; } = Accounts.CellSecretary;
     private string? _user;
@@ -15,11 +16,13 @@ internal sealed class Official(IPage page, string url)
     /// <summary>Sessions of who has signed in at an address: a case goes from hand to hand without the form each time.</summary>
     private static readonly ConcurrentDictionary<(string Url, string User), Cookie[]> Sessions = [];
 
-    public static async Task<Official> AtAsync(Browser browser, string url, int width = 1280, bool javaScript = true) => new(await browser.NewPageAsync(url, width, javaScript), url);
+    public static async Task<Official> AtAsync(Browser browser, string url, int width = 1280, bool javaScript = true) =>
+        new(await browser.NewPageAsync(url, width, javaScript), url);
 
     public async Task<Official> SignInAsync(string user)
     {
-        if (_user == user) return this;
+        if (_user == user)
+            return this;
         await page.Context.ClearCookiesAsync();
         await page.GotoAsync("/sign-in");
         await page.GetByLabel("Tên đăng nhập").FillAsync(user);
@@ -27,7 +30,19 @@ internal sealed class Official(IPage page, string url)
         await page.GetByRole(AriaRole.Button, new() { Name = "Đăng nhập", Exact = true }).ClickAsync();
         // by the address alone: the event "loaded" of a page that is quick can pass before anybody waits for it
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/(work)?$"));
-        Sessions[(url, user)] = [.. (await page.Context.CookiesAsync()).Select(one => new Cookie { Name = one.Name, Value = one.Value, Domain = one.Domain, Path = one.Path, HttpOnly = one.HttpOnly, Secure = one.Secure, SameSite = one.SameSite })];
+        Sessions[(url, user)] =
+        [
+            .. (await page.Context.CookiesAsync()).Select(one => new Cookie
+            {
+                Name = one.Name,
+                Value = one.Value,
+                Domain = one.Domain,
+                Path = one.Path,
+                HttpOnly = one.HttpOnly,
+                Secure = one.Secure,
+                SameSite = one.SameSite,
+            }),
+        ];
         _user = user;
         return this;
     }
@@ -35,7 +50,8 @@ internal sealed class Official(IPage page, string url)
     /// <summary>Takes the seat of somebody, who signs in only when he has not before. The page stays where it is.</summary>
     private async Task BecomeAsync(string user)
     {
-        if (_user == user) return;
+        if (_user == user)
+            return;
         if (!Sessions.TryGetValue((url, user), out var session))
         {
             await SignInAsync(user);
@@ -47,7 +63,8 @@ internal sealed class Official(IPage page, string url)
     }
 
     /// <summary>Starts an admission and gives the case's id.</summary>
-    public Task<string> StartAdmissionAsync(string applicant, string birthDate = "10/03/1998") => StartAsync("Kết nạp đảng viên", applicant, birthDate);
+    public Task<string> StartAdmissionAsync(string applicant, string birthDate = "10/03/1998") =>
+        StartAsync("Kết nạp đảng viên", applicant, birthDate);
 
     /// <summary>Starts a case about an applicant and gives its id.</summary>
     public async Task<string> StartAsync(string procedure, string applicant, string birthDate = "10/03/1998")
@@ -86,8 +103,10 @@ internal sealed class Official(IPage page, string url)
     public async Task DoAsync(string item)
     {
         await OpenAsync(item);
-        if (await page.GetByRole(AriaRole.Button, new() { Name = "Điền mẫu" }).CountAsync() > 0) await PressAsync("Điền mẫu");
-        if (await page.Locator("input[name=outcome]").CountAsync() > 0) await ChooseFirstOutcomeAsync();
+        if (await page.GetByRole(AriaRole.Button, new() { Name = "Điền mẫu" }).CountAsync() > 0)
+            await PressAsync("Điền mẫu");
+        if (await page.Locator("input[name=outcome]").CountAsync() > 0)
+            await ChooseFirstOutcomeAsync();
         await SendAsync();
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty(await page.TitleAsync());
     }
@@ -96,7 +115,8 @@ internal sealed class Official(IPage page, string url)
     public async Task SendAsync()
     {
         await page.LeaveAsync(() => page.Locator("main button[value=send]").ClickAsync());
-        if (!page.Url.Contains("/check", StringComparison.Ordinal)) return;
+        if (!page.Url.Contains("/check", StringComparison.Ordinal))
+            return;
         await page.LeaveAsync(() => page.Locator("main form button.main").ClickAsync());
     }
 
@@ -106,7 +126,8 @@ internal sealed class Official(IPage page, string url)
         using var onlooker = new Onlooker(url, Watcher);
         for (var steps = 0; steps < 60; steps++)
         {
-            if (await onlooker.NextAsync(id) is not { } next || next.Step == until) return;
+            if (await onlooker.NextAsync(id) is not { } next || next.Step == until)
+                return;
             await BecomeAsync(next.User);
             await DoAsync(next.Item);
         }
@@ -120,7 +141,8 @@ internal sealed class Official(IPage page, string url)
         for (var steps = 0; steps < 60; steps++)
         {
             var next = (await onlooker.NextAsync(id)).ShouldNotBeNull($"case {id} does not come to {until}");
-            if (next.Step == until) return;
+            if (next.Step == until)
+                return;
             await onlooker.DoAsync(next.Item, next.User);
         }
         throw new InvalidOperationException($"case {id} does not come to {until}");

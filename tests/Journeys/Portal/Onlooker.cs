@@ -17,36 +17,85 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
     public Task<JsonElement> CaseAsync(string id) => AskAsync(watcher, HttpMethod.Get, $"/api/cases/{id}");
 
     /// <summary>Opens a case of the main cell about an applicant.</summary>
-    public Task StartAsync(string procedure, string applicant) => AskAsync(Accounts.CellSecretary, HttpMethod.Post, "/api/cases",
-        new { procedure, organisation = Accounts.MainCell, subject = new { kind = "applicant", name = applicant, birthDate = "1998-03-10" }, data = new { } });
+    public Task StartAsync(string procedure, string applicant) =>
+        AskAsync(
+            Accounts.CellSecretary,
+            HttpMethod.Post,
+            "/api/cases",
+            new
+            {
+                procedure,
+                organisation = Accounts.MainCell,
+                subject = new
+                {
+                    kind = "applicant",
+                    name = applicant,
+                    birthDate = "1998-03-10",
+                },
+                data = new { },
+            }
+        );
 
     /// <summary>Opens a case and does its first steps, all by one person: each with what he types, the rest as the demo's examples say.</summary>
     /// <param name="member">whom it is about; null: the organisation</param>
-    public async Task<string> BeginAsync(string user, string procedure, int organisation, int? member, params object[] steps)
+    public async Task<string> BeginAsync(
+        string user,
+        string procedure,
+        int organisation,
+        int? member,
+        params object[] steps
+    )
     {
         object subject = member is { } id ? new { kind = "member", id } : new { kind = "organisation" };
-        var at = await AskAsync(user, HttpMethod.Post, "/api/cases", new { procedure, organisation, subject, data = new { } });
+        var at = await AskAsync(
+            user,
+            HttpMethod.Post,
+            "/api/cases",
+            new
+            {
+                procedure,
+                organisation,
+                subject,
+                data = new { },
+            }
+        );
         var @case = at.GetProperty("id").GetString()!;
-        foreach (var typed in steps) at = (await DoAsync(at.GetProperty("openWorkItems")[0].GetProperty("id").GetString()!, user, typed)).GetProperty("case");
+        foreach (var typed in steps)
+            at = (
+                await DoAsync(at.GetProperty("openWorkItems")[0].GetProperty("id").GetString()!, user, typed)
+            ).GetProperty("case");
         return @case;
     }
 
     /// <summary>The cases of the main cell by a procedure.</summary>
     public async Task<string[]> CasesAsync(string procedure) =>
-        [.. (await AskAsync(Accounts.CellSecretary, HttpMethod.Get, $"/api/cases?procedure={procedure}")).GetProperty("items").EnumerateArray().Select(row => row.GetProperty("id").GetString()!)];
+        [
+            .. (await AskAsync(Accounts.CellSecretary, HttpMethod.Get, $"/api/cases?procedure={procedure}"))
+                .GetProperty("items")
+                .EnumerateArray()
+                .Select(row => row.GetProperty("id").GetString()!),
+        ];
 
     /// <summary>Moves the demo's clock; what is due on the way is done.</summary>
-    public Task MoveToAsync(string day) => AskAsync(Accounts.CellSecretary, HttpMethod.Post, "/api/simulation/clock", new { to = day });
+    public Task MoveToAsync(string day) =>
+        AskAsync(Accounts.CellSecretary, HttpMethod.Post, "/api/simulation/clock", new { to = day });
 
     /// <summary>The main cell's monthly meeting is entered: everybody came, with what is said here besides.</summary>
     public async Task HoldMeetingAsync(object said)
     {
         var item = await MeetingAsync();
         var data = new JsonObject { ["rest"] = "present", ["length"] = "90" };
-        foreach (var one in JsonSerializer.SerializeToElement(said).EnumerateObject()) data[one.Name] = JsonNode.Parse(one.Value.GetRawText());
+        foreach (var one in JsonSerializer.SerializeToElement(said).EnumerateObject())
+            data[one.Name] = JsonNode.Parse(one.Value.GetRawText());
         foreach (var field in item.GetProperty("form").GetProperty("fields").EnumerateArray())
-            if (field.TryGetProperty("value", out var value) && value.ValueKind != JsonValueKind.Null) data[field.GetProperty("id").GetString()!] ??= JsonNode.Parse(value.GetRawText());
-        await AskAsync(Accounts.CellSecretary, HttpMethod.Post, $"/api/work-items/{item.GetProperty("id").GetString()}/complete", new { data });
+            if (field.TryGetProperty("value", out var value) && value.ValueKind != JsonValueKind.Null)
+                data[field.GetProperty("id").GetString()!] ??= JsonNode.Parse(value.GetRawText());
+        await AskAsync(
+            Accounts.CellSecretary,
+            HttpMethod.Post,
+            $"/api/work-items/{item.GetProperty("id").GetString()}/complete",
+            new { data }
+        );
     }
 
     /// <summary>Waits until something stands on the agenda of the main cell's next meeting: what is opened for many cells comes a moment later.</summary>
@@ -54,15 +103,26 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
     {
         for (var begun = Stopwatch.GetTimestamp(); ; await Task.Delay(50))
         {
-            if ((await MeetingAsync()).GetProperty("lines").EnumerateArray().Any(line => line.GetProperty("item").GetString()!.Contains(words, StringComparison.Ordinal))) return;
-            if (Stopwatch.GetElapsedTime(begun) > Patience) throw new TimeoutException($"“{words}” does not come to the agenda.");
+            if (
+                (await MeetingAsync())
+                    .GetProperty("lines")
+                    .EnumerateArray()
+                    .Any(line => line.GetProperty("item").GetString()!.Contains(words, StringComparison.Ordinal))
+            )
+                return;
+            if (Stopwatch.GetElapsedTime(begun) > Patience)
+                throw new TimeoutException($"“{words}” does not come to the agenda.");
         }
     }
 
     private async Task<JsonElement> MeetingAsync()
     {
         var box = await AskAsync(Accounts.CellSecretary, HttpMethod.Get, "/api/work-items");
-        var id = box.GetProperty("items").EnumerateArray().First(row => row.GetProperty("step").GetProperty("id").GetString() == "meeting").GetProperty("id").GetString();
+        var id = box.GetProperty("items")
+            .EnumerateArray()
+            .First(row => row.GetProperty("step").GetProperty("id").GetString() == "meeting")
+            .GetProperty("id")
+            .GetString();
         return await AskAsync(Accounts.CellSecretary, HttpMethod.Get, $"/api/work-items/{id}");
     }
 
@@ -70,9 +130,13 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
     public async Task<(string Item, string Step, string User)?> NextAsync(string id)
     {
         foreach (var item in (await CaseAsync(id)).GetProperty("openWorkItems").EnumerateArray())
-            foreach (var one in item.GetProperty("assignees").EnumerateArray())
-                if (one.GetProperty("userName").GetString() is { } user)
-                    return (item.GetProperty("id").GetString()!, item.GetProperty("step").GetProperty("id").GetString()!, user);
+        foreach (var one in item.GetProperty("assignees").EnumerateArray())
+            if (one.GetProperty("userName").GetString() is { } user)
+                return (
+                    item.GetProperty("id").GetString()!,
+                    item.GetProperty("step").GetProperty("id").GetString()!,
+                    user
+                );
         return null;
     }
 
@@ -82,27 +146,57 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
     {
         var form = await AskAsync(user, HttpMethod.Get, $"/api/work-items/{item}");
         var today = (await AskAsync(user, HttpMethod.Get, "/api/me")).GetProperty("now").GetString()![..10];
-        var fields = form.GetProperty("form").GetProperty("fields").EnumerateArray().Where(field => !field.GetProperty("readOnly").GetBoolean() && field.GetProperty("example").ValueKind != JsonValueKind.Null);
-        var outcome = form.GetProperty("findsOutcome").GetBoolean() ? default : form.GetProperty("outcomes").EnumerateArray().FirstOrDefault();
-        var data = fields.ToDictionary(field => field.GetProperty("id").GetString()!, field => field.GetProperty("example"));
-        foreach (var one in JsonSerializer.SerializeToElement(typed ?? new { }).EnumerateObject()) data[one.Name] = one.Value;
-        return await AskAsync(user, HttpMethod.Post, $"/api/work-items/{item}/complete", new
-        {
-            outcome = outcome.ValueKind == JsonValueKind.Object ? outcome.GetProperty("id").GetString() : null,
-            data,
-            dossier = form.GetProperty("dossier").EnumerateArray().ToDictionary(line => line.GetProperty("code").GetString()!, _ => new { state = "checked", paperDate = today }),
-            version = form.GetProperty("version").GetInt32(),
-        });
+        var fields = form.GetProperty("form")
+            .GetProperty("fields")
+            .EnumerateArray()
+            .Where(field =>
+                !field.GetProperty("readOnly").GetBoolean()
+                && field.GetProperty("example").ValueKind != JsonValueKind.Null
+            );
+        var outcome = form.GetProperty("findsOutcome").GetBoolean()
+            ? default
+            : form.GetProperty("outcomes").EnumerateArray().FirstOrDefault();
+        var data = fields.ToDictionary(
+            field => field.GetProperty("id").GetString()!,
+            field => field.GetProperty("example")
+        );
+        foreach (var one in JsonSerializer.SerializeToElement(typed ?? new { }).EnumerateObject())
+            data[one.Name] = one.Value;
+        return await AskAsync(
+            user,
+            HttpMethod.Post,
+            $"/api/work-items/{item}/complete",
+            new
+            {
+                outcome = outcome.ValueKind == JsonValueKind.Object ? outcome.GetProperty("id").GetString() : null,
+                data,
+                dossier = form.GetProperty("dossier")
+                    .EnumerateArray()
+                    .ToDictionary(
+                        line => line.GetProperty("code").GetString()!,
+                        _ => new { state = "checked", paperDate = today }
+                    ),
+                version = form.GetProperty("version").GetInt32(),
+            }
+        );
     }
 
     public async Task<JsonElement> AskAsync(string user, HttpMethod method, string path, object? body = null)
     {
         if (!_tokens.TryGetValue(user, out var token))
         {
-            using var signedIn = await _http.PostAsJsonAsync("/api/sign-in", new { userName = user, password = "demo" });
-            _tokens[user] = token = (await signedIn.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("accessToken").GetString()!;
+            using var signedIn = await _http.PostAsJsonAsync(
+                "/api/sign-in",
+                new { userName = user, password = "demo" }
+            );
+            _tokens[user] = token = (await signedIn.Content.ReadFromJsonAsync<JsonElement>())
+                .GetProperty("accessToken")
+                .GetString()!;
         }
-        using var request = new HttpRequestMessage(method, path) { Content = body is null ? null : JsonContent.Create(body) };
+        using var request = new HttpRequestMessage(method, path)
+        {
+            Content = body is null ? null : JsonContent.Create(body),
+        };
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
         using var answer = await _http.SendAsync(request);
         answer.IsSuccessStatusCode.ShouldBeTrue($"{path}: {await answer.Content.ReadAsStringAsync()}");

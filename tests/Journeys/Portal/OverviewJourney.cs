@@ -23,11 +23,17 @@ public sealed class OverviewJourney(Browser browser)
         {
             var official = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync(Leader);
             var page = official.Page;
-            await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1, Name = "Bảng tình hình" })).ToBeVisibleAsync();
+            await Assertions
+                .Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1, Name = "Bảng tình hình" }))
+                .ToBeVisibleAsync();
             await CheckAsync(page, "overview", width);
-            await page.Locator("main table").GetByRole(AriaRole.Link, new() { NameRegex = new("khu Trung tâm") }).ClickAsync();
+            await page.Locator("main table")
+                .GetByRole(AriaRole.Link, new() { NameRegex = new("khu Trung tâm") })
+                .ClickAsync();
             await page.LoadedAsync();
-            await page.GetByRole(AriaRole.Row, new() { Name = $"{cell}, tháng 3/2026" }).GetByRole(AriaRole.Link).ClickAsync();
+            await page.GetByRole(AriaRole.Row, new() { Name = $"{cell}, tháng 3/2026" })
+                .GetByRole(AriaRole.Link)
+                .ClickAsync();
             await page.LoadedAsync();
             await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1 })).ToContainTextAsync(cell);
 
@@ -49,8 +55,14 @@ public sealed class OverviewJourney(Browser browser)
     private static async Task<string> CellAsync(string url)
     {
         using var http = new HttpClient { BaseAddress = new Uri(url) };
-        var accounts = (await http.GetFromJsonAsync<JsonElement>("/api/demo/accounts")).GetProperty("items").EnumerateArray();
-        return accounts.First(account => account.GetProperty("userName").GetString() == Accounts.CellSecretary).GetProperty("organisation").GetProperty("name").GetString()!;
+        var accounts = (await http.GetFromJsonAsync<JsonElement>("/api/demo/accounts"))
+            .GetProperty("items")
+            .EnumerateArray();
+        return accounts
+            .First(account => account.GetProperty("userName").GetString() == Accounts.CellSecretary)
+            .GetProperty("organisation")
+            .GetProperty("name")
+            .GetString()!;
     }
 
     private static async Task CheckAsync(IPage page, string? picture, int width)
@@ -58,6 +70,7 @@ public sealed class OverviewJourney(Browser browser)
         await page.LoadedAsync();
         await page.ShouldFitItsWidthAsync();
         await page.ShouldBeAccessibleAsync();
-        if (picture is not null && width == 1280) await page.PictureAsync(picture);
+        if (picture is not null && width == 1280)
+            await page.PictureAsync(picture);
     }
 }

@@ -4,11 +4,39 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>PostgreSQL answers later than a page begins; SQLite answers at once. What must not depend on it is looked at here.</summary>
 [Trait("needs", "browser")]
-public sealed class PostgresPagesJourney(Browser browser, PostgresPagesJourney.Demo demo) : IClassFixture<PostgresPagesJourney.Demo>
+public sealed class PostgresPagesJourney(Browser browser, PostgresPagesJourney.Demo demo)
+    : IClassFixture<PostgresPagesJourney.Demo>
 {
     [Theory]
-    [InlineData(Accounts.CellSecretary, "/work", "/work?box=queue", "/work?box=waiting", "/work?box=returned", "/work?box=done", "/cases", "/deadlines", "/organisations", "/members", "/digest", "/account", "/cases/start/admission")]
-    [InlineData(Accounts.Administrator, "/work", "/digest", "/administration/trouble", "/administration/outbox", "/administration/users", "/administration/protocol", "/administration/calendar", "/administration/paper-books?organisation=2", "/rules", "/rules/rule/vote.cell.admit", "/designer")]
+    [InlineData(
+        Accounts.CellSecretary,
+        "/work",
+        "/work?box=queue",
+        "/work?box=waiting",
+        "/work?box=returned",
+        "/work?box=done",
+        "/cases",
+        "/deadlines",
+        "/organisations",
+        "/members",
+        "/digest",
+        "/account",
+        "/cases/start/admission"
+    )]
+    [InlineData(
+        Accounts.Administrator,
+        "/work",
+        "/digest",
+        "/administration/trouble",
+        "/administration/outbox",
+        "/administration/users",
+        "/administration/protocol",
+        "/administration/calendar",
+        "/administration/paper-books?organisation=2",
+        "/rules",
+        "/rules/rule/vote.cell.admit",
+        "/designer"
+    )]
     public async Task Every_page_opens_on_PostgreSQL(string userName, params string[] pages)
     {
         var page = (await (await Official.AtAsync(browser, demo.Url, 1280)).SignInAsync(userName)).Page;
@@ -25,11 +53,18 @@ public sealed class PostgresPagesJourney(Browser browser, PostgresPagesJourney.D
         public string Url => _app!.Url;
 
         public async ValueTask InitializeAsync() =>
-            _app = await AppHost.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Database:Postgres"] = await _server.NewDatabaseAsync() });
+            _app = await AppHost.StartAsync(
+                new Dictionary<string, string?>
+                {
+                    ["Demo:Enabled"] = "true",
+                    ["Database:Postgres"] = await _server.NewDatabaseAsync(),
+                }
+            );
 
         public async ValueTask DisposeAsync()
         {
-            if (_app is not null) await _app.DisposeAsync();
+            if (_app is not null)
+                await _app.DisposeAsync();
             await _server.DisposeAsync();
         }
     }

@@ -20,14 +20,22 @@ public sealed class PrintJourney(Browser browser, DemoApp app)
         await Assertions.Expect(folded).ToBeVisibleAsync();
         var sheets = page.Locator(".chart > .on-paper");
         var whole = await page.Locator(".chart > svg").First.EvaluateAsync<double>("svg => svg.viewBox.baseVal.height");
-        (await sheets.EvaluateAllAsync<double[]>("all => all.map(svg => svg.viewBox.baseVal.height)")).Sum().ShouldBe(whole, 1, "nothing of the drawing is left out");
-        (await sheets.EvaluateAllAsync<bool>("all => all.every(svg => svg.getBoundingClientRect().width > 0 && svg.getBoundingClientRect().right <= document.documentElement.clientWidth)")).ShouldBeTrue();
-        var cut = await sheets.EvaluateAllAsync<int>("""
+        (await sheets.EvaluateAllAsync<double[]>("all => all.map(svg => svg.viewBox.baseVal.height)"))
+            .Sum()
+            .ShouldBe(whole, 1, "nothing of the drawing is left out");
+        (
+            await sheets.EvaluateAllAsync<bool>(
+                "all => all.every(svg => svg.getBoundingClientRect().width > 0 && svg.getBoundingClientRect().right <= document.documentElement.clientWidth)"
+            )
+        ).ShouldBeTrue();
+        var cut = await sheets.EvaluateAllAsync<int>(
+            """
             all => [...document.querySelectorAll("#drawing > .card")].filter(card => {
               const top = card.transform.baseVal.consolidate().matrix.f, bottom = top + card.querySelector(".box").height.baseVal.value;
               return !all.some(svg => svg.viewBox.baseVal.y <= top && bottom <= svg.viewBox.baseVal.y + svg.viewBox.baseVal.height);
             }).length
-            """);
+            """
+        );
         cut.ShouldBe(0, "no card is cut between two sheets");
     }
 }

@@ -13,14 +13,19 @@ public sealed class ProviderJourney(Browser browser)
     {
         var port = Repository.FreePort();
         await using var provider = await OidcPeer.StartAsync($"http://127.0.0.1:{port}/sign-in/callback");
-        await using var app = await AppHost.StartAsync(new Dictionary<string, string?>(provider.Settings) { ["Demo:Enabled"] = "true" }, port);
+        await using var app = await AppHost.StartAsync(
+            new Dictionary<string, string?>(provider.Settings) { ["Demo:Enabled"] = "true" },
+            port
+        );
         var page = await browser.NewPageAsync(app.Url);
 
         // for the first time: who is that here?
         await page.GotoAsync("/cases");
         await page.GetByRole(AriaRole.Link, new() { Name = "Đăng nhập bằng tài khoản cơ quan" }).ClickAsync();
         await AtProviderAsync();
-        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Lần đầu đăng nhập bằng tài khoản cơ quan" })).ToBeVisibleAsync();
+        await Assertions
+            .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Lần đầu đăng nhập bằng tài khoản cơ quan" }))
+            .ToBeVisibleAsync();
         await page.ShouldBeAccessibleAsync();
         await page.ShouldFitItsWidthAsync();
         await page.GetByLabel("Tên đăng nhập").FillAsync(Accounts.CellSecretary);
@@ -40,7 +45,9 @@ public sealed class ProviderJourney(Browser browser)
 
         // an administrator sees the link and undoes it; the session ends with it
         var administrator = await (await Official.AtAsync(browser, app.Url)).SignInAsync(Accounts.Administrator);
-        await administrator.Page.GotoAsync($"/administration/users/{await page.Locator("main").GetAttributeAsync("data-person")}");
+        await administrator.Page.GotoAsync(
+            $"/administration/users/{await page.Locator("main").GetAttributeAsync("data-person")}"
+        );
         await Assertions.Expect(administrator.Page.GetByRole(AriaRole.Main)).ToContainTextAsync(OidcPeer.First);
         await administrator.Page.GetByRole(AriaRole.Link, new() { Name = "Bỏ gắn hệ thống đăng nhập" }).ClickAsync();
         await administrator.Page.GetByRole(AriaRole.Button, new() { Name = "Tiếp tục" }).ClickAsync();
@@ -62,7 +69,9 @@ public sealed class ProviderJourney(Browser browser)
             await page.GetByRole(AriaRole.Button, new() { Name = "Đăng xuất", Exact = true }).First.ClickAsync();
             // the provider asks on a page of its own
             await page.Locator("button[value=yes]").ClickAsync();
-            await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Đồng chí đã đăng xuất" })).ToBeVisibleAsync();
+            await Assertions
+                .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Đồng chí đã đăng xuất" }))
+                .ToBeVisibleAsync();
         }
     }
 }

@@ -17,19 +17,26 @@ public sealed class RatingSheetJourney(Browser browser)
     {
         using var folder = new TemporaryFolder();
         await SmallRating.AddToAsync(folder);
-        await using var app = await AppHost.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Workflows"] = folder.Path });
+        await using var app = await AppHost.StartAsync(
+            new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Workflows"] = folder.Path }
+        );
         using var onlooker = new Onlooker(app.Url);
-        foreach (var name in Names) await onlooker.StartAsync(SmallRating.Id, name);
+        foreach (var name in Names)
+            await onlooker.StartAsync(SmallRating.Id, name);
         var official = await (await Official.AtAsync(browser, app.Url, width)).SignInAsync(Accounts.CellSecretary);
         var page = official.Page;
 
         await OpenAsync("small-papers");
-        await page.LeaveAsync(() => page.GetByRole(AriaRole.Button, new() { Name = "Tất cả xong đúng hạn" }).ClickAsync());
+        await page.LeaveAsync(() =>
+            page.GetByRole(AriaRole.Button, new() { Name = "Tất cả xong đúng hạn" }).ClickAsync()
+        );
         // a column from a spreadsheet, and the next row with Enter
         await Box(0, "points").FocusAsync();
-        await page.EvaluateAsync("""
+        await page.EvaluateAsync(
+            """
             () => { const copied = new DataTransfer(); copied.setData('text/plain', '95\n89,5\n95\n92\n90\n'); document.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipboardData: copied, bubbles: true, cancelable: true })); }
-            """);
+            """
+        );
         await Assertions.Expect(Box(4, "points")).ToHaveValueAsync("90");
         await Assertions.Expect(Row(1)).ToContainTextAsync("Cao nhất được xếp Tốt, vì tổng điểm là 89,5");
         await page.Keyboard.PressAsync("Enter");
@@ -60,8 +67,12 @@ public sealed class RatingSheetJourney(Browser browser)
         // two are equal for the only place
         await official.SignInAsync(Accounts.CellSecretary);
         await OpenAsync("small-list");
-        await Assertions.Expect(page.Locator("#f-quota")).ToContainTextAsync("Nhóm thôn: 2/1 chỉ tiêu xuất sắc (5 đồng chí từ Tốt trở lên)");
-        await page.LeaveAsync(() => page.GetByRole(AriaRole.Button, new() { Name = "Bằng nhau ở chỉ tiêu cuối" }).ClickAsync());
+        await Assertions
+            .Expect(page.Locator("#f-quota"))
+            .ToContainTextAsync("Nhóm thôn: 2/1 chỉ tiêu xuất sắc (5 đồng chí từ Tốt trở lên)");
+        await page.LeaveAsync(() =>
+            page.GetByRole(AriaRole.Button, new() { Name = "Bằng nhau ở chỉ tiêu cuối" }).ClickAsync()
+        );
         await Assertions.Expect(Row(1)).ToBeHiddenAsync();
         await CheckAsync(page);
         await HeadAsync("present");
@@ -70,7 +81,9 @@ public sealed class RatingSheetJourney(Browser browser)
         await Box(2, "tieFor").FillAsync("5");
         await official.PressAsync("Ghi kết quả");
         await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync("đồng chí đưa 1 đồng chí xuống mức dưới");
-        await page.LeaveAsync(() => page.GetByRole(AriaRole.Button, new() { Name = "Đưa 1 đồng chí xuống mức dưới" }).ClickAsync());
+        await page.LeaveAsync(() =>
+            page.GetByRole(AriaRole.Button, new() { Name = "Đưa 1 đồng chí xuống mức dưới" }).ClickAsync()
+        );
         await SendAsync("Chờ xác nhận");
 
         ILocator Row(int at) => page.Locator("tr:not(.below)", new() { HasText = Names[at] });
@@ -86,15 +99,23 @@ public sealed class RatingSheetJourney(Browser browser)
         async Task HeadAsync(params string[] counts)
         {
             await page.GetByLabel("Ngày họp", new() { Exact = true }).First.FillAsync("05/01/2026");
-            foreach (var (part, at) in new[] { "chair", "minutesTaker", "tellers[0].member" }.Select((part, at) => (part, at))) await page.Locator($"[name='f.{part}']").SelectOptionAsync(new SelectOptionValue { Index = at + 1 });
+            foreach (
+                var (part, at) in new[] { "chair", "minutesTaker", "tellers[0].member" }.Select(
+                    (part, at) => (part, at)
+                )
+            )
+                await page.Locator($"[name='f.{part}']").SelectOptionAsync(new SelectOptionValue { Index = at + 1 });
             await page.Locator("[name='f.secondPerson']").SelectOptionAsync(Accounts.CellDeputyId);
-            foreach (var count in counts) await page.Locator($"[name='f.{count}']").FillAsync("17");
+            foreach (var count in counts)
+                await page.Locator($"[name='f.{count}']").FillAsync("17");
         }
 
         async Task VoteAsync(int at, string? excellent, string good, string completed)
         {
-            if (excellent is null) await Assertions.Expect(Row(at).Locator("[data-grade=excellent]")).ToBeDisabledAsync();
-            else await Box(at, "votes.excellent").FillAsync(excellent);
+            if (excellent is null)
+                await Assertions.Expect(Row(at).Locator("[data-grade=excellent]")).ToBeDisabledAsync();
+            else
+                await Box(at, "votes.excellent").FillAsync(excellent);
             await Box(at, "votes.good").FillAsync(good);
             await Box(at, "votes.completed").FillAsync(completed);
         }

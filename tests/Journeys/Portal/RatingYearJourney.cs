@@ -7,21 +7,35 @@ namespace Procedures.Journeys.Portal;
 [Trait("needs", "browser")]
 public sealed class RatingYearJourney(Browser browser)
 {
-    private const int Members = 22, Complainant = 10;
-    private const string ProvincialOfficer = "chuyenvien.tinh", SecondOfTheCommune = "65", Sunday = "22/11/2026";
+    private const int Members = 22,
+        Complainant = 10;
+    private const string ProvincialOfficer = "chuyenvien.tinh",
+        SecondOfTheCommune = "65",
+        Sunday = "22/11/2026";
 
     /// <summary>By the number in the name. Their group has three places, and the last two are equal.</summary>
-    private static readonly Dictionary<int, int> Excellent = new() { [13] = 95, [19] = 94, [17] = 92, [6] = 92 };
+    private static readonly Dictionary<int, int> Excellent = new()
+    {
+        [13] = 95,
+        [19] = 94,
+        [17] = 92,
+        [6] = 92,
+    };
 
     private Official official = null!;
-    private int taps, entries;
+    private int taps,
+        entries;
 
     private IPage Page => official.Page;
 
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
-    public async Task A_cell_of_22_is_rated_in_one_sitting_decided_within_the_quota_and_a_complaint_changes_a_grade(int width)
+    public async Task A_cell_of_22_is_rated_in_one_sitting_decided_within_the_quota_and_a_complaint_changes_a_grade(
+        int width
+    )
     {
-        await using var app = await AppHost.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-11-02T08:00" });
+        await using var app = await AppHost.StartAsync(
+            new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-11-02T08:00" }
+        );
         using var onlooker = new Onlooker(app.Url, ProvincialOfficer);
         official = await Official.AtAsync(browser, app.Url, width);
         official.Watcher = ProvincialOfficer;
@@ -37,19 +51,37 @@ public sealed class RatingYearJourney(Browser browser)
         await official.SignInAsync(Accounts.CellSecretary);
         await StoryAsync(17, "xếp loại Hoàn thành xuất sắc nhiệm vụ, 92 điểm.");
         await StoryAsync(6, "xếp loại Hoàn thành tốt nhiệm vụ, 92 điểm, vì mức trên đã đủ chỉ tiêu.");
-        await StoryAsync(Complainant, "Tự nhận: Hoàn thành tốt nhiệm vụ.", "Cần 11/20 phiếu; Tốt 17", "xếp loại Hoàn thành tốt nhiệm vụ, 80 điểm.", "xếp loại lại Hoàn thành xuất sắc nhiệm vụ, 95 điểm.");
+        await StoryAsync(
+            Complainant,
+            "Tự nhận: Hoàn thành tốt nhiệm vụ.",
+            "Cần 11/20 phiếu; Tốt 17",
+            "xếp loại Hoàn thành tốt nhiệm vụ, 80 điểm.",
+            "xếp loại lại Hoàn thành xuất sắc nhiệm vụ, 95 điểm."
+        );
     }
 
     private static async Task LaunchAsync(Onlooker onlooker)
     {
-        var id = await onlooker.BeginAsync(ProvincialOfficer, "rating-campaign", Accounts.Province, null, new { countingDay = "2026-12-01" });
+        var id = await onlooker.BeginAsync(
+            ProvincialOfficer,
+            "rating-campaign",
+            Accounts.Province,
+            null,
+            new { countingDay = "2026-12-01" }
+        );
         foreach (var step in (string[])["approve", "guidance", "launch"])
         {
             var next = (await onlooker.NextAsync(id)).ShouldNotBeNull(step);
             await onlooker.DoAsync(next.Item, next.User);
         }
-        for (var begun = Stopwatch.GetTimestamp(); (await onlooker.CasesAsync("member-rating")).Length < Members; await Task.Delay(100))
-            Stopwatch.GetElapsedTime(begun).ShouldBeLessThan(TimeSpan.FromMinutes(2), "The launch does not come to the cell.");
+        for (
+            var begun = Stopwatch.GetTimestamp();
+            (await onlooker.CasesAsync("member-rating")).Length < Members;
+            await Task.Delay(100)
+        )
+            Stopwatch
+                .GetElapsedTime(begun)
+                .ShouldBeLessThan(TimeSpan.FromMinutes(2), "The launch does not come to the cell.");
         await onlooker.MoveToAsync("2026-11-22");
     }
 
@@ -57,9 +89,15 @@ public sealed class RatingYearJourney(Browser browser)
     {
         await OpenAsync("cell-papers");
         await Assertions.Expect(Page.Locator(".head")).ToContainTextAsync($"{Members} hồ sơ chờ");
-        await Assertions.Expect(Page.Locator("thead .help").First).ToHaveTextAsync("Chỉ cần ghi khi điểm đạt mức xuất sắc.");
+        await Assertions
+            .Expect(Page.Locator("thead .help").First)
+            .ToHaveTextAsync("Chỉ cần ghi khi điểm đạt mức xuất sắc.");
         await TapAsync(Button("Tất cả hoàn thành đúng hạn"));
-        for (var member = 1; member <= Members; member++) await TypeAsync(Box(member, "points"), Excellent.GetValueOrDefault(member, member > 20 ? 65 : 70 + (member % 16)));
+        for (var member = 1; member <= Members; member++)
+            await TypeAsync(
+                Box(member, "points"),
+                Excellent.GetValueOrDefault(member, member > 20 ? 65 : 70 + (member % 16))
+            );
         foreach (var member in Excellent.Keys)
         {
             await TypeAsync(Box(member, "assigned"), 10);
@@ -79,12 +117,18 @@ public sealed class RatingYearJourney(Browser browser)
         await MeetAsync(Accounts.CellDeputyId, ("present", 17), ("issued", 17), ("collected", 17));
         for (var member = 1; member <= Members; member++)
         {
-            var (grade, lower) = Excellent.ContainsKey(member) ? ("excellent", "good") : member > 20 ? ("completed", null) : ("good", member % 3 == 0 ? "completed" : null);
+            var (grade, lower) =
+                Excellent.ContainsKey(member) ? ("excellent", "good")
+                : member > 20 ? ("completed", null)
+                : ("good", member % 3 == 0 ? "completed" : null);
             await TypeAsync(Box(member, $"votes.{grade}"), lower is null ? 17 : 12);
-            if (lower is not null) await TypeAsync(Box(member, $"votes.{lower}"), 5);
+            if (lower is not null)
+                await TypeAsync(Box(member, $"votes.{lower}"), 5);
         }
         await Assertions.Expect(Row(13).Locator("[data-result]")).ToHaveTextAsync("Xuất sắc");
-        await Assertions.Expect(Page.Locator("[data-quota]")).ToContainTextAsync("4/3 chỉ tiêu xuất sắc (15 đồng chí từ Tốt trở lên)");
+        await Assertions
+            .Expect(Page.Locator("[data-quota]"))
+            .ToContainTextAsync("4/3 chỉ tiêu xuất sắc (15 đồng chí từ Tốt trở lên)");
         await SendAsync($"{Members} hồ sơ chờ đồng chí Dương Văn Mẫu 0002 xác nhận.");
 
         await official.SignInAsync(Accounts.CellDeputy);
@@ -106,7 +150,8 @@ public sealed class RatingYearJourney(Browser browser)
         await OpenAsync("decision", "queue");
         await MeetAsync(SecondOfTheCommune, ("present", 9), ("listFor", 9));
         // three hold leading posts and wait for their rating there
-        foreach (var leader in (int[])[5, 7, 11]) await Row(leader).Locator(".pick").UncheckAsync();
+        foreach (var leader in (int[])[5, 7, 11])
+            await Row(leader).Locator(".pick").UncheckAsync();
         await TapAsync(Button("Ghi kết quả"));
         await Assertions.Expect(Page.Locator(".errors")).ToContainTextAsync("2 đồng chí bằng nhau");
         await CheckAsync();
@@ -149,16 +194,23 @@ public sealed class RatingYearJourney(Browser browser)
     {
         await Page.GotoAsync($"/members/{member}");
         await CheckAsync();
-        foreach (var words in told) await Assertions.Expect(Page.Locator("main")).ToContainTextAsync(words);
+        foreach (var words in told)
+            await Assertions.Expect(Page.Locator("main")).ToContainTextAsync(words);
     }
 
     /// <summary>The head of a ballot; the chair, the minutes and the counting are with whoever stands first in their lists.</summary>
     private async Task MeetAsync(string second, params (string Field, int Count)[] counts)
     {
         await TypeAsync(Page.Locator("[name='f.meetingDate']"), Sunday);
-        foreach (var (at, part) in ((string[])["chair", "minutesTaker", "standIn", "tellers[0].member", "tellers[1].member"]).Index()) await ChooseAsync(part, new() { Index = (2 * at) + 1 });
+        foreach (
+            var (at, part) in (
+                (string[])["chair", "minutesTaker", "standIn", "tellers[0].member", "tellers[1].member"]
+            ).Index()
+        )
+            await ChooseAsync(part, new() { Index = (2 * at) + 1 });
         await ChooseAsync("secondPerson", new() { Value = second });
-        foreach (var (field, count) in counts) await TypeAsync(Page.Locator($"[name='f.{field}']"), count);
+        foreach (var (field, count) in counts)
+            await TypeAsync(Page.Locator($"[name='f.{field}']"), count);
 
         Task ChooseAsync(string field, SelectOptionValue option)
         {
@@ -199,7 +251,10 @@ public sealed class RatingYearJourney(Browser browser)
     }
 
     private static string NameOf(int member) => $"Mẫu {member:0000}";
+
     private ILocator Button(string name) => Page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
+
     private ILocator Row(int member) => Page.Locator("tr:not(.below)", new() { HasText = NameOf(member) });
+
     private ILocator Box(int member, string field) => Row(member).Locator($"[name$='.{field}']");
 }

@@ -11,10 +11,16 @@ public sealed class RulesJourney(Browser browser, DemoApp app)
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), 1280);
         var page = (await official.SignInAsync(Accounts.Administrator)).Page;
-        await page.GetByRole(AriaRole.Navigation, new() { Name = "Chính" }).GetByRole(AriaRole.Link, new() { Name = "Quy định" }).ClickAsync();
+        await page.GetByRole(AriaRole.Navigation, new() { Name = "Chính" })
+            .GetByRole(AriaRole.Link, new() { Name = "Quy định" })
+            .ClickAsync();
         await page.GetByLabel("Tìm theo nội dung, số văn bản").FillAsync("ket nap it nhat 2/3");
         await official.PressAsync("Lọc");
-        await page.GetByRole(AriaRole.Link, new() { Name = "Kết nạp: ít nhất 2/3 đảng viên chính thức của chi bộ tán thành" }).ClickAsync();
+        await page.GetByRole(
+                AriaRole.Link,
+                new() { Name = "Kết nạp: ít nhất 2/3 đảng viên chính thức của chi bộ tán thành" }
+            )
+            .ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Nhập nội dung mới" }).ClickAsync();
 
         await page.GetByLabel("Số phần", new() { Exact = true }).FillAsync("3");
@@ -31,7 +37,9 @@ public sealed class RulesJourney(Browser browser, DemoApp app)
         await page.GetByLabel("Lý do thay đổi").FillAsync("Văn bản mới");
         await official.PressAsync("Xem trước hồ sơ, thời hạn bị ảnh hưởng");
         var preview = page.GetByRole(AriaRole.Region, new() { Name = "Nếu xác nhận" });
-        await Assertions.Expect(preview).ToContainTextAsync("Kết nạp: ít nhất 3/4 đảng viên chính thức của chi bộ tán thành");
+        await Assertions
+            .Expect(preview)
+            .ToContainTextAsync("Kết nạp: ít nhất 3/4 đảng viên chính thức của chi bộ tán thành");
         await Assertions.Expect(preview).ToContainTextAsync("hồ sơ đang chạy");
         await official.PressAsync("Xác nhận, ghi nội dung mới");
 
@@ -40,6 +48,8 @@ public sealed class RulesJourney(Browser browser, DemoApp app)
         await Assertions.Expect(first).ToContainTextAsync("từ 01/01/2030");
         await Assertions.Expect(first).ToContainTextAsync("300-QĐ/TW");
         await page.GotoAsync("/administration/protocol");
-        await Assertions.Expect(page.Locator("main table").First).ToContainTextAsync("Giá trị quy định, nội dung mới từ 01/01/2030: Kết nạp: ít nhất 3/4");
+        await Assertions
+            .Expect(page.Locator("main table").First)
+            .ToContainTextAsync("Giá trị quy định, nội dung mới từ 01/01/2030: Kết nạp: ít nhất 3/4");
     }
 }

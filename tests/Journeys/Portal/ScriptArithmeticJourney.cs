@@ -36,9 +36,19 @@ public sealed class ScriptArithmeticJourney(Browser browser)
 
     private static readonly Dictionary<string, ImmutableArray<BallotGrade>> Ballots = new()
     {
-        ["rating"] = [.. Ratings.Select(id => new BallotGrade(new(id, id, id, Accumulates.Always), Majority, Decides: true))],
+        ["rating"] =
+        [
+            .. Ratings.Select(id => new BallotGrade(new(id, id, id, Accumulates.Always), Majority, Decides: true)),
+        ],
         ["deciding a sanction"] = [.. Sanctions.Select(grade => new BallotGrade(grade, Majority, Decides: true))],
-        ["proposing a sanction"] = [.. Sanctions.Select(grade => new BallotGrade(grade, grade.Id == "expulsion" ? 14 : Majority, Decides: false))],
+        ["proposing a sanction"] =
+        [
+            .. Sanctions.Select(grade => new BallotGrade(
+                grade,
+                grade.Id == "expulsion" ? 14 : Majority,
+                Decides: false
+            )),
+        ],
     };
 
     [Theory]
@@ -53,9 +63,13 @@ public sealed class ScriptArithmeticJourney(Browser browser)
             from second in UpTo(Members - first)
             from third in UpTo(Members - first - second)
             from fourth in UpTo(Members - first - second - third)
-            select new[] { first, second, third, fourth }).ToArray();
+            select new[] { first, second, third, fourth }
+        ).ToArray();
         var boxes = string.Concat(ballot.Select(grade => $"<input data-grade='{grade.Grade.Id}'>"));
-        var page = await PageWithAsync("sheet.js", $"<div data-ballot='{BallotWords.Of(ViewOf(ballot), Language.Vietnamese)}'>{boxes}<p data-result></p></div>");
+        var page = await PageWithAsync(
+            "sheet.js",
+            $"<div data-ballot='{BallotWords.Of(ViewOf(ballot), Language.Vietnamese)}'>{boxes}<p data-result></p></div>"
+        );
 
         var shown = await page.EvaluateAsync<string[]>(
             """
@@ -65,7 +79,9 @@ public sealed class ScriptArithmeticJourney(Browser browser)
               boxes[0].dispatchEvent(new Event("input", { bubbles: true }));
               return `${tally}: ${document.querySelector("[data-ballot]").dataset.found}`;
             })
-            """, tallies.Select(tally => string.Join(' ', tally)).ToArray());
+            """,
+            tallies.Select(tally => string.Join(' ', tally)).ToArray()
+        );
 
         var counted = tallies.Select(tally => $"{string.Join(' ', tally)}: {GradeOf(ballot, tally)}");
         counted.Except(shown).Take(5).ShouldBeEmpty();
@@ -75,15 +91,30 @@ public sealed class ScriptArithmeticJourney(Browser browser)
     [InlineData(1, 5, 0, null, 5)]
     [InlineData(1, 5, 0, CapRule.Others, 5)]
     [InlineData(3, 10, 1, null, 0)]
-    public async Task A_quota_has_the_engines_groups_and_places(int part, int whole, int atLeast, string? of, int joinBelow)
+    public async Task A_quota_has_the_engines_groups_and_places(
+        int part,
+        int whole,
+        int atLeast,
+        string? of,
+        int joinBelow
+    )
     {
         var cap = new CapRule(part, whole, atLeast, of, joinBelow);
         ImmutableArray<string> groups = ["lãnh đạo", "cán bộ", "ngoài hệ thống"];
         var random = new Random(30);
         var lists = Enumerable.Range(0, 200).Select(_ => AList(random, groups)).ToArray();
         var drawn = new OfferedQuota(cap, "excellent", groups, Within: null, Refuses: true, lists[0][0]);
-        var quota = new SheetQuota(drawn, Refuses: true, [.. Ratings.Select(id => new OptionView(id, id))], Field: "grade", Groups: []);
-        var page = await PageWithAsync("sheet.js", $"<ul data-quota='{QuotaWords.Of(quota, Language.Vietnamese)}'></ul><section></section>");
+        var quota = new SheetQuota(
+            drawn,
+            Refuses: true,
+            [.. Ratings.Select(id => new OptionView(id, id))],
+            Field: "grade",
+            Groups: []
+        );
+        var page = await PageWithAsync(
+            "sheet.js",
+            $"<ul data-quota='{QuotaWords.Of(quota, Language.Vietnamese)}'></ul><section></section>"
+        );
 
         var shown = await page.EvaluateAsync<string[]>(
             """
@@ -92,15 +123,20 @@ public sealed class ScriptArithmeticJourney(Browser browser)
               document.querySelector("section").dispatchEvent(new Event("input", { bubbles: true }));
               return [...document.querySelectorAll("li")].map(line => line.textContent).join("; ");
             })
-            """, lists.Select(rows => string.Concat(rows.Select(Markup))).ToArray());
+            """,
+            lists.Select(rows => string.Concat(rows.Select(Markup))).ToArray()
+        );
 
         shown.ShouldBe(lists.Select(Counted));
 
-        static string Markup(QuotaRow row) => $"<p data-group='{row.Group}'><input name='f.grade' value='{row.Grade}'></p>";
+        static string Markup(QuotaRow row) =>
+            $"<p data-group='{row.Group}'><input name='f.grade' value='{row.Grade}'></p>";
 
         string Counted(QuotaRow[] rows)
         {
-            var graded = QuotaCounting.Count(cap, Ratings, "excellent", groups, rows, tieNeeded: 5).Where(group => group.Base > 0);
+            var graded = QuotaCounting
+                .Count(cap, Ratings, "excellent", groups, rows, tieNeeded: 5)
+                .Where(group => group.Base > 0);
             return string.Join("; ", graded.Select(group => group.Words(new("excellent"), new("good")).Vi));
         }
     }
@@ -114,15 +150,30 @@ public sealed class ScriptArithmeticJourney(Browser browser)
     {
         var threshold = Threshold.AtLeast(part, whole);
         var quorum = Threshold.MoreThan(1, 2);
-        var voters = new VoteBase([.. Enumerable.Range(1, members).Select(number => new CountedMember(new PersonId(number), $"Đảng viên {number}"))], []);
-        var votes = (from present in UpTo(members) from votesFor in UpTo(present) select new[] { present, votesFor }).ToArray();
-        var page = await PageWithAsync("site.js",
+        var voters = new VoteBase(
+            [
+                .. Enumerable
+                    .Range(1, members)
+                    .Select(number => new CountedMember(new PersonId(number), $"Đảng viên {number}")),
+            ],
+            []
+        );
+        var votes = (
+            from present in UpTo(members)
+            from votesFor in UpTo(present)
+            select new[] { present, votesFor }
+        ).ToArray();
+        var page = await PageWithAsync(
+            "site.js",
             $$"""
-            <div data-sums data-base="{{members}}" data-needed="{{threshold.VotesNeeded(members)}}" data-quorum="{{quorum.VotesNeeded(members)}}"
+            <div data-sums data-base="{{members}}" data-needed="{{threshold.VotesNeeded(
+                members
+            )}}" data-quorum="{{quorum.VotesNeeded(members)}}"
                  data-no-meeting="NoMeeting" data-reached="Reached" data-missed="NotReached by {n}">
               <input name="f.present"><input name="f.for"><p data-result></p>
             </div>
-            """);
+            """
+        );
 
         var shown = await page.EvaluateAsync<string[]>(
             """
@@ -132,15 +183,29 @@ public sealed class ScriptArithmeticJourney(Browser browser)
               boxes[0].dispatchEvent(new Event("input", { bubbles: true }));
               return document.querySelector("[data-result]").textContent;
             })
-            """, votes);
+            """,
+            votes
+        );
 
         shown.ShouldBe(votes.Select(counts => Verdict(present: counts[0], votesFor: counts[1])));
 
         string Verdict(int present, int votesFor)
         {
-            var sheet = new VoteSheet(new DateOnly(2026, 1, 5), VoteForm.MemberCard, present, Issued: null, Collected: null, Valid: null, votesFor, present - votesFor, NoOpinion: 0);
+            var sheet = new VoteSheet(
+                new DateOnly(2026, 1, 5),
+                VoteForm.MemberCard,
+                present,
+                Issued: null,
+                Collected: null,
+                Valid: null,
+                votesFor,
+                present - votesFor,
+                NoOpinion: 0
+            );
             var result = VoteCounting.Count(sheet, voters, threshold, quorum);
-            return result.Verdict == VoteVerdict.NotReached ? $"NotReached by {result.Missing}" : result.Verdict.ToString();
+            return result.Verdict == VoteVerdict.NotReached
+                ? $"NotReached by {result.Missing}"
+                : result.Verdict.ToString();
         }
     }
 
@@ -154,19 +219,39 @@ public sealed class ScriptArithmeticJourney(Browser browser)
 
     private static BallotView ViewOf(ImmutableArray<BallotGrade> ballot)
     {
-        var grades = ballot.Select(offered => new BallotGradeView(offered.Grade.Id, offered.Grade.Vi, offered.Grade.Vi, MeasuredFields.CanEnd(offered.Grade.Accumulates, offered.Decides), offered.Needed, Barred: null));
+        var grades = ballot.Select(offered => new BallotGradeView(
+            offered.Grade.Id,
+            offered.Grade.Vi,
+            offered.Grade.Vi,
+            MeasuredFields.CanEnd(offered.Grade.Accumulates, offered.Decides),
+            offered.Needed,
+            Barred: null
+        ));
         return new BallotView(Members, Majority, PresentNeeded: 14, [.. grades]);
     }
 
     /// <summary>Short lists have groups that are too small to stand alone.</summary>
     private static QuotaRow[] AList(Random random, ImmutableArray<string> groups) =>
-        [.. Enumerable.Range(0, random.Next(1, 40)).Select(number => new QuotaRow($"{number}", groups[random.Next(groups.Length)], Ratings[random.Next(Ratings.Length)], Points: number, Votes: 0, Members))];
+        [
+            .. Enumerable
+                .Range(0, random.Next(1, 40))
+                .Select(number => new QuotaRow(
+                    $"{number}",
+                    groups[random.Next(groups.Length)],
+                    Ratings[random.Next(Ratings.Length)],
+                    Points: number,
+                    Votes: 0,
+                    Members
+                )),
+        ];
 
     private async Task<IPage> PageWithAsync(string script, string form)
     {
         var page = await browser.NewPageAsync("about:blank");
         await page.SetContentAsync($"<main><form>{form}</form></main>");
-        await page.AddScriptTagAsync(new() { Path = Path.Combine(Repository.Root, "src", "Api", "Host", "wwwroot", script) });
+        await page.AddScriptTagAsync(
+            new() { Path = Path.Combine(Repository.Root, "src", "Api", "Host", "wwwroot", script) }
+        );
         return page;
     }
 }

@@ -28,14 +28,20 @@ public sealed class SheetJourney(Browser browser)
         using var gone = folder;
         await using var running = app;
         await HandOutAsync(await Official.AtAsync(browser, app.Url), "Ngô Thị An", "Ngô Thị Bình", "Ngô Thị Chi");
-        await HandOutAsync(await Official.AtAsync(browser, app.Url, 360, javaScript: false), "Ngô Văn Dũng", "Ngô Văn Giang", "Ngô Văn Hòa");
+        await HandOutAsync(
+            await Official.AtAsync(browser, app.Url, 360, javaScript: false),
+            "Ngô Văn Dũng",
+            "Ngô Văn Giang",
+            "Ngô Văn Hòa"
+        );
     }
 
     private static async Task HandOutAsync(Official official, string first, string second, string away)
     {
         var page = official.Page;
         await official.SignInAsync(Accounts.CellSecretary);
-        foreach (var name in (string[])[first, second, away]) await official.StartAsync("Phát thẻ", name);
+        foreach (var name in (string[])[first, second, away])
+            await official.StartAsync("Phát thẻ", name);
         await page.GotoAsync("/work");
         await page.Locator("a[href^='/work/sheets/cards.']").ClickAsync();
         await page.ShouldFitItsWidthAsync();

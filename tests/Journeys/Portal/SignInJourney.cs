@@ -16,7 +16,9 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
         await page.GetByLabel("Mật khẩu").FillAsync("sai");
         await page.GetByRole(AriaRole.Button, new() { Name = "Đăng nhập", Exact = true }).ClickAsync();
         await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync("Tên đăng nhập hoặc mật khẩu không đúng.");
-        await Assertions.Expect(page.GetByRole(AriaRole.Textbox, new() { Name = "Tên đăng nhập" })).ToHaveValueAsync("bithu.thon1");
+        await Assertions
+            .Expect(page.GetByRole(AriaRole.Textbox, new() { Name = "Tên đăng nhập" }))
+            .ToHaveValueAsync("bithu.thon1");
         await page.ShouldBeAccessibleAsync();
     }
 
@@ -25,7 +27,16 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
     {
         var page = await browser.NewPageAsync(await app.UrlAsync(), width: 360, javaScript: false);
         await page.GotoAsync("/sign-in");
-        await Assertions.Expect(page.Locator(".kinds button strong")).ToHaveTextAsync(["Bí thư chi bộ", "Cán bộ tổ chức", "Phó bí thư thường trực", "Văn thư", "Bí thư đảng ủy", "Quản trị"]);
+        await Assertions
+            .Expect(page.Locator(".kinds button strong"))
+            .ToHaveTextAsync([
+                "Bí thư chi bộ",
+                "Cán bộ tổ chức",
+                "Phó bí thư thường trực",
+                "Văn thư",
+                "Bí thư đảng ủy",
+                "Quản trị",
+            ]);
         await page.GetByRole(AriaRole.Button, new() { Name = "bithu.thon1" }).First.ClickAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Việc của tôi" })).ToBeVisibleAsync();
     }
@@ -51,7 +62,9 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task The_language_is_switched_on_any_page_and_stays()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync(Accounts.CellSecretary);
+        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync(
+            Accounts.CellSecretary
+        );
         var page = official.Page;
         await page.GotoAsync("/work?box=queue");
         await official.PressAsync("English");
@@ -66,14 +79,28 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task What_a_viewer_may_not_know_is_not_found()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync(Accounts.CellSecretary);
-        foreach (var path in new[] { "/cases/00000000000000000000000000000001", "/work-items/00000000000000000000000000000001-2", "/members/999999999", "/nowhere" })
+        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync(
+            Accounts.CellSecretary
+        );
+        foreach (
+            var path in new[]
+            {
+                "/cases/00000000000000000000000000000001",
+                "/work-items/00000000000000000000000000000001-2",
+                "/members/999999999",
+                "/nowhere",
+            }
+        )
         {
             var answer = await official.Page.GotoAsync(path);
             answer!.Status.ShouldBe(404, path);
-            await Assertions.Expect(official.Page.GetByRole(AriaRole.Heading, new() { Name = "Không tìm thấy trang này" })).ToBeVisibleAsync();
+            await Assertions
+                .Expect(official.Page.GetByRole(AriaRole.Heading, new() { Name = "Không tìm thấy trang này" }))
+                .ToBeVisibleAsync();
         }
         (await official.Page.GotoAsync("/administration/outbox"))!.Url.ShouldContain("/no-right");
-        await Assertions.Expect(official.Page.GetByRole(AriaRole.Heading, new() { Name = "Đồng chí không có quyền" })).ToBeVisibleAsync();
+        await Assertions
+            .Expect(official.Page.GetByRole(AriaRole.Heading, new() { Name = "Đồng chí không có quyền" }))
+            .ToBeVisibleAsync();
     }
 }

@@ -8,7 +8,9 @@ namespace Procedures.Journeys.Portal;
 public sealed class SignedPaperJourney(Browser browser, DemoApp app)
 {
     /// <summary>The smallest picture there is.</summary>
-    private static readonly byte[] Photo = Convert.FromBase64String("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg==");
+    private static readonly byte[] Photo = Convert.FromBase64String(
+        "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg=="
+    );
 
     [Fact]
     public async Task The_minutes_of_a_vote_leave_as_a_Word_file_and_their_code_brings_the_signed_sheet_back()
@@ -19,7 +21,9 @@ public sealed class SignedPaperJourney(Browser browser, DemoApp app)
         await desk.BringAsync(id, until: "cell-resolution");
         await desk.SignInAsync(Accounts.CellSecretary);
         await desk.Page.GotoAsync($"/cases/{id}/papers/cell-vote-1");
-        var file = await desk.Page.RunAndWaitForDownloadAsync(() => desk.Page.GetByRole(AriaRole.Link, new() { Name = "Tải về Word" }).ClickAsync());
+        var file = await desk.Page.RunAndWaitForDownloadAsync(() =>
+            desk.Page.GetByRole(AriaRole.Link, new() { Name = "Tải về Word" }).ClickAsync()
+        );
         file.SuggestedFilename.ShouldBe("bien-ban-hop-kiem-phieu-cua-chi-bo.docx");
 
         // what the code of the paper holds
@@ -30,7 +34,16 @@ public sealed class SignedPaperJourney(Browser browser, DemoApp app)
         await phone.GetByRole(AriaRole.Button, new() { Name = "Đăng nhập", Exact = true }).ClickAsync();
         await Assertions.Expect(phone).ToHaveURLAsync(new Regex("tab=content#told-cell-vote$"));
         await phone.Locator("#told-cell-vote").GetByRole(AriaRole.Link, new() { Name = "thêm ảnh" }).First.ClickAsync();
-        await phone.GetByLabel("Chụp ảnh hoặc chọn tệp").SetInputFilesAsync(new FilePayload { Name = "trang-1.png", MimeType = "image/png", Buffer = Photo });
+        await phone
+            .GetByLabel("Chụp ảnh hoặc chọn tệp")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = "trang-1.png",
+                    MimeType = "image/png",
+                    Buffer = Photo,
+                }
+            );
         await phone.GetByRole(AriaRole.Button, new() { Name = "Đưa vào hồ sơ" }).ClickAsync();
         await Assertions.Expect(phone.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã cập nhật ảnh");
         var line = phone.GetByRole(AriaRole.Row).Filter(new() { HasText = "Biên bản họp, kiểm phiếu của chi bộ" });

@@ -8,7 +8,9 @@ public sealed class StepJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task An_intake_with_an_error_is_refused_at_the_field_and_corrected_without_typing_anything_twice()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync(), javaScript: false)).SignInAsync(Accounts.CellSecretary);
+        var official = await (await Official.AtAsync(browser, await app.UrlAsync(), javaScript: false)).SignInAsync(
+            Accounts.CellSecretary
+        );
         var page = official.Page;
         await official.StartAdmissionAsync("Người xin vào Đảng 101");
         await page.GetByRole(AriaRole.Link, new() { Name = "Làm việc này" }).ClickAsync();
@@ -21,20 +23,26 @@ public sealed class StepJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.Locator(".errors a")).ToHaveCountAsync(1);
         await page.Locator(".errors a").ClickAsync();
         page.Url.ShouldEndWith("#f-certificateDate");
-        await Assertions.Expect(page.GetByLabel("Nơi cư trú", new() { Exact = true })).ToHaveValueAsync("Thôn 1 <b>&\"'--; drop table cases");
+        await Assertions
+            .Expect(page.GetByLabel("Nơi cư trú", new() { Exact = true }))
+            .ToHaveValueAsync("Thôn 1 <b>&\"'--; drop table cases");
         await Assertions.Expect(page.GetByLabel("Ngày cấp giấy chứng nhận")).ToHaveValueAsync("31/02/2026");
         await Assertions.Expect(page.GetByLabel("Tiếp nhận")).ToBeCheckedAsync();
 
         await page.GetByLabel("Ngày cấp giấy chứng nhận").FillAsync("5/1/2026");
         await official.SendAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã ghi nhận");
-        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Nhận đơn xin vào Đảng" })).ToBeVisibleAsync();
+        await Assertions
+            .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Nhận đơn xin vào Đảng" }))
+            .ToBeVisibleAsync();
     }
 
     [Fact]
     public async Task A_step_is_saved_unfinished_and_found_again_as_it_was()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync(), width: 360, javaScript: false)).SignInAsync(Accounts.CellSecretary);
+        var official = await (
+            await Official.AtAsync(browser, await app.UrlAsync(), width: 360, javaScript: false)
+        ).SignInAsync(Accounts.CellSecretary);
         var page = official.Page;
         var id = await official.StartAdmissionAsync("Người xin vào Đảng 102");
         await official.OpenAsync(await official.ItemAsync(id));
@@ -88,7 +96,9 @@ public sealed class StepJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task A_case_is_suspended_and_resumed_with_reasons()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync(), javaScript: false)).SignInAsync(Accounts.CellSecretary);
+        var official = await (await Official.AtAsync(browser, await app.UrlAsync(), javaScript: false)).SignInAsync(
+            Accounts.CellSecretary
+        );
         var page = official.Page;
         await official.StartAdmissionAsync("Người xin vào Đảng 105");
         await page.GetByRole(AriaRole.Link, new() { Name = "Tạm dừng" }).ClickAsync();
@@ -96,18 +106,24 @@ public sealed class StepJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync("Đề nghị ghi rõ lý do.");
         await page.GetByLabel("Lý do").FillAsync("Có đơn khiếu nại");
         await official.PressAsync("Tạm dừng hồ sơ");
-        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Hồ sơ đang tạm dừng" })).ToBeVisibleAsync();
+        await Assertions
+            .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Hồ sơ đang tạm dừng" }))
+            .ToBeVisibleAsync();
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Có đơn khiếu nại");
         await page.GetByRole(AriaRole.Link, new() { Name = "Giải quyết tiếp" }).ClickAsync();
         await page.GetByLabel("Lý do").FillAsync("Đã có kết luận");
         await official.PressAsync("Giải quyết tiếp");
-        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Hồ sơ đang tạm dừng" })).ToHaveCountAsync(0);
+        await Assertions
+            .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Hồ sơ đang tạm dừng" }))
+            .ToHaveCountAsync(0);
     }
 
     [Fact]
     public async Task A_dossier_line_is_ticked_at_any_time_from_the_case_page()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync(), width: 360)).SignInAsync(Accounts.CellSecretary);
+        var official = await (await Official.AtAsync(browser, await app.UrlAsync(), width: 360)).SignInAsync(
+            Accounts.CellSecretary
+        );
         var page = official.Page;
         var id = await official.StartAdmissionAsync("Người xin vào Đảng 106");
         await page.GotoAsync($"/cases/{id}?tab=dossier");

@@ -21,11 +21,17 @@ public sealed class TemplateJourney(Browser browser, DemoApp app)
         await page.Keyboard.PressAsync("End");
         await page.Keyboard.TypeAsync(" Theo nghị quyết số ");
         await page.GetByLabel("Tìm trường").FillAsync("so nghi quyet cua chi bo");
-        await page.GetByRole(AriaRole.Button, new() { Name = "Chèn Số Nghị quyết của chi bộ đề nghị kết nạp đảng viên" }).ClickAsync();
+        await page.GetByRole(
+                AriaRole.Button,
+                new() { Name = "Chèn Số Nghị quyết của chi bộ đề nghị kết nạp đảng viên" }
+            )
+            .ClickAsync();
         await official.PressAsync("Xem văn bản");
         var example = page.GetByRole(AriaRole.Article, new() { Name = "Văn bản xem thử" });
         // nobody was refused yet in a story that could stand for it: the fields say their names
-        await Assertions.Expect(example).ToContainTextAsync("Theo nghị quyết số [Số Nghị quyết của chi bộ đề nghị kết nạp đảng viên]");
+        await Assertions
+            .Expect(example)
+            .ToContainTextAsync("Theo nghị quyết số [Số Nghị quyết của chi bộ đề nghị kết nạp đảng viên]");
 
         await page.GetByLabel("Từ ngày").FillAsync("01/01/2030");
         await page.GetByLabel("Lý do thay đổi").FillAsync("Ghi rõ số nghị quyết");

@@ -15,7 +15,9 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
         await Residence(page).FillAsync("Thôn 1");
         await Assertions.Expect(page.Locator("[data-said]")).ToHaveTextAsync(Saved());
         await page.GotoAsync("/work");
-        await Assertions.Expect(page.Locator("main li", new() { HasText = "Người xin vào Đảng 171" })).ToContainTextAsync("Nháp");
+        await Assertions
+            .Expect(page.Locator("main li", new() { HasText = "Người xin vào Đảng 171" }))
+            .ToContainTextAsync("Nháp");
         await official.OpenAsync(item);
         await Assertions.Expect(Residence(page)).ToHaveValueAsync("Thôn 1");
 
@@ -45,7 +47,9 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
         await Residence(page).FillAsync("Thôn 3");
         await page.GetByLabel("Tiếp nhận").CheckAsync();
         await page.Locator("main button[value=send]").ClickAsync();
-        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Đăng nhập", Exact = true })).ToBeVisibleAsync();
+        await Assertions
+            .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Đăng nhập", Exact = true }))
+            .ToBeVisibleAsync();
         await SignInAsync(page, Accounts.CellSecretary);
         await Assertions.Expect(page.GetByText("Đã lấy lại nội dung đồng chí gõ trước đó.")).ToBeVisibleAsync();
         await Assertions.Expect(Residence(page)).ToHaveValueAsync("Thôn 3");
@@ -61,10 +65,13 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
         await page.Context.SetOfflineAsync(true);
         await Residence(page).FillAsync("Thôn 5, gõ khi mất mạng");
         await Assertions.Expect(page.GetByText("Chưa kết nối được.")).ToBeVisibleAsync();
-        using (var onlooker = new Onlooker(await app.UrlAsync())) await onlooker.DoAsync(item, Accounts.CellSecretary);
+        using (var onlooker = new Onlooker(await app.UrlAsync()))
+            await onlooker.DoAsync(item, Accounts.CellSecretary);
         await page.Context.SetOfflineAsync(false);
         await official.OpenAsync(item);
-        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Nội dung đồng chí đã nhập" })).ToBeVisibleAsync();
+        await Assertions
+            .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Nội dung đồng chí đã nhập" }))
+            .ToBeVisibleAsync();
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Thôn 5, gõ khi mất mạng");
     }
 
@@ -109,7 +116,9 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task The_opening_of_a_case_is_kept_over_a_new_sign_in()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync(Accounts.CellSecretary);
+        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync(
+            Accounts.CellSecretary
+        );
         var page = official.Page;
         await page.GotoAsync("/cases/start/admission");
         await page.GetByLabel("Họ và tên người xin vào Đảng").FillAsync("Người xin vào Đảng 175");
@@ -117,7 +126,9 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
         await page.Context.ClearCookiesAsync(new() { Name = "session" });
         await official.PressAsync("Lập hồ sơ");
         await SignInAsync(page, Accounts.CellSecretary);
-        await Assertions.Expect(page.GetByLabel("Họ và tên người xin vào Đảng")).ToHaveValueAsync("Người xin vào Đảng 175");
+        await Assertions
+            .Expect(page.GetByLabel("Họ và tên người xin vào Đảng"))
+            .ToHaveValueAsync("Người xin vào Đảng 175");
         await official.PressAsync("Lập hồ sơ");
         await Assertions.Expect(page).ToHaveURLAsync(Opened());
         await page.GotoAsync("/cases/start/admission");
@@ -127,7 +138,9 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task Any_form_that_is_sent_after_the_session_has_ended_is_filled_in_again()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync(Accounts.CellSecretary);
+        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync(
+            Accounts.CellSecretary
+        );
         var page = official.Page;
         await page.GotoAsync("/account/absence");
         await page.GetByLabel("Vắng từ ngày").FillAsync("12/01/2026");
@@ -152,7 +165,9 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
 
     private async Task<(Official Official, string Item)> AtStepAsync(string applicant)
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync(Accounts.CellSecretary);
+        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync(
+            Accounts.CellSecretary
+        );
         var item = await official.ItemAsync(await official.StartAdmissionAsync(applicant));
         await official.OpenAsync(item);
         return (official, item);

@@ -13,7 +13,9 @@ public sealed class VoteJourney(Browser browser, DemoApp app)
         await official.PressAsync("Điền mẫu");
         await Assertions.Expect(page.Locator(".need")).ToContainTextAsync("14/20");
         await CountAsync(page, present: 18, issued: 18, collected: 18, valid: 17, yes: 13, no: 4);
-        await Assertions.Expect(page.Locator("[data-result]")).ToContainTextAsync("Không đạt: 13/20 tán thành, cần 14, thiếu 1.");
+        await Assertions
+            .Expect(page.Locator("[data-result]"))
+            .ToContainTextAsync("Không đạt: 13/20 tán thành, cần 14, thiếu 1.");
         await Assertions.Expect(page.Locator("[data-line=left] span").Last).ToHaveTextAsync("0");
         await Assertions.Expect(page.Locator("[data-line=invalid] span").Last).ToHaveTextAsync("1");
         await page.Locator("[name='f.for']").FillAsync("14");
@@ -45,14 +47,18 @@ public sealed class VoteJourney(Browser browser, DemoApp app)
         await page.GetByRole(AriaRole.Button, new() { Name = "Kiểm tra lại", Exact = true }).Last.ClickAsync();
         await Assertions.Expect(page.Locator("[data-result]")).ToContainTextAsync("thiếu 1");
         await page.Locator("main button[value=send]").ClickAsync();
-        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Kiểm tra trước khi gửi" })).ToBeVisibleAsync();
+        await Assertions
+            .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Kiểm tra trước khi gửi" }))
+            .ToBeVisibleAsync();
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Không đạt: 13/20");
         await official.PressAsync("Ký và chuyển kết quả biểu quyết");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Người kiểm phiếu thứ hai");
 
         var id = new Uri(page.Url).Segments[2];
         await official.OpenAsync(await official.ItemAsync(id));
-        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Kết quả do người kiểm phiếu thứ nhất nhập" })).ToBeVisibleAsync();
+        await Assertions
+            .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Kết quả do người kiểm phiếu thứ nhất nhập" }))
+            .ToBeVisibleAsync();
         await page.GetByLabel("Xác nhận").First.CheckAsync();
         await official.SendAsync();
         await page.GotoAsync($"/cases/{id}?tab=votes");
@@ -73,7 +79,17 @@ public sealed class VoteJourney(Browser browser, DemoApp app)
 
     private static async Task CountAsync(IPage page, int present, int issued, int collected, int valid, int yes, int no)
     {
-        foreach (var (name, number) in new[] { ("present", present), ("issued", issued), ("collected", collected), ("valid", valid), ("for", yes), ("against", no) })
+        foreach (
+            var (name, number) in new[]
+            {
+                ("present", present),
+                ("issued", issued),
+                ("collected", collected),
+                ("valid", valid),
+                ("for", yes),
+                ("against", no),
+            }
+        )
             await page.Locator($"[name='f.{name}']").FillAsync($"{number}");
     }
 }

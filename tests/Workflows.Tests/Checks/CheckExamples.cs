@@ -14,9 +14,25 @@ namespace Procedures.Workflows.Tests.Checks;
 internal static class CheckExamples
 {
     /// <summary>The shipped rules, those of a small rating and the competence table, on a day of the old ladder, in a tree whose grassroots committee has no head of the organisation board.</summary>
-    public static readonly CheckFacts Facts = new(SampleGrades.Book, Shipped.Tables.Competence, SceneTree.Build(new ScenarioScene(), Shipped.Tables).Organisations, new DateOnly(2026, 3, 2))
+    public static readonly CheckFacts Facts = new(
+        SampleGrades.Book,
+        Shipped.Tables.Competence,
+        SceneTree.Build(new ScenarioScene(), Shipped.Tables).Organisations,
+        new DateOnly(2026, 3, 2)
+    )
     {
-        Procedures = id => id is "admission" or "recognition" or "member-rating" or "organisation-rating" or "member-discipline" or "suspension" ? WorkflowDocument.Parse(File.ReadAllText(Path.Combine(Shipped.Folder, id, "workflow.json"))).ToDefinition() : null,
+        Procedures = id =>
+            id
+                is "admission"
+                    or "recognition"
+                    or "member-rating"
+                    or "organisation-rating"
+                    or "member-discipline"
+                    or "suspension"
+                ? WorkflowDocument
+                    .Parse(File.ReadAllText(Path.Combine(Shipped.Folder, id, "workflow.json")))
+                    .ToDefinition()
+                : null,
         Sheets = [("other", new SharedSheet("gifts"))],
         Templates = new Dictionary<string, PaperTemplate>(Shipped.Templates)
         {
@@ -27,17 +43,28 @@ internal static class CheckExamples
         },
     };
 
-    public static IEnumerable<string> Files => Directory.EnumerateFiles(Path.Combine(AppContext.BaseDirectory, "Examples", "checks"), "*.json").Order(StringComparer.Ordinal);
+    public static IEnumerable<string> Files =>
+        Directory
+            .EnumerateFiles(Path.Combine(AppContext.BaseDirectory, "Examples", "checks"), "*.json")
+            .Order(StringComparer.Ordinal);
 
     public static JsonElement Read(string check)
     {
-        using var file = JsonDocument.Parse(File.ReadAllText(Files.Single(file => Path.GetFileNameWithoutExtension(file) == check)));
+        using var file = JsonDocument.Parse(
+            File.ReadAllText(Files.Single(file => Path.GetFileNameWithoutExtension(file) == check))
+        );
         return file.RootElement.Clone();
     }
 
     /// <summary>What a check finds in one of its examples, as "node path".</summary>
     public static ImmutableArray<string> Found(string check, string example) =>
-        [.. All(Read(check).GetProperty(example).GetRawText()).Where(problem => problem.Check == check).Select(problem => $"{problem.Node} {problem.Path}").Distinct()];
+        [
+            .. All(Read(check).GetProperty(example).GetRawText())
+                .Where(problem => problem.Check == check)
+                .Select(problem => $"{problem.Node} {problem.Path}")
+                .Distinct(),
+        ];
 
-    public static ImmutableArray<DefinitionProblem> All(string json) => DefinitionChecks.Run(WorkflowDocument.Parse(json), Facts);
+    public static ImmutableArray<DefinitionProblem> All(string json) =>
+        DefinitionChecks.Run(WorkflowDocument.Parse(json), Facts);
 }

@@ -12,15 +12,23 @@ public sealed class DefinitionChecksTests
 
     [Fact]
     public void Every_check_has_a_good_and_a_bad_example_and_every_example_a_check() =>
-        CheckExamples.Files.Select(Path.GetFileNameWithoutExtension).ShouldBe(DefinitionChecks.All.Select(check => check.Id), ignoreOrder: true);
+        CheckExamples
+            .Files.Select(Path.GetFileNameWithoutExtension)
+            .ShouldBe(DefinitionChecks.All.Select(check => check.Id), ignoreOrder: true);
 
     [Theory, MemberData(nameof(Ids))]
-    public void A_check_finds_nothing_in_its_good_example(string check) => CheckExamples.Found(check, "good").ShouldBeEmpty();
+    public void A_check_finds_nothing_in_its_good_example(string check) =>
+        CheckExamples.Found(check, "good").ShouldBeEmpty();
 
     [Theory, MemberData(nameof(Ids))]
     public void A_check_finds_exactly_the_named_problems_in_its_bad_example(string check)
     {
-        var expected = CheckExamples.Read(check).GetProperty("problems").EnumerateArray().Select(problem => $"{problem.GetProperty("node").GetString()} {problem.GetProperty("path").GetString()}").ToArray();
+        var expected = CheckExamples
+            .Read(check)
+            .GetProperty("problems")
+            .EnumerateArray()
+            .Select(problem => $"{problem.GetProperty("node").GetString()} {problem.GetProperty("path").GetString()}")
+            .ToArray();
         expected.ShouldNotBeEmpty();
         CheckExamples.Found(check, "bad").ShouldBe(expected, ignoreOrder: true);
     }
@@ -36,45 +44,114 @@ public sealed class DefinitionChecksTests
     /// <summary>A good example is good: whoever copies it may publish it. (One of them has a script's name, another a rule nobody has.)</summary>
     [Theory, MemberData(nameof(Ids))]
     public void A_good_example_may_be_published(string check) =>
-        CheckExamples.All(CheckExamples.Read(check).GetProperty("good").GetRawText()).Where(problem => problem.Severity == Severity.Error).Select(problem => $"{problem.Check} {problem.Node} {problem.Path}: {problem.Sentence.En}").ShouldBeEmpty();
+        CheckExamples
+            .All(CheckExamples.Read(check).GetProperty("good").GetRawText())
+            .Where(problem => problem.Severity == Severity.Error)
+            .Select(problem => $"{problem.Check} {problem.Node} {problem.Path}: {problem.Sentence.En}")
+            .ShouldBeEmpty();
 
-    [Theory, InlineData("admission"), InlineData("recognition"), InlineData("branch-congress"), InlineData("member-rating"), InlineData("leader-rating"), InlineData("organisation-rating"), InlineData("rating-complaint"),
-    InlineData("rating-campaign"), InlineData("commendation"), InlineData("organisation-commendation"), InlineData("suspension"), InlineData("discipline-appeal")]
+    [
+        Theory,
+        InlineData("admission"),
+        InlineData("recognition"),
+        InlineData("branch-congress"),
+        InlineData("member-rating"),
+        InlineData("leader-rating"),
+        InlineData("organisation-rating"),
+        InlineData("rating-complaint"),
+        InlineData("rating-campaign"),
+        InlineData("commendation"),
+        InlineData("organisation-commendation"),
+        InlineData("suspension"),
+        InlineData("discipline-appeal")
+    ]
     public void The_drawn_procedures_have_no_errors_and_are_warned_only_of_what_nobody_has_settled_yet(string procedure)
     {
         var problems = CheckExamples.All(File.ReadAllText(Path.Combine(Shipped.Folder, procedure, "workflow.json")));
-        problems.Where(problem => problem.Check is not ("assumed-rule" or "deadline-missing" or "deadline-shorter-than-reminder" or "post-nobody-holds")).Select(problem => $"{problem.Check} {problem.Node} {problem.Path} {problem.Sentence.En}").ShouldBeEmpty();
+        problems
+            .Where(problem =>
+                problem.Check
+                    is not (
+                        "assumed-rule"
+                        or "deadline-missing"
+                        or "deadline-shorter-than-reminder"
+                        or "post-nobody-holds"
+                    )
+            )
+            .Select(problem => $"{problem.Check} {problem.Node} {problem.Path} {problem.Sentence.En}")
+            .ShouldBeEmpty();
         problems.Where(problem => problem.Severity == Severity.Error).ShouldBeEmpty();
     }
 
     /// <summary>Looked at on a day on which a cell may issue decisions.</summary>
     [Theory, InlineData("member-discipline"), InlineData("organisation-discipline")]
     public void The_drawings_of_discipline_are_warned_only_of_what_nobody_has_settled_yet(string procedure) =>
-        DefinitionChecks.Run(WorkflowDocument.Parse(File.ReadAllText(Path.Combine(Shipped.Folder, procedure, "workflow.json"))), CheckExamples.Facts with { Today = new(2026, 12, 1) })
-            .Where(problem => problem.Severity == Severity.Error || problem.Check is not ("assumed-rule" or "deadline-missing" or "deadline-shorter-than-reminder" or "post-nobody-holds"))
-            .Select(problem => $"{problem.Check} {problem.Node} {problem.Path} {problem.Sentence.En}").ShouldBeEmpty();
+        DefinitionChecks
+            .Run(
+                WorkflowDocument.Parse(File.ReadAllText(Path.Combine(Shipped.Folder, procedure, "workflow.json"))),
+                CheckExamples.Facts with
+                {
+                    Today = new(2026, 12, 1),
+                }
+            )
+            .Where(problem =>
+                problem.Severity == Severity.Error
+                || problem.Check
+                    is not (
+                        "assumed-rule"
+                        or "deadline-missing"
+                        or "deadline-shorter-than-reminder"
+                        or "post-nobody-holds"
+                    )
+            )
+            .Select(problem => $"{problem.Check} {problem.Node} {problem.Path} {problem.Sentence.En}")
+            .ShouldBeEmpty();
 
     [Fact]
     public void A_rule_that_holds_something_else_than_the_step_needs_is_found()
     {
         var json = File.ReadAllText(Path.Combine(Shipped.Folder, "admission", "workflow.json"));
-        var wrong = System.Text.RegularExpressions.Regex.Replace(json, "\"quorum\":\\s*\"quorum.cell\"", "\"quorum\": \"sla.admission.opinions\"");
-        CheckExamples.All(wrong).Where(problem => problem.Check == "unknown-rule").Select(problem => $"{problem.Path} {problem.Severity}").Distinct().ShouldBe(["quorum Error"]);
+        var wrong = System.Text.RegularExpressions.Regex.Replace(
+            json,
+            "\"quorum\":\\s*\"quorum.cell\"",
+            "\"quorum\": \"sla.admission.opinions\""
+        );
+        CheckExamples
+            .All(wrong)
+            .Where(problem => problem.Check == "unknown-rule")
+            .Select(problem => $"{problem.Path} {problem.Severity}")
+            .Distinct()
+            .ShouldBe(["quorum Error"]);
     }
 
     [Fact]
     public void An_election_belongs_to_a_meeting_and_chooses_among_those_of_an_election()
     {
         var json = File.ReadAllText(Path.Combine(Shipped.Folder, "branch-congress", "workflow.json"));
-        var wrong = json.Replace("\"meeting\": \"congress\"", "\"meeting\": \"personnel\"", StringComparison.Ordinal).Replace("\"among\": \"elect-committee.elected\"", "\"among\": \"personnel.nominees\"", StringComparison.Ordinal);
-        CheckExamples.All(wrong).Where(problem => problem.Check == "unknown-target").Select(problem => $"{problem.Path} {problem.Severity}").Distinct().ShouldBe(["meeting Error", "among Error"], ignoreOrder: true);
+        var wrong = json.Replace("\"meeting\": \"congress\"", "\"meeting\": \"personnel\"", StringComparison.Ordinal)
+            .Replace(
+                "\"among\": \"elect-committee.elected\"",
+                "\"among\": \"personnel.nominees\"",
+                StringComparison.Ordinal
+            );
+        CheckExamples
+            .All(wrong)
+            .Where(problem => problem.Check == "unknown-target")
+            .Select(problem => $"{problem.Path} {problem.Severity}")
+            .Distinct()
+            .ShouldBe(["meeting Error", "among Error"], ignoreOrder: true);
     }
 
     [Fact]
     public void What_opens_cases_by_itself_needs_nobody_who_launches_it()
     {
         var good = JsonNode.Parse(CheckExamples.Read("opened-procedure").GetProperty("good").GetRawText())!;
-        good["root"]!["activities"]!.AsArray().Single(step => step!["type"]!.GetValue<string>() == "Procedures.SubCases")!.AsObject().Remove("who").ShouldBeTrue();
+        good["root"]!["activities"]!
+            .AsArray()
+            .Single(step => step!["type"]!.GetValue<string>() == "Procedures.SubCases")!
+            .AsObject()
+            .Remove("who")
+            .ShouldBeTrue();
         CheckExamples.All(good.ToJsonString()).Where(problem => problem.Check == "step-without-who").ShouldBeEmpty();
     }
 
@@ -83,15 +160,41 @@ public sealed class DefinitionChecksTests
     {
         var good = CheckExamples.Read("body-not-competent").GetProperty("good").GetRawText();
         MatterProblems(good).ShouldBe(0, "the procedure's own id is a matter of the table");
-        var other = good.Replace("\"definitionId\": \"admission\"", "\"definitionId\": \"admission-of-officers\"", StringComparison.Ordinal);
+        var other = good.Replace(
+            "\"definitionId\": \"admission\"",
+            "\"definitionId\": \"admission-of-officers\"",
+            StringComparison.Ordinal
+        );
         MatterProblems(other).ShouldBe(1);
-        MatterProblems(other.Replace("\"prefix\": \"M\"", "\"prefix\": \"M\", \"matter\": \"admission\"", StringComparison.Ordinal)).ShouldBe(0);
-        MatterProblems(CheckExamples.Read("assumed-rule").GetProperty("good").GetRawText()).ShouldBe(0, "it asks the table nothing");
+        MatterProblems(
+                other.Replace(
+                    "\"prefix\": \"M\"",
+                    "\"prefix\": \"M\", \"matter\": \"admission\"",
+                    StringComparison.Ordinal
+                )
+            )
+            .ShouldBe(0);
+        MatterProblems(CheckExamples.Read("assumed-rule").GetProperty("good").GetRawText())
+            .ShouldBe(0, "it asks the table nothing");
     }
 
     [Theory, InlineData("decider", 1), InlineData("cell", 0)]
-    public void A_quota_that_is_counted_where_the_table_says_needs_a_matter_that_it_knows(string within, int problems) =>
-        MatterProblems(new Drawn().Approval("check", $$"""{"quota":{"rule":"sample.quota","grade":"excellent","group":{"value":"thôn"},"within":"{{within}}"} }""").Finish("done").Lines("check > done").With("matter", "\"prizes\"").Json).ShouldBe(problems);
+    public void A_quota_that_is_counted_where_the_table_says_needs_a_matter_that_it_knows(
+        string within,
+        int problems
+    ) =>
+        MatterProblems(
+                new Drawn()
+                    .Approval(
+                        "check",
+                        $$"""{"quota":{"rule":"sample.quota","grade":"excellent","group":{"value":"thôn"},"within":"{{within}}"} }"""
+                    )
+                    .Finish("done")
+                    .Lines("check > done")
+                    .With("matter", "\"prizes\"")
+                    .Json
+            )
+            .ShouldBe(problems);
 
     [Fact]
     public void A_grade_that_nobody_may_decide_is_found()
@@ -100,44 +203,94 @@ public sealed class DefinitionChecksTests
             {"formatVersion":1,"matters":[{"id":"prizes","vi":"Giải","en":"Prizes"}],"rows":[{"case":"x","matters":["prizes"],"from":"2020-01-01","when":[],"state":"assumed","basis":"x",
             "bodies":[{"of":"cell","body":"cell-meeting","rule":"sample.majority","may":{"excellent":"propose","good":"decide"}},{"of":"grassroots","body":"full-committee","rule":"sample.majority","may":{"excellent":"decide","completed":"decide"}}]}]}
             """;
-        var drawn = new Drawn().GradedVote("vote", """{"body":{"kind":"cell-meeting","of":"cell"},"grades":"sample.grades","threshold":"sample.majority","quorum":"quorum.cell"}""").Finish("done").Lines("vote.proposed > done, vote.decided > done").With("matter", "\"prizes\"");
-        DefinitionChecks.Run(WorkflowDocument.Parse(drawn.Json), CheckExamples.Facts with { Competence = Procedures.Organisations.CompetenceTable.Load(table) })
-            .Where(problem => problem.Check == "unfit-grades").Select(problem => problem.Sentence.Vi).ShouldBe(["Bước “Bước vote”: theo bảng thẩm quyền, không tập thể nào được quyết định “Không hoàn thành nhiệm vụ”."]);
+        var drawn = new Drawn()
+            .GradedVote(
+                "vote",
+                """{"body":{"kind":"cell-meeting","of":"cell"},"grades":"sample.grades","threshold":"sample.majority","quorum":"quorum.cell"}"""
+            )
+            .Finish("done")
+            .Lines("vote.proposed > done, vote.decided > done")
+            .With("matter", "\"prizes\"");
+        DefinitionChecks
+            .Run(
+                WorkflowDocument.Parse(drawn.Json),
+                CheckExamples.Facts with
+                {
+                    Competence = Procedures.Organisations.CompetenceTable.Load(table),
+                }
+            )
+            .Where(problem => problem.Check == "unfit-grades")
+            .Select(problem => problem.Sentence.Vi)
+            .ShouldBe([
+                "Bước “Bước vote”: theo bảng thẩm quyền, không tập thể nào được quyết định “Không hoàn thành nhiệm vụ”.",
+            ]);
     }
 
-    private static int MatterProblems(string json) => CheckExamples.All(json).Count(problem => problem is { Check: "body-not-competent", Path: "matter", Severity: Severity.Error });
+    private static int MatterProblems(string json) =>
+        CheckExamples
+            .All(json)
+            .Count(problem => problem is { Check: "body-not-competent", Path: "matter", Severity: Severity.Error });
 
     [Fact]
     public void Steps_that_share_a_rule_share_its_time_and_those_off_the_way_do_not_count()
     {
         var bad = CheckExamples.Read("span-too-short").GetProperty("bad").GetRawText();
         SpanProblems(bad).ShouldBe(1);
-        SpanProblems(bad.Replace("\"startsAt\": \"open\"", "\"startsAt\": \"open\", \"without\": [\"review\"]", StringComparison.Ordinal)).ShouldBe(0);
-        SpanProblems(bad.Replace("sla.admission.certify-cv", "sla.admission.verification-results", StringComparison.Ordinal)).ShouldBe(0);
+        SpanProblems(
+                bad.Replace(
+                    "\"startsAt\": \"open\"",
+                    "\"startsAt\": \"open\", \"without\": [\"review\"]",
+                    StringComparison.Ordinal
+                )
+            )
+            .ShouldBe(0);
+        SpanProblems(
+                bad.Replace("sla.admission.certify-cv", "sla.admission.verification-results", StringComparison.Ordinal)
+            )
+            .ShouldBe(0);
     }
 
-    private static int SpanProblems(string json) => CheckExamples.All(json).Count(problem => problem.Check == "span-too-short");
+    private static int SpanProblems(string json) =>
+        CheckExamples.All(json).Count(problem => problem.Check == "span-too-short");
 
     /// <summary>Each of the two joins waits for the tokens that stand at the other one.</summary>
     private static Drawn Crossed()
     {
-        var drawn = new Drawn().Fork("fork", "a", "b", "c", "d", "e").Join("one").Join("two").Join("last").Task("again", Outcomes("on", "back")).Finish("done");
-        foreach (var step in (string[])["a", "b", "c", "d", "e"]) drawn.Task(step, Outcomes("on")).Line("fork", step, step);
-        return drawn.Line("a", "on", "one").Line("b", "on", "one").Line("c", "on", "two").Line("d", "on", "two").Line("e", "on", "last")
-            .Line("one", "Done", "two").Line("two", "Done", "again").Line("again", "back", "one").Line("again", "on", "last").Line("last", "Done", "done");
+        var drawn = new Drawn()
+            .Fork("fork", "a", "b", "c", "d", "e")
+            .Join("one")
+            .Join("two")
+            .Join("last")
+            .Task("again", Outcomes("on", "back"))
+            .Finish("done");
+        foreach (var step in (string[])["a", "b", "c", "d", "e"])
+            drawn.Task(step, Outcomes("on")).Line("fork", step, step);
+        return drawn
+            .Line("a", "on", "one")
+            .Line("b", "on", "one")
+            .Line("c", "on", "two")
+            .Line("d", "on", "two")
+            .Line("e", "on", "last")
+            .Line("one", "Done", "two")
+            .Line("two", "Done", "again")
+            .Line("again", "back", "one")
+            .Line("again", "on", "last")
+            .Line("last", "Done", "done");
     }
 
     [Fact]
     public void Joins_that_wait_for_each_other_are_found_and_so_is_what_lies_behind_them()
     {
-        Sound(Crossed()).ShouldBe(["Error last ", "Error one ", "Error two ", "Error again ", "Error done "], ignoreOrder: true);
+        Sound(Crossed())
+            .ShouldBe(["Error last ", "Error one ", "Error two ", "Error again ", "Error done "], ignoreOrder: true);
     }
 
     [Fact]
     public void The_engine_waits_for_ever_where_the_check_says_so()
     {
         var @case = ACase.Of(Crossed());
-        foreach (var step in (string[])["a", "b", "c", "d", "e"]) @case.Completes(step, "on");
+        foreach (var step in (string[])["a", "b", "c", "d", "e"])
+            @case.Completes(step, "on");
         @case.Waiting.ShouldBeEmpty();
         @case.State.IsClosed.ShouldBeFalse();
     }
@@ -149,30 +302,50 @@ public sealed class DefinitionChecksTests
         Soundness.Walk(new Drawing(bad, CheckFacts.None)).Starved.ShouldBe(["meet"]);
     }
 
-    private static string Outcomes(params string[] ids) => $$"""{"outcomes":[{{string.Join(",", ids.Select(id => $"{{\"id\":\"{id}\",\"vi\":\"{id}\"}}"))}}]}""";
+    private static string Outcomes(params string[] ids) =>
+        $$"""{"outcomes":[{{string.Join(",", ids.Select(id => $"{{\"id\":\"{id}\",\"vi\":\"{id}\"}}"))}}]}""";
 
-    private static IEnumerable<string> Sound(Drawn drawn) => CheckExamples.All(drawn.Json).Where(problem => problem.Check == "soundness").Select(problem => $"{problem.Severity} {problem.Node} {problem.Path}");
+    private static IEnumerable<string> Sound(Drawn drawn) =>
+        CheckExamples
+            .All(drawn.Json)
+            .Where(problem => problem.Check == "soundness")
+            .Select(problem => $"{problem.Severity} {problem.Node} {problem.Path}");
 
     [Fact]
     public void Five_thousand_steps_are_checked_and_the_bound_is_named()
     {
         var drawn = new Drawn();
-        for (var step = 0; step < 5000; step++) drawn.Task($"s{step}", """{"outcomes":[{"id":"on","vi":"Tiếp"},{"id":"skip","vi":"Bỏ qua"},{"id":"back","vi":"Trả lại","returnsTo":["s0"]}]}""");
+        for (var step = 0; step < 5000; step++)
+            drawn.Task(
+                $"s{step}",
+                """{"outcomes":[{"id":"on","vi":"Tiếp"},{"id":"skip","vi":"Bỏ qua"},{"id":"back","vi":"Trả lại","returnsTo":["s0"]}]}"""
+            );
         drawn.Finish("done");
         for (var step = 0; step < 5000; step++)
         {
             drawn.Line($"s{step}", "on", step == 4999 ? "done" : $"s{step + 1}");
             drawn.Line($"s{step}", "skip", step >= 4998 ? "done" : $"s{step + 2}");
         }
-        CheckExamples.All(drawn.Json).Where(problem => problem.Severity == Severity.Error).Select(problem => $"{problem.Check} {problem.Node}").Distinct().Take(5).ShouldBeEmpty();
+        CheckExamples
+            .All(drawn.Json)
+            .Where(problem => problem.Severity == Severity.Error)
+            .Select(problem => $"{problem.Check} {problem.Node}")
+            .Distinct()
+            .Take(5)
+            .ShouldBeEmpty();
 
         // Fifteen parallel loops have more states than anybody tries.
-        var wide = new Drawn().Fork("fork", [.. Enumerable.Range(0, 15).Select(n => $"b{n}")]).Join("join", Procedures.Steps.JoinMode.WaitAny).Finish("done");
+        var wide = new Drawn()
+            .Fork("fork", [.. Enumerable.Range(0, 15).Select(n => $"b{n}")])
+            .Join("join", Procedures.Steps.JoinMode.WaitAny)
+            .Finish("done");
         for (var branch = 0; branch < 15; branch++)
         {
-            foreach (var step in (string[])["x", "y", "z"]) wide.Task($"{step}{branch}", Outcomes("on", "end"));
+            foreach (var step in (string[])["x", "y", "z"])
+                wide.Task($"{step}{branch}", Outcomes("on", "end"));
             wide.Line("fork", $"b{branch}", $"x{branch}");
-            foreach (var (from, to) in new[] { ("x", "y"), ("y", "z") }) wide.Line($"{from}{branch}", "on", $"{to}{branch}").Line($"{from}{branch}", "end", "join");
+            foreach (var (from, to) in new[] { ("x", "y"), ("y", "z") })
+                wide.Line($"{from}{branch}", "on", $"{to}{branch}").Line($"{from}{branch}", "end", "join");
             wide.Line($"z{branch}", "on", "join").Line($"z{branch}", "end", "join");
         }
         wide.Line("join", "Done", "done");

@@ -13,44 +13,70 @@ public sealed partial class DrawnProceduresTests
     private static readonly DateOnly Today = new(2026, 12, 1);
 
     // what nobody has settled yet
-    private static readonly string[] Open = ["assumed-rule", "deadline-missing", "deadline-shorter-than-reminder", "post-nobody-holds"];
+    private static readonly string[] Open =
+    [
+        "assumed-rule",
+        "deadline-missing",
+        "deadline-shorter-than-reminder",
+        "post-nobody-holds",
+    ];
 
     // days of other bodies, and of reminders that no rule sets
     private static readonly string[] SayNumbers = ["suspension", "thematic-meeting"];
 
     private static readonly CheckFacts Facts = CheckExamples.Facts with
     {
-        Today = Today, Procedures = id => Shipped.Definitions.FirstOrDefault(one => one.Id == id), Sheets = [], Templates = Shipped.Templates,
+        Today = Today,
+        Procedures = id => Shipped.Definitions.FirstOrDefault(one => one.Id == id),
+        Sheets = [],
+        Templates = Shipped.Templates,
     };
 
     public static TheoryData<string> Procedures() => [.. Shipped.Definitions.Select(one => one.Id)];
 
     [Theory, MemberData(nameof(Procedures))]
     public void A_drawing_has_no_error_and_no_warning_but_of_what_nobody_has_settled_yet(string procedure) =>
-        DefinitionChecks.Run(WorkflowDocument.Parse(Text(procedure)), Facts).Where(problem => problem.Severity == Severity.Error || !Open.Contains(problem.Check))
-            .Select(problem => $"{problem.Check} {problem.Node} {problem.Path}: {problem.Sentence.En}").ShouldBeEmpty();
+        DefinitionChecks
+            .Run(WorkflowDocument.Parse(Text(procedure)), Facts)
+            .Where(problem => problem.Severity == Severity.Error || !Open.Contains(problem.Check))
+            .Select(problem => $"{problem.Check} {problem.Node} {problem.Path}: {problem.Sentence.En}")
+            .ShouldBeEmpty();
 
     [Theory, MemberData(nameof(Procedures))]
     public void No_sentence_repeats_a_number_that_the_law_may_change_and_none_lacks_its_English(string procedure)
     {
         var objects = Objects(JsonNode.Parse(Text(procedure))).ToArray();
-        if (!SayNumbers.Contains(procedure)) objects.SelectMany(one => one.Select(pair => pair.Value).OfType<JsonValue>()).Select(value => value.ToString()).Where(words => Number().IsMatch(words)).ShouldBeEmpty();
+        if (!SayNumbers.Contains(procedure))
+            objects
+                .SelectMany(one => one.Select(pair => pair.Value).OfType<JsonValue>())
+                .Select(value => value.ToString())
+                .Where(words => Number().IsMatch(words))
+                .ShouldBeEmpty();
         objects.Where(one => one["vi"] is JsonValue && one["en"] is null).ShouldBeEmpty();
-        objects.Where(one => one["metadata"] is not null && one["instructions"] is not null && one["en"]?["instructions"] is null).ShouldBeEmpty();
+        objects
+            .Where(one =>
+                one["metadata"] is not null && one["instructions"] is not null && one["en"]?["instructions"] is null
+            )
+            .ShouldBeEmpty();
     }
 
     [Theory, MemberData(nameof(Procedures))]
     public void No_two_steps_are_drawn_over_each_other(string procedure) =>
-        Objects(JsonNode.Parse(Text(procedure))).Where(one => one["position"] is not null).Select(one => one["position"]!.ToJsonString()).ShouldBeUnique();
+        Objects(JsonNode.Parse(Text(procedure)))
+            .Where(one => one["position"] is not null)
+            .Select(one => one["position"]!.ToJsonString())
+            .ShouldBeUnique();
 
-    private static string Text(string procedure) => File.ReadAllText(Path.Combine(Shipped.Folder, procedure, "workflow.json"));
+    private static string Text(string procedure) =>
+        File.ReadAllText(Path.Combine(Shipped.Folder, procedure, "workflow.json"));
 
-    private static IEnumerable<JsonObject> Objects(JsonNode? node) => node switch
-    {
-        JsonObject one => one.Select(property => property.Value).SelectMany(Objects).Prepend(one),
-        JsonArray many => many.SelectMany(Objects),
-        _ => [],
-    };
+    private static IEnumerable<JsonObject> Objects(JsonNode? node) =>
+        node switch
+        {
+            JsonObject one => one.Select(property => property.Value).SelectMany(Objects).Prepend(one),
+            JsonArray many => many.SelectMany(Objects),
+            _ => [],
+        };
 
     [GeneratedRegex(@"\d+ (tháng|ngày|tuổi|năm|months?|days?|working|years?)\b")]
     private static partial Regex Number();

@@ -7,12 +7,27 @@ namespace Procedures.Workflows.Tests.Checks;
 public sealed class ScoresChecksTests
 {
     private static string[] Problems(string field, string terms) =>
-    [
-        .. CheckExamples.All(new Drawn().Task("review", $$"""{"fields":[{{field}}]}""").Task("next", """{"checks":[{"id":"a","path":"","that":{"all":[{"field":"review.points.sum","op":"at-least","value":1},{"field":"review.points.group.general","op":"at-least","value":1}]},"vi":"a"}]}""")
-            .Finish("done").Lines("review > next, next > done").With("terms", terms).Json).Where(problem => problem.Severity == Severity.Error).Select(problem => $"{problem.Check} {problem.Node} {problem.Path}").Distinct(),
-    ];
+        [
+            .. CheckExamples
+                .All(
+                    new Drawn()
+                        .Task("review", $$"""{"fields":[{{field}}]}""")
+                        .Task(
+                            "next",
+                            """{"checks":[{"id":"a","path":"","that":{"all":[{"field":"review.points.sum","op":"at-least","value":1},{"field":"review.points.group.general","op":"at-least","value":1}]},"vi":"a"}]}"""
+                        )
+                        .Finish("done")
+                        .Lines("review > next, next > done")
+                        .With("terms", terms)
+                        .Json
+                )
+                .Where(problem => problem.Severity == Severity.Error)
+                .Select(problem => $"{problem.Check} {problem.Node} {problem.Path}")
+                .Distinct(),
+        ];
 
-    private const string Good = """{"id":"points","type":"scores","vi":"Điểm","criteria":"sample.criteria","bands":"sample.bands","gates":"sample.gates"}""";
+    private const string Good =
+        """{"id":"points","type":"scores","vi":"Điểm","criteria":"sample.criteria","bands":"sample.bands","gates":"sample.gates"}""";
 
     [Fact]
     public void A_procedure_defines_what_the_gates_and_criteria_ask_for()
@@ -24,5 +39,9 @@ public sealed class ScoresChecksTests
 
     [Fact]
     public void A_rule_of_another_content_does_not_fit() =>
-        Problems(Good.Replace("sample.bands", "sample.gates", StringComparison.Ordinal), """{"beyond":1,"disciplined":false,"noPlan":false}""").ShouldContain("unknown-rule review fields[0].bands");
+        Problems(
+                Good.Replace("sample.bands", "sample.gates", StringComparison.Ordinal),
+                """{"beyond":1,"disciplined":false,"noPlan":false}"""
+            )
+            .ShouldContain("unknown-rule review fields[0].bands");
 }

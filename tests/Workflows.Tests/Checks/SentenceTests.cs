@@ -18,25 +18,43 @@ public sealed partial class SentenceTests
     [GeneratedRegex("\"(id|port|activity)\":\"(?<id>[^\"]+)\"", RegexOptions.ExplicitCapture)]
     private static partial Regex Named();
 
-    public static TheoryData<string> Drawings() => ["tests/Examples/drawings/every-kind.json", "tests/Examples/drawings/small-election.json", "workflows/congress-campaign/workflow.json", "workflows/cell-meeting/workflow.json", "workflows/member-discipline/workflow.json"];
+    public static TheoryData<string> Drawings() =>
+        [
+            "tests/Examples/drawings/every-kind.json",
+            "tests/Examples/drawings/small-election.json",
+            "workflows/congress-campaign/workflow.json",
+            "workflows/cell-meeting/workflow.json",
+            "workflows/member-discipline/workflow.json",
+        ];
 
     [Theory, MemberData(nameof(Drawings))]
     public void Whatever_is_missing_is_called_as_the_screen_calls_it(string file)
     {
         var document = WorkflowDocument.Parse(File.ReadAllText(Path.Combine(Shipped.Folder, "..", file)));
-        var (names, tried, said) = (new HashSet<string>(), new HashSet<string>(), new SortedSet<string>(StringComparer.Ordinal));
+        var (names, tried, said) = (
+            new HashSet<string>(),
+            new HashSet<string>(),
+            new SortedSet<string>(StringComparer.Ordinal)
+        );
         Take(document.Json, "");
         said.ShouldNotBeEmpty();
         // a step or a way out that is missing has no other name than its own in the file
         names.ExceptWith(Named().Matches(document.Json.ToJsonString()).Select(match => match.Groups["id"].Value));
-        said.Where(sentence => Engine().IsMatch(sentence) || sentence.Contains(PropertyNames.Unnamed.Vi, StringComparison.Ordinal) || Quoted().Matches(sentence).Any(match => names.Contains(match.Groups["name"].Value))).ShouldBeEmpty();
+        said.Where(sentence =>
+                Engine().IsMatch(sentence)
+                || sentence.Contains(PropertyNames.Unnamed.Vi, StringComparison.Ordinal)
+                || Quoted().Matches(sentence).Any(match => names.Contains(match.Groups["name"].Value))
+            )
+            .ShouldBeEmpty();
 
         // the same property of the same kind of thing is taken away once
         void Take(JsonNode? node, string place)
         {
             if (node is JsonArray list)
-                foreach (var item in list.ToArray()) Take(item, place);
-            if (node is not JsonObject owner) return;
+                foreach (var item in list.ToArray())
+                    Take(item, place);
+            if (node is not JsonObject owner)
+                return;
             foreach (var (name, value) in owner.ToArray())
             {
                 names.Add(name);
@@ -45,7 +63,8 @@ public sealed partial class SentenceTests
                 {
                     owner.Remove(name);
                     document.ToDefinition();
-                    foreach (var problem in document.Problems) said.Add(problem.Sentence.Vi);
+                    foreach (var problem in document.Problems)
+                        said.Add(problem.Sentence.Vi);
                     owner[name] = value;
                 }
                 Take(value, here);
@@ -55,5 +74,10 @@ public sealed partial class SentenceTests
 
     [Fact]
     public void What_the_checks_find_names_nothing_of_the_format() =>
-        CheckExamples.Files.Select(Path.GetFileNameWithoutExtension).SelectMany(check => CheckExamples.All(CheckExamples.Read(check!).GetProperty("bad").GetRawText())).Select(problem => problem.Sentence.Vi).Where(sentence => Engine().IsMatch(sentence)).ShouldBeEmpty();
+        CheckExamples
+            .Files.Select(Path.GetFileNameWithoutExtension)
+            .SelectMany(check => CheckExamples.All(CheckExamples.Read(check!).GetProperty("bad").GetRawText()))
+            .Select(problem => problem.Sentence.Vi)
+            .Where(sentence => Engine().IsMatch(sentence))
+            .ShouldBeEmpty();
 }

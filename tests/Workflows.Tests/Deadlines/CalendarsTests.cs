@@ -8,12 +8,29 @@ namespace Procedures.Workflows.Tests.Deadlines;
 /// <summary>A day of one's own stands over the province's, and the nearest over those further above.</summary>
 public sealed class CalendarsTests
 {
-    private static readonly DateOnly Monday = Shelf.Day("09-03-2026"), Saturday = Shelf.Day("14-03-2026"), NewYear = Shelf.Day("02-01-2026");
+    private static readonly DateOnly Monday = Shelf.Day("09-03-2026"),
+        Saturday = Shelf.Day("14-03-2026"),
+        NewYear = Shelf.Day("02-01-2026");
 
-    private static CalendarEdit Off(int? organisation, DateOnly day) => new(organisation is { } id ? ATree.Id(id) : null, day, new CalendarRow(day, DayKind.Off, "Nghỉ", "Off", "Thử", Confidence.Assumed, false));
-    private static CalendarEdit Working(int? organisation, DateOnly day) => new(organisation is { } id ? ATree.Id(id) : null, day, new CalendarRow(day, DayKind.Working, "Làm bù", "Made up", "Thử", Confidence.Assumed, false));
-    private static CalendarEdit Removed(int? organisation, DateOnly day) => new(organisation is { } id ? ATree.Id(id) : null, day, null);
-    private static bool Works(Calendars calendars, int organisation, DateOnly day) => calendars.Of(ATree.Id(organisation), ATree.Directory(), ATree.Before).IsWorkingDay(day);
+    private static CalendarEdit Off(int? organisation, DateOnly day) =>
+        new(
+            organisation is { } id ? ATree.Id(id) : null,
+            day,
+            new CalendarRow(day, DayKind.Off, "Nghỉ", "Off", "Thử", Confidence.Assumed, false)
+        );
+
+    private static CalendarEdit Working(int? organisation, DateOnly day) =>
+        new(
+            organisation is { } id ? ATree.Id(id) : null,
+            day,
+            new CalendarRow(day, DayKind.Working, "Làm bù", "Made up", "Thử", Confidence.Assumed, false)
+        );
+
+    private static CalendarEdit Removed(int? organisation, DateOnly day) =>
+        new(organisation is { } id ? ATree.Id(id) : null, day, null);
+
+    private static bool Works(Calendars calendars, int organisation, DateOnly day) =>
+        calendars.Of(ATree.Id(organisation), ATree.Directory(), ATree.Before).IsWorkingDay(day);
 
     [Fact]
     public void Nobody_has_days_of_his_own_until_some_are_entered()
@@ -27,14 +44,33 @@ public sealed class CalendarsTests
     public void A_day_of_an_organisation_holds_for_it_and_below_and_for_nobody_else()
     {
         var calendars = Calendars.Of(Shelf.Calendar).With(Off(3, Monday));
-        foreach (var (organisation, works) in new[] { (3, false), (6, false), (5, false), (8, false), (2, true), (4, true), (9, true), (1, true) }) Works(calendars, organisation, Monday).ShouldBe(works, $"{organisation}");
+        foreach (
+            var (organisation, works) in new[]
+            {
+                (3, false),
+                (6, false),
+                (5, false),
+                (8, false),
+                (2, true),
+                (4, true),
+                (9, true),
+                (1, true),
+            }
+        )
+            Works(calendars, organisation, Monday).ShouldBe(works, $"{organisation}");
         calendars.Province.IsWorkingDay(Monday).ShouldBeTrue();
     }
 
     [Fact]
     public void The_nearest_wins()
     {
-        var calendars = Calendars.Of(Shelf.Calendar).With(Off(null, Monday)).With(Working(2, Monday)).With(Removed(6, Monday)).With(Off(7, Monday)).With(Working(3, Saturday));
+        var calendars = Calendars
+            .Of(Shelf.Calendar)
+            .With(Off(null, Monday))
+            .With(Working(2, Monday))
+            .With(Removed(6, Monday))
+            .With(Off(7, Monday))
+            .With(Working(3, Saturday));
         Works(calendars, 15, Monday).ShouldBeFalse("the province");
         Works(calendars, 10, Monday).ShouldBeTrue("its commune works");
         Works(calendars, 6, Monday).ShouldBeTrue("a Monday as any other");
@@ -53,8 +89,10 @@ public sealed class CalendarsTests
     }
 
     [Fact]
-    public void A_day_is_entered_once_for_an_organisation() => Should.Throw<ArgumentException>(() => new Calendars(Shelf.Calendar, [Off(2, Monday), Working(2, Monday)]));
+    public void A_day_is_entered_once_for_an_organisation() =>
+        Should.Throw<ArgumentException>(() => new Calendars(Shelf.Calendar, [Off(2, Monday), Working(2, Monday)]));
 
     [Fact]
-    public void An_unknown_organisation_has_the_provinces_days() => Works(Calendars.Of(Shelf.Calendar).With(Off(null, Monday)), 99, Monday).ShouldBeFalse();
+    public void An_unknown_organisation_has_the_provinces_days() =>
+        Works(Calendars.Of(Shelf.Calendar).With(Off(null, Monday)), 99, Monday).ShouldBeFalse();
 }

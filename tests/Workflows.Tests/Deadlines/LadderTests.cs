@@ -12,14 +12,18 @@ public sealed class LadderTests
     public void The_statutory_ladder_of_scenario_4_climbs_over_Tet()
     {
         var reminders = Of("ladder.statutory").Reminders(Day("03-04-2026"), Calendar).ToList();
-        reminders.Select(reminder => reminder.On).ShouldBe([Day("20-03-2026"), Day("27-03-2026"), Day("01-04-2026"), Day("03-04-2026"), Day("06-04-2026")]);
+        reminders
+            .Select(reminder => reminder.On)
+            .ShouldBe([Day("20-03-2026"), Day("27-03-2026"), Day("01-04-2026"), Day("03-04-2026"), Day("06-04-2026")]);
         reminders[..4].ShouldAllBe(reminder => reminder.Rung.To.SequenceEqual(new[] { "handler" }));
         reminders[4].Rung.To.ShouldBe(["handler", "head", "organisation-officer@above"]);
     }
 
     [Fact]
     public void After_the_first_day_of_lateness_the_digest_repeats_it_every_five_working_days() =>
-        Of("ladder.statutory").Repeats(Day("03-04-2026"), until: Day("30-04-2026"), Calendar).Select(again => again.On)
+        Of("ladder.statutory")
+            .Repeats(Day("03-04-2026"), until: Day("30-04-2026"), Calendar)
+            .Select(again => again.On)
             .ShouldBe([Day("13-04-2026"), Day("20-04-2026"), Day("28-04-2026")]); // Monday 27 April is off
 
     [Fact]
@@ -34,7 +38,11 @@ public sealed class LadderTests
     [InlineData("05-01-2026", "06-01-2026", "26-01-2026")] // 25 January is a Sunday
     [InlineData("12-02-2026", "13-02-2026", "25-02-2026")]
     [InlineData("27-03-2026", "30-03-2026", "28-04-2026")] // the meeting was on the 25th: the next 25 April is a Saturday, 27 April is off
-    public void The_result_of_a_meeting_is_asked_for_a_working_day_after_it_was_due_and_on_day_25(string due, string secretary, string officer)
+    public void The_result_of_a_meeting_is_asked_for_a_working_day_after_it_was_due_and_on_day_25(
+        string due,
+        string secretary,
+        string officer
+    )
     {
         var reminders = Of("ladder.meeting").Reminders(Day(due), Calendar).ToList();
         reminders.Select(reminder => reminder.On).ShouldBe([Day(secretary), Day(officer)]);
@@ -45,7 +53,9 @@ public sealed class LadderTests
     [Fact]
     public void A_recognition_reminder_on_a_day_off_goes_out_on_the_last_working_day_before()
     {
-        var reminders = Of("ladder.recognition").Reminders(Day("05-03-2026"), Calendar).ToDictionary(reminder => reminder.Rung.Offset);
+        var reminders = Of("ladder.recognition")
+            .Reminders(Day("05-03-2026"), Calendar)
+            .ToDictionary(reminder => reminder.Rung.Offset);
         reminders[-60].On.ShouldBe(Day("31-12-2025")); // Sunday 04-01-2026, and 1 and 2 January are off
         reminders[-15].On.ShouldBe(Day("13-02-2026")); // 18-02 is Tết
         reminders[-30].On.ShouldBe(Day("03-02-2026"));

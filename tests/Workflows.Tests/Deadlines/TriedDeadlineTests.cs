@@ -10,14 +10,24 @@ public sealed class TriedDeadlineTests
 {
     private static (TriedDeadline? Tried, string? Refused) Try(string deadline, string given = "{}")
     {
-        var (tried, refusal) = TriedDeadline.Of(JsonElement.Parse(deadline), Shelf.Day("02-03-2026"), JsonSerializer.Deserialize<ImmutableSortedDictionary<string, JsonElement>>(given)!, Shelf.Book, Shelf.Calendar, null);
+        var (tried, refusal) = TriedDeadline.Of(
+            JsonElement.Parse(deadline),
+            Shelf.Day("02-03-2026"),
+            JsonSerializer.Deserialize<ImmutableSortedDictionary<string, JsonElement>>(given)!,
+            Shelf.Book,
+            Shelf.Calendar,
+            null
+        );
         return (tried, refusal?.Errors.Values.Single().Single().Vi);
     }
 
     [Theory]
     [InlineData("""{"rule":"sla.admission.opinions"}""", "23-03-2026")]
     [InlineData("""{"lasts":{"amount":15,"unit":"working-days"}}""", "23-03-2026")]
-    [InlineData("""{"lasts":[{"amount":5,"unit":"working-days","when":{"field":"urgent","op":"is","value":true}},{"amount":15,"unit":"working-days"}]}""", "23-03-2026")]
+    [InlineData(
+        """{"lasts":[{"amount":5,"unit":"working-days","when":{"field":"urgent","op":"is","value":true}},{"amount":15,"unit":"working-days"}]}""",
+        "23-03-2026"
+    )]
     [InlineData("""{"due":"2026-05-01"}""", "01-05-2026")]
     public void A_length_is_counted_from_the_day_that_is_tried(string deadline, string due)
     {
@@ -33,16 +43,19 @@ public sealed class TriedDeadlineTests
         (tried.Due, tried.Asks.Single()).ShouldBe((Shelf.Day("09-03-2026"), "plan.heldOn"));
         tried.Reminders.Select(one => one.On).ShouldBe([Shelf.Day("06-03-2026"), Shelf.Day("09-03-2026")]);
         Try(formula, """{"plan.heldOn":"2026-03-09"}""").Tried!.Due.ShouldBe(Shelf.Day("16-03-2026"));
-        Try("""{"from":"plan.heldOn","lasts":{"amount":5,"unit":"working-days"}}""", """{"plan.heldOn":"2026-03-09"}""").Tried!.Due.ShouldBe(Shelf.Day("16-03-2026"));
+        Try("""{"from":"plan.heldOn","lasts":{"amount":5,"unit":"working-days"}}""", """{"plan.heldOn":"2026-03-09"}""")
+            .Tried!.Due.ShouldBe(Shelf.Day("16-03-2026"));
     }
 
     [Fact]
-    public void A_formula_without_a_number_has_no_day_yet() => Try("""{"due":{"addWorkingDays":["today","plan.days"]}}""").Tried.ShouldNotBeNull().Due.ShouldBeNull();
+    public void A_formula_without_a_number_has_no_day_yet() =>
+        Try("""{"due":{"addWorkingDays":["today","plan.days"]}}""").Tried.ShouldNotBeNull().Due.ShouldBeNull();
 
     [Theory]
     [InlineData("""{"rule":"no.such"}""", "Không có quy định")]
     [InlineData("""{"rule":"vote.cell.admit"}""", "Không có quy định")]
     [InlineData("""{"lasts":{"amount":0,"unit":"days"}}""", "số nguyên")]
     [InlineData("""{"lasts":{"amount":2,"unit":"days"},"ladder":"vote.cell.admit"}""", "Không có mốc nhắc")]
-    public void What_cannot_be_counted_is_said(string deadline, string sentence) => Try(deadline).Refused.ShouldNotBeNull().ShouldContain(sentence);
+    public void What_cannot_be_counted_is_said(string deadline, string sentence) =>
+        Try(deadline).Refused.ShouldNotBeNull().ShouldContain(sentence);
 }

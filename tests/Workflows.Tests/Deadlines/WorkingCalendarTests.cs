@@ -24,7 +24,8 @@ public sealed class WorkingCalendarTests
     [InlineData("24-11-2027", false, "Culture Day again")]
     [InlineData("26-04-2025", true, "a make-up Saturday of 2025")]
     [InlineData("02-05-2025", false, "the Friday it makes up for")]
-    public void A_day_is_worked_or_not_as_its_row_says(string day, bool working, string why) => Calendar.IsWorkingDay(Day(day)).ShouldBe(working, why);
+    public void A_day_is_worked_or_not_as_its_row_says(string day, bool working, string why) =>
+        Calendar.IsWorkingDay(Day(day)).ShouldBe(working, why);
 
     [Fact]
     public void Every_row_names_its_source_and_both_languages()
@@ -42,7 +43,10 @@ public sealed class WorkingCalendarTests
     public void Every_make_up_day_is_a_weekend_day_and_every_day_off_a_weekday()
     {
         foreach (var row in Calendar.Rows)
-            (row.Day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday).ShouldBe(row.Kind == DayKind.Working, row.Day.ToString("O"));
+            (row.Day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday).ShouldBe(
+                row.Kind == DayKind.Working,
+                row.Day.ToString("O")
+            );
     }
 
     [Theory]
@@ -69,27 +73,33 @@ public sealed class WorkingCalendarTests
     public void Counting_the_days_of_a_deadline_gives_its_length_back()
     {
         Prop.ForAll(Days().ToArbitrary(), Gen.Choose(0, 250).ToArbitrary(), (from, n) =>
-        {
-            var due = Calendar.AddWorkingDays(from, n);
-            return Calendar.WorkingDaysBetween(from, due) == n && (n == 0 || Calendar.IsWorkingDay(due));
-        }).QuickCheckThrowOnFailure();
+            {
+                var due = Calendar.AddWorkingDays(from, n);
+                return Calendar.WorkingDaysBetween(from, due) == n && (n == 0 || Calendar.IsWorkingDay(due));
+            })
+            .QuickCheckThrowOnFailure();
     }
 
     [Fact]
     public void From_a_working_day_the_way_back_is_the_way_there()
     {
         Prop.ForAll(Days().Where(Calendar.IsWorkingDay).ToArbitrary(), Gen.Choose(-250, 250).ToArbitrary(), (from, n) =>
-        {
-            var there = Calendar.AddWorkingDays(from, n);
-            return Calendar.AddWorkingDays(there, -n) == from && Calendar.WorkingDaysBetween(from, there) == n && Calendar.WorkingDaysBetween(there, from) == -n;
-        }).QuickCheckThrowOnFailure();
+            {
+                var there = Calendar.AddWorkingDays(from, n);
+                return Calendar.AddWorkingDays(there, -n) == from
+                    && Calendar.WorkingDaysBetween(from, there) == n
+                    && Calendar.WorkingDaysBetween(there, from) == -n;
+            })
+            .QuickCheckThrowOnFailure();
     }
 
     [Fact]
     public void A_longer_limit_never_ends_earlier()
     {
         Prop.ForAll(Days().ToArbitrary(), Gen.Choose(-100, 100).ToArbitrary(), (from, n) =>
-            Calendar.AddWorkingDays(from, n) < Calendar.AddWorkingDays(from, n + 1) || n is 0 or -1 && Calendar.AddWorkingDays(from, n) <= Calendar.AddWorkingDays(from, n + 1))
+                Calendar.AddWorkingDays(from, n) < Calendar.AddWorkingDays(from, n + 1)
+                || n is 0 or -1 && Calendar.AddWorkingDays(from, n) <= Calendar.AddWorkingDays(from, n + 1)
+            )
             .QuickCheckThrowOnFailure();
     }
 
@@ -104,7 +114,9 @@ public sealed class WorkingCalendarTests
     [Fact]
     public void A_proposed_day_off_makes_provisional_only_what_spans_it()
     {
-        var proposed = Calendar.With(new(Day("19-06-2026"), DayKind.Off, "Đề xuất nghỉ", "Proposed day off", "đề xuất", Confidence.Assumed, true));
+        var proposed = Calendar.With(
+            new(Day("19-06-2026"), DayKind.Off, "Đề xuất nghỉ", "Proposed day off", "đề xuất", Confidence.Assumed, true)
+        );
         proposed.IsProvisional(Day("15-06-2026"), Day("22-06-2026")).ShouldBeTrue();
         proposed.IsProvisional(Day("22-06-2026"), Day("30-06-2026")).ShouldBeFalse();
     }
@@ -120,17 +132,33 @@ public sealed class WorkingCalendarTests
     }
 
     [Theory]
-    [InlineData("""{"year":2026,"provisional":false,"rows":[{"day":"2025-01-01","kind":"off","vi":"x","en":"x","source":"x","state":"assumed"}]}""", "2026 has a row for 2025-01-01")]
-    [InlineData("""{"year":2026,"provisional":false,"rows":[{"day":"2026-01-01","kind":"holiday","vi":"x","en":"x","source":"x","state":"assumed"}]}""", "kind")]
-    [InlineData("""{"year":2026,"provisional":false,"rows":[{"day":"2026-01-01","kind":"off","vi":"x","en":"x","state":"assumed"}]}""", "source")]
-    [InlineData("""{"year":2026,"provisional":false,"rows":[{"day":"2026-01-01","kind":"off","vi":"x","en":"x","source":"x","state":"assumed"},{"day":"2026-01-01","kind":"off","vi":"x","en":"x","source":"x","state":"assumed"}]}""", "two rows for 2026-01-01")]
+    [InlineData(
+        """{"year":2026,"provisional":false,"rows":[{"day":"2025-01-01","kind":"off","vi":"x","en":"x","source":"x","state":"assumed"}]}""",
+        "2026 has a row for 2025-01-01"
+    )]
+    [InlineData(
+        """{"year":2026,"provisional":false,"rows":[{"day":"2026-01-01","kind":"holiday","vi":"x","en":"x","source":"x","state":"assumed"}]}""",
+        "kind"
+    )]
+    [InlineData(
+        """{"year":2026,"provisional":false,"rows":[{"day":"2026-01-01","kind":"off","vi":"x","en":"x","state":"assumed"}]}""",
+        "source"
+    )]
+    [InlineData(
+        """{"year":2026,"provisional":false,"rows":[{"day":"2026-01-01","kind":"off","vi":"x","en":"x","source":"x","state":"assumed"},{"day":"2026-01-01","kind":"off","vi":"x","en":"x","source":"x","state":"assumed"}]}""",
+        "two rows for 2026-01-01"
+    )]
     [InlineData("""{"year":2026,"provisional":false,"days":[],"rows":[]}""", "days")]
     public void A_calendar_file_that_is_wrong_is_refused_and_says_where(string json, string says) =>
         Should.Throw<FormatException>(() => WorkingCalendar.Load([json])).Message.ShouldContain(says);
 
     [Fact]
     public void Two_files_for_a_year_are_refused() =>
-        Should.Throw<FormatException>(() => WorkingCalendar.Load([.. Texts("calendars"), """{"year":2026,"provisional":true,"rows":[]}"""])).Message.ShouldContain("2026");
+        Should
+            .Throw<FormatException>(() =>
+                WorkingCalendar.Load([.. Texts("calendars"), """{"year":2026,"provisional":true,"rows":[]}"""])
+            )
+            .Message.ShouldContain("2026");
 
     private static Gen<DateOnly> Days() => Gen.Choose(0, 1094).Select(n => new DateOnly(2025, 1, 1).AddDays(n));
 }

@@ -10,7 +10,9 @@ public sealed class ConditionTests
         """
         { "n": 18, "text": "01", "day": "2026-02-05", "later": "2026-02-06", "yes": true, "no": false, "list": ["a", "b"], "empty": [],
           "rows": [ { "months": 12, "who": "x" }, { "months": 11, "who": "y" }, { "months": 3, "who": "z" } ], "limit": 12 }
-        """, """{ "min": 18 }""");
+        """,
+        """{ "min": 18 }"""
+    );
 
     [Theory]
     [InlineData("n", "is", "18", true)]
@@ -53,7 +55,10 @@ public sealed class ConditionTests
     [InlineData("missing", "is-not-empty", "null", false)]
     [InlineData("n", "at-least", "{\"field\":\"missing\"}", false)]
     public void A_row_compares_by_value(string field, string op, string value, bool holds) =>
-        Condition.Parse(JsonElement.Parse($$"""{ "field": "{{field}}", "op": "{{op}}", "value": {{value}} }""")).Holds(Values).ShouldBe(holds);
+        Condition
+            .Parse(JsonElement.Parse($$"""{ "field": "{{field}}", "op": "{{op}}", "value": {{value}} }"""))
+            .Holds(Values)
+            .ShouldBe(holds);
 
     [Theory]
     [InlineData("""{"all":[]}""", true)]
@@ -77,7 +82,11 @@ public sealed class ConditionTests
     [Fact]
     public void A_condition_over_each_row_says_which_row_failed()
     {
-        var condition = Condition.Parse(JsonElement.Parse("""{"all":[{"field":"yes","op":"is","value":true},{"each":"rows","that":{"field":"months","op":"at-least","value":12}}]}"""));
+        var condition = Condition.Parse(
+            JsonElement.Parse(
+                """{"all":[{"field":"yes","op":"is","value":true},{"each":"rows","that":{"field":"months","op":"at-least","value":12}}]}"""
+            )
+        );
         condition.FailingRow(Values).ShouldBe(1);
         condition.WhereItFails(Values).At("who").Print().ShouldBe("y");
     }

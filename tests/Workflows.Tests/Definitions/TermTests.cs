@@ -11,7 +11,9 @@ public sealed class TermTests
         { "birthDate": "2008-02-29", "meetingDate": "2026-02-28", "friday": "2026-01-02", "saturday": "2026-01-03", "monthEnd": "2026-01-31", "today": "2026-01-31", "present": 20, "weights": [1, 2.5],
           "sponsors": [ { "member": 7 }, { "member": 8 } ], "words": "chữ", "period.start": "2027-02-01", "total": 1576, "done": 1465,
           "ratings": [ { "year": 2022, "grade": "good" }, { "year": 2024, "grade": "good" }, { "year": 2026, "grade": "good" }, { "year": 2025, "grade": "excellent" } ] }
-        """, """{ "probation.months": 12, "vote.motion": { "threshold": { "comparator": "more-than", "part": 1, "whole": 2 }, "base": "vote.base.election" } }""");
+        """,
+        """{ "probation.months": 12, "vote.motion": { "threshold": { "comparator": "more-than", "part": 1, "whole": 2 }, "base": "vote.base.election" } }"""
+    );
 
     [Theory]
     [InlineData("\"present\"", "20")]
@@ -30,10 +32,22 @@ public sealed class TermTests
     [InlineData("{\"count\":\"sponsors\"}", "2")]
     [InlineData("{\"count\":\"nobody\"}", "0")]
     [InlineData("{\"count\":\"sponsors\",\"that\":{\"field\":\"member\",\"op\":\"more-than\",\"value\":7}}", "1")]
-    [InlineData("{\"run\":\"ratings\",\"by\":\"year\",\"that\":{\"field\":\"grade\",\"op\":\"in\",\"value\":[\"good\",\"excellent\"]}}", "3")] // 2023 is missing
-    [InlineData("{\"run\":\"ratings\",\"by\":\"year\",\"that\":{\"field\":\"grade\",\"op\":\"is\",\"value\":\"excellent\"}}", "0")] // not in the latest year
-    [InlineData("{\"run\":\"nobody\",\"by\":\"year\",\"that\":{\"field\":\"grade\",\"op\":\"is\",\"value\":\"good\"}}", "0")]
-    [InlineData("{\"values\":\"ratings\",\"of\":\"year\",\"that\":{\"field\":\"grade\",\"op\":\"is\",\"value\":\"excellent\"}}", "2.025")]
+    [InlineData(
+        "{\"run\":\"ratings\",\"by\":\"year\",\"that\":{\"field\":\"grade\",\"op\":\"in\",\"value\":[\"good\",\"excellent\"]}}",
+        "3"
+    )] // 2023 is missing
+    [InlineData(
+        "{\"run\":\"ratings\",\"by\":\"year\",\"that\":{\"field\":\"grade\",\"op\":\"is\",\"value\":\"excellent\"}}",
+        "0"
+    )] // not in the latest year
+    [InlineData(
+        "{\"run\":\"nobody\",\"by\":\"year\",\"that\":{\"field\":\"grade\",\"op\":\"is\",\"value\":\"good\"}}",
+        "0"
+    )]
+    [InlineData(
+        "{\"values\":\"ratings\",\"of\":\"year\",\"that\":{\"field\":\"grade\",\"op\":\"is\",\"value\":\"excellent\"}}",
+        "2.025"
+    )]
     [InlineData("{\"values\":\"nobody\",\"of\":\"year\"}", "")]
     [InlineData("{\"mean\":[92,91,93.5,91.5]}", "92")]
     [InlineData("{\"mean\":[{\"value\":[1,2,2]},\"nobody\"]}", "1,6")] // cut off
@@ -55,7 +69,10 @@ public sealed class TermTests
     [InlineData("{\"share\":[{\"value\":20},{\"value\":22}]}", "90,90 %")]
     [InlineData("{\"share\":[{\"value\":1},{\"value\":2}]}", "50 %")]
     [InlineData("{\"share\":[\"done\",{\"value\":0}]}", "")]
-    [InlineData("{\"first\":[{\"when\":{\"field\":\"present\",\"op\":\"is\",\"value\":19},\"is\":\"friday\"},{\"when\":{\"field\":\"present\",\"op\":\"is\",\"value\":20},\"is\":\"words\"},{\"is\":1}]}", "chữ")]
+    [InlineData(
+        "{\"first\":[{\"when\":{\"field\":\"present\",\"op\":\"is\",\"value\":19},\"is\":\"friday\"},{\"when\":{\"field\":\"present\",\"op\":\"is\",\"value\":20},\"is\":\"words\"},{\"is\":1}]}",
+        "chữ"
+    )]
     [InlineData("{\"first\":[{\"when\":{\"field\":\"present\",\"op\":\"is\",\"value\":19},\"is\":\"friday\"}]}", "")]
     [InlineData("{\"needed\":\"vote.motion\",\"of\":\"present\"}", "11")]
     [InlineData("{\"needed\":\"vote.motion\",\"of\":{\"value\":17}}", "9")]
@@ -105,9 +122,14 @@ public sealed class TermTests
     [Fact]
     public void A_share_is_compared_exactly_and_never_by_its_printed_percentage()
     {
-        Holds("""{ "field": { "share": [ { "value": 2 }, { "value": 3 } ] }, "op": "at-least", "value": { "share": [ { "value": 66666 }, { "value": 99999 } ] } }""").ShouldBeTrue();
-        Holds("""{ "field": { "share": [ { "value": 9999 }, { "value": 10000 } ] }, "op": "at-least", "value": 1 }""").ShouldBeFalse();
-        Holds("""{ "field": { "share": [ { "value": 1 }, { "value": 2 } ] }, "op": "is", "value": 0.5 }""").ShouldBeTrue();
+        Holds(
+                """{ "field": { "share": [ { "value": 2 }, { "value": 3 } ] }, "op": "at-least", "value": { "share": [ { "value": 66666 }, { "value": 99999 } ] } }"""
+            )
+            .ShouldBeTrue();
+        Holds("""{ "field": { "share": [ { "value": 9999 }, { "value": 10000 } ] }, "op": "at-least", "value": 1 }""")
+            .ShouldBeFalse();
+        Holds("""{ "field": { "share": [ { "value": 1 }, { "value": 2 } ] }, "op": "is", "value": 0.5 }""")
+            .ShouldBeTrue();
 
         static bool Holds(string condition) => Condition.Parse(JsonElement.Parse(condition)).Holds(Values);
     }
@@ -115,11 +137,15 @@ public sealed class TermTests
     [Fact]
     public void A_text_merges_the_printed_values()
     {
-        Merge.Fill(new Text("Họp ngày {meetingDate}, có mặt {present}; {missing}{không phải chỗ điền}"), Values).Vi.ShouldBe("Họp ngày 28/02/2026, có mặt 20; {không phải chỗ điền}");
+        Merge
+            .Fill(new Text("Họp ngày {meetingDate}, có mặt {present}; {missing}{không phải chỗ điền}"), Values)
+            .Vi.ShouldBe("Họp ngày 28/02/2026, có mặt 20; {không phải chỗ điền}");
         Merge.Fill(new Text("{present} người", "{present} people"), Values).En.ShouldBe("20 people");
     }
 
     [Fact]
     public void A_text_says_what_a_rule_says_on_the_day() =>
-        Merge.Fill(new Text("chưa đủ {rule.age.min} tháng, {rule.none}"), new GivenValues("{}", """{"age.min": 216}""")).Vi.ShouldBe("chưa đủ 216 tháng, ");
+        Merge
+            .Fill(new Text("chưa đủ {rule.age.min} tháng, {rule.none}"), new GivenValues("{}", """{"age.min": 216}"""))
+            .Vi.ShouldBe("chưa đủ 216 tháng, ");
 }

@@ -22,7 +22,8 @@ internal sealed class AReport
     /// <summary>So many official members whom the first list brought.</summary>
     public AReport Members(int cell, int count, DateOnly? from = null)
     {
-        for (var i = 0; i < count; i++) Add(++people, cell, MemberStates.Official, from ?? FirstList, new(2000, 1, 1));
+        for (var i = 0; i < count; i++)
+            Add(++people, cell, MemberStates.Official, from ?? FirstList, new(2000, 1, 1));
         return this;
     }
 
@@ -30,11 +31,29 @@ internal sealed class AReport
     public AReport Admitted(int cell, DateOnly on) => Add(++people, cell, MemberStates.Probationary, on, on);
 
     /// <summary>From a day on somebody is this, in this cell.</summary>
-    public AReport Becomes(int person, string state, int cell, DateOnly from) => Add(person, cell, state, from, rows.First(row => row.Person == new PersonId(person)).Record.JoinDate);
+    public AReport Becomes(int person, string state, int cell, DateOnly from) =>
+        Add(person, cell, state, from, rows.First(row => row.Person == new PersonId(person)).Record.JoinDate);
 
     private AReport Add(int person, int cell, string state, DateOnly from, DateOnly? joined)
     {
-        rows.Add(new(new MemberRecord(new(person), $"Hồ Văn Mẫu {person}", new(1980, 5, 1), person % 2 == 0 ? "female" : "male", "kinh", state, new(cell), joined), from, null, new Instant(rows.Count), "import"));
+        rows.Add(
+            new(
+                new MemberRecord(
+                    new(person),
+                    $"Hồ Văn Mẫu {person}",
+                    new(1980, 5, 1),
+                    person % 2 == 0 ? "female" : "male",
+                    "kinh",
+                    state,
+                    new(cell),
+                    joined
+                ),
+                from,
+                null,
+                new Instant(rows.Count),
+                "import"
+            )
+        );
         return this;
     }
 
@@ -54,23 +73,38 @@ internal sealed class AReport
     /// <summary>Locks some units, as they would be locked now.</summary>
     public AReport Lock(FigurePeriod period, params int[] units)
     {
-        foreach (var unit in units) locked[new(unit)] = Of(period).Of(new(unit));
+        foreach (var unit in units)
+            locked[new(unit)] = Of(period).Of(new(unit));
         return this;
     }
 
     /// <param name="today">the day after the period, if nothing else is said</param>
     public ReportBook Of(FigurePeriod period, DateOnly? today = null)
     {
-        var book = MemberBook.Of(rows.GroupBy(row => row.Person).OrderBy(one => one.Key.Value).SelectMany(person => CountedMember.Of([.. person], new Instant(long.MaxValue))));
+        var book = MemberBook.Of(
+            rows.GroupBy(row => row.Person)
+                .OrderBy(one => one.Key.Value)
+                .SelectMany(person => CountedMember.Of([.. person], new Instant(long.MaxValue)))
+        );
         var on = period.Until(today ?? period.Last.AddDays(1)).Last;
-        return new(new PeriodBook(new(period, on, book, Tree, Bands)), new(
-            locked.ToDictionary(), typed.Where(one => one.Entry.Period == period).ToLookup(one => one.Unit, one => one.Entry), closed));
+        return new(
+            new PeriodBook(new(period, on, book, Tree, Bands)),
+            new(
+                locked.ToDictionary(),
+                typed.Where(one => one.Entry.Period == period).ToLookup(one => one.Unit, one => one.Entry),
+                closed
+            )
+        );
     }
 
-    public static readonly FormBands Bands = new([18, 31, 36, 41, 46, 51, 56, 61], [new(1945, 8, 19), new(1954, 7, 21), new(1975, 5, 1)]);
+    public static readonly FormBands Bands = new(
+        [18, 31, 36, 41, 46, 51, 56, 61],
+        [new(1945, 8, 19), new(1954, 7, 21), new(1975, 5, 1)]
+    );
 }
 
 internal static class ReadFigures
 {
-    public static long? At(this ReportBook book, int unit, string figure) => book.Of(new OrganisationId(unit)).GetValueOrDefault(figure).N;
+    public static long? At(this ReportBook book, int unit, string figure) =>
+        book.Of(new OrganisationId(unit)).GetValueOrDefault(figure).N;
 }

@@ -8,9 +8,18 @@ public sealed class FigureFeedTests
     private static readonly string Folder = Path.Combine(AppContext.BaseDirectory, "workflows");
 
     public static TheoryData<string> FedBeforeDrawingsSaidSo =>
-    [
-        "admission", "branch-congress", "cell-meeting", "dissemination", "proposal", "thematic-meeting", "transfer", "transfer-batch", "transfer-in", "work-programme",
-    ];
+        [
+            "admission",
+            "branch-congress",
+            "cell-meeting",
+            "dissemination",
+            "proposal",
+            "thematic-meeting",
+            "transfer",
+            "transfer-batch",
+            "transfer-in",
+            "work-programme",
+        ];
 
     [Theory, MemberData(nameof(FedBeforeDrawingsSaidSo))]
     public void A_stored_drawing_that_names_no_figure_keeps_feeding_its_own(string procedure)
@@ -39,5 +48,6 @@ public sealed class FigureFeedTests
         FigureFeed.Of([copy with { Feeds = null }]).ShouldBeNull();
     }
 
-    private static Definition Read(string procedure) => WorkflowDocument.Parse(File.ReadAllText(Path.Combine(Folder, procedure, "workflow.json"))).ToDefinition();
+    private static Definition Read(string procedure) =>
+        WorkflowDocument.Parse(File.ReadAllText(Path.Combine(Folder, procedure, "workflow.json"))).ToDefinition();
 }

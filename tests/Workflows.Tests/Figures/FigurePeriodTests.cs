@@ -21,7 +21,8 @@ public sealed class FigurePeriodTests
     }
 
     [Fact]
-    public void A_half_year_is_measured_against_the_target_of_its_year() => FigurePeriod.HalfYear(2022, 1).TargetYear.ShouldBe(FigurePeriod.Year(2022));
+    public void A_half_year_is_measured_against_the_target_of_its_year() =>
+        FigurePeriod.HalfYear(2022, 1).TargetYear.ShouldBe(FigurePeriod.Year(2022));
 
     [Fact]
     public void A_period_is_called_as_reports_call_it()
@@ -33,5 +34,6 @@ public sealed class FigurePeriodTests
     }
 
     [Fact]
-    public void There_is_none_that_ends_before_it_begins() => FigurePeriod.Of(Day(2027, 2, 1), Day(2027, 1, 31)).ShouldBeNull();
+    public void There_is_none_that_ends_before_it_begins() =>
+        FigurePeriod.Of(Day(2027, 2, 1), Day(2027, 1, 31)).ShouldBeNull();
 }

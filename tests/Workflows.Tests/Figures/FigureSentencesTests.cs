@@ -6,18 +6,34 @@ namespace Procedures.Workflows.Tests.Figures;
 /// <summary>The board as a report says it.</summary>
 public sealed class FigureSentencesTests
 {
-    private static FigureLine Line(string figure, FigureNumber now, long? before = null) => new(Figure.Find(figure)!, now, new(before));
+    private static FigureLine Line(string figure, FigureNumber now, long? before = null) =>
+        new(Figure.Find(figure)!, now, new(before));
 
     [Fact]
     public void A_figure_is_said_with_its_share_and_with_what_changed_in_a_year()
     {
-        FigureSentences.Of(Line(Figure.Admitted, new(787, 1_800), 702)).ShouldBe("Kết nạp đảng viên: 787, đạt 43,72 % chỉ tiêu năm (787/1.800); tăng 85 so với cùng kỳ năm trước.");
-        FigureSentences.Of(Line(Figure.StruckOff, new(32), 64)).ShouldBe("Xóa tên: 32; giảm 32 so với cùng kỳ năm trước.");
-        FigureSentences.Of(Line(Figure.VillageCommittees, new(1_465, 1_576), 1_400)).ShouldBe("Chi bộ thôn có chi ủy: 1.465/1.576, đạt 92,95 %.");
+        FigureSentences
+            .Of(Line(Figure.Admitted, new(787, 1_800), 702))
+            .ShouldBe(
+                "Kết nạp đảng viên: 787, đạt 43,72 % chỉ tiêu năm (787/1.800); tăng 85 so với cùng kỳ năm trước."
+            );
+        FigureSentences
+            .Of(Line(Figure.StruckOff, new(32), 64))
+            .ShouldBe("Xóa tên: 32; giảm 32 so với cùng kỳ năm trước.");
+        FigureSentences
+            .Of(Line(Figure.VillageCommittees, new(1_465, 1_576), 1_400))
+            .ShouldBe("Chi bộ thôn có chi ủy: 1.465/1.576, đạt 92,95 %.");
         FigureSentences.Of(Line(Figure.Members, new(147_994))).ShouldBe("Tổng số đảng viên: 147.994.");
     }
 
     [Fact]
     public void What_nobody_knows_and_a_part_of_nothing_are_not_said() =>
-        FigureSentences.Of([Line(Figure.Disciplined, FigureNumber.Unknown), Line(Figure.VillageHeads, new(0, 0)), Line(Figure.Members, new(0))]).ShouldHaveSingleItem().Sentences.ShouldBe(["Tổng số đảng viên: 0."]);
+        FigureSentences
+            .Of([
+                Line(Figure.Disciplined, FigureNumber.Unknown),
+                Line(Figure.VillageHeads, new(0, 0)),
+                Line(Figure.Members, new(0)),
+            ])
+            .ShouldHaveSingleItem()
+            .Sentences.ShouldBe(["Tổng số đảng viên: 0."]);
 }

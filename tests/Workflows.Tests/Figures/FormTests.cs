@@ -10,24 +10,41 @@ namespace Procedures.Workflows.Tests.Figures;
 /// <summary>What the forms of the level above count.</summary>
 public sealed class FormTests
 {
-    private static readonly FigurePeriod First = FigurePeriod.HalfYear(2026, 1), Second = FigurePeriod.HalfYear(2026, 2);
+    private static readonly FigurePeriod First = FigurePeriod.HalfYear(2026, 1),
+        Second = FigurePeriod.HalfYear(2026, 2);
 
     [Fact]
     public void The_members_add_up_for_every_organisation()
     {
-        var report = new AReport().Members(6, 5).Members(12, 3).Admitted(6, new(2026, 3, 3)).Becomes(1, MemberStates.Deceased, 6, new(2026, 4, 1)).Becomes(2, MemberStates.Official, 12, new(2026, 5, 1)).Of(First);
+        var report = new AReport()
+            .Members(6, 5)
+            .Members(12, 3)
+            .Admitted(6, new(2026, 3, 3))
+            .Becomes(1, MemberStates.Deceased, 6, new(2026, 4, 1))
+            .Becomes(2, MemberStates.Official, 12, new(2026, 5, 1))
+            .Of(First);
         MovementBalance.Of(report.Of(new(1))).Words.Vi.ShouldBe("8 + 1 − 1 = 8");
         MovementBalance.Of(report.Of(new(2))).Words.Vi.ShouldBe("5 + 1 − 2 = 4");
         MovementBalance.Of(report.Of(new(11))).Words.Vi.ShouldBe("3 + 1 − 0 = 4");
-        report.At(1, "members.arrived-within").ShouldBe(0, "who goes from commune to commune has neither come to the province nor gone");
+        report
+            .At(1, "members.arrived-within")
+            .ShouldBe(0, "who goes from commune to commune has neither come to the province nor gone");
         (report.At(2, "members.departed-within"), report.At(11, "members.arrived-within")).ShouldBe((1, 1));
     }
 
     [Fact]
     public void A_cell_that_comes_under_another_commune_takes_its_members_along()
     {
-        var moved = ATree.Everything.Single(one => one.Id == ATree.Id(12)) with { Parents = [new(ATree.Id(11), new(2025, 7, 1), new(2026, 3, 31)), new(ATree.Id(2), new(2026, 4, 1))] };
-        var report = new AReport { Tree = ATree.Directory().Replacing([moved], []) }.Members(12, 4).Members(14, 2).Admitted(12, new(2026, 2, 1)).Admitted(12, new(2026, 5, 1)).Of(First);
+        var moved = ATree.Everything.Single(one => one.Id == ATree.Id(12)) with
+        {
+            Parents = [new(ATree.Id(11), new(2025, 7, 1), new(2026, 3, 31)), new(ATree.Id(2), new(2026, 4, 1))],
+        };
+        var report = new AReport { Tree = ATree.Directory().Replacing([moved], []) }
+            .Members(12, 4)
+            .Members(14, 2)
+            .Admitted(12, new(2026, 2, 1))
+            .Admitted(12, new(2026, 5, 1))
+            .Of(First);
         MovementBalance.Of(report.Of(new(11))).Words.Vi.ShouldBe("6 + 1 − 5 = 2");
         MovementBalance.Of(report.Of(new(2))).Words.Vi.ShouldBe("0 + 6 − 0 = 6");
         MovementBalance.Of(report.Of(new(1))).Words.Vi.ShouldBe("6 + 2 − 0 = 8");
@@ -48,12 +65,25 @@ public sealed class FormTests
     public void An_organisation_that_changed_its_kind_in_mid_year_stands_in_each_half_year_as_what_it_was()
     {
         var tree = ATree.Directory();
-        var police = (tree.Get(new(15)) with { Kind = OrganisationKinds.Army }).WithKind(OrganisationKinds.Police, Second.First);
+        var police = (tree.Get(new(15)) with { Kind = OrganisationKinds.Army }).WithKind(
+            OrganisationKinds.Police,
+            Second.First
+        );
         var report = new AReport { Tree = tree.Replacing([police], []) }.Members(15, 4);
-        foreach (var (period, was, other) in new[] { (First, OrganisationKinds.Army, OrganisationKinds.Police), (Second, OrganisationKinds.Police, OrganisationKinds.Army) })
+        foreach (
+            var (period, was, other) in new[]
+            {
+                (First, OrganisationKinds.Army, OrganisationKinds.Police),
+                (Second, OrganisationKinds.Police, OrganisationKinds.Army),
+            }
+        )
         {
             var book = report.Of(period);
-            (book.At(1, $"kind-cells.{was}"), book.At(1, $"kind-members.{was}"), book.At(1, $"kind-members.{other}")).ShouldBe((1, 4, 0), period.Name.Vi);
+            (
+                book.At(1, $"kind-cells.{was}"),
+                book.At(1, $"kind-members.{was}"),
+                book.At(1, $"kind-members.{other}")
+            ).ShouldBe((1, 4, 0), period.Name.Vi);
         }
     }
 
@@ -62,15 +92,32 @@ public sealed class FormTests
     {
         var report = new AReport().Members(6, 5);
         var before = report.Of(FigurePeriod.HalfYear(2025, 1));
-        foreach (var figure in new[] { Figure.Members, MovementForm.Opening, Figure.Admitted, "members.women", "members.age-31", "kind-cells" }) before.Of(new(1)).GetValueOrDefault(figure).IsKnown.ShouldBeFalse(figure);
+        foreach (
+            var figure in new[]
+            {
+                Figure.Members,
+                MovementForm.Opening,
+                Figure.Admitted,
+                "members.women",
+                "members.age-31",
+                "kind-cells",
+            }
+        )
+            before.Of(new(1)).GetValueOrDefault(figure).IsKnown.ShouldBeFalse(figure);
         var began = report.Of(FigurePeriod.HalfYear(2025, 2));
-        (began.At(1, Figure.Members), began.At(1, MovementForm.Opening), began.At(1, "members.deceased")).ShouldBe((5L, null, null));
+        (began.At(1, Figure.Members), began.At(1, MovementForm.Opening), began.At(1, "members.deceased")).ShouldBe(
+            (5L, null, null)
+        );
     }
 
     [Fact]
     public void A_first_list_of_the_first_day_says_how_many_there_were_when_the_period_began()
     {
-        var report = new AReport().Members(6, 5, First.First).Admitted(6, First.First).Admitted(6, new(2026, 3, 3)).Of(First);
+        var report = new AReport()
+            .Members(6, 5, First.First)
+            .Admitted(6, First.First)
+            .Admitted(6, new(2026, 3, 3))
+            .Of(First);
         MovementBalance.Of(report.Of(new(1))).Words.Vi.ShouldBe("5 + 2 − 0 = 7");
     }
 
@@ -86,7 +133,11 @@ public sealed class FormTests
     public void What_no_register_keeps_waits_for_a_person_and_what_nobody_is_has_no_line()
     {
         var figures = new AReport().Members(6, 5).Of(First).Of(new(1));
-        var look = new FormLook(AReport.Bands, [], figures.Where(one => one.Value.N > 0).Select(one => one.Key).ToHashSet());
+        var look = new FormLook(
+            AReport.Bands,
+            [],
+            figures.Where(one => one.Value.N > 0).Select(one => one.Key).ToHashSet()
+        );
         var rows = ReportForm.All.SelectMany(form => form.Rows(look)).ToArray();
         rows.Single(row => row.Figure == "members.work-farmer").In(figures).IsKnown.ShouldBeFalse();
         rows.ShouldContain(row => row.Figure == "ethnicity.kinh");
@@ -95,5 +146,16 @@ public sealed class FormTests
 
     [Fact]
     public void Groups_of_ages_are_named_as_the_forms_name_them() =>
-        AReport.Bands.AgeGroups.Select(group => group.Name.Vi).ShouldBe(["Từ 18 đến 30 tuổi", "Từ 31 đến 35 tuổi", "Từ 36 đến 40 tuổi", "Từ 41 đến 45 tuổi", "Từ 46 đến 50 tuổi", "Từ 51 đến 55 tuổi", "Từ 56 đến 60 tuổi", "Trên 60 tuổi"]);
+        AReport
+            .Bands.AgeGroups.Select(group => group.Name.Vi)
+            .ShouldBe([
+                "Từ 18 đến 30 tuổi",
+                "Từ 31 đến 35 tuổi",
+                "Từ 36 đến 40 tuổi",
+                "Từ 41 đến 45 tuổi",
+                "Từ 46 đến 50 tuổi",
+                "Từ 51 đến 55 tuổi",
+                "Từ 56 đến 60 tuổi",
+                "Trên 60 tuổi",
+            ]);
 }

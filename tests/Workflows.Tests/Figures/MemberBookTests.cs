@@ -6,19 +6,30 @@ namespace Procedures.Workflows.Tests.Figures;
 /// <summary>Who is counted on a day, who came and who went.</summary>
 public sealed class MemberBookTests
 {
-    private static readonly OrganisationId Cell = new(1), Other = new(2);
+    private static readonly OrganisationId Cell = new(1),
+        Other = new(2);
     private static readonly DateOnly FirstList = new(2026, 12, 17);
 
-    private static MemberRecord Member(int person, string state, DateOnly? joined = null, OrganisationId? cell = null) => new(new(person), $"Hồ Văn Mẫu {person}", new(1980, 5, 1), "male", "kinh", state, cell ?? Cell, joined);
+    private static MemberRecord Member(
+        int person,
+        string state,
+        DateOnly? joined = null,
+        OrganisationId? cell = null
+    ) => new(new(person), $"Hồ Văn Mẫu {person}", new(1980, 5, 1), "male", "kinh", state, cell ?? Cell, joined);
 
-    private static MemberRow Row(MemberRecord record, DateOnly from, DateOnly? to = null, DateOnly? recorded = null) => new(record, from, to, Instant.StartOf(recorded ?? from), "import");
+    private static MemberRow Row(MemberRecord record, DateOnly from, DateOnly? to = null, DateOnly? recorded = null) =>
+        new(record, from, to, Instant.StartOf(recorded ?? from), "import");
 
     private static MemberBook Book(params IEnumerable<MemberRow> rows) =>
-        MemberBook.Of(rows.GroupBy(row => row.Person).SelectMany(person => CountedMember.Of([.. person], new Instant(long.MaxValue))));
+        MemberBook.Of(
+            rows.GroupBy(row => row.Person)
+                .SelectMany(person => CountedMember.Of([.. person], new Instant(long.MaxValue)))
+        );
 
     private static readonly MemberRow Old = Row(Member(1, MemberStates.Official, new(1999, 9, 2)), FirstList);
 
-    private static (string, DateOnly)[] Moves(MemberBook book, FigurePeriod period) => [.. book.Moves(period).Select(move => (move.Kind, move.Day)).Order()];
+    private static (string, DateOnly)[] Moves(MemberBook book, FigurePeriod period) =>
+        [.. book.Moves(period).Select(move => (move.Kind, move.Day)).Order()];
 
     [Fact]
     public void Whom_the_first_list_brings_has_neither_come_nor_gone()
@@ -51,7 +62,16 @@ public sealed class MemberBookTests
     [Fact]
     public void A_ceremony_of_which_the_year_alone_is_known_counts_in_the_year_and_in_none_of_its_halves()
     {
-        var book = Book(Old, Row(Member(2, MemberStates.Probationary, new(2027, 1, 1)) with { JoinKnown = KnownPart.Year }, new(2027, 1, 1)));
+        var book = Book(
+            Old,
+            Row(
+                Member(2, MemberStates.Probationary, new(2027, 1, 1)) with
+                {
+                    JoinKnown = KnownPart.Year,
+                },
+                new(2027, 1, 1)
+            )
+        );
         book.Moves(FigurePeriod.Year(2027)).Length.ShouldBe(1);
         book.Moves(FigurePeriod.HalfYear(2027, 1)).ShouldBeEmpty();
         book.Moves(FigurePeriod.HalfYear(2027, 2)).ShouldBeEmpty();
@@ -63,7 +83,8 @@ public sealed class MemberBookTests
         var joined = new DateOnly(1999, 9, 2);
         MemberRow[] gone = [Old, Row(Member(1, MemberStates.StruckOff, joined), new(2027, 2, 1))];
         var restored = Book([.. gone, Row(Member(1, MemberStates.Official, joined), new(2027, 5, 1))]);
-        Moves(restored, FigurePeriod.HalfYear(2027, 1)).ShouldBe([(MemberMoves.Restored, new(2027, 5, 1)), (MemberMoves.StruckOff, new(2027, 2, 1))]);
+        Moves(restored, FigurePeriod.HalfYear(2027, 1))
+            .ShouldBe([(MemberMoves.Restored, new(2027, 5, 1)), (MemberMoves.StruckOff, new(2027, 2, 1))]);
         restored.On(new(2027, 6, 1)).Single().Readmitted.ShouldBeFalse();
         var anew = Book([.. gone, Row(Member(1, MemberStates.Probationary, new(2030, 3, 3)), new(2030, 3, 3))]);
         Moves(anew, FigurePeriod.Year(2030)).ShouldBe([(MemberMoves.Admitted, new(2030, 3, 3))]);
@@ -83,29 +104,54 @@ public sealed class MemberBookTests
     [Fact]
     public void Who_moves_out_of_the_province_has_departed_and_the_dead_are_counted_no_more()
     {
-        var book = Book(Old, Row(Member(1, MemberStates.Elsewhere, new(1999, 9, 2)), new(2027, 3, 1)), Row(Member(2, MemberStates.Official, new(1970, 1, 1)), FirstList), Row(Member(2, MemberStates.Deceased, new(1970, 1, 1)), new(2027, 4, 1)));
-        Moves(book, FigurePeriod.Year(2027)).ShouldBe([(MemberMoves.Deceased, new(2027, 4, 1)), (MemberMoves.Departed, new(2027, 3, 1))]);
+        var book = Book(
+            Old,
+            Row(Member(1, MemberStates.Elsewhere, new(1999, 9, 2)), new(2027, 3, 1)),
+            Row(Member(2, MemberStates.Official, new(1970, 1, 1)), FirstList),
+            Row(Member(2, MemberStates.Deceased, new(1970, 1, 1)), new(2027, 4, 1))
+        );
+        Moves(book, FigurePeriod.Year(2027))
+            .ShouldBe([(MemberMoves.Deceased, new(2027, 4, 1)), (MemberMoves.Departed, new(2027, 3, 1))]);
         book.On(new(2027, 4, 1)).ShouldBeEmpty();
     }
 
     [Fact]
     public void A_later_correction_changes_what_was_counted_and_who_is_active_for_a_time_is_counted_elsewhere()
     {
-        var corrected = Row(Member(1, MemberStates.Official, new(1999, 9, 2), Other), FirstList, recorded: new(2027, 7, 1));
+        var corrected = Row(
+            Member(1, MemberStates.Official, new(1999, 9, 2), Other),
+            FirstList,
+            recorded: new(2027, 7, 1)
+        );
         Book(Old, corrected).On(new(2026, 12, 31)).Single().Cell.ShouldBe(Other);
-        Book(Row(Member(3, MemberStates.Official) with { TemporaryHere = true }, FirstList)).On(new(2027, 1, 1)).ShouldBeEmpty();
+        Book(Row(Member(3, MemberStates.Official) with { TemporaryHere = true }, FirstList))
+            .On(new(2027, 1, 1))
+            .ShouldBeEmpty();
     }
 
     [Fact]
     public void Changed_histories_take_the_place_of_what_the_book_said_of_them()
     {
-        MemberRow[] rows = [.. Enumerable.Range(1, 5_000).Select(person => Row(Member(person, MemberStates.Official, new(2000, 1, 1)), FirstList))];
+        MemberRow[] rows =
+        [
+            .. Enumerable
+                .Range(1, 5_000)
+                .Select(person => Row(Member(person, MemberStates.Official, new(2000, 1, 1)), FirstList)),
+        ];
         var book = Book(rows);
         // one by one they lie beside the others, many at once make a new book
         foreach (var count in new[] { 1, 3_000 })
         {
             PersonId[] people = [.. Enumerable.Range(1, count).Select(person => new PersonId(person))];
-            var changed = book.With(people, people.SelectMany(person => CountedMember.Of([rows[person.Value - 1], Row(Member(person.Value, MemberStates.Left), new(2027, 1, 1))], new Instant(long.MaxValue))));
+            var changed = book.With(
+                people,
+                people.SelectMany(person =>
+                    CountedMember.Of(
+                        [rows[person.Value - 1], Row(Member(person.Value, MemberStates.Left), new(2027, 1, 1))],
+                        new Instant(long.MaxValue)
+                    )
+                )
+            );
             changed.On(new(2027, 1, 1)).Count().ShouldBe(5_000 - count);
             changed.On(FirstList).Count().ShouldBe(5_000);
             changed.Moves(FigurePeriod.Year(2027)).Length.ShouldBe(count);
@@ -116,7 +162,13 @@ public sealed class MemberBookTests
     [Fact]
     public void Age_is_in_full_years_and_by_the_year_where_no_more_is_known()
     {
-        CountedMember Born(DateOnly day, KnownPart known) => CountedMember.Of([Row(Member(1, MemberStates.Official) with { BirthDate = day, BirthKnown = known }, FirstList)], new Instant(long.MaxValue)).Single();
+        CountedMember Born(DateOnly day, KnownPart known) =>
+            CountedMember
+                .Of(
+                    [Row(Member(1, MemberStates.Official) with { BirthDate = day, BirthKnown = known }, FirstList)],
+                    new Instant(long.MaxValue)
+                )
+                .Single();
         Born(new(1976, 12, 31), KnownPart.Day).AgeOn(new(2026, 12, 31)).ShouldBe(50);
         Born(new(1977, 1, 1), KnownPart.Day).AgeOn(new(2026, 12, 31)).ShouldBe(49);
         Born(new(1976, 1, 1), KnownPart.Year).AgeOn(new(2026, 6, 30)).ShouldBe(50);

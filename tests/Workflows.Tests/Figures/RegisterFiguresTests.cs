@@ -8,15 +8,40 @@ namespace Procedures.Workflows.Tests.Figures;
 public sealed class RegisterFiguresTests
 {
     private static readonly FigurePeriod Year = FigurePeriod.Year(2026);
-    private static readonly DateOnly Decided = new(2026, 12, 20), Joined = new(2027, 1, 9);
-    private static readonly OrganisationId Province = new(1), Small = new(6), Enough = new(12);
+    private static readonly DateOnly Decided = new(2026, 12, 20),
+        Joined = new(2027, 1, 9);
+    private static readonly OrganisationId Province = new(1),
+        Small = new(6),
+        Enough = new(12);
 
     /// <summary>A cell of four official members and somebody whose admission was decided in December, and one of five.</summary>
     private static RegisterFigures Register()
     {
-        var people = Enumerable.Range(1, 9).Select(person => new CountedMember(new(person), new(2025, 12, 1), DateOnly.MaxValue, MemberStates.Official, person <= 4 ? Small : Enough) { JoinDate = new(2000, 1, 1) });
-        var admitted = new CountedMember(new(10), Joined, DateOnly.MaxValue, MemberStates.Probationary, Small) { JoinDate = Joined, DecisionDate = Decided };
-        return new(MemberBook.Of([.. people, admitted]), ATree.Directory(), new Dictionary<OrganisationId, CellProfile>()) { LeastOfficials = 3 };
+        var people = Enumerable
+            .Range(1, 9)
+            .Select(person => new CountedMember(
+                new(person),
+                new(2025, 12, 1),
+                DateOnly.MaxValue,
+                MemberStates.Official,
+                person <= 4 ? Small : Enough
+            )
+            {
+                JoinDate = new(2000, 1, 1),
+            });
+        var admitted = new CountedMember(new(10), Joined, DateOnly.MaxValue, MemberStates.Probationary, Small)
+        {
+            JoinDate = Joined,
+            DecisionDate = Decided,
+        };
+        return new(
+            MemberBook.Of([.. people, admitted]),
+            ATree.Directory(),
+            new Dictionary<OrganisationId, CellProfile>()
+        )
+        {
+            LeastOfficials = 3,
+        };
     }
 
     [Fact]
@@ -36,15 +61,25 @@ public sealed class RegisterFiguresTests
     public void An_admission_counts_by_the_ceremony_and_beside_it_by_the_decision()
     {
         var (register, next) = (Register(), FigurePeriod.Year(2027));
-        (register.Of(Province, Year)[Figure.AdmittedDecided].N, register.Of(Province, Year)[Figure.Admitted].N).ShouldBe((1, 0));
-        (register.Of(Province, next)[Figure.AdmittedDecided].N, register.Of(Province, next)[Figure.Admitted].N).ShouldBe((0, 1));
-        register.People(Figure.AdmittedDecided, Province, Year).Single().ShouldSatisfyAllConditions(one => one.Who.Person.Value.ShouldBe(10), one => one.Day.ShouldBe(Decided));
+        (
+            register.Of(Province, Year)[Figure.AdmittedDecided].N,
+            register.Of(Province, Year)[Figure.Admitted].N
+        ).ShouldBe((1, 0));
+        (
+            register.Of(Province, next)[Figure.AdmittedDecided].N,
+            register.Of(Province, next)[Figure.Admitted].N
+        ).ShouldBe((0, 1));
+        register
+            .People(Figure.AdmittedDecided, Province, Year)
+            .Single()
+            .ShouldSatisfyAllConditions(one => one.Who.Person.Value.ShouldBe(10), one => one.Day.ShouldBe(Decided));
     }
 
     [Fact]
     public void Organisations_behind_a_number_are_as_many_as_it_says()
     {
         var (register, figures) = (Register(), Register().Of(Province, Year));
-        foreach (var figure in new[] { Figure.Committees, Figure.Grassroots, Figure.Cells }) register.Organisations(figure, Province, Year).Count().ShouldBe((int)figures[figure].N!, figure);
+        foreach (var figure in new[] { Figure.Committees, Figure.Grassroots, Figure.Cells })
+            register.Organisations(figure, Province, Year).Count().ShouldBe((int)figures[figure].N!, figure);
     }
 }

@@ -16,7 +16,8 @@ public sealed class SourceFiguresTests
     [InlineData(660, 4_558, "14,48 %")]
     [InlineData(4_102, 4_558, "89,99 %")]
     [InlineData(32, 64, "50,00 %")]
-    public void Scenario_26_a_share_is_cut_off_after_two_decimals(int part, int whole, string printed) => new FigureNumber(part, whole).Percent.ShouldBe(printed);
+    public void Scenario_26_a_share_is_cut_off_after_two_decimals(int part, int whole, string printed) =>
+        new FigureNumber(part, whole).Percent.ShouldBe(printed);
 
     [Fact]
     public void A_comparison_looks_at_the_fraction_and_not_at_what_is_printed()
@@ -30,13 +31,21 @@ public sealed class SourceFiguresTests
     public void Scenario_26_what_the_reports_print_is_counted_from_as_many_organisations_and_members()
     {
         var register = ReportedProvince.Register();
-        var (november, january) = (register.Of(ReportedProvince.Root, FigurePeriod.YearTo(ReportedProvince.FirstList)), register.Of(ReportedProvince.Root, FigurePeriod.YearTo(new(2026, 1, 21))));
-        string[] Said(params string[] figures) => [.. figures.Select(figure => $"{january[figure].Words.Vi} {january[figure].Percent}".TrimEnd())];
+        var (november, january) = (
+            register.Of(ReportedProvince.Root, FigurePeriod.YearTo(ReportedProvince.FirstList)),
+            register.Of(ReportedProvince.Root, FigurePeriod.YearTo(new(2026, 1, 21)))
+        );
+        string[] Said(params string[] figures) =>
+            [.. figures.Select(figure => $"{january[figure].Words.Vi} {january[figure].Percent}".TrimEnd())];
         Said(Figure.Committees, Figure.Grassroots, Figure.Members).ShouldBe(["139", "1.950", "147.994"]);
         january[Figure.Members].ChangeSince(november[Figure.Members])!.Vi.ShouldBe("tăng 739");
-        Said(Figure.VillageCommittees, Figure.VillageHeads, Figure.VillageSecretaries).ShouldBe(["1.465/1.576 92,95 %", "1.233/1.576 78,23 %", "506/1.576 32,10 %"]);
+        Said(Figure.VillageCommittees, Figure.VillageHeads, Figure.VillageSecretaries)
+            .ShouldBe(["1.465/1.576 92,95 %", "1.233/1.576 78,23 %", "506/1.576 32,10 %"]);
 
-        var kinds = january.Where(figure => figure.Key.StartsWith(Figure.Kinds, StringComparison.Ordinal)).Select(figure => figure.Value).ToArray();
+        var kinds = january
+            .Where(figure => figure.Key.StartsWith(Figure.Kinds, StringComparison.Ordinal))
+            .Select(figure => figure.Value)
+            .ToArray();
         (kinds.Length, kinds.Sum(kind => kind.N)).ShouldBe((10, ReportedProvince.Cells));
         kinds.Select(kind => kind.Percent).ShouldContain("6,03 %");
         kinds.Select(kind => kind.Percent).ShouldContain("14,48 %");
@@ -47,17 +56,26 @@ public sealed class SourceFiguresTests
     {
         var half = FigurePeriod.HalfYear(2026, 1);
         var known = new KnownFigures(half, ReportedProvince.Register().Of(ReportedProvince.Root, half));
-        var lines = known.Lines([Figure.Find(Figure.Admitted)!, Figure.Find(Figure.StruckOff)!], new(half.YearBefore, new Dictionary<string, FigureNumber>()),
-        [
-            new(FigureEntry.Target, Figure.Admitted, FigurePeriod.Year(2026), 1_800, "Nghị quyết"), new(FigureEntry.Typed, Figure.StruckOff, half.YearBefore, 64, "Biểu 1 năm 2025"),
-        ]);
+        var lines = known.Lines(
+            [Figure.Find(Figure.Admitted)!, Figure.Find(Figure.StruckOff)!],
+            new(half.YearBefore, new Dictionary<string, FigureNumber>()),
+            [
+                new(FigureEntry.Target, Figure.Admitted, FigurePeriod.Year(2026), 1_800, "Nghị quyết"),
+                new(FigureEntry.Typed, Figure.StruckOff, half.YearBefore, 64, "Biểu 1 năm 2025"),
+            ]
+        );
         (lines[0].Now.Words.Vi, lines[0].Now.Percent).ShouldBe(("787/1.800", "43,72 %"));
-        (lines[1].Now.Words.Vi, lines[1].Now.ChangeSince(lines[1].Before)!.Vi, lines[1].Now.GrowthSince(lines[1].Before)).ShouldBe(("32", "giảm 32", "−50,00 %"));
+        (
+            lines[1].Now.Words.Vi,
+            lines[1].Now.ChangeSince(lines[1].Before)!.Vi,
+            lines[1].Now.GrowthSince(lines[1].Before)
+        ).ShouldBe(("32", "giảm 32", "−50,00 %"));
     }
 
     // the report names the growth alone; of whole numbers this is the one base from which it comes
     [Fact]
-    public void Growth_since_the_base_year_is_cut_off_as_well() => new FigureNumber(29_738).GrowthSince(new(17_491)).ShouldBe("+70,01 %");
+    public void Growth_since_the_base_year_is_cut_off_as_well() =>
+        new FigureNumber(29_738).GrowthSince(new(17_491)).ShouldBe("+70,01 %");
 
     [Fact]
     public void Unknown_and_nothing_to_measure_by_and_zero_are_three_things()
@@ -71,5 +89,6 @@ public sealed class SourceFiguresTests
     }
 
     [Fact]
-    public void A_campaign_prints_the_same_share() => new Share(20, 3_494).Percent.ShouldBe(new FigureNumber(20, 3_494).Percent);
+    public void A_campaign_prints_the_same_share() =>
+        new Share(20, 3_494).Percent.ShouldBe(new FigureNumber(20, 3_494).Percent);
 }

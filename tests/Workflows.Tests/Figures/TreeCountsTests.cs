@@ -8,23 +8,64 @@ namespace Procedures.Workflows.Tests.Figures;
 /// <summary>Organisations of a small province, each by what it was on the day.</summary>
 public sealed class TreeCountsTests
 {
-    private static readonly DateOnly Ever = new(2020, 1, 1), Changed = new(2026, 7, 26);
-    private static readonly OrganisationId Province = new(1), Commune = new(2), Village = new(3), School = new(4);
+    private static readonly DateOnly Ever = new(2020, 1, 1),
+        Changed = new(2026, 7, 26);
+    private static readonly OrganisationId Province = new(1),
+        Commune = new(2),
+        Village = new(3),
+        School = new(4);
 
-    private static Organisation One(OrganisationId id, OrganisationId? above, string name, string? kind, params ImmutableArray<Dated<string>> types) =>
-        new(id, $"{id}", name, name, Dated.Since(above, Ever), types, [], "rural", Ever) { Kind = kind };
+    private static Organisation One(
+        OrganisationId id,
+        OrganisationId? above,
+        string name,
+        string? kind,
+        params ImmutableArray<Dated<string>> types
+    ) => new(id, $"{id}", name, name, Dated.Since(above, Ever), types, [], "rural", Ever) { Kind = kind };
 
-    private static readonly OrganisationDirectory Tree = new(1,
+    private static readonly OrganisationDirectory Tree = new(
+        1,
         [
             One(Province, null, "Đảng bộ tỉnh", null, new Dated<string>(OrganisationTypes.Province, Ever)),
             // the commune was above the grassroots, and is a grassroots committee since the ladder of 26-7-2026
-            One(Commune, Province, "Đảng bộ xã", OrganisationKinds.Commune, new(OrganisationTypes.DirectSuperior, Ever, Changed.AddDays(-1)), new(OrganisationTypes.GrassrootsCommittee, Changed)),
-            One(Village, Commune, "Chi bộ thôn 1", null, new(OrganisationTypes.GrassrootsCell, Ever, Changed.AddDays(-1)), new(OrganisationTypes.Cell, Changed)),
-            One(School, Commune, "Chi bộ Trường Tiểu học", OrganisationKinds.PublicService, new(OrganisationTypes.GrassrootsCell, Ever, Changed.AddDays(-1)), new(OrganisationTypes.Cell, Changed)),
-        ], [], [],
-        [new(Village, Bodies.CellCommittee, new(1), "A", Ever), new(Village, Bodies.CellCommittee, new(2), "B", Ever), new(School, Bodies.CellCommittee, new(3), "C", Ever)]);
+            One(
+                Commune,
+                Province,
+                "Đảng bộ xã",
+                OrganisationKinds.Commune,
+                new(OrganisationTypes.DirectSuperior, Ever, Changed.AddDays(-1)),
+                new(OrganisationTypes.GrassrootsCommittee, Changed)
+            ),
+            One(
+                Village,
+                Commune,
+                "Chi bộ thôn 1",
+                null,
+                new(OrganisationTypes.GrassrootsCell, Ever, Changed.AddDays(-1)),
+                new(OrganisationTypes.Cell, Changed)
+            ),
+            One(
+                School,
+                Commune,
+                "Chi bộ Trường Tiểu học",
+                OrganisationKinds.PublicService,
+                new(OrganisationTypes.GrassrootsCell, Ever, Changed.AddDays(-1)),
+                new(OrganisationTypes.Cell, Changed)
+            ),
+        ],
+        [],
+        [],
+        [
+            new(Village, Bodies.CellCommittee, new(1), "A", Ever),
+            new(Village, Bodies.CellCommittee, new(2), "B", Ever),
+            new(School, Bodies.CellCommittee, new(3), "C", Ever),
+        ]
+    );
 
-    private static Dictionary<string, FigureNumber> On(DateOnly day, IReadOnlyDictionary<OrganisationId, CellProfile>? profiles = null) => TreeCounts.Of(Province, Tree, day, profiles ?? new Dictionary<OrganisationId, CellProfile>());
+    private static Dictionary<string, FigureNumber> On(
+        DateOnly day,
+        IReadOnlyDictionary<OrganisationId, CellProfile>? profiles = null
+    ) => TreeCounts.Of(Province, Tree, day, profiles ?? new Dictionary<OrganisationId, CellProfile>());
 
     [Fact]
     public void An_organisation_that_changed_its_type_in_mid_year_counts_as_what_it_was_on_the_last_day()
@@ -54,7 +95,11 @@ public sealed class TreeCountsTests
     public void Heads_of_villages_are_counted_from_profiles_and_are_no_zero_where_there_is_none()
     {
         On(new(2026, 12, 31))[Figure.VillageHeads].IsKnown.ShouldBeFalse();
-        var profile = CellProfile.Read(JsonElement.Parse("""{"villages":[{"name":"Thôn 1","headIsMember":true,"headIsSecretary":true},{"name":"Thôn 2","headIsMember":true},{"name":"Thôn 3","headIsMember":false}]}"""));
+        var profile = CellProfile.Read(
+            JsonElement.Parse(
+                """{"villages":[{"name":"Thôn 1","headIsMember":true,"headIsSecretary":true},{"name":"Thôn 2","headIsMember":true},{"name":"Thôn 3","headIsMember":false}]}"""
+            )
+        );
         var counted = On(new(2026, 12, 31), new Dictionary<OrganisationId, CellProfile> { [Village] = profile });
         (counted[Figure.VillageHeads], counted[Figure.VillageSecretaries]).ShouldBe((new(2, 3), new(1, 3)));
     }
@@ -62,17 +107,31 @@ public sealed class TreeCountsTests
     [Fact]
     public void A_province_without_cells_has_nothing_to_measure_by()
     {
-        var empty = new OrganisationDirectory(1, [One(Province, null, "Đảng bộ tỉnh", null, new Dated<string>(OrganisationTypes.Province, Ever))], [], [], []);
-        TreeCounts.Of(Province, empty, new(2026, 12, 31), new Dictionary<OrganisationId, CellProfile>())[Figure.VillageCommittees].Words.Vi.ShouldBe("–");
+        var empty = new OrganisationDirectory(
+            1,
+            [One(Province, null, "Đảng bộ tỉnh", null, new Dated<string>(OrganisationTypes.Province, Ever))],
+            [],
+            [],
+            []
+        );
+        TreeCounts
+            .Of(Province, empty, new(2026, 12, 31), new Dictionary<OrganisationId, CellProfile>())[
+                Figure.VillageCommittees
+            ]
+            .Words.Vi.ShouldBe("–");
     }
 
     [Fact]
     public void A_profile_that_says_something_else_is_read_as_far_as_it_can_be() =>
-        CellProfile.Read(JsonElement.Parse("""{"cellKind":"office","villages":"Thôn 1"}""")).ShouldBe(new("office", []), new ProfileComparer());
+        CellProfile
+            .Read(JsonElement.Parse("""{"cellKind":"office","villages":"Thôn 1"}"""))
+            .ShouldBe(new("office", []), new ProfileComparer());
 
     private sealed class ProfileComparer : IEqualityComparer<CellProfile>
     {
-        public bool Equals(CellProfile? one, CellProfile? other) => one?.Kind == other?.Kind && one!.Villages.SequenceEqual(other!.Villages);
+        public bool Equals(CellProfile? one, CellProfile? other) =>
+            one?.Kind == other?.Kind && one!.Villages.SequenceEqual(other!.Villages);
+
         public int GetHashCode(CellProfile profile) => 0;
     }
 }

@@ -10,13 +10,15 @@ public sealed class MailKindTests
 {
     private static readonly MailKind Mails = new();
 
-    private static MailWords Words(JsonElement? own = null, Language language = Language.Vietnamese) => new(Office.AsDelivered.Shipped.Mails["morning"], own, language);
+    private static MailWords Words(JsonElement? own = null, Language language = Language.Vietnamese) =>
+        new(Office.AsDelivered.Shipped.Mails["morning"], own, language);
 
     private static OwnContentOf Typed(params (string Field, string Words)[] changed)
     {
         var now = Office.AsDelivered.Shipped.Of(Mails)["morning"][0].Content;
         var typed = Mails.Fill("morning", now, Office.AsDelivered);
-        foreach (var (field, words) in changed) typed[field] = words;
+        foreach (var (field, words) in changed)
+            typed[field] = words;
         var read = Mails.Read("morning", JsonSerializer.SerializeToElement(typed), now, Office.AsDelivered);
         return new(read.Content, [.. read.Errors.Select(error => $"{error.Path}: {error.Sentence.Vi}")]);
     }
@@ -33,36 +35,61 @@ public sealed class MailKindTests
 
     [Fact]
     public void What_is_put_into_a_text_stays_text() =>
-        Words().Say("subject", ("step", "{case} <b>"), ("case", "{state}"), ("state", "Còn 3 ngày")).ShouldBe("{case} <b>, {state}: Còn 3 ngày");
+        Words()
+            .Say("subject", ("step", "{case} <b>"), ("case", "{state}"), ("state", "Còn 3 ngày"))
+            .ShouldBe("{case} <b>, {state}: Còn 3 ngày");
 
     [Fact]
     public void Only_what_an_office_words_anew_is_kept_so_that_the_rest_follows_later_releases()
     {
         var typed = Typed(("tasks", "Đồng chí có {count} việc"));
         typed.Errors.ShouldBeEmpty();
-        typed.Content!.Value.EnumerateObject().Where(one => one.Value.ValueKind == JsonValueKind.Object).Select(one => one.Name).ShouldBe(["tasks"]);
+        typed
+            .Content!.Value.EnumerateObject()
+            .Where(one => one.Value.ValueKind == JsonValueKind.Object)
+            .Select(one => one.Name)
+            .ShouldBe(["tasks"]);
         Words(typed.Content).Say("tasks", ("count", 3)).ShouldBe("Đồng chí có 3 việc");
         Words(typed.Content).Say("notices", ("count", 3)).ShouldBe("3 thông báo");
-        Words(typed.Content, Language.English).Say("tasks", ("count", 1)).ShouldBe("1 task waits for you", "nobody has said anything about the English");
+        Words(typed.Content, Language.English)
+            .Say("tasks", ("count", 1))
+            .ShouldBe("1 task waits for you", "nobody has said anything about the English");
     }
 
     [Fact]
     public void A_text_merges_its_own_fields_alone()
     {
-        Typed(("tasks", "{count} việc của {name}")).Errors.ShouldBe(["tasks: Phần việc của người nhận: không có trường {name}. Trường dùng được: {count} số đếm được."]);
+        Typed(("tasks", "{count} việc của {name}"))
+            .Errors.ShouldBe([
+                "tasks: Phần việc của người nhận: không có trường {name}. Trường dùng được: {count} số đếm được.",
+            ]);
         Typed(("footer", " ")).Errors.ShouldBe(["footer: Dòng cuối thư: chưa có chữ nào."]);
-        Mails.Fault("morning", JsonNode.Parse("""{"tasks":{"vi":"{subject}"}}""")!.Deserialize<JsonElement>(), Office.AsDelivered).ShouldNotBeNull();
-        Mails.Fault("restricted", JsonNode.Parse("""{"subject":{"vi":"{case}"}}""")!.Deserialize<JsonElement>(), Office.AsDelivered)!.Vi.ShouldBe("Không có thư “restricted”.");
+        Mails
+            .Fault(
+                "morning",
+                JsonNode.Parse("""{"tasks":{"vi":"{subject}"}}""")!.Deserialize<JsonElement>(),
+                Office.AsDelivered
+            )
+            .ShouldNotBeNull();
+        Mails
+            .Fault(
+                "restricted",
+                JsonNode.Parse("""{"subject":{"vi":"{case}"}}""")!.Deserialize<JsonElement>(),
+                Office.AsDelivered
+            )!
+            .Vi.ShouldBe("Không có thư “restricted”.");
     }
 
     [Fact]
     public void Every_text_of_every_mail_merges_what_it_may_and_has_its_English()
     {
         foreach (var mail in Office.AsDelivered.Shipped.Mails.Values)
-            foreach (var text in mail.Texts)
-            {
-                foreach (var words in new[] { text.Says.Vi, text.Says.En, text.One }.OfType<string>()) MailTemplate.Foreign(text, words).ShouldBeNull($"{mail.Id}.{text.Id}");
-                if (text.Says.Vi.Any(letter => letter > '\u007f' && char.IsLetter(letter))) text.Says.English.ShouldNotBeNull($"{mail.Id}.{text.Id}");
-            }
+        foreach (var text in mail.Texts)
+        {
+            foreach (var words in new[] { text.Says.Vi, text.Says.En, text.One }.OfType<string>())
+                MailTemplate.Foreign(text, words).ShouldBeNull($"{mail.Id}.{text.Id}");
+            if (text.Says.Vi.Any(letter => letter > '\u007f' && char.IsLetter(letter)))
+                text.Says.English.ShouldNotBeNull($"{mail.Id}.{text.Id}");
+        }
     }
 }

@@ -11,7 +11,10 @@ public sealed class MeetingRhythmTests
     [InlineData(4102, false, "89,99 %")]
     public void Over_ninety_per_cent_of_4558_cells_is_4103_of_them(int keeping, bool isOver, string printed)
     {
-        var rhythm = MeetingRhythm.Of(Enumerable.Range(1, 4558).SelectMany(cell => Met(cell, cell <= keeping ? FirstQuarter : FirstQuarter[1..])), FirstQuarter);
+        var rhythm = MeetingRhythm.Of(
+            Enumerable.Range(1, 4558).SelectMany(cell => Met(cell, cell <= keeping ? FirstQuarter : FirstQuarter[1..])),
+            FirstQuarter
+        );
         var (kept, due) = (rhythm.Keeping.Count(), rhythm.Owing.Count());
         (kept, due, kept * 10 > due * 9).ShouldBe((keeping, 4558, isOver));
         Percent.Of(kept, due).ShouldBe(printed);
@@ -27,14 +30,26 @@ public sealed class MeetingRhythmTests
     [Fact]
     public void Neither_a_reason_nor_silence_is_a_meeting_and_a_missing_topic_breaks_the_quarter()
     {
-        var rhythm = MeetingRhythm.Of([.. Met(1, FirstQuarter[..3]), new(new(1), "2027-Q1", "no-entry"), .. Met(2, FirstQuarter[1..]), new(new(2), "2027-01", "not-held")], FirstQuarter);
+        var rhythm = MeetingRhythm.Of(
+            [
+                .. Met(1, FirstQuarter[..3]),
+                new(new(1), "2027-Q1", "no-entry"),
+                .. Met(2, FirstQuarter[1..]),
+                new(new(2), "2027-01", "not-held"),
+            ],
+            FirstQuarter
+        );
         (rhythm.Owing.Count(), rhythm.Keeping.Count()).ShouldBe((2, 0));
     }
 
     [Fact]
-    public void While_no_month_is_over_nothing_is_said() => MeetingRhythm.Of(Met(1, "2027-01"), []).Owing.ShouldBeEmpty();
+    public void While_no_month_is_over_nothing_is_said() =>
+        MeetingRhythm.Of(Met(1, "2027-01"), []).Owing.ShouldBeEmpty();
 
     /// <summary>These periods were held; those of the quarter that are left out were not entered.</summary>
     private static IEnumerable<PeriodMeeting> Met(int cell, params string[] periods) =>
-        FirstQuarter.Where(period => periods.Length > 1).Union(periods).Select(period => new PeriodMeeting(new(cell), period, periods.Contains(period) ? "held" : "no-entry"));
+        FirstQuarter
+            .Where(period => periods.Length > 1)
+            .Union(periods)
+            .Select(period => new PeriodMeeting(new(cell), period, periods.Contains(period) ? "held" : "no-entry"));
 }

@@ -10,13 +10,18 @@ public class CompetenceTableTests
 
     [Theory]
     [InlineData("admission", 6)]
-    [InlineData("admission", 8)]      // below a sectional committee: the grassroots committee still proposes
+    [InlineData("admission", 8)] // below a sectional committee: the grassroots committee still proposes
     [InlineData("recognition", 6)]
-    public void Case_a_the_grassroots_committee_proposes_and_the_standing_committee_above_decides(string procedure, int cell)
+    public void Case_a_the_grassroots_committee_proposes_and_the_standing_committee_above_decides(
+        string procedure,
+        int cell
+    )
     {
         var found = table.For(procedure, Id(cell), Before, tree);
         found.Case.ShouldBe("a");
-        (found.Proposer, found.ProposerBody, found.ProposerRule).ShouldBe((Id(3), "full-committee", "vote.grassroots.propose"));
+        (found.Proposer, found.ProposerBody, found.ProposerRule).ShouldBe(
+            (Id(3), "full-committee", "vote.grassroots.propose")
+        );
         (found.Decider, found.DeciderBody, found.DeciderRule).ShouldBe((Id(2), "standing-committee", "vote.standing"));
         found.State.ShouldBe("reported");
         found.Basis.ShouldContain("29-QĐ/TW");
@@ -26,16 +31,18 @@ public class CompetenceTableTests
     public void Case_b_a_delegated_grassroots_committee_decides_itself()
     {
         var found = table.For("admission", Id(9), new(2026, 7, 24), tree);
-        (found.Case, found.Proposer, found.Decider, found.DeciderBody, found.DeciderRule)
-            .ShouldBe(("b", null, Id(4), "full-committee", "vote.grassroots.delegated"));
+        (found.Case, found.Proposer, found.Decider, found.DeciderBody, found.DeciderRule).ShouldBe(
+            ("b", null, Id(4), "full-committee", "vote.grassroots.delegated")
+        );
     }
 
     [Fact]
     public void Case_c_the_resolution_of_a_grassroots_cell_goes_straight_up()
     {
         var found = table.For("admission", Id(10), Before, tree);
-        (found.Case, found.Proposer, found.Decider, found.DeciderBody, found.DeciderRule)
-            .ShouldBe(("c", null, Id(2), "standing-committee", "vote.standing"));
+        (found.Case, found.Proposer, found.Decider, found.DeciderBody, found.DeciderRule).ShouldBe(
+            ("c", null, Id(2), "standing-committee", "vote.standing")
+        );
     }
 
     [Fact]
@@ -48,36 +55,54 @@ public class CompetenceTableTests
     [Theory]
     [InlineData(6)]
     [InlineData(8)]
-    [InlineData(9)]     // the delegation ended with the old rule (scenario 9)
+    [InlineData(9)] // the delegation ended with the old rule (scenario 9)
     [InlineData(10)]
     public void Case_d_from_26_7_2026_the_standing_committee_of_the_commune_decides_for_every_cell(int cell)
     {
         var found = table.For("admission", Id(cell), After, tree);
-        (found.Case, found.Proposer, found.Decider, found.DeciderBody, found.DeciderRule)
-            .ShouldBe(("d", null, Id(2), "standing-committee", "vote.standing"));
+        (found.Case, found.Proposer, found.Decider, found.DeciderBody, found.DeciderRule).ShouldBe(
+            ("d", null, Id(2), "standing-committee", "vote.standing")
+        );
         found.Basis.ShouldContain("208-QĐ/TW");
     }
 
     [Theory]
     [InlineData(12, "c", null)]
     [InlineData(14, "a", 13)]
-    public void Without_a_standing_committee_the_full_committee_decides_by_two_thirds(int cell, string before, int? proposer)
+    public void Without_a_standing_committee_the_full_committee_decides_by_two_thirds(
+        int cell,
+        string before,
+        int? proposer
+    )
     {
         var old = table.For("admission", Id(cell), Before, tree);
-        (old.Case, old.Proposer?.Value, old.Decider, old.DeciderBody, old.State).ShouldBe((before, proposer, Id(11), "full-committee", "assumed"));
+        (old.Case, old.Proposer?.Value, old.Decider, old.DeciderBody, old.State).ShouldBe(
+            (before, proposer, Id(11), "full-committee", "assumed")
+        );
         var now = table.For("admission", Id(cell), After, tree);
-        (now.Case, now.Proposer, now.Decider, now.DeciderBody, now.DeciderRule, now.State)
-            .ShouldBe(("d", null, Id(11), "full-committee", "vote.grassroots.delegated", "assumed"));
+        (now.Case, now.Proposer, now.Decider, now.DeciderBody, now.DeciderRule, now.State).ShouldBe(
+            ("d", null, Id(11), "full-committee", "vote.grassroots.delegated", "assumed")
+        );
     }
 
     [Fact]
     public void Whether_there_is_a_standing_committee_shows_from_who_was_elected_and_where_nobody_noted_that_from_the_mark()
     {
-        BodyMember Seat(int organisation, string body, int person, int year = 2025) => new(Id(organisation), body, Person(person), "", new(year, 7, 1));
-        var seated = Directory(bodies: [Seat(2, Bodies.FullCommittee, 201), Seat(11, Bodies.FullCommittee, 202), Seat(11, Bodies.StandingCommittee, 202, 2026)]);
+        BodyMember Seat(int organisation, string body, int person, int year = 2025) =>
+            new(Id(organisation), body, Person(person), "", new(year, 7, 1));
+        var seated = Directory(
+            bodies:
+            [
+                Seat(2, Bodies.FullCommittee, 201),
+                Seat(11, Bodies.FullCommittee, 202),
+                Seat(11, Bodies.StandingCommittee, 202, 2026),
+            ]
+        );
         table.For("admission", Id(6), After, tree).DeciderBody.ShouldBe("standing-committee");
         table.For("admission", Id(6), After, seated).DeciderBody.ShouldBe("full-committee", "nobody was elected to it");
-        table.For("admission", Id(12), Before, seated).DeciderBody.ShouldBe("standing-committee", "the mark is from before its election");
+        table
+            .For("admission", Id(12), Before, seated)
+            .DeciderBody.ShouldBe("standing-committee", "the mark is from before its election");
         // a row that names only the standing committee
         table.For("committee-congress", Id(13), After, tree).DeciderBody.ShouldBe("full-committee");
     }
@@ -86,7 +111,9 @@ public class CompetenceTableTests
     public void A_procedure_or_day_without_a_row_is_refused_with_the_cell_and_the_day()
     {
         table.Find("transfer", Id(6), Before, tree).ShouldBeNull();
-        Should.Throw<NobodyCompetent>(() => table.For("transfer", Id(6), Before, tree)).Sentence.Vi.ShouldContain("25/07/2026");
+        Should
+            .Throw<NobodyCompetent>(() => table.For("transfer", Id(6), Before, tree))
+            .Sentence.Vi.ShouldContain("25/07/2026");
         // still a grassroots cell after the change of law: nobody has told the register
         table.Find("admission", Id(15), After, tree).ShouldBeNull();
     }
@@ -94,7 +121,11 @@ public class CompetenceTableTests
     [Theory]
     [InlineData("\"state\": \"reported\"", "\"state\": \"sure\"", "no state")]
     [InlineData("\"body\": \"full-committee\"", "\"body\": \"everybody\"", "no body")]
-    [InlineData("\"of\": \"grassroots\"", "\"of\": \"beside\"", "none of cell, grassroots, above, province, case and subject")]
+    [InlineData(
+        "\"of\": \"grassroots\"",
+        "\"of\": \"beside\"",
+        "none of cell, grassroots, above, province, case and subject"
+    )]
     [InlineData("\"flag\": \"delegatedToAdmit\"", "\"flag\": \"delegated\"", "no flag")]
     [InlineData("\"type\": \"grassroots-cell\"", "\"type\": \"village\"", "no organisation type")]
     [InlineData("\"to\": \"2026-07-25\"", "\"to\": \"2016-07-24\"", "ends before")]
@@ -104,6 +135,8 @@ public class CompetenceTableTests
     {
         var json = File.ReadAllText(RulesFile("competence.json"));
         json.ShouldContain(right);
-        Should.Throw<FormatException>(() => CompetenceTable.Load(json.Replace(right, wrong, StringComparison.Ordinal))).Message.ShouldContain(said);
+        Should
+            .Throw<FormatException>(() => CompetenceTable.Load(json.Replace(right, wrong, StringComparison.Ordinal)))
+            .Message.ShouldContain(said);
     }
 }

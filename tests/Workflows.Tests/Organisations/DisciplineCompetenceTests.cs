@@ -13,51 +13,133 @@ public sealed class DisciplineCompetenceTests
     private readonly OrganisationDirectory tree = Directory();
     private readonly CompetenceTable table = Competences();
 
-    private Competence Of(int cell, string target, string duty, DateOnly on) => table.For("member-discipline", Id(cell), on, tree, one => one == target, term => term == "duty" ? Value.Of(duty) : Value.Empty);
+    private Competence Of(int cell, string target, string duty, DateOnly on) =>
+        table.For(
+            "member-discipline",
+            Id(cell),
+            on,
+            tree,
+            one => one == target,
+            term => term == "duty" ? Value.Of(duty) : Value.Empty
+        );
 
-    private static string Letters(Competence found) => string.Join(" ", found.Named.Select(body =>
-        $"{body.Body}@{body.Organisation}:{string.Concat(Forms.Select(form => found.PowerOf(body.Organisation, body.Body, form) switch { Power.Decide => "Q", Power.Propose => "Đ", _ => "–" }))}"));
+    private static string Letters(Competence found) =>
+        string.Join(
+            " ",
+            found.Named.Select(body =>
+                $"{body.Body}@{body.Organisation}:{string.Concat(Forms.Select(form => found.PowerOf(body.Organisation, body.Body, form) switch { Power.Decide => "Q", Power.Propose => "Đ", _ => "–" }))}"
+            )
+        );
 
     [Theory]
-    [InlineData("m1", "probationary", "own", "cell-meeting@6:QQ–– inspection-commission@1:QQ–– standing-committee@1:QQ––")]
-    [InlineData("m2", "member", "own", "cell-meeting@6:QQĐĐ inspection-commission@2:QQĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ")]
-    [InlineData("m2", "lower-committee", "own", "cell-meeting@6:QQĐĐ inspection-commission@2:QQĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ")]
-    [InlineData("m3", "cell-committee", "assigned-above", "cell-meeting@6:ĐĐĐĐ inspection-commission@2:QQĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ")]
-    [InlineData("m4", "committee", "own", "cell-meeting@6:QQĐĐ standing-committee@2:QQĐĐ inspection-commission@1:QQQQ standing-committee@1:QQQQ")]
-    [InlineData("m4", "managed-above", "own", "cell-meeting@6:QQĐĐ standing-committee@2:QQĐĐ standing-committee@1:QQQQ")]
-    [InlineData("m5", "committee", "assigned-above", "cell-meeting@6:ĐĐĐĐ standing-committee@2:QQĐĐ inspection-commission@1:QQQQ standing-committee@1:QQQQ")]
-    public void Since_26_July_2026_the_bodies_of_the_commune_and_the_province_have_these_powers(string row, string target, string duty, string letters)
+    [InlineData(
+        "m1",
+        "probationary",
+        "own",
+        "cell-meeting@6:QQ–– inspection-commission@1:QQ–– standing-committee@1:QQ––"
+    )]
+    [InlineData(
+        "m2",
+        "member",
+        "own",
+        "cell-meeting@6:QQĐĐ inspection-commission@2:QQĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
+    )]
+    [InlineData(
+        "m2",
+        "lower-committee",
+        "own",
+        "cell-meeting@6:QQĐĐ inspection-commission@2:QQĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
+    )]
+    [InlineData(
+        "m3",
+        "cell-committee",
+        "assigned-above",
+        "cell-meeting@6:ĐĐĐĐ inspection-commission@2:QQĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
+    )]
+    [InlineData(
+        "m4",
+        "committee",
+        "own",
+        "cell-meeting@6:QQĐĐ standing-committee@2:QQĐĐ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
+    )]
+    [InlineData(
+        "m4",
+        "managed-above",
+        "own",
+        "cell-meeting@6:QQĐĐ standing-committee@2:QQĐĐ standing-committee@1:QQQQ"
+    )]
+    [InlineData(
+        "m5",
+        "committee",
+        "assigned-above",
+        "cell-meeting@6:ĐĐĐĐ standing-committee@2:QQĐĐ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
+    )]
+    public void Since_26_July_2026_the_bodies_of_the_commune_and_the_province_have_these_powers(
+        string row,
+        string target,
+        string duty,
+        string letters
+    )
     {
         var found = Of(6, target, duty, After);
         (found.Case, Letters(found)).ShouldBe((row, letters));
     }
 
     [Theory]
-    [InlineData(6, "own", "cell-meeting@6:QQĐĐ inspection-commission@3:QQĐĐ full-committee@3:ĐĐĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ")]
-    [InlineData(6, "assigned-above", "cell-meeting@6:ĐĐĐĐ inspection-commission@3:QQĐĐ full-committee@3:ĐĐĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ")]
-    [InlineData(10, "own", "cell-meeting@10:QQĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ")] // a grassroots cell has neither committee nor commission
-    public void Until_then_the_grassroots_committee_proposed_and_the_one_above_it_decided(int cell, string duty, string letters)
+    [InlineData(
+        6,
+        "own",
+        "cell-meeting@6:QQĐĐ inspection-commission@3:QQĐĐ full-committee@3:ĐĐĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
+    )]
+    [InlineData(
+        6,
+        "assigned-above",
+        "cell-meeting@6:ĐĐĐĐ inspection-commission@3:QQĐĐ full-committee@3:ĐĐĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
+    )]
+    [InlineData(
+        10,
+        "own",
+        "cell-meeting@10:QQĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
+    )] // a grassroots cell has neither committee nor commission
+    public void Until_then_the_grassroots_committee_proposed_and_the_one_above_it_decided(
+        int cell,
+        string duty,
+        string letters
+    )
     {
         var found = Of(cell, "member", duty, Before);
         (found.Case, Letters(found)).ShouldBe(("m8", letters));
     }
 
     [Fact]
-    public void Where_there_is_no_standing_committee_the_full_committee_acts() => Letters(Of(14, "member", "own", After)).ShouldContain("full-committee@11:QQQQ");
+    public void Where_there_is_no_standing_committee_the_full_committee_acts() =>
+        Letters(Of(14, "member", "own", After)).ShouldContain("full-committee@11:QQQQ");
 
     [Fact]
     public void A_member_of_the_provincial_committee_has_no_case_here() =>
-        Should.Throw<NotOpenedHere>(() => Of(6, "provincial-committee", "own", After)).Sentence.Vi.ShouldBe("Hồ sơ này lập trên giấy theo chế độ bảo mật.");
+        Should
+            .Throw<NotOpenedHere>(() => Of(6, "provincial-committee", "own", After))
+            .Sentence.Vi.ShouldBe("Hồ sơ này lập trên giấy theo chế độ bảo mật.");
 
     [Theory]
     [InlineData("member", "expulsion", null, null, 2, "standing-committee")]
     [InlineData("committee", "removal", 2, "standing-committee", 1, "inspection-commission")] // scenario 4: not his own committee
     [InlineData("managed-above", "removal", 2, "standing-committee", 1, "standing-committee")]
     [InlineData("member", null, null, null, 2, "standing-committee")] // the tally goes up without a form
-    public void What_the_cell_may_not_decide_goes_to_the_first_body_above_it_that_may(string target, string? form, int? proposer, string? proposing, int decider, string deciding)
+    public void What_the_cell_may_not_decide_goes_to_the_first_body_above_it_that_may(
+        string target,
+        string? form,
+        int? proposer,
+        string? proposing,
+        int decider,
+        string deciding
+    )
     {
-        var found = Of(6, target, "own", After).After(new LastBallot(form, Id(6), Bodies.CellMeeting, IsDecided: false));
-        (found.Proposer?.Value, found.ProposerBody, found.Decider.Value, found.DeciderBody).ShouldBe((proposer, proposing, decider, deciding));
+        var found = Of(6, target, "own", After)
+            .After(new LastBallot(form, Id(6), Bodies.CellMeeting, IsDecided: false));
+        (found.Proposer?.Value, found.ProposerBody, found.Decider.Value, found.DeciderBody).ShouldBe(
+            (proposer, proposing, decider, deciding)
+        );
     }
 
     [Fact]
@@ -65,42 +147,112 @@ public sealed class DisciplineCompetenceTests
     {
         var found = Of(6, "member", "own", After);
         found.After(new LastBallot(null, Id(1), Bodies.StandingCommittee, IsDecided: false)).Decider.ShouldBe(Id(1));
-        found.After(new LastBallot("warning", Id(6), Bodies.CellMeeting, IsDecided: true)).DeciderBody.ShouldBe(Bodies.CellMeeting, "what is decided stays where it was decided");
+        found
+            .After(new LastBallot("warning", Id(6), Bodies.CellMeeting, IsDecided: true))
+            .DeciderBody.ShouldBe(Bodies.CellMeeting, "what is decided stays where it was decided");
     }
 
     [Theory]
     [InlineData(6, "dissolution", "o1", "full-committee", 2, 1)] // scenario 16: the commune proposes, the province decides
     [InlineData(6, "warning", "o2", null, null, 2)]
     [InlineData(2, "warning", "o2", null, null, 1)]
-    public void An_organisation_is_disciplined_by_the_committee_directly_above_it_and_dissolved_by_the_next(int organisation, string form, string row, string? proposing, int? proposer, int decider)
+    public void An_organisation_is_disciplined_by_the_committee_directly_above_it_and_dissolved_by_the_next(
+        int organisation,
+        string form,
+        string row,
+        string? proposing,
+        int? proposer,
+        int decider
+    )
     {
-        var found = table.For("organisation-discipline", Id(organisation), After, tree, null, term => term == "form" ? Value.Of(form) : Value.Empty);
-        (found.Case, found.ProposerBody, found.Proposer?.Value, found.Decider.Value, found.DeciderBody).ShouldBe((row, proposing, proposer, decider, "standing-committee"));
-        found.PowerOf(found.Decider, found.DeciderBody, "dissolution").ShouldBe(row == "o1" ? Power.Decide : (Power?)null);
+        var found = table.For("organisation-discipline", Id(organisation), After, tree, null, term =>
+            term == "form" ? Value.Of(form) : Value.Empty
+        );
+        (found.Case, found.ProposerBody, found.Proposer?.Value, found.Decider.Value, found.DeciderBody).ShouldBe(
+            (row, proposing, proposer, decider, "standing-committee")
+        );
+        found
+            .PowerOf(found.Decider, found.DeciderBody, "dissolution")
+            .ShouldBe(row == "o1" ? Power.Decide : (Power?)null);
     }
 
     [Fact]
     public void Who_is_several_things_is_the_highest_of_them()
     {
-        BodyMember Seat(int organisation, string body, int person) => new(Id(organisation), body, Person(person), "", new(2025, 7, 1));
-        var seated = Directory(bodies: [Seat(6, Bodies.CellCommittee, 201), Seat(5, Bodies.FullCommittee, 202), Seat(6, Bodies.CellCommittee, 203), Seat(2, Bodies.FullCommittee, 203), Seat(1, Bodies.FullCommittee, 204), Seat(2, Bodies.InspectionCommission, 205)]);
-        string? Target(int person, string state = MemberStates.Official, bool isManagedAbove = false) => CompetenceTargets.Of(Person(person), state, isManagedAbove, After, seated);
-        (Target(200, MemberStates.Probationary), Target(200), Target(201), Target(202), Target(203), Target(204), Target(205)).ShouldBe(("probationary", "member", "cell-committee", "lower-committee", "committee", "provincial-committee", "member"));
-        (Target(203, isManagedAbove: true), Target(204, isManagedAbove: true), Target(101), Target(200, MemberStates.Applicant), Target(200, MemberStates.Expelled)).ShouldBe(("managed-above", "provincial-committee", "cell-committee", null, "member"), "what is left to do for somebody who was expelled still has its place");
+        BodyMember Seat(int organisation, string body, int person) =>
+            new(Id(organisation), body, Person(person), "", new(2025, 7, 1));
+        var seated = Directory(
+            bodies:
+            [
+                Seat(6, Bodies.CellCommittee, 201),
+                Seat(5, Bodies.FullCommittee, 202),
+                Seat(6, Bodies.CellCommittee, 203),
+                Seat(2, Bodies.FullCommittee, 203),
+                Seat(1, Bodies.FullCommittee, 204),
+                Seat(2, Bodies.InspectionCommission, 205),
+            ]
+        );
+        string? Target(int person, string state = MemberStates.Official, bool isManagedAbove = false) =>
+            CompetenceTargets.Of(Person(person), state, isManagedAbove, After, seated);
+        (
+            Target(200, MemberStates.Probationary),
+            Target(200),
+            Target(201),
+            Target(202),
+            Target(203),
+            Target(204),
+            Target(205)
+        ).ShouldBe(
+            (
+                "probationary",
+                "member",
+                "cell-committee",
+                "lower-committee",
+                "committee",
+                "provincial-committee",
+                "member"
+            )
+        );
+        (
+            Target(203, isManagedAbove: true),
+            Target(204, isManagedAbove: true),
+            Target(101),
+            Target(200, MemberStates.Applicant),
+            Target(200, MemberStates.Expelled)
+        ).ShouldBe(
+            ("managed-above", "provincial-committee", "cell-committee", null, "member"),
+            "what is left to do for somebody who was expelled still has its place"
+        );
     }
 
-    private const string Head = """{"formatVersion":1,"matters":[{"id":"prizes","vi":"Giải","en":"Prizes"}],"rows":[{"case":"x","matters":["prizes"],"from":"2020-01-01","when":[],"state":"assumed","basis":"x",""";
+    private const string Head =
+        """{"formatVersion":1,"matters":[{"id":"prizes","vi":"Giải","en":"Prizes"}],"rows":[{"case":"x","matters":["prizes"],"from":"2020-01-01","when":[],"state":"assumed","basis":"x",""";
 
     [Theory]
-    [InlineData("""[{"of":"cell","body":"cell-meeting","rule":"x","may":{"first":"propose","second":"decide"}}]""", "nobody may decide 'first'")]
+    [InlineData(
+        """[{"of":"cell","body":"cell-meeting","rule":"x","may":{"first":"propose","second":"decide"}}]""",
+        "nobody may decide 'first'"
+    )]
     [InlineData("""[{"of":"cell","body":"cell-meeting","rule":"x","may":"propose"}]""", "nobody may decide")]
     [InlineData("""[{"of":"cell","body":"cell-meeting","rule":"x","may":"wish"}]""", "cannot be read")]
     [InlineData("""[{"of":"cell","body":"cell-meeting","rule":"x"}]""", "what it may do")]
     [InlineData("[]", "needs a decider")]
     public void A_row_that_would_leave_a_grade_undecided_is_refused(string bodies, string said) =>
-        Should.Throw<FormatException>(() => CompetenceTable.Load($"{Head}\"bodies\":{bodies}}}]}}")).Message.ShouldContain(said);
+        Should
+            .Throw<FormatException>(() => CompetenceTable.Load($"{Head}\"bodies\":{bodies}}}]}}"))
+            .Message.ShouldContain(said);
 
     [Fact]
     public void A_matter_without_rows_is_refused() =>
-        Should.Throw<FormatException>(() => CompetenceTable.Load(Head.Replace("\"matters\":[{", "\"matters\":[{\"id\":\"gifts\",\"vi\":\"Quà\",\"en\":\"Gifts\"},{", StringComparison.Ordinal) + """ "decider":{"of":"above","body":"full-committee","rule":"x"}}]}""")).Message.ShouldContain("'gifts'");
+        Should
+            .Throw<FormatException>(() =>
+                CompetenceTable.Load(
+                    Head.Replace(
+                        "\"matters\":[{",
+                        "\"matters\":[{\"id\":\"gifts\",\"vi\":\"Quà\",\"en\":\"Gifts\"},{",
+                        StringComparison.Ordinal
+                    ) + """ "decider":{"of":"above","body":"full-committee","rule":"x"}}]}"""
+                )
+            )
+            .Message.ShouldContain("'gifts'");
 }

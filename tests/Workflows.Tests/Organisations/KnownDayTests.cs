@@ -7,12 +7,24 @@ namespace Procedures.Workflows.Tests.Organisations;
 
 public class KnownDayTests
 {
-    private static readonly MemberRecord Old = new(new PersonId(9), "Trần Văn Mẫu 0009", new(1961, 1, 1), "male", "kinh", MemberStates.Official, new OrganisationId(6), new(1988, 4, 1));
+    private static readonly MemberRecord Old = new(
+        new PersonId(9),
+        "Trần Văn Mẫu 0009",
+        new(1961, 1, 1),
+        "male",
+        "kinh",
+        MemberStates.Official,
+        new OrganisationId(6),
+        new(1988, 4, 1)
+    );
 
     [Fact]
     public void A_record_written_before_anybody_asked_how_much_is_known_has_whole_days()
     {
-        var read = JsonSerializer.Deserialize<MemberRecord>("""{"id":9,"name":"Trần Văn Mẫu 0009","birthDate":"1961-01-01","sex":"male","ethnicity":"kinh","state":"official","cell":6,"joinDate":"1988-04-01"}""", CaseJson.Options)!;
+        var read = JsonSerializer.Deserialize<MemberRecord>(
+            """{"id":9,"name":"Trần Văn Mẫu 0009","birthDate":"1961-01-01","sex":"male","ethnicity":"kinh","state":"official","cell":6,"joinDate":"1988-04-01"}""",
+            CaseJson.Options
+        )!;
 
         read.ShouldBe(Old);
         read.Born.ToString().ShouldBe("01/01/1961");
@@ -45,7 +57,10 @@ public class KnownDayTests
     {
         var known = Old with { State = MemberStates.Sympathiser, BirthKnown = KnownPart.Year, JoinDate = null };
 
-        new PersonBecameApplicant(new(2026, 12, 17), known.Cell, BirthDate: new(1961, 9, 25)).Apply(known).Born.ToString().ShouldBe("25/09/1961");
+        new PersonBecameApplicant(new(2026, 12, 17), known.Cell, BirthDate: new(1961, 9, 25))
+            .Apply(known)
+            .Born.ToString()
+            .ShouldBe("25/09/1961");
         new PersonBecameApplicant(new(2026, 12, 17), known.Cell).Apply(known).Born.ToString().ShouldBe("1961");
     }
 }

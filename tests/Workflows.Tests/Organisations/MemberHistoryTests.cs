@@ -6,8 +6,15 @@ namespace Procedures.Workflows.Tests.Organisations;
 
 public class MemberHistoryTests
 {
-    private static readonly MemberRecord Someone =
-        new(Person(7), "Nguyễn Thị Mẫu 0007", new(1998, 5, 1), "female", "Kinh", MemberStates.Sympathiser, Id(6));
+    private static readonly MemberRecord Someone = new(
+        Person(7),
+        "Nguyễn Thị Mẫu 0007",
+        new(1998, 5, 1),
+        "female",
+        "Kinh",
+        MemberStates.Sympathiser,
+        Id(6)
+    );
 
     private static Instant At(int year, int month, int day) => Instant.StartOf(new DateOnly(year, month, day));
 
@@ -22,7 +29,8 @@ public class MemberHistoryTests
         return rows;
     }
 
-    private static void Add(List<MemberRow> rows, MemberEffect effect, Instant at) => rows.AddRange(MemberHistory.Change(rows, effect, at, effect.GetType().Name));
+    private static void Add(List<MemberRow> rows, MemberEffect effect, Instant at) =>
+        rows.AddRange(MemberHistory.Change(rows, effect, at, effect.GetType().Name));
 
     [Fact]
     public void An_admission_keeps_its_three_dates_apart()
@@ -32,8 +40,23 @@ public class MemberHistoryTests
         MemberHistory.AsOf(rows, new(2026, 1, 4), now)!.State.ShouldBe(MemberStates.Sympathiser);
         MemberHistory.AsOf(rows, new(2026, 3, 25), now)!.State.ShouldBe(MemberStates.Applicant);
         var member = MemberHistory.AsOf(rows, new(2026, 5, 1), now)!;
-        (member.State, member.DecisionDate, member.JoinDate, member.ProbationEnd, member.MemberNumber, member.Helper)
-            .ShouldBe((MemberStates.Probationary, new DateOnly(2026, 2, 27), new DateOnly(2026, 3, 26), new DateOnly(2027, 3, 26), "000007-M", Person(8)));
+        (
+            member.State,
+            member.DecisionDate,
+            member.JoinDate,
+            member.ProbationEnd,
+            member.MemberNumber,
+            member.Helper
+        ).ShouldBe(
+            (
+                MemberStates.Probationary,
+                new DateOnly(2026, 2, 27),
+                new DateOnly(2026, 3, 26),
+                new DateOnly(2027, 3, 26),
+                "000007-M",
+                Person(8)
+            )
+        );
         member.MayVote(new(2026, 5, 1)).ShouldBeFalse();
     }
 
@@ -52,7 +75,7 @@ public class MemberHistoryTests
     [Fact]
     public void The_register_can_be_read_as_it_was_known_then()
     {
-        var rows = Admitted();   // the ceremony of 26-3 was typed on 30-3
+        var rows = Admitted(); // the ceremony of 26-3 was typed on 30-3
         MemberHistory.AsOf(rows, new(2026, 3, 28), At(2026, 3, 29))!.State.ShouldBe(MemberStates.Applicant);
         MemberHistory.AsOf(rows, new(2026, 3, 28), At(2026, 3, 31))!.State.ShouldBe(MemberStates.Probationary);
         MemberHistory.AsOf(rows, new(2025, 6, 30), At(2026, 5, 1)).ShouldBeNull();
@@ -97,7 +120,18 @@ public class MemberHistoryTests
     public void A_correction_recorded_later_wins_over_the_same_days_only()
     {
         var rows = Admitted();
-        rows.Add(new MemberRow(Someone with { Name = "Nguyễn Thị Mẫu 0007 A" }, new(2025, 8, 1), new(2025, 8, 31), At(2026, 6, 1), "correction"));
+        rows.Add(
+            new MemberRow(
+                Someone with
+                {
+                    Name = "Nguyễn Thị Mẫu 0007 A",
+                },
+                new(2025, 8, 1),
+                new(2025, 8, 31),
+                At(2026, 6, 1),
+                "correction"
+            )
+        );
         MemberHistory.AsOf(rows, new(2025, 8, 15), At(2026, 6, 1))!.Name.ShouldEndWith("A");
         MemberHistory.AsOf(rows, new(2025, 8, 15), At(2026, 5, 31))!.Name.ShouldNotEndWith("A");
         MemberHistory.AsOf(rows, new(2025, 9, 1), At(2026, 6, 1))!.Name.ShouldNotEndWith("A");
@@ -107,11 +141,16 @@ public class MemberHistoryTests
     public void A_change_that_cannot_happen_from_the_state_is_refused_with_a_sentence()
     {
         var official = Someone with { State = MemberStates.Official };
-        Should.Throw<InvalidOperationException>(() => new BecameProbationary(new(2026, 3, 26), new(2027, 3, 26), Id(6)).Apply(official))
+        Should
+            .Throw<InvalidOperationException>(() =>
+                new BecameProbationary(new(2026, 3, 26), new(2027, 3, 26), Id(6)).Apply(official)
+            )
             .Message.ShouldContain("Đảng viên chính thức");
         new StruckOffProbationary(new(2026, 3, 26), "8").MayApply(official).ShouldNotBeNull();
         new HelperAssigned(Someone.Id, new(2026, 1, 5)).MayApply(Someone).ShouldNotBeNull();
-        Should.Throw<InvalidOperationException>(() => MemberHistory.Change([], new ReturnedToSympathiser(new(2026, 1, 5)), At(2026, 1, 5), "nobody"));
+        Should.Throw<InvalidOperationException>(() =>
+            MemberHistory.Change([], new ReturnedToSympathiser(new(2026, 1, 5)), At(2026, 1, 5), "nobody")
+        );
     }
 
     [Fact]
@@ -128,7 +167,12 @@ public class MemberHistoryTests
 
     [Fact]
     public void An_effect_without_its_day_is_not_read() =>
-        Should.Throw<JsonException>(() => JsonSerializer.Deserialize<RegisterEffect>("""{"kind":"helper-assigned","helper":8}""", JsonSerializerOptions.Web));
+        Should.Throw<JsonException>(() =>
+            JsonSerializer.Deserialize<RegisterEffect>(
+                """{"kind":"helper-assigned","helper":8}""",
+                JsonSerializerOptions.Web
+            )
+        );
 
     [Fact]
     public void Only_entering_and_leaving_change_the_headcount()
@@ -144,16 +188,32 @@ public class MemberHistoryTests
     {
         RegisterEffect[] effects =
         [
-            new PersonBecameApplicant(new(2026, 1, 5), Id(6), "Người xin vào Đảng 014"), new ReturnedToSympathiser(new(2026, 1, 6)),
-            new AdmissionDecided("05-QĐ/ĐU", new(2026, 2, 27)), new AdmissionDecisionLapsed(new(2026, 5, 1)),
-            new BecameProbationary(new(2026, 3, 26), new(2027, 3, 26), Id(6)), new MemberRecordMade("000007-M", new(2026, 4, 20)),
-            new BecameOfficial(new(2027, 3, 26), new(2027, 4, 28), "12-QĐ/ĐU"), new StruckOffProbationary(new(2027, 4, 28), "13-QĐ/ĐU"),
-            new HelperAssigned(Person(8), new(2026, 1, 5)), new MovedToCell(Id(7), new(2026, 6, 1)), new MembershipEnded(MemberStates.Left, new(2026, 6, 1), "17"),
+            new PersonBecameApplicant(new(2026, 1, 5), Id(6), "Người xin vào Đảng 014"),
+            new ReturnedToSympathiser(new(2026, 1, 6)),
+            new AdmissionDecided("05-QĐ/ĐU", new(2026, 2, 27)),
+            new AdmissionDecisionLapsed(new(2026, 5, 1)),
+            new BecameProbationary(new(2026, 3, 26), new(2027, 3, 26), Id(6)),
+            new MemberRecordMade("000007-M", new(2026, 4, 20)),
+            new BecameOfficial(new(2027, 3, 26), new(2027, 4, 28), "12-QĐ/ĐU"),
+            new StruckOffProbationary(new(2027, 4, 28), "13-QĐ/ĐU"),
+            new HelperAssigned(Person(8), new(2026, 1, 5)),
+            new MovedToCell(Id(7), new(2026, 6, 1)),
+            new MembershipEnded(MemberStates.Left, new(2026, 6, 1), "17"),
         ];
         foreach (var effect in effects)
-            JsonSerializer.Deserialize<RegisterEffect>(JsonSerializer.Serialize(effect, JsonSerializerOptions.Web), JsonSerializerOptions.Web).ShouldBe(effect);
-        JsonSerializer.Serialize(effects[4], JsonSerializerOptions.Web)
-            .ShouldBe("""{"kind":"became-probationary","joinDate":"2026-03-26","probationEnd":"2027-03-26","cell":6}""");
-        JsonSerializer.Serialize(effects[8], JsonSerializerOptions.Web).ShouldBe("""{"kind":"helper-assigned","helper":8,"from":"2026-01-05"}""");
+            JsonSerializer
+                .Deserialize<RegisterEffect>(
+                    JsonSerializer.Serialize(effect, JsonSerializerOptions.Web),
+                    JsonSerializerOptions.Web
+                )
+                .ShouldBe(effect);
+        JsonSerializer
+            .Serialize(effects[4], JsonSerializerOptions.Web)
+            .ShouldBe(
+                """{"kind":"became-probationary","joinDate":"2026-03-26","probationEnd":"2027-03-26","cell":6}"""
+            );
+        JsonSerializer
+            .Serialize(effects[8], JsonSerializerOptions.Web)
+            .ShouldBe("""{"kind":"helper-assigned","helper":8,"from":"2026-01-05"}""");
     }
 }

@@ -5,8 +5,14 @@ namespace Procedures.Workflows.Tests.Organisations;
 public sealed class NameOrderTests
 {
     [Theory]
-    [InlineData("Trần Thị An|Bùi Văn Ân|Lê Văn Bình|Nguyễn Văn Danh|Hồ Thị Đào|Phạm Thị Mai", "people are found at their given names")]
-    [InlineData("Bùi Văn Mẫu 0009|Dương Văn Mẫu 0001|Đặng Văn Mẫu 0001|Đinh Văn Mẫu 0002|Đỗ Văn Mẫu 0003|Hồ Văn Mẫu 0001", "Đ comes after D; a number is no given name")]
+    [InlineData(
+        "Trần Thị An|Bùi Văn Ân|Lê Văn Bình|Nguyễn Văn Danh|Hồ Thị Đào|Phạm Thị Mai",
+        "people are found at their given names"
+    )]
+    [InlineData(
+        "Bùi Văn Mẫu 0009|Dương Văn Mẫu 0001|Đặng Văn Mẫu 0001|Đinh Văn Mẫu 0002|Đỗ Văn Mẫu 0003|Hồ Văn Mẫu 0001",
+        "Đ comes after D; a number is no given name"
+    )]
     [InlineData("Lê Hung|Lê Hùng|Lê Húng|Lê Hưng|Lê Hường", "letters before tones")]
     [InlineData("Lê Văn An|Lê Văn Án|Lê Văn Anh|Lê Văn Ăn|Lê Văn Ân", "a tone before a further letter, ă before â")]
     [InlineData("Bùi Thị Mai|Bùi Văn Mai|Trần Thị Mai", "then by family name, then by what is between")]
@@ -19,5 +25,6 @@ public sealed class NameOrderTests
     [InlineData("\u00D0ặng Văn Tìm")]
     [InlineData("Đa\u0323\u0306ng Văn Tìm")]
     [InlineData("ĐẶNG  VĂN TÌM")]
-    public void However_a_name_was_typed_it_stands_at_one_place(string typed) => NameOrder.Of(typed).ShouldBe(NameOrder.Of("Đặng Văn Tìm"));
+    public void However_a_name_was_typed_it_stands_at_one_place(string typed) =>
+        NameOrder.Of(typed).ShouldBe(NameOrder.Of("Đặng Văn Tìm"));
 }

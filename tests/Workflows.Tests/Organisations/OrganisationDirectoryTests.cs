@@ -37,9 +37,14 @@ public class OrganisationDirectoryTests
     [Fact]
     public void A_cell_that_moves_lies_under_the_new_committee_from_that_day_only()
     {
-        var moved = Everything.Select(o => o.Id == Id(7)
-            ? o with { Parents = [new(Id(3), new(2025, 7, 1), new(2026, 3, 31)), new(Id(4), new(2026, 4, 1))] }
-            : o);
+        var moved = Everything.Select(o =>
+            o.Id == Id(7)
+                ? o with
+                {
+                    Parents = [new(Id(3), new(2025, 7, 1), new(2026, 3, 31)), new(Id(4), new(2026, 4, 1))],
+                }
+                : o
+        );
         var directory = new OrganisationDirectory(2, moved, [], [], []);
         directory.PathAt(Id(7), new(2026, 3, 31)).ShouldBe("/1/2/3/7/");
         directory.PathAt(Id(7), new(2026, 4, 1)).ShouldBe("/1/2/4/7/");
@@ -50,11 +55,11 @@ public class OrganisationDirectoryTests
     [Theory]
     [InlineData("cell", 8, 8, 8)]
     [InlineData("sectional", 8, 5, 5)]
-    [InlineData("sectional", 6, null, 3)]   // its former grassroots committee appraises from 26-7-2026
+    [InlineData("sectional", 6, null, 3)] // its former grassroots committee appraises from 26-7-2026
     [InlineData("sectional", 10, null, null)]
     [InlineData("grassroots", 8, 3, 2)]
-    [InlineData("grassroots", 10, 10, 2)]   // a grassroots cell is its own, until it is a plain cell
-    [InlineData("above", 8, 3, 2)]          // sectional and sub-grassroots committees left out
+    [InlineData("grassroots", 10, 10, 2)] // a grassroots cell is its own, until it is a plain cell
+    [InlineData("above", 8, 3, 2)] // sectional and sub-grassroots committees left out
     [InlineData("above", 10, 2, 2)]
     [InlineData("province", 8, 1, 1)]
     public void A_place_of_a_case_depends_on_the_day(string of, int cell, int? before, int? after)
@@ -79,9 +84,15 @@ public class OrganisationDirectoryTests
     [Fact]
     public void A_tree_with_a_circle_a_missing_parent_or_two_roots_is_refused()
     {
-        Should.Throw<ArgumentException>(() => With(3, Dated.Since<OrganisationId?>(Id(6), new(2025, 7, 1)))).Message.ShouldContain("below itself");
-        Should.Throw<ArgumentException>(() => With(3, Dated.Since<OrganisationId?>(Id(99), new(2025, 7, 1)))).Message.ShouldContain("does not exist");
-        Should.Throw<ArgumentException>(() => With(3, Dated.Since<OrganisationId?>(null, new(2025, 7, 1)))).Message.ShouldContain("exactly one");
+        Should
+            .Throw<ArgumentException>(() => With(3, Dated.Since<OrganisationId?>(Id(6), new(2025, 7, 1))))
+            .Message.ShouldContain("below itself");
+        Should
+            .Throw<ArgumentException>(() => With(3, Dated.Since<OrganisationId?>(Id(99), new(2025, 7, 1))))
+            .Message.ShouldContain("does not exist");
+        Should
+            .Throw<ArgumentException>(() => With(3, Dated.Since<OrganisationId?>(null, new(2025, 7, 1))))
+            .Message.ShouldContain("exactly one");
 
         static OrganisationDirectory With(int id, ImmutableArray<Dated<OrganisationId?>> parents) =>
             new(1, Everything.Select(o => o.Id == Id(id) ? o with { Parents = parents } : o), [], [], []);
@@ -90,11 +101,13 @@ public class OrganisationDirectoryTests
     [Fact]
     public void A_body_is_who_sits_in_it_that_day()
     {
-        var directory = Directory(bodies:
-        [
-            new(Id(3), Bodies.FullCommittee, Person(1), "Đảng viên 1", new(2025, 7, 1), new(2026, 1, 31)),
-            new(Id(3), Bodies.FullCommittee, Person(2), "Đảng viên 2", new(2026, 2, 1)),
-        ]);
+        var directory = Directory(
+            bodies:
+            [
+                new(Id(3), Bodies.FullCommittee, Person(1), "Đảng viên 1", new(2025, 7, 1), new(2026, 1, 31)),
+                new(Id(3), Bodies.FullCommittee, Person(2), "Đảng viên 2", new(2026, 2, 1)),
+            ]
+        );
         directory.Body(Id(3), Bodies.FullCommittee, new(2026, 1, 31)).Single().Person.ShouldBe(Person(1));
         directory.Body(Id(3), Bodies.FullCommittee, new(2026, 2, 1)).Single().Person.ShouldBe(Person(2));
         directory.Body(Id(3), Bodies.StandingCommittee, new(2026, 2, 1)).ShouldBeEmpty();

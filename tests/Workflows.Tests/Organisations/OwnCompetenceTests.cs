@@ -11,10 +11,15 @@ namespace Procedures.Workflows.Tests.Organisations;
 public sealed class OwnCompetenceTests
 {
     private static readonly OwnKind Kind = OwnKinds.Find("competence")!;
-    private static readonly Shipped Files = new(System.IO.Directory.EnumerateFiles(Path.GetDirectoryName(RulesFile("competence.json"))!).ToDictionary(file => $"rules/{Path.GetFileName(file)}", File.ReadAllText));
+    private static readonly Shipped Files = new(
+        System
+            .IO.Directory.EnumerateFiles(Path.GetDirectoryName(RulesFile("competence.json"))!)
+            .ToDictionary(file => $"rules/{Path.GetFileName(file)}", File.ReadAllText)
+    );
     private static readonly DateOnly NewYear = new(2027, 1, 1);
 
-    private static OwnLook Look(OwnLayer? layer = null) => new(Files, layer ?? OwnLayer.Empty, Files.Rules, Files.Competence.Over(layer ?? OwnLayer.Empty), NewYear);
+    private static OwnLook Look(OwnLayer? layer = null) =>
+        new(Files, layer ?? OwnLayer.Empty, Files.Rules, Files.Competence.Over(layer ?? OwnLayer.Empty), NewYear);
 
     private static JsonElement Now(string matter, DateOnly on) => Look().Find(Kind, matter)!.On(on)!.Content;
 
@@ -22,22 +27,35 @@ public sealed class OwnCompetenceTests
     public void A_row_is_a_sentence_who_proposes_who_decides_by_which_vote_for_whom_since_when_and_why()
     {
         var rows = Kind.Words("admission", Now("admission", Before), Look()).Vi.Split('\n');
-        rows[1].ShouldBe("2. Ban chấp hành cấp cơ sở đề nghị (ít nhất 2/3), ban thường vụ cấp trên trực tiếp quyết định (trên 1/2); khi cấp cơ sở là đảng bộ cơ sở và cấp trên trực tiếp: có ban thường vụ."
-            + " Từ 25/07/2016. Căn cứ: Quy định số 29-QĐ/TW, ngày 25-7-2016 của Ban Chấp hành Trung ương, điểm 4.3.2b.");
-        Kind.Words("member-discipline", Now("member-discipline", After), Look()).Vi.ShouldContain(
-            "Hội nghị chi bộ (trên 1/2) quyết định cảnh cáo, khiển trách và đề nghị khai trừ, cách chức");
+        rows[1]
+            .ShouldBe(
+                "2. Ban chấp hành cấp cơ sở đề nghị (ít nhất 2/3), ban thường vụ cấp trên trực tiếp quyết định (trên 1/2); khi cấp cơ sở là đảng bộ cơ sở và cấp trên trực tiếp: có ban thường vụ."
+                    + " Từ 25/07/2016. Căn cứ: Quy định số 29-QĐ/TW, ngày 25-7-2016 của Ban Chấp hành Trung ương, điểm 4.3.2b."
+            );
+        Kind.Words("member-discipline", Now("member-discipline", After), Look())
+            .Vi.ShouldContain(
+                "Hội nghị chi bộ (trên 1/2) quyết định cảnh cáo, khiển trách và đề nghị khai trừ, cách chức"
+            );
     }
 
     [Fact]
     public void What_ships_with_the_program_is_told_from_one_change_of_the_law_to_the_next() =>
-        Look().Find(Kind, "admission")!.Laid.Select(one => (one.From, one.To)).ShouldBe([(new DateOnly(2016, 7, 25), Before), (After, null)]);
+        Look()
+            .Find(Kind, "admission")!
+            .Laid.Select(one => (one.From, one.To))
+            .ShouldBe([(new DateOnly(2016, 7, 25), Before), (After, null)]);
 
     [Fact]
     public void A_form_that_nobody_changes_says_what_stood_there_before()
     {
         foreach (var thing in Look().All(Kind))
-            foreach (var stretch in thing.Laid)
-                JsonElement.DeepEquals(Read(thing.Key, stretch.Content, Kind.Fill(thing.Key, stretch.Content, Look())), stretch.Content).ShouldBeTrue($"{thing.Key} from {stretch.From}");
+        foreach (var stretch in thing.Laid)
+            JsonElement
+                .DeepEquals(
+                    Read(thing.Key, stretch.Content, Kind.Fill(thing.Key, stretch.Content, Look())),
+                    stretch.Content
+                )
+                .ShouldBeTrue($"{thing.Key} from {stretch.From}");
     }
 
     [Fact]
@@ -48,12 +66,23 @@ public sealed class OwnCompetenceTests
         first["bodies"]![0]!["body"] = "full-committee";
         first["bodies"]![0]!["rule"] = "vote.full-committee";
         first["basis"] = "Quyết định số 12-QĐ/TU, ngày 15-12-2026";
-        var layer = OwnLayer.Empty.With(new OwnEntry(1, "competence", "admission", NewYear, null, Read("admission", Now("admission", NewYear), form)));
+        var layer = OwnLayer.Empty.With(
+            new OwnEntry(
+                1,
+                "competence",
+                "admission",
+                NewYear,
+                null,
+                Read("admission", Now("admission", NewYear), form)
+            )
+        );
         var table = Files.Competence.Over(layer);
         var tree = ATree.Directory();
         table.For("admission", Id(6), NewYear.AddDays(-1), tree).DeciderBody.ShouldBe("standing-committee");
         var found = table.For("admission", Id(6), NewYear, tree);
-        (found.DeciderBody, found.DeciderRule, found.Basis).ShouldBe(("full-committee", "vote.full-committee", "Quyết định số 12-QĐ/TU, ngày 15-12-2026"));
+        (found.DeciderBody, found.DeciderRule, found.Basis).ShouldBe(
+            ("full-committee", "vote.full-committee", "Quyết định số 12-QĐ/TU, ngày 15-12-2026")
+        );
         // only this matter
         table.For("recognition", Id(6), NewYear, tree).DeciderBody.ShouldBe("standing-committee");
     }
@@ -66,7 +95,9 @@ public sealed class OwnCompetenceTests
         var rows = form["rows"]!.AsArray();
         // the row for everybody else comes first
         rows[^1]!["place"] = 1;
-        Kind.Words("commendation", Read("commendation", now, form), Look()).Vi.Split('\n')[0].ShouldStartWith("1. Ban thường vụ cấp cơ sở quyết định");
+        Kind.Words("commendation", Read("commendation", now, form), Look())
+            .Vi.Split('\n')[0]
+            .ShouldStartWith("1. Ban thường vụ cấp cơ sở quyết định");
     }
 
     [Fact]
@@ -75,17 +106,30 @@ public sealed class OwnCompetenceTests
         var now = Now("member-discipline", NewYear);
         var form = Kind.Fill("member-discipline", now, Look());
         var row = form["rows"]!.AsArray().Index().First(one => one.Item!["bodies"]!.AsArray().Count > 1);
-        foreach (var body in row.Item!["bodies"]!.AsArray()) (body!["may"], body["decides"], body["proposes"]) = ("by-grade", new JsonArray("warning"), new JsonArray("expulsion"));
-        var error = Kind.Read("member-discipline", JsonSerializer.SerializeToElement(form), now, Look()).Errors.ShouldHaveSingleItem();
+        foreach (var body in row.Item!["bodies"]!.AsArray())
+            (body!["may"], body["decides"], body["proposes"]) = (
+                "by-grade",
+                new JsonArray("warning"),
+                new JsonArray("expulsion")
+            );
+        var error = Kind.Read("member-discipline", JsonSerializer.SerializeToElement(form), now, Look())
+            .Errors.ShouldHaveSingleItem();
         error.Path.ShouldBe($"rows[{row.Index}].bodies");
         error.Sentence.Vi.ShouldBe("Chưa có tập thể nào được quyết định khai trừ.");
     }
 
     [Theory]
     [InlineData("""{ "rows": [] }""", "Nội dung này không phải là thẩm quyền của một việc.")]
-    [InlineData("""{ "rows": [{ "case": "x", "matters": ["admission"], "when": [], "bodies": [{ "of": "cell", "body": "cell-meeting", "rule": "vote.discipline", "may": "propose" }], "state": "assumed", "basis": "x" }] }""", "Dòng 1: chưa có tập thể nào được quyết định.")]
-    [InlineData("""{ "rows": [{ "case": "x", "matters": ["admission"], "when": [], "decider": { "of": "cell", "body": "cell-meeting", "rule": "vote.nowhere" }, "state": "assumed", "basis": "x" }] }""", "Dòng 1: không có tỷ lệ biểu quyết “vote.nowhere”.")]
-    public void What_another_office_hands_over_is_checked_the_same(string content, string said) => Kind.Fault("admission", JsonElement.Parse(content), Look())!.Vi.ShouldBe(said);
+    [InlineData(
+        """{ "rows": [{ "case": "x", "matters": ["admission"], "when": [], "bodies": [{ "of": "cell", "body": "cell-meeting", "rule": "vote.discipline", "may": "propose" }], "state": "assumed", "basis": "x" }] }""",
+        "Dòng 1: chưa có tập thể nào được quyết định."
+    )]
+    [InlineData(
+        """{ "rows": [{ "case": "x", "matters": ["admission"], "when": [], "decider": { "of": "cell", "body": "cell-meeting", "rule": "vote.nowhere" }, "state": "assumed", "basis": "x" }] }""",
+        "Dòng 1: không có tỷ lệ biểu quyết “vote.nowhere”."
+    )]
+    public void What_another_office_hands_over_is_checked_the_same(string content, string said) =>
+        Kind.Fault("admission", JsonElement.Parse(content), Look())!.Vi.ShouldBe(said);
 
     private static JsonElement Read(string matter, JsonElement now, JsonObject form)
     {

@@ -30,7 +30,9 @@ public sealed class RatingCompetenceTests
     public void A_leader_is_rated_by_the_committee_that_manages_his_post()
     {
         table.For("leader-rating", Id(6), After, tree).Decider.ShouldBe(Id(2));
-        table.For("leader-rating", Id(6), After, tree, target => target == CompetenceTargets.ManagedAbove).Decider.ShouldBe(Id(1));
+        table
+            .For("leader-rating", Id(6), After, tree, target => target == CompetenceTargets.ManagedAbove)
+            .Decider.ShouldBe(Id(1));
     }
 
     [Fact]
@@ -38,22 +40,37 @@ public sealed class RatingCompetenceTests
     {
         foreach (var managedAbove in new[] { false, true })
         {
-            var found = table.For("leader-rating", Id(10), Before, tree, target => managedAbove && target == CompetenceTargets.ManagedAbove);
-            (found.Proposer, found.ProposerBody, found.Decider, found.DeciderBody).ShouldBe((Id(2), "standing-committee", Id(2), "standing-committee"));
+            var found = table.For("leader-rating", Id(10), Before, tree, target =>
+                managedAbove && target == CompetenceTargets.ManagedAbove
+            );
+            (found.Proposer, found.ProposerBody, found.Decider, found.DeciderBody).ShouldBe(
+                (Id(2), "standing-committee", Id(2), "standing-committee")
+            );
         }
     }
 
     [Fact]
-    public void A_complaint_goes_to_the_committee_above_the_one_that_decided() => table.For("rating-complaint", Id(6), After, tree).Decider.ShouldBe(Id(1));
+    public void A_complaint_goes_to_the_committee_above_the_one_that_decided() =>
+        table.For("rating-complaint", Id(6), After, tree).Decider.ShouldBe(Id(1));
 
-    [Theory, InlineData("2026-12-31", "reported", "Quy định số 366-QĐ/TW"), InlineData("2027-01-01", "assumed", "Giả định theo Quy định số 227-QĐ/TW")]
+    [
+        Theory,
+        InlineData("2026-12-31", "reported", "Quy định số 366-QĐ/TW"),
+        InlineData("2027-01-01", "assumed", "Giả định theo Quy định số 227-QĐ/TW")
+    ]
     public void A_complaint_is_settled_by_the_text_that_is_in_force_on_the_day(string on, string state, string basis)
     {
-        var found = table.For("rating-complaint", Id(6), DateOnly.Parse(on, System.Globalization.CultureInfo.InvariantCulture), tree);
+        var found = table.For(
+            "rating-complaint",
+            Id(6),
+            DateOnly.Parse(on, System.Globalization.CultureInfo.InvariantCulture),
+            tree
+        );
         (found.Decider, found.DeciderBody, found.State).ShouldBe((Id(1), "standing-committee", state));
         found.Basis.ShouldStartWith(basis);
     }
 
     [Fact]
-    public void Until_July_2026_a_grassroots_cell_rated_its_members_itself() => table.For("member-rating", Id(10), Before, tree).DeciderBody.ShouldBe("cell-meeting");
+    public void Until_July_2026_a_grassroots_cell_rated_its_members_itself() =>
+        table.For("member-rating", Id(10), Before, tree).DeciderBody.ShouldBe("cell-meeting");
 }

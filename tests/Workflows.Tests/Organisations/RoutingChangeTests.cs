@@ -6,47 +6,72 @@ namespace Procedures.Workflows.Tests.Organisations;
 /// <summary>What of the routing differs between two days, or between the directory before and after somebody changed it.</summary>
 public sealed class RoutingChangeTests
 {
-    private static readonly DateOnly Monday = new(2026, 3, 2), Tuesday = new(2026, 3, 3), Friday = new(2026, 3, 6);
+    private static readonly DateOnly Monday = new(2026, 3, 2),
+        Tuesday = new(2026, 3, 3),
+        Friday = new(2026, 3, 6);
     private static readonly DateOnly Sunday = new(2026, 3, 1);
 
     [Theory]
     // the day before, the day after, what changed
-    [InlineData("2026-03-01", "2026-03-02", "Posts 6", "Đồng chí Đảng viên 101 vắng mặt từ 02/03/2026 đến 06/03/2026, đồng chí Đảng viên 103 làm thay.")]
+    [InlineData(
+        "2026-03-01",
+        "2026-03-02",
+        "Posts 6",
+        "Đồng chí Đảng viên 101 vắng mặt từ 02/03/2026 đến 06/03/2026, đồng chí Đảng viên 103 làm thay."
+    )]
     [InlineData("2026-03-02", "2026-03-06", "", "")]
     [InlineData("2026-03-06", "2026-03-07", "Posts 6", "Đồng chí Đảng viên 101 trở lại làm việc.")]
     // a host that was down over the whole absence finds nothing to do
     [InlineData("2026-03-01", "2026-03-07", "", "")]
-    public void An_absence_changes_the_routing_on_the_day_it_begins_and_on_the_day_after_its_last(string on, string then, string kinds, string words)
+    public void An_absence_changes_the_routing_on_the_day_it_begins_and_on_the_day_after_its_last(
+        string on,
+        string then,
+        string kinds,
+        string words
+    )
     {
         var directory = Directory(absences: [new(Person(101), Monday, Friday, Person(103))]);
         var changes = RoutingChange.Between(directory, DateOnly.Parse(on), directory, DateOnly.Parse(then));
         Where(changes.Where(one => one.Kind != RoutingChangeKind.Presence)).ShouldBe(kinds);
         changes.Where(one => one.Kind == RoutingChangeKind.Presence).Count().ShouldBe(kinds.Length > 0 ? 1 : 0);
-        if (words.Length > 0) changes.ShouldAllBe(one => one.Reason.Vi == words);
+        if (words.Length > 0)
+            changes.ShouldAllBe(one => one.Reason.Vi == words);
     }
 
     [Fact]
     public void Who_had_the_work_before_is_named_the_substitute_too()
     {
         var directory = Directory(absences: [new(Person(101), Monday, Friday, Person(103))]);
-        RoutingChange.Between(directory, Friday, directory, Friday.AddDays(1))[0].People.ShouldBe([Person(102), Person(101), Person(103)], ignoreOrder: true);
+        RoutingChange
+            .Between(directory, Friday, directory, Friday.AddDays(1))[0]
+            .People.ShouldBe([Person(102), Person(101), Person(103)], ignoreOrder: true);
     }
 
     [Fact]
     public void A_substitute_who_goes_away_himself_changes_the_routing_of_the_other_one_too()
     {
-        var directory = Directory(absences: [new(Person(101), Sunday, Friday, Person(103)), new(Person(103), Monday, Friday, Person(104))]);
+        var directory = Directory(
+            absences: [new(Person(101), Sunday, Friday, Person(103)), new(Person(103), Monday, Friday, Person(104))]
+        );
         var changes = RoutingChange.Between(directory, Sunday, directory, Monday);
         Where(changes.Where(one => one.Kind == RoutingChangeKind.Posts)).ShouldBe("Posts 6, Posts 10");
-        changes.First(one => one.Organisation == Id(6)).Reason.Vi.ShouldBe("Đồng chí Đảng viên 104 làm thay đồng chí Đảng viên 101 đang vắng mặt.");
+        changes
+            .First(one => one.Organisation == Id(6))
+            .Reason.Vi.ShouldBe("Đồng chí Đảng viên 104 làm thay đồng chí Đảng viên 101 đang vắng mặt.");
     }
 
     [Fact]
     public void Two_who_name_each_other_have_no_substitute_and_nothing_goes_round_for_ever()
     {
-        var directory = Directory(absences: [new(Person(101), Monday, Friday, Person(102)), new(Person(102), Monday, Friday, Person(101))]);
-        RoutingChange.Between(directory, Sunday, directory, Monday).First(one => one.Kind == RoutingChangeKind.Posts).Reason.Vi
-            .ShouldBe("Đồng chí Đảng viên 102 vắng mặt từ 02/03/2026 đến 06/03/2026. Đồng chí Đảng viên 101 vắng mặt từ 02/03/2026 đến 06/03/2026.");
+        var directory = Directory(
+            absences: [new(Person(101), Monday, Friday, Person(102)), new(Person(102), Monday, Friday, Person(101))]
+        );
+        RoutingChange
+            .Between(directory, Sunday, directory, Monday)
+            .First(one => one.Kind == RoutingChangeKind.Posts)
+            .Reason.Vi.ShouldBe(
+                "Đồng chí Đảng viên 102 vắng mặt từ 02/03/2026 đến 06/03/2026. Đồng chí Đảng viên 101 vắng mặt từ 02/03/2026 đến 06/03/2026."
+            );
     }
 
     [Theory]
@@ -55,10 +80,18 @@ public sealed class RoutingChangeTests
     [InlineData("2026-03-03", "2026-03-04", "")]
     public void A_post_changes_hands_on_the_day_after_its_last(string on, string then, string kinds)
     {
-        var directory = Directory([.. Posts.Where(post => post.Id != 1), Post(1, 101, 6, Roles.CellSecretary, to: Monday), Post(20, 120, 6, Roles.CellSecretary, Tuesday)]);
+        var directory = Directory([
+            .. Posts.Where(post => post.Id != 1),
+            Post(1, 101, 6, Roles.CellSecretary, to: Monday),
+            Post(20, 120, 6, Roles.CellSecretary, Tuesday),
+        ]);
         var changes = RoutingChange.Between(directory, DateOnly.Parse(on), directory, DateOnly.Parse(then));
         Where(changes).ShouldBe(kinds);
-        if (kinds.Length > 0) changes[0].Reason.Vi.ShouldBe("Đồng chí Đảng viên 101 thôi giữ chức danh bí thư chi bộ. Đồng chí Đảng viên 120 giữ chức danh bí thư chi bộ.");
+        if (kinds.Length > 0)
+            changes[0]
+                .Reason.Vi.ShouldBe(
+                    "Đồng chí Đảng viên 101 thôi giữ chức danh bí thư chi bộ. Đồng chí Đảng viên 120 giữ chức danh bí thư chi bộ."
+                );
     }
 
     [Fact]
@@ -84,10 +117,14 @@ public sealed class RoutingChangeTests
     [Fact]
     public void An_organisation_that_hangs_elsewhere_is_named_with_what_it_hangs_below_now()
     {
-        var moved = Everything.Select(one => one.Id == Id(8) ? one with { Parents = [new(Id(5), new(2025, 7, 1), Monday), new(Id(3), Tuesday)] } : one);
+        var moved = Everything.Select(one =>
+            one.Id == Id(8) ? one with { Parents = [new(Id(5), new(2025, 7, 1), Monday), new(Id(3), Tuesday)] } : one
+        );
         var directory = new OrganisationDirectory(1, moved, Posts, [], []);
         var change = RoutingChange.Between(directory, Monday, directory, Tuesday).ShouldHaveSingleItem();
-        (change.Kind, change.Organisation, change.Reason.Vi).ShouldBe((RoutingChangeKind.Place, Id(8), "Tổ chức 8 nay trực thuộc Tổ chức 3, từ 03/03/2026."));
+        (change.Kind, change.Organisation, change.Reason.Vi).ShouldBe(
+            (RoutingChangeKind.Place, Id(8), "Tổ chức 8 nay trực thuộc Tổ chức 3, từ 03/03/2026.")
+        );
     }
 
     [Fact]
@@ -99,5 +136,6 @@ public sealed class RoutingChangeTests
         change.People.ShouldBe([Person(150)]);
     }
 
-    private static string Where(IEnumerable<RoutingChange> changes) => string.Join(", ", changes.Select(one => $"{one.Kind} {one.Organisation}"));
+    private static string Where(IEnumerable<RoutingChange> changes) =>
+        string.Join(", ", changes.Select(one => $"{one.Kind} {one.Organisation}"));
 }

@@ -8,8 +8,14 @@ namespace Procedures.Workflows.Tests.Own;
 /// <summary>An office that has entered something over the shipped files.</summary>
 internal static class Office
 {
-    public static readonly Shipped Files = new(new[] { "rules", "templates", "mails" }.SelectMany(folder => Directory.EnumerateFiles(Path.Combine(Scenarios.Shipped.Folder, folder)))
-        .ToDictionary(file => $"{Path.GetFileName(Path.GetDirectoryName(file))}/{Path.GetFileName(file)}", File.ReadAllText));
+    public static readonly Shipped Files = new(
+        new[] { "rules", "templates", "mails" }
+            .SelectMany(folder => Directory.EnumerateFiles(Path.Combine(Scenarios.Shipped.Folder, folder)))
+            .ToDictionary(
+                file => $"{Path.GetFileName(Path.GetDirectoryName(file))}/{Path.GetFileName(file)}",
+                File.ReadAllText
+            )
+    );
 
     public static OwnKind Rules => OwnKinds.Find("rule")!;
 
@@ -23,18 +29,37 @@ internal static class Office
     public static readonly OwnLook AsDelivered = Look("02-03-2026") with { Drawn = Scenarios.Shipped.Definitions };
 
     /// <summary>What somebody enters who opens the form of a rule and changes some fields.</summary>
-    public static OwnContent Change(OwnLook look, string rule, string from, params (string Field, object? Value)[] typed)
+    public static OwnContent Change(
+        OwnLook look,
+        string rule,
+        string from,
+        params (string Field, object? Value)[] typed
+    )
     {
         var now = look.Find(Rules, rule)!.On(Day(from))!.Content;
         var form = Rules.Fill(rule, now, look);
-        foreach (var (field, value) in typed) form[field] = JsonSerializer.SerializeToNode(value);
+        foreach (var (field, value) in typed)
+            form[field] = JsonSerializer.SerializeToNode(value);
         var read = OwnForm.Read(Rules.Form(rule, now, look), JsonSerializer.SerializeToElement(form), look.Today);
         return read.IsValid ? Rules.Read(rule, read.Data, now, look) : new(null, read.Errors);
     }
 
     public static OwnEntry Entry(int number, string rule, string from, OwnContent content, string? to = null) =>
-        new(number, "rule", rule, Day(from), to is null ? null : Day(to), content.Content ?? throw new InvalidOperationException(string.Join(" ", content.Errors.Select(error => error.Sentence.Vi))))
+        new(
+            number,
+            "rule",
+            rule,
+            Day(from),
+            to is null ? null : Day(to),
+            content.Content
+                ?? throw new InvalidOperationException(
+                    string.Join(" ", content.Errors.Select(error => error.Sentence.Vi))
+                )
+        )
         {
-            Basis = new("Quy định", "Ban Chấp hành Trung ương", "300-QĐ/TW", Day("01-08-2026"), "điểm 5", null), State = Confidence.Confirmed, Reason = "Văn bản mới", Over = OwnThing.Find(Rules, rule, Files, OwnLayer.Empty)?.ShippedAsJson,
+            Basis = new("Quy định", "Ban Chấp hành Trung ương", "300-QĐ/TW", Day("01-08-2026"), "điểm 5", null),
+            State = Confidence.Confirmed,
+            Reason = "Văn bản mới",
+            Over = OwnThing.Find(Rules, rule, Files, OwnLayer.Empty)?.ShippedAsJson,
         };
 }

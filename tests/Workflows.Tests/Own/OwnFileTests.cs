@@ -8,7 +8,8 @@ public sealed class OwnFileTests
 {
     private const string Admit = "vote.cell.admit";
 
-    private static OwnEntry ThreeQuarters => Entry(1, Admit, "01-09-2026", Change(Look("01-08-2026"), Admit, "01-09-2026", ("part", 3), ("whole", 4)));
+    private static OwnEntry ThreeQuarters =>
+        Entry(1, Admit, "01-09-2026", Change(Look("01-08-2026"), Admit, "01-09-2026", ("part", 3), ("whole", 4)));
 
     [Fact]
     public void What_a_province_exports_a_commune_enters_and_knows_the_second_time()
@@ -19,7 +20,12 @@ public sealed class OwnFileTests
         line.Fault.ShouldBeNull();
         line.IsKnown.ShouldBeFalse();
         line.Basis.ShouldBe(ThreeQuarters.Basis);
-        var taken = new OwnEntry(1, line.Kind, line.Key, line.From, line.To, line.Content) { Basis = line.Basis, State = line.State, Reason = line.Reason };
+        var taken = new OwnEntry(1, line.Kind, line.Key, line.From, line.To, line.Content)
+        {
+            Basis = line.Basis,
+            State = line.State,
+            Reason = line.Reason,
+        };
         Look("02-10-2026", taken).Rules.At(Admit, Day("01-09-2026")).Threshold.Threshold.Vi.ShouldBe("ít nhất 3/4");
 
         OwnFile.Read("quy-dinh.json", file, Look("02-10-2026", taken)).ShouldHaveSingleItem().IsKnown.ShouldBeTrue();
@@ -31,7 +37,17 @@ public sealed class OwnFileTests
         var shipped = Files.In("rules", ".json").First(file => file.Name == "deadlines").Text;
         OwnFile.Read("deadlines.json", shipped, Look("01-10-2026")).ShouldBeEmpty();
 
-        var byHand = shipped.Replace("trong 60 ngày làm việc kể từ nghị quyết", "trong 45 ngày làm việc kể từ nghị quyết", StringComparison.Ordinal).Replace("\"amount\": 60, \"unit\": \"working-days\"}, \"countedFrom\": \"resolutionDate\"", "\"amount\": 45, \"unit\": \"working-days\"}, \"countedFrom\": \"resolutionDate\"", StringComparison.Ordinal);
+        var byHand = shipped
+            .Replace(
+                "trong 60 ngày làm việc kể từ nghị quyết",
+                "trong 45 ngày làm việc kể từ nghị quyết",
+                StringComparison.Ordinal
+            )
+            .Replace(
+                "\"amount\": 60, \"unit\": \"working-days\"}, \"countedFrom\": \"resolutionDate\"",
+                "\"amount\": 45, \"unit\": \"working-days\"}, \"countedFrom\": \"resolutionDate\"",
+                StringComparison.Ordinal
+            );
         var lines = OwnFile.Read("deadlines.json", byHand, Look("01-10-2026"));
         lines.Select(line => line.Key).Distinct().ShouldBe(["admission.decide"]);
         lines.ShouldAllBe(line => line.Fault == null && !line.IsKnown);
@@ -42,9 +58,13 @@ public sealed class OwnFileTests
     {
         var shipped = Files.In("templates", ".html").First(file => file.Name == "ballot").Text;
         OwnFile.Read("ballot.html", shipped, Look("01-10-2026")).ShouldBeEmpty();
-        var line = OwnFile.Read("ballot.html", shipped + "<p>Phiếu do đơn vị in.</p>\n", Look("01-10-2026")).ShouldHaveSingleItem();
+        var line = OwnFile
+            .Read("ballot.html", shipped + "<p>Phiếu do đơn vị in.</p>\n", Look("01-10-2026"))
+            .ShouldHaveSingleItem();
         (line.Kind, line.Key, line.From).ShouldBe(("template", "ballot", Day("01-10-2026")));
-        line.Content!.Value.GetProperty("vi").GetString().ShouldBe(OwnKinds.Find("template")!.Shipped(Files)["ballot"][0].Content.GetProperty("vi").GetString());
+        line.Content!.Value.GetProperty("vi")
+            .GetString()
+            .ShouldBe(OwnKinds.Find("template")!.Shipped(Files)["ballot"][0].Content.GetProperty("vi").GetString());
     }
 
     [Theory]
@@ -52,12 +72,33 @@ public sealed class OwnFileTests
     [InlineData("quy-dinh.json", "[]")]
     [InlineData("quy-dinh.json", "{ \"entries\": [] }")]
     [InlineData("thu.txt", "Kính gửi")]
-    public void A_file_of_something_else_is_refused(string name, string text) => Should.Throw<FormatException>(() => OwnFile.Read(name, text, Look("01-10-2026")));
+    public void A_file_of_something_else_is_refused(string name, string text) =>
+        Should.Throw<FormatException>(() => OwnFile.Read(name, text, Look("01-10-2026")));
 
     [Fact]
     public void A_line_that_a_drawing_could_not_use_says_why()
     {
-        var file = OwnFile.Write(OwnLayer.Empty.With(ThreeQuarters with { Key = "cell.min-official" }, ThreeQuarters with { Number = 2, Kind = "anthem" }), "Tỉnh ủy", Day("01-10-2026"));
-        OwnFile.Read("quy-dinh.json", file, Look("02-10-2026")).Select(line => line.Fault?.Vi).ShouldBe(["Quy định này là “Một số”, không phải “Tỷ lệ cần đạt”.", "Phiên bản này không có loại nội dung “anthem”."]);
+        var file = OwnFile.Write(
+            OwnLayer.Empty.With(
+                ThreeQuarters with
+                {
+                    Key = "cell.min-official",
+                },
+                ThreeQuarters with
+                {
+                    Number = 2,
+                    Kind = "anthem",
+                }
+            ),
+            "Tỉnh ủy",
+            Day("01-10-2026")
+        );
+        OwnFile
+            .Read("quy-dinh.json", file, Look("02-10-2026"))
+            .Select(line => line.Fault?.Vi)
+            .ShouldBe([
+                "Quy định này là “Một số”, không phải “Tỷ lệ cần đạt”.",
+                "Phiên bản này không có loại nội dung “anthem”.",
+            ]);
     }
 }

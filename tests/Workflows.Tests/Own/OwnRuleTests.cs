@@ -16,7 +16,10 @@ public sealed class OwnRuleTests
     public void Two_thirds_become_three_quarters_from_a_day_and_votes_before_it_count_by_the_old_value()
     {
         var look = Look("01-08-2026");
-        var book = Look("01-10-2026", Entry(1, Admit, "01-09-2026", Change(look, Admit, "01-09-2026", ("part", 3), ("whole", 4)))).Rules;
+        var book = Look(
+            "01-10-2026",
+            Entry(1, Admit, "01-09-2026", Change(look, Admit, "01-09-2026", ("part", 3), ("whole", 4)))
+        ).Rules;
 
         book.At(Admit, Day("31-08-2026")).Threshold.Threshold.VotesNeeded(20).ShouldBe(14);
         var now = book.At(Admit, Day("01-09-2026"));
@@ -30,8 +33,15 @@ public sealed class OwnRuleTests
     public void A_value_that_was_replaced_is_still_found_by_the_cases_that_used_it()
     {
         var look = Look("01-08-2026");
-        var (first, second) = (Change(look, Admit, "01-09-2026", ("part", 3), ("whole", 4)), Change(look, Admit, "01-09-2026", ("part", 4), ("whole", 5)));
-        var book = Look("01-10-2026", Entry(1, Admit, "01-09-2026", first), Entry(2, Admit, "01-09-2026", second)).Rules;
+        var (first, second) = (
+            Change(look, Admit, "01-09-2026", ("part", 3), ("whole", 4)),
+            Change(look, Admit, "01-09-2026", ("part", 4), ("whole", 5))
+        );
+        var book = Look(
+            "01-10-2026",
+            Entry(1, Admit, "01-09-2026", first),
+            Entry(2, Admit, "01-09-2026", second)
+        ).Rules;
         book.At(Admit, Day("01-09-2026")).Threshold.Threshold.Vi.ShouldBe("ít nhất 4/5");
         book.Find($"{Admit}@own.1")!.Threshold.Threshold.Vi.ShouldBe("ít nhất 3/4");
         book.All.Count(value => value.Id == Admit).ShouldBe(2);
@@ -44,25 +54,51 @@ public sealed class OwnRuleTests
         foreach (var value in Files.Rules.All)
         {
             var look = Look("01-08-2026");
-            var read = Change(look, value.Id, value.From.ToString("dd-MM-yyyy", System.Globalization.CultureInfo.InvariantCulture));
-            read.Errors.ShouldBeEmpty($"{value}: {string.Join(" ", read.Errors.Select(error => $"{error.Path} {error.Sentence.Vi}"))}");
+            var read = Change(
+                look,
+                value.Id,
+                value.From.ToString("dd-MM-yyyy", System.Globalization.CultureInfo.InvariantCulture)
+            );
+            read.Errors.ShouldBeEmpty(
+                $"{value}: {string.Join(" ", read.Errors.Select(error => $"{error.Path} {error.Sentence.Vi}"))}"
+            );
             var before = look.Find(Office.Rules, value.Id)!.On(value.From)!.Content;
             JsonElement.DeepEquals(read.Content!.Value, before).ShouldBeTrue($"{value}\n{before}\n{read.Content}");
         }
     }
 
     [Theory]
-    [InlineData("admission.decide", "amount", 45, "Cấp có thẩm quyền quyết định kết nạp trong 45 ngày làm việc kể từ nghị quyết của chi bộ")]
+    [InlineData(
+        "admission.decide",
+        "amount",
+        45,
+        "Cấp có thẩm quyền quyết định kết nạp trong 45 ngày làm việc kể từ nghị quyết của chi bộ"
+    )]
     [InlineData("cell.min-official", "count", 5, "Chi bộ họp xét phải có ít nhất 5 đảng viên chính thức")]
-    public void The_number_in_the_sentence_follows_the_new_value(string rule, string field, int value, string sentence) =>
-        Change(Look("01-08-2026"), rule, "01-09-2026", (field, value)).Content!.Value.GetProperty("vi").GetString().ShouldBe(sentence);
+    public void The_number_in_the_sentence_follows_the_new_value(
+        string rule,
+        string field,
+        int value,
+        string sentence
+    ) =>
+        Change(Look("01-08-2026"), rule, "01-09-2026", (field, value))
+            .Content!.Value.GetProperty("vi")
+            .GetString()
+            .ShouldBe(sentence);
 
     [Fact]
     public void A_sentence_that_does_not_name_the_value_is_asked_for()
     {
         var read = Change(Look("01-08-2026"), "return.pauses-span", "01-09-2026", ("on", true));
         read.Errors.ShouldHaveSingleItem().Sentence.Vi.ShouldBe("Đề nghị viết lại cho khớp giá trị mới.");
-        Change(Look("01-08-2026"), "return.pauses-span", "01-09-2026", ("on", true), ("sentence", "Trả hồ sơ để bổ sung thì dừng thời hạn pháp định")).Errors.ShouldBeEmpty();
+        Change(
+            Look("01-08-2026"),
+            "return.pauses-span",
+            "01-09-2026",
+            ("on", true),
+            ("sentence", "Trả hồ sơ để bổ sung thì dừng thời hạn pháp định")
+        )
+            .Errors.ShouldBeEmpty();
     }
 
     [Fact]
@@ -77,8 +113,14 @@ public sealed class OwnRuleTests
     public void It_is_said_where_a_rule_is_used_behind_others_too()
     {
         var look = Look("01-08-2026");
-        var drawing = new Drawing(WorkflowDocument.Parse(File.ReadAllText(Path.Combine(Scenarios.Shipped.Folder, "admission", "workflow.json"))), new(look.Rules, look.Competence));
-        string[] Steps(string rule) => [.. Office.Rules.UsedIn(drawing, rule).Select(use => use.Node).OfType<string>().Distinct()];
+        var drawing = new Drawing(
+            WorkflowDocument.Parse(
+                File.ReadAllText(Path.Combine(Scenarios.Shipped.Folder, "admission", "workflow.json"))
+            ),
+            new(look.Rules, look.Competence)
+        );
+        string[] Steps(string rule) =>
+            [.. Office.Rules.UsedIn(drawing, rule).Select(use => use.Node).OfType<string>().Distinct()];
         Steps(Admit).ShouldNotBeEmpty();
         // who counts in a vote of the cell stands behind its share; the share of a standing committee behind the table of competence
         Steps("vote.base.cell").ShouldContain(Steps(Admit)[0]);

@@ -21,7 +21,16 @@ public class PaperLedgerTests
     [Fact]
     public void Numbers_that_are_missing_are_told_as_ranges()
     {
-        Gaps(Of(before: 12, (13, PaperStates.Issued), (15, PaperStates.Issued), (18, PaperStates.Outside), (22, PaperStates.Issued))).ShouldBe("14, 16–17, 19–21");
+        Gaps(
+                Of(
+                    before: 12,
+                    (13, PaperStates.Issued),
+                    (15, PaperStates.Issued),
+                    (18, PaperStates.Outside),
+                    (22, PaperStates.Issued)
+                )
+            )
+            .ShouldBe("14, 16–17, 19–21");
     }
 
     [Fact]
@@ -34,12 +43,18 @@ public class PaperLedgerTests
     [Fact]
     public void Whoever_asks_for_a_number_that_is_given_hears_to_which_paper()
     {
-        var book = Of(before: 27, One(28, PaperStates.Issued, "quyết định kết nạp đảng viên: Trần Thị Mẫu"), One(29, PaperStates.Issued, null));
-        Refuses(book, "28").ShouldBe("Số 28-QĐ/ĐU đã cấp cho quyết định kết nạp đảng viên: Trần Thị Mẫu ngày 17/12/2026.");
+        var book = Of(
+            before: 27,
+            One(28, PaperStates.Issued, "quyết định kết nạp đảng viên: Trần Thị Mẫu"),
+            One(29, PaperStates.Issued, null)
+        );
+        Refuses(book, "28")
+            .ShouldBe("Số 28-QĐ/ĐU đã cấp cho quyết định kết nạp đảng viên: Trần Thị Mẫu ngày 17/12/2026.");
         Refuses(book, "029").ShouldBe("Số 29-QĐ/ĐU đã cấp cho văn bản khác.");
         Refuses(book, "28a").ShouldBe("");
         Refuses(book, "12").ShouldBe("Đến số 27 đã ghi ở sổ trước khi dùng chương trình.");
-        Refuses(book, "300").ShouldBe("Số 300 cách số tiếp theo (30) 270 số. Nếu đúng, đề nghị đánh dấu “Đúng số này”.");
+        Refuses(book, "300")
+            .ShouldBe("Số 300 cách số tiếp theo (30) 270 số. Nếu đúng, đề nghị đánh dấu “Đúng số này”.");
         Refuses(book, "thirty").ShouldBe("Đề nghị ghi số, ví dụ 30 hoặc 19–21.");
     }
 
@@ -56,23 +71,45 @@ public class PaperLedgerTests
     public void A_book_closes_without_a_gap_and_once_another_one_is_open()
     {
         Of(before: 0, (1, PaperStates.Issued)).Closes(Today, isOpen: true)!.Code.ShouldBe("book-in-use");
-        Of(before: 0, (1, PaperStates.Issued), (3, PaperStates.Issued)).Closes(Today, isOpen: false)!.Sentence.Vi.ShouldBe("Còn số chưa rõ: 02. Đề nghị ghi rõ từng số rồi khóa sổ.");
+        Of(before: 0, (1, PaperStates.Issued), (3, PaperStates.Issued))
+            .Closes(Today, isOpen: false)!
+            .Sentence.Vi.ShouldBe("Còn số chưa rõ: 02. Đề nghị ghi rõ từng số rồi khóa sổ.");
         Of(before: 0, Held(1, Today)).Closes(Today, isOpen: false)!.Sentence.Vi.ShouldBe("Còn số đang giữ chỗ: 01.");
         Of(before: 0, (1, PaperStates.Issued)).Closes(Today, isOpen: false).ShouldBeNull();
-        new PaperLedger(Book, 0, Today, []).Notes([new(1)], PaperStates.Outside, isSure: false)!.Sentence.Vi.ShouldBe("Sổ này đã khóa ngày 17/12/2026, không ghi thêm được.");
+        new PaperLedger(Book, 0, Today, [])
+            .Notes([new(1)], PaperStates.Outside, isSure: false)!
+            .Sentence.Vi.ShouldBe("Sổ này đã khóa ngày 17/12/2026, không ghi thêm được.");
     }
 
     [Fact]
     public void Its_last_line_counts_what_stands_in_it()
     {
-        var numbers = Enumerable.Range(1, 37).Select(serial => One(serial, serial is 14 or 19 ? PaperStates.Cancelled : PaperStates.Issued));
-        new PaperLedger(Book, 0, null, [.. numbers]).InAll().Vi.ShouldBe("Sổ này có 37 số, từ 01 đến 37; hủy 2 số: 14, 19.");
+        var numbers = Enumerable
+            .Range(1, 37)
+            .Select(serial => One(serial, serial is 14 or 19 ? PaperStates.Cancelled : PaperStates.Issued));
+        new PaperLedger(Book, 0, null, [.. numbers])
+            .InAll()
+            .Vi.ShouldBe("Sổ này có 37 số, từ 01 đến 37; hủy 2 số: 14, 19.");
     }
 
     [Fact]
     public void A_day_before_that_of_the_number_before_is_told_and_refused_to_nobody()
     {
-        var book = new PaperLedger(Book, 27, null, [One(28, PaperStates.Issued) with { Date = new(2026, 3, 15) }, One(29, PaperStates.Outside) with { Date = new(2026, 3, 12) }]);
+        var book = new PaperLedger(
+            Book,
+            27,
+            null,
+            [
+                One(28, PaperStates.Issued) with
+                {
+                    Date = new(2026, 3, 15),
+                },
+                One(29, PaperStates.Outside) with
+                {
+                    Date = new(2026, 3, 12),
+                },
+            ]
+        );
         book.OutOfOrder(book.Find(new(29))!)!.Vi.ShouldBe("Số 29 ghi ngày 12-3, trước số 28 (15-3).");
         book.OutOfOrder(book.Find(new(28))!).ShouldBeNull();
     }
@@ -89,14 +126,25 @@ public class PaperLedgerTests
     [InlineData("1-99999", "")]
     [InlineData("QĐ", "")]
     public void Numbers_are_read_as_clerks_write_them(string typed, string numbers) =>
-        string.Join(' ', BookNumber.Read(typed, Book.Series).Select(number => number.In(Book.Series))).ShouldBe(numbers);
+        string.Join(' ', BookNumber.Read(typed, Book.Series).Select(number => number.In(Book.Series)))
+            .ShouldBe(numbers);
 
     private static string Gaps(PaperLedger book) => NumberRange.Written(book.Gaps(Today));
 
-    private static string Refuses(PaperLedger book, string typed) => book.Notes(BookNumber.Read(typed, Book.Series), PaperStates.Outside, isSure: false)?.Sentence.Vi ?? "";
+    private static string Refuses(PaperLedger book, string typed) =>
+        book.Notes(BookNumber.Read(typed, Book.Series), PaperStates.Outside, isSure: false)?.Sentence.Vi ?? "";
 
-    private static PaperLedger Of(int before, params (int Serial, string State)[] numbers) => Of(before, [.. numbers.Select(one => One(one.Serial, one.State))]);
+    private static PaperLedger Of(int before, params (int Serial, string State)[] numbers) =>
+        Of(before, [.. numbers.Select(one => One(one.Serial, one.State))]);
+
     private static PaperLedger Of(int before, params BookedNumber[] numbers) => new(Book, before, null, [.. numbers]);
-    private static BookedNumber One(int serial, string state, string? of = "quyết định") => new(PaperNumbers.Written(serial, Book.Series), serial, state, Today, of is null ? null : new(of));
-    private static BookedNumber Held(int serial, DateOnly until) => One(serial, PaperStates.Held) with { HeldUntil = until };
+
+    private static BookedNumber One(int serial, string state, string? of = "quyết định") =>
+        new(PaperNumbers.Written(serial, Book.Series), serial, state, Today, of is null ? null : new(of));
+
+    private static BookedNumber Held(int serial, DateOnly until) =>
+        One(serial, PaperStates.Held) with
+        {
+            HeldUntil = until,
+        };
 }

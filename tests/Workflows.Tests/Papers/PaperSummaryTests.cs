@@ -5,18 +5,34 @@ namespace Procedures.Workflows.Tests.Papers;
 public class PaperSummaryTests
 {
     [Fact]
-    public void A_register_reads_what_a_paper_is_from_the_paper_itself() => PaperSummary.Of("""
-        <header class="heads"><div><strong>ĐẢNG ỦY XÃ MẪU</strong></div></header>
-        <h1>Quyết định</h1>
-        <p class="about">kết nạp đảng viên &amp; phân công
-          giúp đỡ</p>
-        <p><strong>Điều 1.</strong> …</p>
-        <div class="ends">
-          <ul class="to"><li>Nơi nhận:</li><li>- Như Điều 3;</li><li>- Đảng ủy cơ sở;</li><li>- Lưu hồ sơ đảng viên.</li></ul>
-          <div class="sign"><p>T/M BAN THƯỜNG VỤ<br>BÍ THƯ</p><p class="room">&nbsp;</p><p><strong>Trần Thị Mẫu</strong></p></div>
-        </div>
-        """).ShouldBe(new PaperSummary("Quyết định", "kết nạp đảng viên & phân công giúp đỡ", "Trần Thị Mẫu", "Như Điều 3; Đảng ủy cơ sở", "hồ sơ đảng viên"));
+    public void A_register_reads_what_a_paper_is_from_the_paper_itself() =>
+        PaperSummary
+            .Of(
+                """
+                <header class="heads"><div><strong>ĐẢNG ỦY XÃ MẪU</strong></div></header>
+                <h1>Quyết định</h1>
+                <p class="about">kết nạp đảng viên &amp; phân công
+                  giúp đỡ</p>
+                <p><strong>Điều 1.</strong> …</p>
+                <div class="ends">
+                  <ul class="to"><li>Nơi nhận:</li><li>- Như Điều 3;</li><li>- Đảng ủy cơ sở;</li><li>- Lưu hồ sơ đảng viên.</li></ul>
+                  <div class="sign"><p>T/M BAN THƯỜNG VỤ<br>BÍ THƯ</p><p class="room">&nbsp;</p><p><strong>Trần Thị Mẫu</strong></p></div>
+                </div>
+                """
+            )
+            .ShouldBe(
+                new PaperSummary(
+                    "Quyết định",
+                    "kết nạp đảng viên & phân công giúp đỡ",
+                    "Trần Thị Mẫu",
+                    "Như Điều 3; Đảng ủy cơ sở",
+                    "hồ sơ đảng viên"
+                )
+            );
 
     [Fact]
-    public void What_a_paper_does_not_say_is_left_out() => PaperSummary.Of("""<h1>Công văn</h1><ul class="to"><li>Nơi nhận:</li><li>- Như trên;</li><li>- Lưu.</li></ul>""").ShouldBe(new PaperSummary("Công văn", null, null, "Như trên", null));
+    public void What_a_paper_does_not_say_is_left_out() =>
+        PaperSummary
+            .Of("""<h1>Công văn</h1><ul class="to"><li>Nơi nhận:</li><li>- Như trên;</li><li>- Lưu.</li></ul>""")
+            .ShouldBe(new PaperSummary("Công văn", null, null, "Như trên", null));
 }

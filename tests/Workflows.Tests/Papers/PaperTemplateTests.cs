@@ -4,45 +4,74 @@ namespace Procedures.Workflows.Tests.Papers;
 
 public sealed class PaperTemplateTests
 {
-    private static IEnumerable<string> Faults(string text) => PaperTemplate.Read(text).Faults.Concat(TemplateHtml.Faults(text)).Select(fault => fault.Sentence.Vi);
+    private static IEnumerable<string> Faults(string text) =>
+        PaperTemplate.Read(text).Faults.Concat(TemplateHtml.Faults(text)).Select(fault => fault.Sentence.Vi);
 
     [Fact]
     public void The_shipped_templates_have_no_fault() =>
         Shipped().SelectMany(file => Faults(file.Value).Select(fault => $"{file.Key}: {fault}")).ShouldBeEmpty();
 
     private static Dictionary<string, string> Shipped() =>
-        Directory.EnumerateFiles(Path.Combine(Scenarios.Shipped.Folder, "templates"), "*.html").ToDictionary(file => Path.GetFileNameWithoutExtension(file), File.ReadAllText);
+        Directory
+            .EnumerateFiles(Path.Combine(Scenarios.Shipped.Folder, "templates"), "*.html")
+            .ToDictionary(file => Path.GetFileNameWithoutExtension(file), File.ReadAllText);
 
     [Theory]
     [InlineData("<p>{{#if case.number}}\n</p>", "Dòng 1: {{#if case.number}} chưa đóng. Thêm {{/if}} ở chỗ hết.")]
     [InlineData("<p>\n\n{{/if}}</p>", "Dòng 3: {{/if}} không đóng chỗ nào. Bỏ đi.")]
-    [InlineData("{{#each fields}}\n{{#if label}}\n{{/each}}{{/if}}{{/each}}", "Dòng 3: {{/each}} đóng nhầm chỗ: {{#if label}} ở dòng 2 phải đóng trước bằng {{/if}}.")]
-    [InlineData("<p>{{{subject.name}}}</p>", "Dòng 1: {{{subject.name}}} in chữ như mã của trang. Viết bằng hai dấu ngoặc: {{…}}.")]
-    [InlineData("<p>\n{{upper subject name}}</p>", "Dòng 2: {{upper subject name}} không đọc được. Chọn lại trường trong danh sách.")]
+    [InlineData(
+        "{{#each fields}}\n{{#if label}}\n{{/each}}{{/if}}{{/each}}",
+        "Dòng 3: {{/each}} đóng nhầm chỗ: {{#if label}} ở dòng 2 phải đóng trước bằng {{/if}}."
+    )]
+    [InlineData(
+        "<p>{{{subject.name}}}</p>",
+        "Dòng 1: {{{subject.name}}} in chữ như mã của trang. Viết bằng hai dấu ngoặc: {{…}}."
+    )]
+    [InlineData(
+        "<p>\n{{upper subject name}}</p>",
+        "Dòng 2: {{upper subject name}} không đọc được. Chọn lại trường trong danh sách."
+    )]
     [InlineData("<p>\n{{subject.name}</p>", "Dòng 2: thiếu một dấu ngoặc nhọn. Trường viết là {{…}}.")]
     [InlineData("{{else}}", "Dòng 1: {{else}} không nằm trong chỗ nào đã mở. Bỏ đi.")]
-    public void A_mark_that_cannot_be_read_is_told_with_its_line_and_what_to_do(string text, string expected) => Faults(text).ShouldContain(expected);
+    public void A_mark_that_cannot_be_read_is_told_with_its_line_and_what_to_do(string text, string expected) =>
+        Faults(text).ShouldContain(expected);
 
     [Theory]
     [InlineData("<p>\n<script>alert(1)</script></p>", "Dòng 2: mẫu không dùng <script>. Bỏ thẻ này, giữ lại chữ.")]
     [InlineData("<p onclick=\"x\">a</p>", "Dòng 1: <p> chỉ được có class, scope, colspan, rowspan. Bỏ phần còn lại.")]
-    [InlineData("<p class=\"{{subject.name}}\">a</p>", "Dòng 1: <p> chỉ được có class, scope, colspan, rowspan. Bỏ phần còn lại.")]
+    [InlineData(
+        "<p class=\"{{subject.name}}\">a</p>",
+        "Dòng 1: <p> chỉ được có class, scope, colspan, rowspan. Bỏ phần còn lại."
+    )]
     [InlineData("<div>\n<p>a\n</div>", "Dòng 2: <p> chưa đóng. Thêm </p> trước </div> ở dòng 3.")]
     [InlineData("<p>a</p></p>", "Dòng 1: </p> không đóng thẻ nào. Bỏ đi.")]
     [InlineData("<p>2 < 3</p>", "Dòng 1: dấu < đứng một mình. Viết &lt;.")]
-    public void What_belongs_in_no_paper_is_refused_with_its_line_and_what_to_do(string text, string expected) => Faults(text).ShouldBe([expected]);
+    public void What_belongs_in_no_paper_is_refused_with_its_line_and_what_to_do(string text, string expected) =>
+        Faults(text).ShouldBe([expected]);
 
     [Fact]
     public void A_place_knows_the_repeats_around_it_and_its_line()
     {
         var places = PaperTemplate.Read("<p>\n{{#each count.rows}}\n{{name}}{{/each}}</p>").Places;
-        places.Select(place => (place.Path, place.Line, Rows: string.Join(' ', place.Rows))).ShouldBe([("count.rows", 2, ""), ("name", 3, "count.rows")]);
+        places
+            .Select(place => (place.Path, place.Line, Rows: string.Join(' ', place.Rows)))
+            .ShouldBe([("count.rows", 2, ""), ("name", 3, "count.rows")]);
     }
 
     [Fact]
     public void A_part_that_does_not_exist_or_stands_within_itself_keeps_a_template_from_being_printed()
     {
-        var texts = new TemplateTexts(new Dictionary<string, string> { ["a"] = "{{> _b}}", ["_b"] = "<p>b</p>", ["_c"] = "{{> _d}}", ["_d"] = "{{> _c}}", ["e"] = "{{> _nobody}}" }, System.Collections.Immutable.ImmutableDictionary<string, string>.Empty);
+        var texts = new TemplateTexts(
+            new Dictionary<string, string>
+            {
+                ["a"] = "{{> _b}}",
+                ["_b"] = "<p>b</p>",
+                ["_c"] = "{{> _d}}",
+                ["_d"] = "{{> _c}}",
+                ["e"] = "{{> _nobody}}",
+            },
+            System.Collections.Immutable.ImmutableDictionary<string, string>.Empty
+        );
         texts.Fault("a").ShouldBeNull();
         texts.Fault("_c")!.Sentence.Vi.ShouldContain("nằm trong chính nó");
         texts.Fault("e")!.Sentence.Vi.ShouldContain("không có phần chung “_nobody”");

@@ -29,16 +29,40 @@ public sealed class YearsRunningTests
 
     [Fact]
     public void While_a_year_is_under_review_he_waits() =>
-        YearsRunning.Of(Years(2022, 2026).Select(rated => rated with { IsUnderReview = rated.Year == 2026 }), null, 2026, Needed).Standing.ShouldBe(AwardStanding.Waits);
+        YearsRunning
+            .Of(
+                Years(2022, 2026).Select(rated => rated with { IsUnderReview = rated.Year == 2026 }),
+                null,
+                2026,
+                Needed
+            )
+            .Standing.ShouldBe(AwardStanding.Waits);
 
     [Fact]
     public void Another_grade_or_a_year_without_one_ends_the_run_and_who_is_new_lacks_nothing()
     {
-        YearsRunning.Of(Years(2022, 2026).Select(rated => rated.Year == 2024 ? rated with { Grade = "good" } : rated), null, 2026, Needed).ShouldBe(new(AwardStanding.No, 2));
-        YearsRunning.Of(Years(2022, 2026).Select(rated => rated.Year == 2024 ? rated with { Grade = null } : rated), null, 2026, Needed).ShouldBe(new(AwardStanding.No, 2));
+        YearsRunning
+            .Of(
+                Years(2022, 2026).Select(rated => rated.Year == 2024 ? rated with { Grade = "good" } : rated),
+                null,
+                2026,
+                Needed
+            )
+            .ShouldBe(new(AwardStanding.No, 2));
+        YearsRunning
+            .Of(
+                Years(2022, 2026).Select(rated => rated.Year == 2024 ? rated with { Grade = null } : rated),
+                null,
+                2026,
+                Needed
+            )
+            .ShouldBe(new(AwardStanding.No, 2));
         Of(2024, 2026).ShouldBe(new(AwardStanding.No, 3));
     }
 
-    private static YearsRunning Of(int from, int to, int? lastAward = null) => YearsRunning.Of(Years(from, to), lastAward, to, Needed);
-    private static IEnumerable<RatedYear> Years(int from, int to) => Enumerable.Range(from, to - from + 1).Select(year => new RatedYear(year, YearsRunning.Best));
+    private static YearsRunning Of(int from, int to, int? lastAward = null) =>
+        YearsRunning.Of(Years(from, to), lastAward, to, Needed);
+
+    private static IEnumerable<RatedYear> Years(int from, int to) =>
+        Enumerable.Range(from, to - from + 1).Select(year => new RatedYear(year, YearsRunning.Best));
 }

@@ -9,7 +9,8 @@ public sealed class CapRuleTests
     [InlineData(24, 4)]
     [InlineData(4, 1)] // a fifth of four is nobody: one all the same
     [InlineData(0, 1)]
-    public void A_fifth_is_cut_off_to_whole_people_and_one_is_always_allowed(int count, int allowed) => new CapRule(1, 5, AtLeast: 1).Allowed(count).ShouldBe(allowed);
+    public void A_fifth_is_cut_off_to_whole_people_and_one_is_always_allowed(int count, int allowed) =>
+        new CapRule(1, 5, AtLeast: 1).Allowed(count).ShouldBe(allowed);
 
     [Theory]
     [InlineData(12)]

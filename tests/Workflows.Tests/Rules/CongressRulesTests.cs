@@ -25,18 +25,31 @@ public sealed class CongressRulesTests
     [InlineData("scenario 18: held on the last day, reported", "result.report", "30-06-2027", "09-07-2027")]
     [InlineData("scenario 18: and ratified", "result.ratify", "09-07-2027", "30-07-2027")]
     [InlineData("scenario 20: the latest shift", "congress.shift.cell", "20-06-2027", "20-12-2027")]
-    [InlineData("scenario 20: a committee's congress is announced", "congress.notice.committee", "18-05-2027", "01-04-2027")]
+    [InlineData(
+        "scenario 20: a committee's congress is announced",
+        "congress.notice.committee",
+        "18-05-2027",
+        "01-04-2027"
+    )]
     public void A_limit_of_a_congress_ends_on_the_specified_day(string what, string id, string from, string due)
     {
         var limit = Book.At(id, Day(from)).Duration.Duration;
         // what has to be done before a day is written as a notice of so many days
-        var counted = id.StartsWith("congress.notice", StringComparison.Ordinal) ? limit with { Amount = -limit.Amount } : limit;
+        var counted = id.StartsWith("congress.notice", StringComparison.Ordinal)
+            ? limit with
+            {
+                Amount = -limit.Amount,
+            }
+            : limit;
         DeadlineArithmetic.Due(Day(from), counted, Calendar).ShouldBe(Day(due), what);
     }
 
     [Fact]
     public void Scenario_18_a_campaign_reminds_twenty_ten_and_five_working_days_before_on_the_day_and_after_it() =>
-        Book.At("ladder.congress", Congress).Ladder.Reminders(Day("30-06-2027"), Calendar).Select(rung => rung.On).ShouldBe([Day("02-06-2027"), Day("16-06-2027"), Day("23-06-2027"), Day("30-06-2027"), Day("01-07-2027")]);
+        Book.At("ladder.congress", Congress)
+            .Ladder.Reminders(Day("30-06-2027"), Calendar)
+            .Select(rung => rung.On)
+            .ShouldBe([Day("02-06-2027"), Day("16-06-2027"), Day("23-06-2027"), Day("30-06-2027"), Day("01-07-2027")]);
 
     [Theory]
     [InlineData(3, 1, 1)]
@@ -66,7 +79,8 @@ public sealed class CongressRulesTests
     [Fact]
     public void An_election_counts_neither_the_suspended_nor_who_is_excused_from_the_whole_congress()
     {
-        Book.At("vote.base.election", Congress).Items.ShouldBe([.. Book.At("vote.base.congress", Congress).Items, "minus-excused"]);
+        Book.At("vote.base.election", Congress)
+            .Items.ShouldBe([.. Book.At("vote.base.congress", Congress).Items, "minus-excused"]);
         Book.At("vote.election", Congress).Threshold.Base.ShouldBe("vote.base.election");
         Book.At("quorum.congress", Congress).Threshold.Threshold.VotesNeeded(20).ShouldBe(14);
     }

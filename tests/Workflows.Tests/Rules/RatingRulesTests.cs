@@ -7,7 +7,8 @@ namespace Procedures.Workflows.Tests.Rules;
 /// <summary>The rule values of the yearly ratings, against the dates and numbers of their specification.</summary>
 public sealed class RatingRulesTests
 {
-    private static readonly DateOnly Year2026 = Day("31-12-2026"), Year2027 = Day("31-12-2027");
+    private static readonly DateOnly Year2026 = Day("31-12-2026"),
+        Year2027 = Day("31-12-2027");
 
     [Theory]
     [InlineData("scenario 8: the former cell comments", "sla.rating.former-cell", "05-11-2026", "12-11-2026")]
@@ -45,7 +46,11 @@ public sealed class RatingRulesTests
     public void Points_are_30_general_and_70_for_results(string id)
     {
         foreach (var year in new[] { Year2026, Year2027 })
-            foreach (var (group, points) in new[] { ("general", 30m), ("results", 70m) }) Book.At(id, year).Criteria.Criteria.Where(criterion => criterion.Group == group).Sum(criterion => criterion.Max).ShouldBe(points, group);
+        foreach (var (group, points) in new[] { ("general", 30m), ("results", 70m) })
+            Book.At(id, year)
+                .Criteria.Criteria.Where(criterion => criterion.Group == group)
+                .Sum(criterion => criterion.Max)
+                .ShouldBe(points, group);
     }
 
     [Fact]
@@ -53,6 +58,7 @@ public sealed class RatingRulesTests
     {
         var vote = Book.At("vote.rating.cell", Year2026).Threshold;
         vote.Threshold.VotesNeeded(20).ShouldBe(11);
-        Book.At(vote.Base, Year2026).Items.ShouldBe([.. Book.At("vote.base.cell", Year2026).Items, "with-person-concerned"]);
+        Book.At(vote.Base, Year2026)
+            .Items.ShouldBe([.. Book.At("vote.base.cell", Year2026).Items, "with-person-concerned"]);
     }
 }

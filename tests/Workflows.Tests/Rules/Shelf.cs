@@ -11,7 +11,10 @@ internal static class Shelf
     public static readonly WorkingCalendar Calendar = WorkingCalendar.Load(Texts("calendars"));
 
     public static IEnumerable<string> Texts(string folder) =>
-        Directory.EnumerateFiles(Path.Combine(AppContext.BaseDirectory, "workflows", folder), "*.json").Order(StringComparer.Ordinal).Select(File.ReadAllText);
+        Directory
+            .EnumerateFiles(Path.Combine(AppContext.BaseDirectory, "workflows", folder), "*.json")
+            .Order(StringComparer.Ordinal)
+            .Select(File.ReadAllText);
 
     /// <summary>A day as the scenarios write it: 03-02-2026.</summary>
     public static DateOnly Day(string text) => DateOnly.ParseExact(text, "dd-MM-yyyy", CultureInfo.InvariantCulture);

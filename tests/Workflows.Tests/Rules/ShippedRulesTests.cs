@@ -82,7 +82,11 @@ public sealed class ShippedRulesTests
     [InlineData("25-07-2026", "receivedOn", "294-QĐ/TW, 26-5-2025")]
     [InlineData("26-07-2026", "signedOn", "208-QĐ/TW, 26-7-2026")]
     [InlineData("27-07-2026", "signedOn", "208-QĐ/TW, 26-7-2026")]
-    public void The_signing_of_the_decision_chooses_what_the_ceremony_is_counted_from(string signedOn, string countedFrom, string basis)
+    public void The_signing_of_the_decision_chooses_what_the_ceremony_is_counted_from(
+        string signedOn,
+        string countedFrom,
+        string basis
+    )
     {
         var rule = Book.At("ceremony.hold", Day(signedOn));
         rule.Duration.Duration.ShouldBe(new Duration(30, DeadlineUnit.WorkingDays));
@@ -93,7 +97,8 @@ public sealed class ShippedRulesTests
 
     [Fact]
     public void An_extension_is_given_once_and_for_thirty_working_days_at_most() =>
-        Book.At("decide.extension", Before).Extension.ShouldBe(new ExtensionRule(new(30, DeadlineUnit.WorkingDays), 1, "committee-secretary@decider"));
+        Book.At("decide.extension", Before)
+            .Extension.ShouldBe(new ExtensionRule(new(30, DeadlineUnit.WorkingDays), 1, "committee-secretary@decider"));
 
     [Theory]
     [InlineData("return.pauses-span", false)]
@@ -103,7 +108,8 @@ public sealed class ShippedRulesTests
     [Theory]
     [InlineData("party-age.from", "decisionDate")]
     [InlineData("official.from", "probationEnd")]
-    public void A_date_of_the_case_is_the_specified_one(string id, string date) => Book.At(id, After).Date.ShouldBe(date);
+    public void A_date_of_the_case_is_the_specified_one(string id, string date) =>
+        Book.At(id, After).Date.ShouldBe(date);
 
     [Theory]
     [InlineData("vote.base.cell", 5)]
@@ -117,7 +123,15 @@ public sealed class ShippedRulesTests
     [Fact]
     public void The_internal_limits_of_an_admission_fit_into_its_statutory_span()
     {
-        string[] way = ["sectional-appraisal", "grassroots-check", "grassroots-vote", "dossier-appraisal", "submit-to-body", "decision"];
+        string[] way =
+        [
+            "sectional-appraisal",
+            "grassroots-check",
+            "grassroots-vote",
+            "dossier-appraisal",
+            "submit-to-body",
+            "decision",
+        ];
         var sum = way.Sum(step => Book.At("sla.admission." + step, Before).Duration.Duration.Amount);
         sum.ShouldBe(58);
         sum.ShouldBeLessThanOrEqualTo(Book.At("admission.decide", Before).Duration.Duration.Amount);
@@ -172,7 +186,11 @@ public sealed class ShippedRulesTests
         foreach (var row in table.RootElement.GetProperty("rows").EnumerateArray())
         {
             foreach (var body in new[] { "proposer", "decider" })
-                if (row.TryGetProperty(body, out var who) && who.ValueKind == JsonValueKind.Object && who.TryGetProperty("rule", out var rule))
+                if (
+                    row.TryGetProperty(body, out var who)
+                    && who.ValueKind == JsonValueKind.Object
+                    && who.TryGetProperty("rule", out var rule)
+                )
                     Book.Knows(rule.GetString()!).ShouldBeTrue(rule.GetString());
             if (row.TryGetProperty("bodies", out var bodies))
                 foreach (var named in bodies.EnumerateArray())

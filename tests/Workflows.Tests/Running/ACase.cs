@@ -17,7 +17,12 @@ namespace Procedures.Workflows.Tests.Running;
 /// </summary>
 internal sealed class ACase
 {
-    public static readonly Actor Secretary = Person(101), Deputy = Person(102), Officer = Person(106), CommitteeSecretary = Person(104), Clerk = Person(107), Stranger = Person(108);
+    public static readonly Actor Secretary = Person(101),
+        Deputy = Person(102),
+        Officer = Person(106),
+        CommitteeSecretary = Person(104),
+        Clerk = Person(107),
+        Stranger = Person(108);
     public static readonly Actor Administrator = new(new PersonId(113), "Đảng viên 113", Administrator: true);
     public const int Applicant = 500;
 
@@ -28,14 +33,30 @@ internal sealed class ACase
     private ACase(Definition definition, IEnumerable<Position>? posts, IEnumerable<Absence>? absences, int subject)
     {
         (Definition, this.posts, this.absences) = (definition, posts, absences);
-        Subject = new Subject(Procedures.Running.Subject.Applicant, new PersonId(subject), null, $"Người xin vào Đảng {subject}");
+        Subject = new Subject(
+            Procedures.Running.Subject.Applicant,
+            new PersonId(subject),
+            null,
+            $"Người xin vào Đảng {subject}"
+        );
     }
 
     /// <summary>A case not yet opened.</summary>
-    public static ACase Unopened(Definition definition, IEnumerable<Position>? posts = null, IEnumerable<Absence>? absences = null, int subject = Applicant) => new(definition, posts, absences, subject);
+    public static ACase Unopened(
+        Definition definition,
+        IEnumerable<Position>? posts = null,
+        IEnumerable<Absence>? absences = null,
+        int subject = Applicant
+    ) => new(definition, posts, absences, subject);
 
     /// <summary>A case opened by its cell secretary on Monday 2-3-2026.</summary>
-    public static ACase Of(Drawn drawn, IEnumerable<Position>? posts = null, IEnumerable<Absence>? absences = null, int subject = Applicant, bool broken = false)
+    public static ACase Of(
+        Drawn drawn,
+        IEnumerable<Position>? posts = null,
+        IEnumerable<Absence>? absences = null,
+        int subject = Applicant,
+        bool broken = false
+    )
     {
         var @case = Unopened(drawn.Read(broken), posts, absences, subject);
         @case.Open();
@@ -43,6 +64,7 @@ internal sealed class ACase
     }
 
     public Definition Definition { get; private set; }
+
     /// <summary>The procedure of the case that has opened this one.</summary>
     public Definition? Others { get; set; }
     public Subject Subject { get; }
@@ -51,35 +73,99 @@ internal sealed class ACase
     public RuleBook Rules { get; set; } = Shelf.Book;
     public CaseState State { get; private set; } = null!;
     public List<CaseEntry> Entries { get; } = [];
+
     /// <summary>Who votes in the cell: twenty official members, of whom the secretary 101 and the deputy 102 have accounts.</summary>
     /// <summary>What another case of the body has typed of its meeting that day.</summary>
     public SharedMeeting? SameMeeting { get; set; }
+
     /// <summary>Who has read what the case had to tell.</summary>
     public ImmutableHashSet<PersonId> NoticeReaders { get; set; } = [];
-    public ImmutableArray<RollMember> Roll { get; set; } = [.. Enumerable.Range(203, 18).Prepend(102).Prepend(101).Select(id => new RollMember(new PersonId(id), $"Đảng viên {id}", MemberStates.Official, new DateOnly(2020, 1, 1), false, false, false, false))];
+    public ImmutableArray<RollMember> Roll { get; set; } =
+    [
+        .. Enumerable
+            .Range(203, 18)
+            .Prepend(102)
+            .Prepend(101)
+            .Select(id => new RollMember(
+                new PersonId(id),
+                $"Đảng viên {id}",
+                MemberStates.Official,
+                new DateOnly(2020, 1, 1),
+                false,
+                false,
+                false,
+                false
+            )),
+    ];
+
     /// <summary>Who sits in the bodies of the tree.</summary>
     public IEnumerable<BodyMember>? Seats { get; set; }
+
     /// <summary>What the register says of the person concerned.</summary>
     public string SubjectState { get; set; } = MemberStates.Sympathiser;
 
     public static Actor Person(int id) => new(new PersonId(id), $"Đảng viên {id}");
 
-    public Accepted Open(Actor? by = null) => Does(new OpenCase(new CaseId(new Guid("00000000-0000-0000-0000-000000000001")), ATree.Id(6), Subject, CaseJson.Empty) { By = by ?? Secretary });
+    public Accepted Open(Actor? by = null) =>
+        Does(
+            new OpenCase(
+                new CaseId(new Guid("00000000-0000-0000-0000-000000000001")),
+                ATree.Id(6),
+                Subject,
+                CaseJson.Empty
+            )
+            {
+                By = by ?? Secretary,
+            }
+        );
 
     /// <summary>The steps at which somebody has to do something, in alphabetical order.</summary>
-    public string Waiting => string.Join(" ", State.WorkItems.Values.Select(item => item.Step).Order(StringComparer.Ordinal));
+    public string Waiting =>
+        string.Join(" ", State.WorkItems.Values.Select(item => item.Step).Order(StringComparer.Ordinal));
 
     public WorkItem Item(string step) => State.WorkItems.Values.Single(item => item.Step == step);
+
     public Deadline DeadlineOf(string of) => State.Deadlines.Values.Single(deadline => deadline.Of == of);
+
     public IEnumerable<CaseEvent> Events => Entries.SelectMany(entry => entry.Events);
 
-    public CompleteWorkItem Completing(string step, string? outcome = null, Actor? by = null, string data = "{}", string? comment = null, string? returnTo = null, int? version = null, string? ticked = null) =>
-        new(Item(step).Id, version, outcome, JsonElement.Parse(data),
-            ticked is null ? ImmutableSortedDictionary<string, DossierTick>.Empty : ImmutableSortedDictionary<string, DossierTick>.Empty.Add(ticked, new DossierTick(DossierState.Checked, null, null, null, null)),
-            comment, returnTo) { By = by ?? Secretary };
+    public CompleteWorkItem Completing(
+        string step,
+        string? outcome = null,
+        Actor? by = null,
+        string data = "{}",
+        string? comment = null,
+        string? returnTo = null,
+        int? version = null,
+        string? ticked = null
+    ) =>
+        new(
+            Item(step).Id,
+            version,
+            outcome,
+            JsonElement.Parse(data),
+            ticked is null
+                ? ImmutableSortedDictionary<string, DossierTick>.Empty
+                : ImmutableSortedDictionary<string, DossierTick>.Empty.Add(
+                    ticked,
+                    new DossierTick(DossierState.Checked, null, null, null, null)
+                ),
+            comment,
+            returnTo
+        )
+        {
+            By = by ?? Secretary,
+        };
 
-    public Accepted Completes(string step, string? outcome = null, Actor? by = null, string data = "{}", string? comment = null, string? returnTo = null, string? ticked = null) =>
-        Does(Completing(step, outcome, by, data, comment, returnTo, null, ticked));
+    public Accepted Completes(
+        string step,
+        string? outcome = null,
+        Actor? by = null,
+        string data = "{}",
+        string? comment = null,
+        string? returnTo = null,
+        string? ticked = null
+    ) => Does(Completing(step, outcome, by, data, comment, returnTo, null, ticked));
 
     /// <summary>The version to which the next commands come, as the host picks it for a case that is carried over or back.</summary>
     public ACase With(Definition definition)
@@ -92,16 +178,32 @@ internal sealed class ACase
     public Accepted Does(Command command)
     {
         var decision = Decide(command);
-        var accepted = decision.ShouldBeOfType<Accepted>(decision is Refused no ? $"{no.Refusal.Code}: {no.Refusal.Sentence} {string.Join("; ", no.Refusal.Errors.Select(error => $"{error.Key}: {error.Value[0]}"))}" : "");
+        var accepted = decision.ShouldBeOfType<Accepted>(
+            decision is Refused no
+                ? $"{no.Refusal.Code}: {no.Refusal.Sentence} {string.Join("; ", no.Refusal.Errors.Select(error => $"{error.Key}: {error.Value[0]}"))}"
+                : ""
+        );
         var text = CaseJson.Write(accepted.State);
         if (accepted.Events.IsEmpty)
         {
             text.ShouldBe(CaseJson.Write(State));
             return accepted;
         }
-        foreach (var @event in accepted.Events) NoteIds(@event);
+        foreach (var @event in accepted.Events)
+            NoteIds(@event);
         var events = CaseJson.ReadEvents(CaseJson.Write(accepted.Events));
-        Entries.Add(new CaseEntry(Entries.Count + 1, Now, command.By.Person, command.By.Name, command.By.Role, command.By.Organisation, Today, events));
+        Entries.Add(
+            new CaseEntry(
+                Entries.Count + 1,
+                Now,
+                command.By.Person,
+                command.By.Name,
+                command.By.Role,
+                command.By.Organisation,
+                Today,
+                events
+            )
+        );
         State = CaseJson.ReadState(text);
         CaseJson.Write(State).ShouldBe(text);
         CaseJson.Write(CaseEntry.Fold(Entries)).ShouldBe(text);
@@ -127,23 +229,56 @@ internal sealed class ACase
     /// <param name="state">as an earlier version of the product may have left it; null: as it stands</param>
     public Decision Decide(Command command, CaseState? state = null)
     {
-        var facts = new Facts(ATree.Directory(posts, absences, Seats), ATree.Competences(), Rules, Calendars.Of(Shelf.Calendar)) { Drawings = version => version == Definition.VersionId ? Definition : version == Others?.VersionId ? Others : null };
-        for (;;)
+        var facts = new Facts(
+            ATree.Directory(posts, absences, Seats),
+            ATree.Competences(),
+            Rules,
+            Calendars.Of(Shelf.Calendar)
+        )
         {
-            if (Engine.Decide(state ?? State, Definition, facts, command, Now) is not Needs needs) return Engine.Decide(state ?? State, Definition, facts, command, Now);
-            foreach (var key in needs.Keys) facts.Add(key, Answer(key));
+            Drawings = version =>
+                version == Definition.VersionId ? Definition
+                : version == Others?.VersionId ? Others
+                : null,
+        };
+        for (; ; )
+        {
+            if (Engine.Decide(state ?? State, Definition, facts, command, Now) is not Needs needs)
+                return Engine.Decide(state ?? State, Definition, facts, command, Now);
+            foreach (var key in needs.Keys)
+                facts.Add(key, Answer(key));
         }
     }
 
     /// <summary>What the open work item offers for a form filled like this.</summary>
     public Offer Looks(string step, string typed)
     {
-        var facts = new Facts(ATree.Directory(posts, absences, Seats), ATree.Competences(), Rules, Calendars.Of(Shelf.Calendar));
-        for (;;)
+        var facts = new Facts(
+            ATree.Directory(posts, absences, Seats),
+            ATree.Competences(),
+            Rules,
+            Calendars.Of(Shelf.Calendar)
+        );
+        for (; ; )
         {
-            if (OfferWork.Look(State, Definition, facts, Item(step).Id, Secretary, Now, JsonElement.Parse(typed)) is not OfferNeeds needs)
-                return ((Offered)OfferWork.Look(State, Definition, facts, Item(step).Id, Secretary, Now, JsonElement.Parse(typed))).Offer;
-            foreach (var key in needs.Keys) facts.Add(key, Answer(key));
+            if (
+                OfferWork.Look(State, Definition, facts, Item(step).Id, Secretary, Now, JsonElement.Parse(typed))
+                is not OfferNeeds needs
+            )
+                return (
+                    (Offered)
+                        OfferWork.Look(
+                            State,
+                            Definition,
+                            facts,
+                            Item(step).Id,
+                            Secretary,
+                            Now,
+                            JsonElement.Parse(typed)
+                        )
+                ).Offer;
+            foreach (var key in needs.Keys)
+                facts.Add(key, Answer(key));
         }
     }
 
@@ -158,47 +293,82 @@ internal sealed class ACase
     {
         for (var round = 0; round < 100; round++)
         {
-            if (State.Deadlines.Values.Where(deadline => deadline.Next <= Now).OrderBy(deadline => deadline.Next).FirstOrDefault() is not { } due) return this;
+            if (
+                State
+                    .Deadlines.Values.Where(deadline => deadline.Next <= Now)
+                    .OrderBy(deadline => deadline.Next)
+                    .FirstOrDefault()
+                is not { } due
+            )
+                return this;
             Does(new TimePassed(due.Id) { By = Actor.Clock });
-            if (State.Status == CaseStatus.Suspended) return this;
+            if (State.Status == CaseStatus.Suspended)
+                return this;
         }
         throw new InvalidOperationException("The clock finds something to do for ever.");
     }
 
-    private object? Answer(FactKey key) => key switch
-    {
-        AccountFact account => account.Person.Value < 200,
-        RollFact => Roll,
-        CaseNumberFact => 1,
-        PaperBookFact book => book.On.Year,
-        PaperNumberFact => Procedures.Papers.NumberStanding.Free,
-        NextPaperNumberFact => State.Papers.Count + 1,
-        FileFact => true,
-        SharedMeetingFact => SameMeeting,
-        EarlierCasesFact => ImmutableArray<EarlierCase>.Empty,
-        MemberFact member => new MemberRecord(member.Person, $"Đảng viên {member.Person}", new DateOnly(1990, 1, 1), "male", "kinh", member.Person == Subject.Person ? SubjectState : MemberStates.Official, ATree.Id(6)),
-        RecordsFact => ImmutableArray<RegisterRecord>.Empty,
-        LaunchedFact launched => Events.Select(one => one switch { MilestoneMoved moved => moved.Launch, CampaignLaunched first => first, _ => null }).LastOrDefault(one => one?.Step == launched.Step),
-        StaysInsideFact inside => StaysInsideFact.Of(Entries[inside.Entry - 1]),
-        StateBeforeFact before => CaseEntry.Fold(Entries.Take(before.Event - 1)),
-        NoticeReadersFact => NoticeReaders,
-        _ => null,
-    };
+    private object? Answer(FactKey key) =>
+        key switch
+        {
+            AccountFact account => account.Person.Value < 200,
+            RollFact => Roll,
+            CaseNumberFact => 1,
+            PaperBookFact book => book.On.Year,
+            PaperNumberFact => Procedures.Papers.NumberStanding.Free,
+            NextPaperNumberFact => State.Papers.Count + 1,
+            FileFact => true,
+            SharedMeetingFact => SameMeeting,
+            EarlierCasesFact => ImmutableArray<EarlierCase>.Empty,
+            MemberFact member => new MemberRecord(
+                member.Person,
+                $"Đảng viên {member.Person}",
+                new DateOnly(1990, 1, 1),
+                "male",
+                "kinh",
+                member.Person == Subject.Person ? SubjectState : MemberStates.Official,
+                ATree.Id(6)
+            ),
+            RecordsFact => ImmutableArray<RegisterRecord>.Empty,
+            LaunchedFact launched => Events
+                .Select(one =>
+                    one switch
+                    {
+                        MilestoneMoved moved => moved.Launch,
+                        CampaignLaunched first => first,
+                        _ => null,
+                    }
+                )
+                .LastOrDefault(one => one?.Step == launched.Step),
+            StaysInsideFact inside => StaysInsideFact.Of(Entries[inside.Entry - 1]),
+            StateBeforeFact before => CaseEntry.Fold(Entries.Take(before.Event - 1)),
+            NoticeReadersFact => NoticeReaders,
+            _ => null,
+        };
 
     private void NoteIds(CaseEvent @event)
     {
         switch (@event)
         {
-            case TokenPlaced placed: Note(placed.Token.Id, "token", mayRepeat: true); break;
-            case ScopeOpened opened: Note(opened.Scope.Id, "scope"); break;
-            case WorkItemOpened opened: Note(opened.Item.Id, "work item"); break;
-            case DeadlineChanged changed: Note(changed.Deadline.Id, "deadline", mayRepeat: true); break;
+            case TokenPlaced placed:
+                Note(placed.Token.Id, "token", mayRepeat: true);
+                break;
+            case ScopeOpened opened:
+                Note(opened.Scope.Id, "scope");
+                break;
+            case WorkItemOpened opened:
+                Note(opened.Item.Id, "work item");
+                break;
+            case DeadlineChanged changed:
+                Note(changed.Deadline.Id, "deadline", mayRepeat: true);
+                break;
         }
     }
 
     private void Note(int id, string kind, bool mayRepeat = false)
     {
-        if (given.TryGetValue(id, out var before)) (mayRepeat && before == kind).ShouldBeTrue($"{id} was a {before} and is given to a {kind}");
+        if (given.TryGetValue(id, out var before))
+            (mayRepeat && before == kind).ShouldBeTrue($"{id} was a {before} and is given to a {kind}");
         given[id] = kind;
     }
 }

@@ -9,27 +9,40 @@ public class CancelPaperTests
     [Fact]
     public void A_paper_that_has_not_gone_out_is_cancelled_and_its_step_is_due_again_with_another_number()
     {
-        var @case = Issued(new Drawn().Document("decide", Decision).Task("send").Finish("done").Lines("decide > send, send > done"));
+        var @case = Issued(
+            new Drawn().Document("decide", Decision).Task("send").Finish("done").Lines("decide > send, send > done")
+        );
         @case.Waiting.ShouldBe("send");
         @case.Does(Cancelling(@case));
         @case.Waiting.ShouldBe("decide");
         @case.State.Papers.Single().Lapsed.ShouldBeTrue();
         @case.Completes("decide", "issued");
-        @case.State.Papers.Select(paper => (paper.Number, paper.Lapsed)).ShouldBe([("01-QĐ/CB", true), ("02-QĐ/CB", false)]);
+        @case
+            .State.Papers.Select(paper => (paper.Number, paper.Lapsed))
+            .ShouldBe([("01-QĐ/CB", true), ("02-QĐ/CB", false)]);
         @case.Waiting.ShouldBe("send");
     }
 
     [Fact]
     public void It_takes_a_reason()
     {
-        var @case = Issued(new Drawn().Document("decide", Decision).Task("send").Finish("done").Lines("decide > send, send > done"));
+        var @case = Issued(
+            new Drawn().Document("decide", Decision).Task("send").Finish("done").Lines("decide > send, send > done")
+        );
         @case.Refuses(Cancelling(@case) with { Reason = " " }, "reason-missing");
     }
 
     [Fact]
     public void One_that_has_gone_out_is_revoked_by_another_paper()
     {
-        var sent = Issued(new Drawn().Document("decide", Decision).Task("send").Task("file").Finish("done").Lines("decide > send, send > file, file > done"));
+        var sent = Issued(
+            new Drawn()
+                .Document("decide", Decision)
+                .Task("send")
+                .Task("file")
+                .Finish("done")
+                .Lines("decide > send, send > file, file > done")
+        );
         sent.Completes("send");
         sent.Refuses(Cancelling(sent), "paper-is-out");
 
@@ -41,7 +54,17 @@ public class CancelPaperTests
     [Fact]
     public void One_that_has_changed_the_register_stays()
     {
-        var @case = Issued(new Drawn().Document("decide", Decision).Register("record", """[{"kind":"person-became-applicant","from":"today","cell":"case.organisation"}]""").Task("tell").Finish("done").Lines("decide > record, record > tell, tell > done"));
+        var @case = Issued(
+            new Drawn()
+                .Document("decide", Decision)
+                .Register(
+                    "record",
+                    """[{"kind":"person-became-applicant","from":"today","cell":"case.organisation"}]"""
+                )
+                .Task("tell")
+                .Finish("done")
+                .Lines("decide > record, record > tell, tell > done")
+        );
         @case.Refuses(Cancelling(@case), "paper-is-out");
     }
 
@@ -52,5 +75,6 @@ public class CancelPaperTests
         return @case;
     }
 
-    private static CancelPaper Cancelling(ACase @case) => new("QĐ", @case.State.Papers[0].Number, "Ghi sai tên") { By = ACase.Secretary };
+    private static CancelPaper Cancelling(ACase @case) =>
+        new("QĐ", @case.State.Papers[0].Number, "Ghi sai tên") { By = ACase.Secretary };
 }

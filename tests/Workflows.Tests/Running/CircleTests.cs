@@ -3,31 +3,56 @@ using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Workflows.Tests.Organisations;
 using Procedures.Workflows.Tests.Rules;
-using Delegate = Procedures.Running.Delegate;
 using static Procedures.Workflows.Tests.Running.ACase;
+using Delegate = Procedures.Running.Delegate;
 
 namespace Procedures.Workflows.Tests.Running;
 
 /// <summary>Who may know a need-to-know case, moment by moment.</summary>
 public sealed class CircleTests
 {
-    private static readonly Actor Head = Person(130), Inspector = Person(131), HeadAbove = Person(132);
+    private static readonly Actor Head = Person(130),
+        Inspector = Person(131),
+        HeadAbove = Person(132);
     private static readonly Position[] Posts =
     [
-        .. ATree.Posts, ATree.Post(30, 130, 3, Roles.InspectionHead), ATree.Post(31, 131, 3, Roles.InspectionOfficer), ATree.Post(32, 132, 2, Roles.InspectionHead),
+        .. ATree.Posts,
+        ATree.Post(30, 130, 3, Roles.InspectionHead),
+        ATree.Post(31, 131, 3, Roles.InspectionOfficer),
+        ATree.Post(32, 132, 2, Roles.InspectionHead),
     ];
 
-    private const string ByOfficer = """ "who":[{"role":"inspection-officer","of":"grassroots"}] """, ByHead = """ "who":[{"role":"inspection-head","of":"grassroots"}] """;
-    private const string Circle = """{"never":["screen.involved"],"afterClose":"circle.after-close","knows":{"verify":["team.members"]},"sees":{"register":["decide"]}}""";
+    private const string ByOfficer = """ "who":[{"role":"inspection-officer","of":"grassroots"}] """,
+        ByHead = """ "who":[{"role":"inspection-head","of":"grassroots"}] """;
+    private const string Circle =
+        """{"never":["screen.involved"],"afterClose":"circle.after-close","knows":{"verify":["team.members"]},"sees":{"register":["decide"]}}""";
 
     /// <summary>The cell's secretary opens it; the inspection commission screens, names a team and decides; who keeps the register notes it.</summary>
-    private static Drawn Review(string @class = "\"C\"") => new Drawn().With("class", @class).With("circle", Circle)
-        .Task("open").Task("screen", $$"""{ {{ByOfficer}}, "deadline":{"rule":"sla.admission.plan-verification","ladder":"ladder.internal"}, "fields":[{"id":"involved","type":"repeat","vi":"Người liên quan","fields":[{"id":"member","type":"member","vi":"Đảng viên"}]}] }""")
-        .Task("team", $$"""{ {{ByHead}}, "fields":[{"id":"head","type":"member","vi":"Tổ trưởng","required":true},{"id":"members","type":"repeat","vi":"Tổ viên","fields":[{"id":"member","type":"member","vi":"Đảng viên"}]}] }""")
-        .Task("verify", """{"who":[{"person":"team.head"}]}""").Task("decide", $"{{ {ByHead} }}").Task("register", """{"who":[{"role":"organisation-officer","of":"grassroots"}]}""").Finish("done")
-        .Lines("open > screen, screen > team, team > verify, verify > decide, decide > register, register > done");
+    private static Drawn Review(string @class = "\"C\"") =>
+        new Drawn()
+            .With("class", @class)
+            .With("circle", Circle)
+            .Task("open")
+            .Task(
+                "screen",
+                $$"""{ {{ByOfficer}}, "deadline":{"rule":"sla.admission.plan-verification","ladder":"ladder.internal"}, "fields":[{"id":"involved","type":"repeat","vi":"Người liên quan","fields":[{"id":"member","type":"member","vi":"Đảng viên"}]}] }"""
+            )
+            .Task(
+                "team",
+                $$"""{ {{ByHead}}, "fields":[{"id":"head","type":"member","vi":"Tổ trưởng","required":true},{"id":"members","type":"repeat","vi":"Tổ viên","fields":[{"id":"member","type":"member","vi":"Đảng viên"}]}] }"""
+            )
+            .Task("verify", """{"who":[{"person":"team.head"}]}""")
+            .Task("decide", $"{{ {ByHead} }}")
+            .Task("register", """{"who":[{"role":"organisation-officer","of":"grassroots"}]}""")
+            .Finish("done")
+            .Lines("open > screen, screen > team, team > verify, verify > decide, decide > register, register > done");
 
-    private static ACase Opened(IEnumerable<Position>? posts = null, IEnumerable<Absence>? absences = null, int subject = Applicant, string @class = "\"C\"") => Of(Review(@class), posts ?? Posts, absences, subject);
+    private static ACase Opened(
+        IEnumerable<Position>? posts = null,
+        IEnumerable<Absence>? absences = null,
+        int subject = Applicant,
+        string @class = "\"C\""
+    ) => Of(Review(@class), posts ?? Posts, absences, subject);
 
     private static ACase Screened(string involved = "[]")
     {
@@ -68,7 +93,9 @@ public sealed class CircleTests
     {
         var @case = Opened();
         foreach (var outsider in new[] { Administrator, CommitteeSecretary, Officer, Stranger })
-            @case.Refuses(new AddComment("?") { By = outsider }, "not-found").Sentence.Vi.ShouldBe("Không tìm thấy hồ sơ.");
+            @case
+                .Refuses(new AddComment("?") { By = outsider }, "not-found")
+                .Sentence.Vi.ShouldBe("Không tìm thấy hồ sơ.");
         @case.Refuses(new Withdraw("?", @case.Today) { By = Administrator }, "not-found");
     }
 
@@ -104,9 +131,15 @@ public sealed class CircleTests
     public void Nobody_who_is_involved_is_given_work()
     {
         var @case = Screened("""[{"member":140}]""");
-        var refusal = @case.Refuses(@case.Completing("team", by: Head, data: """{"head":140,"members":[{"member":141},{"member":140}]}"""), "invalid");
+        var refusal = @case.Refuses(
+            @case.Completing("team", by: Head, data: """{"head":140,"members":[{"member":141},{"member":140}]}"""),
+            "invalid"
+        );
         refusal.Errors.Keys.ShouldBe(["head", "members[1].member"]);
-        refusal.Errors["head"].Single().Vi.ShouldBe("Đồng chí Đảng viên 140 có liên quan đến vụ việc nên không được giao việc này.");
+        refusal
+            .Errors["head"]
+            .Single()
+            .Vi.ShouldBe("Đồng chí Đảng viên 140 có liên quan đến vụ việc nên không được giao việc này.");
         @case.Refuses(new Delegate(@case.Item("team").Id, new(140), "Nhờ") { By = Head }, "involved");
     }
 
@@ -124,10 +157,14 @@ public sealed class CircleTests
     {
         var @case = Opened();
         @case.Completes("open");
-        @case.Refuses(new AskToKnow(" ") { By = Head }, "reason-missing").Sentence.Vi.ShouldBe("Đồng chí nêu lý do cần biết hồ sơ này.");
+        @case
+            .Refuses(new AskToKnow(" ") { By = Head }, "reason-missing")
+            .Sentence.Vi.ShouldBe("Đồng chí nêu lý do cần biết hồ sơ này.");
         @case.Does(new AskToKnow("Phân công lại cán bộ") { By = Head });
         var row = @case.State.Circle!.Values.Single(row => row.As == Knower.Asked);
-        (row.Person, row.Why, row.Until).ShouldBe((Head.Person, "Phân công lại cán bộ", Instant.StartOf(Shelf.Day("17-03-2026"))));
+        (row.Person, row.Why, row.Until).ShouldBe(
+            (Head.Person, "Phân công lại cán bộ", Instant.StartOf(Shelf.Day("17-03-2026")))
+        );
         @case.Does(new AddComment("Đã xem") { By = Head });
         @case.Does(new TakeBack(@case.Events.OfType<WorkItemCompleted>().Single().WorkItem) { By = Secretary });
     }
@@ -137,7 +174,8 @@ public sealed class CircleTests
     {
         var @case = Opened();
         @case.Completes("open");
-        foreach (var outsider in new[] { CommitteeSecretary, HeadAbove, Administrator }) @case.Refuses(new AskToKnow("Tôi cần biết") { By = outsider }, "not-found");
+        foreach (var outsider in new[] { CommitteeSecretary, HeadAbove, Administrator })
+            @case.Refuses(new AskToKnow("Tôi cần biết") { By = outsider }, "not-found");
         var open = Of(new Drawn().Task("a").Finish("done").Lines("a > done"));
         open.Refuses(new AskToKnow("Tôi cần biết") { By = Secretary }, "not-found");
     }
@@ -145,7 +183,11 @@ public sealed class CircleTests
     [Fact]
     public void With_his_post_somebody_is_out_and_who_follows_him_is_in()
     {
-        var @case = Opened([.. Posts.Where(post => post.Id != 31), ATree.Post(31, 131, 3, Roles.InspectionOfficer, to: new(2026, 3, 2)), ATree.Post(33, 133, 3, Roles.InspectionOfficer, from: new(2026, 3, 3))]);
+        var @case = Opened([
+            .. Posts.Where(post => post.Id != 31),
+            ATree.Post(31, 131, 3, Roles.InspectionOfficer, to: new(2026, 3, 2)),
+            ATree.Post(33, 133, 3, Roles.InspectionOfficer, from: new(2026, 3, 3)),
+        ]);
         @case.Completes("open");
         @case.On("03-03-2026").Does(new RerouteWork("Thay người") { By = Actor.Clock });
         Known(@case).ShouldBe("133");
@@ -154,8 +196,17 @@ public sealed class CircleTests
     [Fact]
     public void A_case_without_open_work_stays_with_those_who_had_it_last()
     {
-        var @case = Of(new Drawn().With("class", "\"C\"").With("circle", "{}").Task("open").Wait("later", """{"addDays":["today",{"value":30}]}""").Task("on", $"{{ {ByOfficer} }}").Finish("done")
-            .Lines("open > later, later > on, on > done"), Posts);
+        var @case = Of(
+            new Drawn()
+                .With("class", "\"C\"")
+                .With("circle", "{}")
+                .Task("open")
+                .Wait("later", """{"addDays":["today",{"value":30}]}""")
+                .Task("on", $"{{ {ByOfficer} }}")
+                .Finish("done")
+                .Lines("open > later, later > on, on > done"),
+            Posts
+        );
         @case.Completes("open");
         Known(@case, after: TimeSpan.FromDays(20)).ShouldBe("101");
         @case.On("02-04-2026").TimePasses();
@@ -169,7 +220,12 @@ public sealed class CircleTests
         @case.Completes("open");
         @case.On("30-03-2026").TimePasses();
         @case.Events.OfType<Reminded>().ShouldNotBeEmpty();
-        @case.Events.OfType<Reminded>().SelectMany(reminded => reminded.To).Select(to => to.Person).Distinct().ShouldBe([Inspector.Person!.Value]);
+        @case
+            .Events.OfType<Reminded>()
+            .SelectMany(reminded => reminded.To)
+            .Select(to => to.Person)
+            .Distinct()
+            .ShouldBe([Inspector.Person!.Value]);
     }
 
     [Fact]
@@ -198,20 +254,35 @@ public sealed class CircleTests
     public void Who_keeps_the_register_reads_the_decision_alone()
     {
         var drawn = Review().Read();
-        drawn.Showing([.. drawn.Circle!.Sees["register"], "register"]).ForOutsiders().Nodes.Keys.ShouldBe(["start", "decide", "register", "done"], ignoreOrder: true);
+        drawn
+            .Showing([.. drawn.Circle!.Sees["register"], "register"])
+            .ForOutsiders()
+            .Nodes.Keys.ShouldBe(["start", "decide", "register", "done"], ignoreOrder: true);
     }
 
     [Fact]
     public void A_circle_emptied_by_absences_leaves_the_work_with_the_nearest_who_may_know_of_it()
     {
-        var away = Posts.Select(post => post.Person).Distinct().Where(person => person != Secretary.Person).Select(person => new Absence(person, new(2026, 3, 1), new(2026, 3, 31)));
+        var away = Posts
+            .Select(post => post.Person)
+            .Distinct()
+            .Where(person => person != Secretary.Person)
+            .Select(person => new Absence(person, new(2026, 3, 1), new(2026, 3, 31)));
         var @case = Opened(absences: away);
         @case.Completes("open");
         Who(@case, "screen").ShouldBe("131");
     }
 
-    private static string Who(ACase @case, string step) => string.Join(" ", @case.Item(step).Assignees.Select(one => one.Person));
+    private static string Who(ACase @case, string step) =>
+        string.Join(" ", @case.Item(step).Assignees.Select(one => one.Person));
 
-    private static string Known(ACase @case, TimeSpan after = default) => string.Join(" ", @case.State.Circle!.Values.Where(row => row.KnowsAt(@case.Now + after))
-        .Select(row => row.Person is { } person ? person.ToString() : $"commission of {row.Organisation}").Distinct().Order(StringComparer.Ordinal));
+    private static string Known(ACase @case, TimeSpan after = default) =>
+        string.Join(
+            " ",
+            @case
+                .State.Circle!.Values.Where(row => row.KnowsAt(@case.Now + after))
+                .Select(row => row.Person is { } person ? person.ToString() : $"commission of {row.Organisation}")
+                .Distinct()
+                .Order(StringComparer.Ordinal)
+        );
 }

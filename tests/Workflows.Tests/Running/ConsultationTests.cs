@@ -11,15 +11,26 @@ namespace Procedures.Workflows.Tests.Running;
 /// <summary>Asking others: who answers how, until when, and what is made of silence.</summary>
 public sealed class ConsultationTests
 {
-    private static readonly CaseId Asking = new(new Guid("00000000-0000-0000-0000-000000000002")), Asked = new(new Guid("00000000-0000-0000-0000-000000000001"));
+    private static readonly CaseId Asking = new(new Guid("00000000-0000-0000-0000-000000000002")),
+        Asked = new(new Guid("00000000-0000-0000-0000-000000000001"));
 
-    private static Drawn Asks(string more = "", string extension = "\"consultation.extension\"") => new Drawn()
-        .Task("need", """{"fields":[{"id":"draft","type":"longText","vi":"Dự thảo","en":"Draft"},{"id":"asked","type":"repeat","vi":"Hỏi ai","en":"Who is asked","fields":[{"id":"organisation","type":"organisation","vi":"Đơn vị","en":"Unit"}]}]}""")
-        .Activity("ask", "Procedures.Consultation", $$"""
-            {"for":{"rows":"need.asked"},"deadline":"consultation.answer","extension":{{extension}},"minimum":"consultation.minimum","ladder":"ladder.consultation"{{more}},
-             "fields":[{"id":"draft","type":"longText","vi":"Dự thảo","en":"Draft","readOnly":true,"prefill":"need.draft"},{"id":"text","type":"longText","vi":"Ý kiến","en":"Remark"}]}
-            """)
-        .Task("summary").Finish("done").Lines("need > ask, ask.complete > summary, ask.incomplete > summary, summary > done");
+    private static Drawn Asks(string more = "", string extension = "\"consultation.extension\"") =>
+        new Drawn()
+            .Task(
+                "need",
+                """{"fields":[{"id":"draft","type":"longText","vi":"Dự thảo","en":"Draft"},{"id":"asked","type":"repeat","vi":"Hỏi ai","en":"Who is asked","fields":[{"id":"organisation","type":"organisation","vi":"Đơn vị","en":"Unit"}]}]}"""
+            )
+            .Activity(
+                "ask",
+                "Procedures.Consultation",
+                $$"""
+                {"for":{"rows":"need.asked"},"deadline":"consultation.answer","extension":{{extension}},"minimum":"consultation.minimum","ladder":"ladder.consultation"{{more}},
+                 "fields":[{"id":"draft","type":"longText","vi":"Dự thảo","en":"Draft","readOnly":true,"prefill":"need.draft"},{"id":"text","type":"longText","vi":"Ý kiến","en":"Remark"}]}
+                """
+            )
+            .Task("summary")
+            .Finish("done")
+            .Lines("need > ask, ask.complete > summary, ask.incomplete > summary, summary > done");
 
     private static ACase Launched(string more = "", string extension = "\"consultation.extension\"")
     {
@@ -28,11 +39,28 @@ public sealed class ConsultationTests
         return @case;
     }
 
-    private static EndCampaign Counted(int scope, int agree, int changes = 0, int disagree = 0) => new("ask", new CampaignCounts
-    {
-        Scope = scope, ScopeAtLaunch = scope, Done = agree + changes + disagree, Open = scope - agree - changes - disagree,
-        Count = new Dictionary<string, int> { ["agree"] = agree, ["changes"] = changes, ["disagree"] = disagree }.Where(one => one.Value > 0).ToImmutableSortedDictionary(),
-    }) { By = Actor.Clock };
+    private static EndCampaign Counted(int scope, int agree, int changes = 0, int disagree = 0) =>
+        new(
+            "ask",
+            new CampaignCounts
+            {
+                Scope = scope,
+                ScopeAtLaunch = scope,
+                Done = agree + changes + disagree,
+                Open = scope - agree - changes - disagree,
+                Count = new Dictionary<string, int>
+                {
+                    ["agree"] = agree,
+                    ["changes"] = changes,
+                    ["disagree"] = disagree,
+                }
+                    .Where(one => one.Value > 0)
+                    .ToImmutableSortedDictionary(),
+            }
+        )
+        {
+            By = Actor.Clock,
+        };
 
     /// <summary>The case of one who is asked, as the first one has launched it.</summary>
     private static ACase Answering(ACase asking, CampaignLaunched launched)
@@ -40,10 +68,24 @@ public sealed class ConsultationTests
         var step = (Consultation)asking.Definition.Nodes["ask"];
         var @case = ACase.Unopened(step.Opened.Opens[0].Drawn!);
         @case.Others = asking.Definition;
-        @case.On("04-01-2027").Does(new OpenCase(Asked, ATree.Id(6), new Subject(Subject.OrganisationKind, null, ATree.Id(6), "Chi bộ 6"), CaseJson.Empty)
-        {
-            By = Actor.Clock, Parent = new ParentCase(Asking, asking.Definition.VersionId, "ask", new ScopeKey(0, 12).Row) { Name = launched.Name, Given = launched.Given },
-        });
+        @case
+            .On("04-01-2027")
+            .Does(
+                new OpenCase(
+                    Asked,
+                    ATree.Id(6),
+                    new Subject(Subject.OrganisationKind, null, ATree.Id(6), "Chi bộ 6"),
+                    CaseJson.Empty
+                )
+                {
+                    By = Actor.Clock,
+                    Parent = new ParentCase(Asking, asking.Definition.VersionId, "ask", new ScopeKey(0, 12).Row)
+                    {
+                        Name = launched.Name,
+                        Given = launched.Given,
+                    },
+                }
+            );
         return @case;
     }
 
@@ -60,7 +102,9 @@ public sealed class ConsultationTests
         asking.On("18-01-2027").Does(Counted(30, 12, 5, 2)).Events.ShouldBeEmpty();
         var ended = asking.On("19-01-2027").Does(Counted(30, 12, 5, 2));
         ended.Answer.Outcome.ShouldBe("complete");
-        ended.Answer.Explanation!.Vi.ShouldBe("Trả lời 19/30, đạt 63,33 %; đồng ý 12/30; đồng ý, có sửa đổi 5/30; không đồng ý 2/30; im lặng 11/30");
+        ended.Answer.Explanation!.Vi.ShouldBe(
+            "Trả lời 19/30, đạt 63,33 %; đồng ý 12/30; đồng ý, có sửa đổi 5/30; không đồng ý 2/30; im lặng 11/30"
+        );
         Value.At(ended.State.Visits["ask"].Record!.Value, "silent").Number.ShouldBe(11);
     }
 
@@ -69,13 +113,16 @@ public sealed class ConsultationTests
     {
         var asking = Launched();
         var moved = asking.On("19-01-2027").Does(Counted(30, 17)).Events.OfType<MilestoneMoved>().Single();
-        (moved.From, moved.To, moved.Reason).ShouldBe((new(2027, 1, 18), new(2027, 1, 25), "Mới có 17/30 trả lời, cần 18."));
+        (moved.From, moved.To, moved.Reason).ShouldBe(
+            (new(2027, 1, 18), new(2027, 1, 25), "Mới có 17/30 trả lời, cần 18.")
+        );
         asking.On("25-01-2027").Does(Counted(30, 17)).Events.ShouldBeEmpty();
         asking.On("26-01-2027").Does(Counted(30, 17)).Answer.Outcome.ShouldBe("incomplete");
     }
 
     [Fact]
-    public void It_ends_as_soon_as_everybody_has_answered() => Launched().Does(Counted(2, 1, disagree: 1)).Answer.Outcome.ShouldBe("complete");
+    public void It_ends_as_soon_as_everybody_has_answered() =>
+        Launched().Does(Counted(2, 1, disagree: 1)).Answer.Outcome.ShouldBe("complete");
 
     [Fact]
     public void A_consultation_that_nobody_answers_ends_all_the_same()
@@ -115,7 +162,9 @@ public sealed class ConsultationTests
         asking.Does(Counted(2, 2));
         asking.Completes("summary").Events.OfType<AskingEnded>().Single().Answered.ShouldBeTrue();
         answer.On("06-01-2027").Does(new EndAsking(false) { By = Actor.Clock }).State.Outcome.ShouldBe("agree");
-        answer.Refuses(new RaiseInterrupt("correct", "Muộn", answer.Today) { By = ACase.Secretary }, "summed-up").Sentence.Vi.ShouldBe("Đợt lấy ý kiến đã tổng hợp ngày 06/01/2027.");
+        answer
+            .Refuses(new RaiseInterrupt("correct", "Muộn", answer.Today) { By = ACase.Secretary }, "summed-up")
+            .Sentence.Vi.ShouldBe("Đợt lấy ý kiến đã tổng hợp ngày 06/01/2027.");
     }
 
     [Fact]
@@ -129,38 +178,79 @@ public sealed class ConsultationTests
     public void With_more_time_for_all_each_has_more_time()
     {
         var (_, answer) = Both();
-        answer.Does(new ChangeCampaign("Góp ý", answer.State.Parent!.Given!.SetItem("asked.until", JsonElement.Parse("\"2027-01-25\"")), "Mới có 17/30 trả lời") { By = Actor.Clock });
-        (answer.DeadlineOf("answer").Due, answer.DeadlineOf("answer").OriginalDue).ShouldBe((new(2027, 1, 25), new(2027, 1, 18)));
+        answer.Does(
+            new ChangeCampaign(
+                "Góp ý",
+                answer.State.Parent!.Given!.SetItem("asked.until", JsonElement.Parse("\"2027-01-25\"")),
+                "Mới có 17/30 trả lời"
+            )
+            {
+                By = Actor.Clock,
+            }
+        );
+        (answer.DeadlineOf("answer").Due, answer.DeadlineOf("answer").OriginalDue).ShouldBe(
+            (new(2027, 1, 25), new(2027, 1, 18))
+        );
     }
 
     [Fact]
     public void A_question_that_is_withdrawn_ends_for_everybody_who_was_asked()
     {
-        var asking = ACase.Of(Asks().With("interrupts", """[{"id":"withdrawn","command":"withdraw","vi":"Rút","en":"Withdrawn","who":[{"role":"cell-secretary","of":"cell"}]}]""")).On("04-01-2027");
+        var asking = ACase
+            .Of(
+                Asks()
+                    .With(
+                        "interrupts",
+                        """[{"id":"withdrawn","command":"withdraw","vi":"Rút","en":"Withdrawn","who":[{"role":"cell-secretary","of":"cell"}]}]"""
+                    )
+            )
+            .On("04-01-2027");
         asking.Completes("need", data: """{"draft":"Quy chế mới","asked":[{"organisation":6}]}""");
         var answer = Answering(asking, asking.Events.OfType<CampaignLaunched>().Single());
-        asking.Does(new Withdraw("Không ban hành nữa", asking.Today) { By = ACase.Secretary }).Events.OfType<AskingEnded>().Single().Answered.ShouldBeFalse();
+        asking
+            .Does(new Withdraw("Không ban hành nữa", asking.Today) { By = ACase.Secretary })
+            .Events.OfType<AskingEnded>()
+            .Single()
+            .Answered.ShouldBeFalse();
         answer.Does(new EndAsking(true) { By = Actor.Clock }).State.Status.ShouldBe(CaseStatus.Withdrawn);
     }
 
-    private const string Receipts = ""","receipts":[{"id":"at-home","vi":"Tại nhà","en":"At home"},{"id":"phone","vi":"Điện thoại","en":"By telephone"}]""";
+    private const string Receipts =
+        ""","receipts":[{"id":"at-home","vi":"Tại nhà","en":"At home"},{"id":"phone","vi":"Điện thoại","en":"By telephone"}]""";
 
     [Fact]
     public void With_receipts_whoever_was_absent_stays_a_name_until_somebody_has_told_him()
     {
         var (_, answer) = Both(Receipts);
         Told().ShouldBe((0, 20), "the cell has not said yet that it was told");
-        answer.Completes("answer", data: """{"toldOn":"2027-01-04","roll":[{"member":203,"state":"present"},{"member":204,"state":"exempt"},{"member":205,"state":"excused"},{"member":206,"state":"absent"},{"member":207,"state":"elsewhere"}]}""");
+        answer.Completes(
+            "answer",
+            data: """{"toldOn":"2027-01-04","roll":[{"member":203,"state":"present"},{"member":204,"state":"exempt"},{"member":205,"state":"excused"},{"member":206,"state":"absent"},{"member":207,"state":"elsewhere"}]}"""
+        );
         Told().ShouldBe((16, 19));
         answer.Waiting.ShouldBe("absentees");
-        Value.At(answer.Looks("absentees", "{}").Prefill, "members.member").Items.Select(member => member.Whole).ShouldBe([205, 206, 207]);
-        const string two = """{"members":[{"member":205,"how":"at-home"},{"member":206,"how":"phone"},{"member":207}]}""";
-        answer.RefusesAt("members[2].how", answer.Completing("absentees", "done", data: two)).ShouldContain("has not heard it");
+        Value
+            .At(answer.Looks("absentees", "{}").Prefill, "members.member")
+            .Items.Select(member => member.Whole)
+            .ShouldBe([205, 206, 207]);
+        const string two =
+            """{"members":[{"member":205,"how":"at-home"},{"member":206,"how":"phone"},{"member":207}]}""";
+        answer
+            .RefusesAt("members[2].how", answer.Completing("absentees", "done", data: two))
+            .ShouldContain("has not heard it");
         answer.Completes("absentees", "left", data: two);
         Told().ShouldBe((18, 19));
-        answer.Completes("absentees", "done", data: two.Replace("""207}""", """207,"how":"phone"}""", StringComparison.Ordinal));
+        answer.Completes(
+            "absentees",
+            "done",
+            data: two.Replace("""207}""", """207,"how":"phone"}""", StringComparison.Ordinal)
+        );
         (answer.State.Outcome, Told()).ShouldBe(("reached", (19, 19)));
 
-        (decimal?, decimal?) Told() => (Value.At(answer.State.Parent!.Progress!.Shown!.Value, "reached").Number, Value.At(answer.State.Parent.Progress.Shown.Value, "expected").Number);
+        (decimal?, decimal?) Told() =>
+            (
+                Value.At(answer.State.Parent!.Progress!.Shown!.Value, "reached").Number,
+                Value.At(answer.State.Parent.Progress.Shown.Value, "expected").Number
+            );
     }
 }

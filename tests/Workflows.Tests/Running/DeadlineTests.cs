@@ -9,16 +9,35 @@ public sealed class DeadlineTests
 {
     private const string FifteenDays = """ "deadline":{"rule":"sla.admission.opinions","ladder":"ladder.internal"} """;
 
-    private static Drawn WithOverdueRoad => new Drawn()
-        .Task("host", $$"""{ {{FifteenDays}} }""").Task("escalate", """{"outcomes":["back",{"id":"extend","extendsHost":{"addWorkingDays":["today",{"value":5}]}},{"id":"close","closesHost":true},"note"]}""")
-        .Task("next").Task("instead").End("end").Finish("done")
-        .Lines("host > next, host.overdue > escalate, escalate.back > host, escalate.extend > host, escalate.close > instead, escalate.note > end, next > done, instead > done");
+    private static Drawn WithOverdueRoad =>
+        new Drawn()
+            .Task("host", $$"""{ {{FifteenDays}} }""")
+            .Task(
+                "escalate",
+                """{"outcomes":["back",{"id":"extend","extendsHost":{"addWorkingDays":["today",{"value":5}]}},{"id":"close","closesHost":true},"note"]}"""
+            )
+            .Task("next")
+            .Task("instead")
+            .End("end")
+            .Finish("done")
+            .Lines(
+                "host > next, host.overdue > escalate, escalate.back > host, escalate.extend > host, escalate.close > instead, escalate.note > end, next > done, instead > done"
+            );
 
     [Fact]
     public void A_supplement_comes_straight_back_with_the_rest_of_the_time_and_votes_stand()
     {
-        var @case = Of(new Drawn().Vote("vote").Approval("check", $$"""{ {{FifteenDays}},"outcomes":["approve",{"id":"supplement","supplement":true,"commentRequired":true}]}""").Task("bring").Finish("done")
-            .Lines("vote > check, check > done, check.supplement > bring, bring > check"));
+        var @case = Of(
+            new Drawn()
+                .Vote("vote")
+                .Approval(
+                    "check",
+                    $$"""{ {{FifteenDays}},"outcomes":["approve",{"id":"supplement","supplement":true,"commentRequired":true}]}"""
+                )
+                .Task("bring")
+                .Finish("done")
+                .Lines("vote > check, check > done, check.supplement > bring, bring > check")
+        );
         @case.Completes("vote", data: VoteTests.Sheet(14, 6));
         @case.DeadlineOf("check").Due.ShouldBe(Shelf.Day("23-03-2026"));
         @case.On("09-03-2026").Completes("check", "supplement", comment: "Thiếu bản sao");
@@ -77,8 +96,14 @@ public sealed class DeadlineTests
     public void Every_rung_of_the_ladder_is_sent_once()
     {
         var @case = Of(WithOverdueRoad);
-        foreach (var day in new[] { "19-03-2026", "20-03-2026", "23-03-2026", "24-03-2026", "25-03-2026", "26-03-2026" }) @case.On(day).TimePasses();
-        @case.Events.OfType<Reminded>().Select(mail => (mail.Rung, mail.On)).ShouldBe([(0, Shelf.Day("19-03-2026")), (1, Shelf.Day("23-03-2026")), (2, Shelf.Day("25-03-2026"))]);
+        foreach (
+            var day in new[] { "19-03-2026", "20-03-2026", "23-03-2026", "24-03-2026", "25-03-2026", "26-03-2026" }
+        )
+            @case.On(day).TimePasses();
+        @case
+            .Events.OfType<Reminded>()
+            .Select(mail => (mail.Rung, mail.On))
+            .ShouldBe([(0, Shelf.Day("19-03-2026")), (1, Shelf.Day("23-03-2026")), (2, Shelf.Day("25-03-2026"))]);
     }
 
     [Fact]
@@ -133,8 +158,23 @@ public sealed class DeadlineTests
     [Fact]
     public void A_side_road_that_forks_joins_itself_and_not_the_main_road()
     {
-        var @case = Of(new Drawn().Fork("main", "x", "y").Task("host", $$"""{ {{FifteenDays}} }""").Task("b").Join("join").Finish("done").Fork("aside", "p", "q").Task("p").Task("q").Join("together").Task("report").End("end")
-            .Lines("main.x > host, main.y > b, host > join, b > join, join > done, host.overdue > aside, aside.p > p, aside.q > q, p > together, q > together, together > report, report > end"));
+        var @case = Of(
+            new Drawn()
+                .Fork("main", "x", "y")
+                .Task("host", $$"""{ {{FifteenDays}} }""")
+                .Task("b")
+                .Join("join")
+                .Finish("done")
+                .Fork("aside", "p", "q")
+                .Task("p")
+                .Task("q")
+                .Join("together")
+                .Task("report")
+                .End("end")
+                .Lines(
+                    "main.x > host, main.y > b, host > join, b > join, join > done, host.overdue > aside, aside.p > p, aside.q > q, p > together, q > together, together > report, report > end"
+                )
+        );
         @case.On("24-03-2026").TimePasses().Waiting.ShouldBe("b host p q");
         @case.Completes("p");
         @case.Waiting.ShouldBe("b host q");
@@ -148,8 +188,16 @@ public sealed class DeadlineTests
     [Fact]
     public void While_a_case_is_suspended_its_deadlines_rest_and_its_waits_go_on()
     {
-        var @case = Of(new Drawn().Fork("fork", "x", "y").Task("a", $$"""{ {{FifteenDays}} }""").Wait("rest", """{"value":"2026-03-12"}""").Task("b").Join("join").Finish("done")
-            .Lines("fork.x > a, fork.y > rest, rest > b, a > join, b > join, join > done"));
+        var @case = Of(
+            new Drawn()
+                .Fork("fork", "x", "y")
+                .Task("a", $$"""{ {{FifteenDays}} }""")
+                .Wait("rest", """{"value":"2026-03-12"}""")
+                .Task("b")
+                .Join("join")
+                .Finish("done")
+                .Lines("fork.x > a, fork.y > rest, rest > b, a > join, b > join, join > done")
+        );
         @case.On("09-03-2026").Does(new Suspend("Chờ kết luận", @case.Today) { By = Secretary });
         @case.DeadlineOf("a").RestingWith.ShouldBe(10);
         @case.DeadlineOf("a").Next.ShouldBeNull();
@@ -158,8 +206,15 @@ public sealed class DeadlineTests
         @case.Waiting.ShouldBe("a b");
     }
 
-    private static Drawn OneStep(string deadline) => new Drawn().Approval("check", $$"""{ {{deadline}},"outcomes":["approve",{"id":"supplement","supplement":true,"commentRequired":true}]}""").Task("bring").Finish("done")
-        .Lines("check > done, check.supplement > bring, bring > check");
+    private static Drawn OneStep(string deadline) =>
+        new Drawn()
+            .Approval(
+                "check",
+                $$"""{ {{deadline}},"outcomes":["approve",{"id":"supplement","supplement":true,"commentRequired":true}]}"""
+            )
+            .Task("bring")
+            .Finish("done")
+            .Lines("check > done, check.supplement > bring, bring > check");
 
     private static void Pause(ACase @case, string from, string to)
     {
@@ -186,7 +241,9 @@ public sealed class DeadlineTests
     [InlineData("24-03-2026", "14-04-2026")]
     public void A_rest_before_a_deadline_begins_takes_nothing_from_it(string resumed, string due)
     {
-        var @case = Of(OneStep(FifteenDays.Replace("{", """{"from":{"value":"2026-03-20"},""", StringComparison.Ordinal)));
+        var @case = Of(
+            OneStep(FifteenDays.Replace("{", """{"from":{"value":"2026-03-20"},""", StringComparison.Ordinal))
+        );
         @case.DeadlineOf("check").Due.ShouldBe(Shelf.Day("10-04-2026"));
         Pause(@case, "09-03-2026", resumed);
         @case.DeadlineOf("check").Due.ShouldBe(Shelf.Day(due));
@@ -199,8 +256,15 @@ public sealed class DeadlineTests
         @case.Does(new Suspend("Chờ", @case.Today) { By = Secretary });
         var resting = @case.DeadlineOf("check");
         resting.RestingWith.ShouldBe(-6);
-        var old = @case.State with { Deadlines = @case.State.Deadlines.SetItem(resting.Id, resting with { RestingWith = 0 }) };
-        @case.Decide(new Resume("Tiếp", @case.Today) { By = Secretary }, old).ShouldBeOfType<Accepted>().State.Deadlines[resting.Id].Due.ShouldBe(Shelf.Day("23-03-2026"));
+        var old = @case.State with
+        {
+            Deadlines = @case.State.Deadlines.SetItem(resting.Id, resting with { RestingWith = 0 }),
+        };
+        @case
+            .Decide(new Resume("Tiếp", @case.Today) { By = Secretary }, old)
+            .ShouldBeOfType<Accepted>()
+            .State.Deadlines[resting.Id]
+            .Due.ShouldBe(Shelf.Day("23-03-2026"));
     }
 
     [Theory]
@@ -221,10 +285,22 @@ public sealed class DeadlineTests
     [InlineData(false, "09-03-2026", "01-04-2026", "15-04-2026")]
     [InlineData(false, "31-03-2026", "07-04-2026", "30-03-2026")]
     [InlineData(true, "31-03-2026", "07-04-2026", "30-03-2026")]
-    public void A_supplement_does_not_undo_that_the_asker_was_late(bool statutory, string asked, string brought, string due)
+    public void A_supplement_does_not_undo_that_the_asker_was_late(
+        bool statutory,
+        string asked,
+        string brought,
+        string due
+    )
     {
-        var @case = Of(OneStep(FifteenDays.Replace("{", $"{{\"statutory\":{(statutory ? "true" : "false")},", StringComparison.Ordinal)));
-        @case.On(asked).TimePasses().Completes("check", "supplement", data: """{"breachReason":"Đông việc"}""", comment: "Thiếu bản sao");
+        var @case = Of(
+            OneStep(
+                FifteenDays.Replace("{", $"{{\"statutory\":{(statutory ? "true" : "false")},", StringComparison.Ordinal)
+            )
+        );
+        @case
+            .On(asked)
+            .TimePasses()
+            .Completes("check", "supplement", data: """{"breachReason":"Đông việc"}""", comment: "Thiếu bản sao");
         @case.On(brought).Completes("bring");
         @case.DeadlineOf("check").Due.ShouldBe(Shelf.Day(due));
     }
@@ -232,7 +308,14 @@ public sealed class DeadlineTests
     [Fact]
     public void A_wait_goes_on_by_itself_when_its_day_has_come()
     {
-        var @case = Of(new Drawn().Task("ask").Wait("rest", """{"addDays":["ask.eventDate",{"value":10}]}""").Task("b").Finish("done").Lines("ask > rest, rest > b, b > done"));
+        var @case = Of(
+            new Drawn()
+                .Task("ask")
+                .Wait("rest", """{"addDays":["ask.eventDate",{"value":10}]}""")
+                .Task("b")
+                .Finish("done")
+                .Lines("ask > rest, rest > b, b > done")
+        );
         @case.Completes("ask");
         @case.Waiting.ShouldBe("");
         @case.On("11-03-2026").TimePasses().Waiting.ShouldBe("");
@@ -242,7 +325,15 @@ public sealed class DeadlineTests
     [Fact]
     public void A_reminder_that_went_out_stays_sent_when_the_act_before_it_is_taken_back()
     {
-        var @case = Of(new Drawn().Fork("fork", "x", "y").Task("a").Task("b", $$"""{ {{FifteenDays}} }""").Join("join").Finish("done").Lines("fork.x > a, fork.y > b, a > join, b > join, join > done"));
+        var @case = Of(
+            new Drawn()
+                .Fork("fork", "x", "y")
+                .Task("a")
+                .Task("b", $$"""{ {{FifteenDays}} }""")
+                .Join("join")
+                .Finish("done")
+                .Lines("fork.x > a, fork.y > b, a > join, b > join, join > done")
+        );
         var item = @case.Item("a").Id;
         @case.Completes("a");
         @case.On("19-03-2026").TimePasses();

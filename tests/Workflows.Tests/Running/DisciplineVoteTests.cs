@@ -16,35 +16,81 @@ namespace Procedures.Workflows.Tests.Running;
 public sealed class DisciplineVoteTests
 {
     private const int Member = 210;
-    private const string Ballot = """ "grades":"grades.member","gates":"discipline.gates","threshold":"vote.discipline" """;
-    private static readonly OrganisationId Cell = ATree.Id(6), Commune = ATree.Id(2), Province = ATree.Id(1);
+    private const string Ballot =
+        """ "grades":"grades.member","gates":"discipline.gates","threshold":"vote.discipline" """;
+    private static readonly OrganisationId Cell = ATree.Id(6),
+        Commune = ATree.Id(2),
+        Province = ATree.Id(1);
 
-    private static BodyMember[] Sitting(int organisation, string body, int first, int count) => [.. Enumerable.Range(first, count).Select(id => new BodyMember(ATree.Id(organisation), body, new PersonId(id), $"Ủy viên {id}", new DateOnly(2025, 7, 1)))];
+    private static BodyMember[] Sitting(int organisation, string body, int first, int count) =>
+        [
+            .. Enumerable
+                .Range(first, count)
+                .Select(id => new BodyMember(
+                    ATree.Id(organisation),
+                    body,
+                    new PersonId(id),
+                    $"Ủy viên {id}",
+                    new DateOnly(2025, 7, 1)
+                )),
+        ];
 
     private static readonly BodyMember[] Seats =
     [
-        .. Sitting(2, Bodies.StandingCommittee, 301, 9), .. Sitting(2, Bodies.InspectionCommission, 321, 9), .. Sitting(3, Bodies.FullCommittee, 341, 15),
-        .. Sitting(1, Bodies.InspectionCommission, 361, 9), .. Sitting(1, Bodies.StandingCommittee, 381, 15),
+        .. Sitting(2, Bodies.StandingCommittee, 301, 9),
+        .. Sitting(2, Bodies.InspectionCommission, 321, 9),
+        .. Sitting(3, Bodies.FullCommittee, 341, 15),
+        .. Sitting(1, Bodies.InspectionCommission, 361, 9),
+        .. Sitting(1, Bodies.StandingCommittee, 381, 15),
     ];
 
     /// <summary>The cell votes, a committee between may propose, who is competent decides.</summary>
-    private static ACase Opened(string day = "05-10-2026", string duty = "own", bool holdsPost = true, RuleBook? rules = null, params BodyMember[] seats)
+    private static ACase Opened(
+        string day = "05-10-2026",
+        string duty = "own",
+        bool holdsPost = true,
+        RuleBook? rules = null,
+        params BodyMember[] seats
+    )
     {
         var drawn = new Drawn()
-            .GradedVote("cell-vote", $$"""{"body":{"kind":"cell-meeting","of":"cell"},"quorum":"quorum.cell",{{Ballot}}}""")
+            .GradedVote(
+                "cell-vote",
+                $$"""{"body":{"kind":"cell-meeting","of":"cell"},"quorum":"quorum.cell",{{Ballot}}}"""
+            )
             .Decision("between", """{"field":"competence.proposer","op":"is-not-empty"}""")
-            .GradedVote("propose-vote", $$"""{"body":"proposer","quorum":"quorum.committee","reroute":"hearing",{{Ballot}}}""")
+            .GradedVote(
+                "propose-vote",
+                $$"""{"body":"proposer","quorum":"quorum.committee","reroute":"hearing",{{Ballot}}}"""
+            )
             .Task("hearing")
             .GradedVote("decision-vote", $$"""{"body":"decider","quorum":"quorum.committee",{{Ballot}}}""")
-            .Finish("disciplined").Finish("not-disciplined")
-            .Lines("cell-vote.decided > disciplined, cell-vote.proposed > between, cell-vote.none-reached > between, cell-vote.none > not-disciplined, between.True > propose-vote, between.False > hearing")
-            .Lines("propose-vote.proposed > hearing, propose-vote.none-reached > hearing, propose-vote.none > hearing, hearing > decision-vote")
-            .Lines("decision-vote.decided > disciplined, decision-vote.proposed > hearing, decision-vote.none-reached > hearing, decision-vote.none > not-disciplined")
+            .Finish("disciplined")
+            .Finish("not-disciplined")
+            .Lines(
+                "cell-vote.decided > disciplined, cell-vote.proposed > between, cell-vote.none-reached > between, cell-vote.none > not-disciplined, between.True > propose-vote, between.False > hearing"
+            )
+            .Lines(
+                "propose-vote.proposed > hearing, propose-vote.none-reached > hearing, propose-vote.none > hearing, hearing > decision-vote"
+            )
+            .Lines(
+                "decision-vote.decided > disciplined, decision-vote.proposed > hearing, decision-vote.none-reached > hearing, decision-vote.none > not-disciplined"
+            )
             .With("matter", "\"member-discipline\"")
-            .With("terms", $$"""{"duty":{"value":"{{duty}}"},"holdsPost":{"value":{{(holdsPost ? "true" : "false")}}},"expulsionOpen":{"value":true} }""")
-            .With("interrupts", """[{"id":"taken-over","command":"event","vi":"Cấp trên trực tiếp xem xét","en":"Taken over","who":[{"role":"committee-secretary","of":"above"}],"takesOver":true,"goTo":"hearing"}]""");
+            .With(
+                "terms",
+                $$"""{"duty":{"value":"{{duty}}"},"holdsPost":{"value":{{(holdsPost ? "true" : "false")}}},"expulsionOpen":{"value":true} }"""
+            )
+            .With(
+                "interrupts",
+                """[{"id":"taken-over","command":"event","vi":"Cấp trên trực tiếp xem xét","en":"Taken over","who":[{"role":"committee-secretary","of":"above"}],"takesOver":true,"goTo":"hearing"}]"""
+            );
         var @case = Unopened(drawn.Read(), subject: Member);
-        (@case.Rules, @case.SubjectState, @case.Seats) = (rules ?? Shelf.Book, MemberStates.Official, Seats.Concat(seats));
+        (@case.Rules, @case.SubjectState, @case.Seats) = (
+            rules ?? Shelf.Book,
+            MemberStates.Official,
+            Seats.Concat(seats)
+        );
         @case.On(day).Open();
         return @case;
     }
@@ -52,20 +98,38 @@ public sealed class DisciplineVoteTests
     private static string Sheet(ACase @case, string votes, int present = 20, string? on = null, int first = 201) =>
         $$"""{"meetingDate":"{{on ?? $"{@case.Today:yyyy-MM-dd}"}}","chair":{{first + 3}},"minutesTaker":{{first + 4}},"present":{{present}},"votes":{{votes}},"tellers":[{"member":{{first + 5}}},{"member":{{first + 6}}}],"secondPerson":{{first + 7}}}""";
 
-    private static Value Found(ACase @case, string step, string path) => Value.At(@case.State.Visits[step].Record!.Value, path);
+    private static Value Found(ACase @case, string step, string path) =>
+        Value.At(@case.State.Visits[step].Record!.Value, path);
 
-    private static string? Grade(ACase @case, string step) => Found(@case, step, "grade") is { IsEmpty: false } grade ? grade.Print() : null;
+    private static string? Grade(ACase @case, string step) =>
+        Found(@case, step, "grade") is { IsEmpty: false } grade ? grade.Print() : null;
 
-    private static (OrganisationId, string) DeciderAt(ACase @case, string step) => @case.Item(step).Bodies is { } bodies ? (bodies.Decider, bodies.DeciderBody) : default;
+    private static (OrganisationId, string) DeciderAt(ACase @case, string step) =>
+        @case.Item(step).Bodies is { } bodies ? (bodies.Decider, bodies.DeciderBody) : default;
 
     [Fact]
     public void Scenario_1_no_form_reaches_half_and_adding_up_gives_a_warning_which_the_cell_decides()
     {
         var @case = Opened();
-        var answer = @case.Completes("cell-vote", data: Sheet(@case, """{"expulsion":1,"removal":3,"warning":7,"reprimand":7,"none":2}""")).Answer;
-        (answer.Outcome, Grade(@case, "cell-vote"), Found(@case, "cell-vote", "how").Print(), Found(@case, "cell-vote", "sum").Number, Found(@case, "cell-vote", "needed").Number).ShouldBe(("decided", "warning", "accumulated", 11, 11));
-        answer.Explanation!.Vi.ShouldContain("Không hình thức nào đủ 11/20 phiếu. Cộng dồn từ hình thức cao nhất: khai trừ 1, cách chức 4, cảnh cáo 11: cảnh cáo");
-        Found(@case, "cell-vote", "added.sum").Items.Select(sum => sum.Number).ShouldBe([1, 4, 11], "for the minutes, line by line");
+        var answer = @case
+            .Completes(
+                "cell-vote",
+                data: Sheet(@case, """{"expulsion":1,"removal":3,"warning":7,"reprimand":7,"none":2}""")
+            )
+            .Answer;
+        (
+            answer.Outcome,
+            Grade(@case, "cell-vote"),
+            Found(@case, "cell-vote", "how").Print(),
+            Found(@case, "cell-vote", "sum").Number,
+            Found(@case, "cell-vote", "needed").Number
+        ).ShouldBe(("decided", "warning", "accumulated", 11, 11));
+        answer.Explanation!.Vi.ShouldContain(
+            "Không hình thức nào đủ 11/20 phiếu. Cộng dồn từ hình thức cao nhất: khai trừ 1, cách chức 4, cảnh cáo 11: cảnh cáo"
+        );
+        Found(@case, "cell-vote", "added.sum")
+            .Items.Select(sum => sum.Number)
+            .ShouldBe([1, 4, 11], "for the minutes, line by line");
         @case.State.Visits["cell-vote"].EventDate.ShouldBe(new(2026, 10, 5));
         @case.State.IsClosed.ShouldBeTrue();
     }
@@ -87,15 +151,23 @@ public sealed class DisciplineVoteTests
         var ofCommittee = Sitting(6, Bodies.CellCommittee, Member, 1);
         var @case = Opened(seats: ofCommittee);
         const string removal = """{"removal":12,"warning":8}""";
-        @case.Refuses(@case.Completing("cell-vote", "decided", data: Sheet(@case, removal)), "not-competent").Sentence.Vi.ShouldBe("Hội nghị chi bộ chỉ được đề nghị, không được quyết định cách chức trong hồ sơ này.");
+        @case
+            .Refuses(@case.Completing("cell-vote", "decided", data: Sheet(@case, removal)), "not-competent")
+            .Sentence.Vi.ShouldBe("Hội nghị chi bộ chỉ được đề nghị, không được quyết định cách chức trong hồ sơ này.");
         @case.Completes("cell-vote", data: Sheet(@case, removal)).Answer.Outcome.ShouldBe("proposed");
 
         var tally = Opened(seats: ofCommittee);
-        tally.Completes("cell-vote", data: Sheet(tally, """{"expulsion":3,"removal":9,"warning":6,"reprimand":2}""")).Answer.Outcome.ShouldBe("none-reached");
-        (Grade(tally, "cell-vote"), Found(tally, "cell-vote", "sum").Number, tally.Waiting).ShouldBe((null, 12, "hearing"), "the tally goes up and names no form");
+        tally
+            .Completes("cell-vote", data: Sheet(tally, """{"expulsion":3,"removal":9,"warning":6,"reprimand":2}"""))
+            .Answer.Outcome.ShouldBe("none-reached");
+        (Grade(tally, "cell-vote"), Found(tally, "cell-vote", "sum").Number, tally.Waiting).ShouldBe(
+            (null, 12, "hearing"),
+            "the tally goes up and names no form"
+        );
 
         var task = Opened(duty: "assigned-above");
-        task.Completes("cell-vote", data: Sheet(task, """{"warning":15,"reprimand":5}""")).Answer.Outcome.ShouldBe("proposed");
+        task.Completes("cell-vote", data: Sheet(task, """{"warning":15,"reprimand":5}"""))
+            .Answer.Outcome.ShouldBe("proposed");
         task.Completes("hearing");
         DeciderAt(task, "decision-vote").ShouldBe((Commune, Bodies.InspectionCommission));
     }
@@ -104,27 +176,47 @@ public sealed class DisciplineVoteTests
     public void Scenario_4_the_removal_of_a_member_of_the_communes_committee_is_decided_by_the_province()
     {
         var @case = Opened(seats: Sitting(2, Bodies.FullCommittee, Member, 1));
-        @case.Completes("cell-vote", data: Sheet(@case, """{"removal":11,"warning":9}""")).Answer.Outcome.ShouldBe("proposed");
+        @case
+            .Completes("cell-vote", data: Sheet(@case, """{"removal":11,"warning":9}"""))
+            .Answer.Outcome.ShouldBe("proposed");
         @case.Waiting.ShouldBe("propose-vote", "his own committee only passes it on");
-        @case.Completes("propose-vote", data: Sheet(@case, """{"removal":9}""", 9, first: 301)).Answer.Outcome.ShouldBe("proposed");
+        @case
+            .Completes("propose-vote", data: Sheet(@case, """{"removal":9}""", 9, first: 301))
+            .Answer.Outcome.ShouldBe("proposed");
         @case.Completes("hearing");
         DeciderAt(@case, "decision-vote").ShouldBe((Province, Bodies.InspectionCommission));
 
         var warned = Opened(seats: Sitting(2, Bodies.FullCommittee, Member, 1));
-        warned.Completes("cell-vote", data: Sheet(warned, """{"warning":13,"reprimand":7}""")).Answer.Outcome.ShouldBe("decided");
+        warned
+            .Completes("cell-vote", data: Sheet(warned, """{"warning":13,"reprimand":7}"""))
+            .Answer.Outcome.ShouldBe("decided");
     }
 
     [Theory]
     [InlineData("""{"expulsion":5,"warning":4}""", "expulsion", "majority")]
     [InlineData("""{"expulsion":4,"warning":3,"reprimand":2}""", "warning", "accumulated")]
-    public void Scenario_10_two_thirds_of_the_cell_propose_to_expel_and_half_of_the_standing_committee_decides(string votes, string grade, string how)
+    public void Scenario_10_two_thirds_of_the_cell_propose_to_expel_and_half_of_the_standing_committee_decides(
+        string votes,
+        string grade,
+        string how
+    )
     {
         var @case = Opened("19-10-2026", holdsPost: false);
-        @case.Completes("cell-vote", data: Sheet(@case, """{"expulsion":14,"warning":6}""")).Answer.Outcome.ShouldBe("proposed");
+        @case
+            .Completes("cell-vote", data: Sheet(@case, """{"expulsion":14,"warning":6}"""))
+            .Answer.Outcome.ShouldBe("proposed");
         @case.On("09-11-2026").Completes("hearing");
         DeciderAt(@case, "decision-vote").ShouldBe((Commune, Bodies.StandingCommittee));
-        @case.On("12-11-2026").Completes("decision-vote", data: Sheet(@case, votes, 9, first: 301)).Answer.Outcome.ShouldBe("decided");
-        (Grade(@case, "decision-vote"), Found(@case, "decision-vote", "how").Print(), Found(@case, "decision-vote", "needed").Number, Found(@case, "decision-vote", "base").Number).ShouldBe((grade, how, 5, 9));
+        @case
+            .On("12-11-2026")
+            .Completes("decision-vote", data: Sheet(@case, votes, 9, first: 301))
+            .Answer.Outcome.ShouldBe("decided");
+        (
+            Grade(@case, "decision-vote"),
+            Found(@case, "decision-vote", "how").Print(),
+            Found(@case, "decision-vote", "needed").Number,
+            Found(@case, "decision-vote", "base").Number
+        ).ShouldBe((grade, how, 5, 9));
     }
 
     [Fact]
@@ -136,9 +228,20 @@ public sealed class DisciplineVoteTests
         (Grade(@case, "cell-vote"), Found(@case, "cell-vote", "sum").Number).ShouldBe(("warning", 17));
 
         // had he no vote himself, thirteen of nineteen would do
-        var without = RuleBook.Of(Shelf.Book.All.Select(value => value.Id == "vote.base.discipline" ? value with { Content = new ListRule([.. value.Items.Remove("with-person-concerned")]) } : value));
+        var without = RuleBook.Of(
+            Shelf.Book.All.Select(value =>
+                value.Id == "vote.base.discipline"
+                    ? value with
+                    {
+                        Content = new ListRule([.. value.Items.Remove("with-person-concerned")]),
+                    }
+                    : value
+            )
+        );
         var expelled = Opened(holdsPost: false, rules: without);
-        expelled.Completes("cell-vote", data: Sheet(expelled, """{"expulsion":13,"warning":4,"reprimand":2}""", 19)).Answer.Outcome.ShouldBe("proposed");
+        expelled
+            .Completes("cell-vote", data: Sheet(expelled, """{"expulsion":13,"warning":4,"reprimand":2}""", 19))
+            .Answer.Outcome.ShouldBe("proposed");
         (Grade(expelled, "cell-vote"), Found(expelled, "cell-vote", "base").Number).ShouldBe(("expulsion", 19));
     }
 
@@ -146,18 +249,26 @@ public sealed class DisciplineVoteTests
     public void Scenario_17_who_lost_the_matter_on_26_July_2026_proposes_nothing_after_it()
     {
         var @case = Opened("20-07-2026", holdsPost: false);
-        @case.Completes("cell-vote", data: Sheet(@case, """{"expulsion":14,"warning":6}""")).Answer.Outcome.ShouldBe("proposed");
+        @case
+            .Completes("cell-vote", data: Sheet(@case, """{"expulsion":14,"warning":6}"""))
+            .Answer.Outcome.ShouldBe("proposed");
         @case.Waiting.ShouldBe("propose-vote");
         var proposal = Sheet(@case, """{"expulsion":15}""", 15, on: "2026-07-28", first: 341);
         var answer = @case.On("28-07-2026").Completes("propose-vote", data: proposal).Answer;
-        (answer.Outcome, @case.Waiting).ShouldBe((Answer.Rerouted, "hearing"), "the commune's representative hears anew");
+        (answer.Outcome, @case.Waiting).ShouldBe(
+            (Answer.Rerouted, "hearing"),
+            "the commune's representative hears anew"
+        );
         answer.Explanation!.Vi.ShouldContain("Ngày 28/07/2026 thẩm quyền thuộc ban thường vụ Tổ chức 2");
         @case.Completes("hearing");
         DeciderAt(@case, "decision-vote").ShouldBe((Commune, Bodies.StandingCommittee));
 
         var inTime = Opened("20-07-2026", holdsPost: false);
         inTime.Completes("cell-vote", data: Sheet(inTime, """{"expulsion":14,"warning":6}"""));
-        inTime.On("28-07-2026").Completes("propose-vote", data: Sheet(inTime, """{"expulsion":15}""", 15, on: "2026-07-24", first: 341)).Answer.Outcome.ShouldBe("proposed", "what was done in time stands");
+        inTime
+            .On("28-07-2026")
+            .Completes("propose-vote", data: Sheet(inTime, """{"expulsion":15}""", 15, on: "2026-07-24", first: 341))
+            .Answer.Outcome.ShouldBe("proposed", "what was done in time stands");
     }
 
     [Fact]
@@ -167,13 +278,23 @@ public sealed class DisciplineVoteTests
         @case.Completes("cell-vote", data: Sheet(@case, """{"warning":15,"reprimand":5}"""));
         @case.Completes("hearing");
         // the commission may not remove him from his post
-        @case.Completes("decision-vote", data: Sheet(@case, """{"removal":5}""", 5, first: 321)).Answer.Outcome.ShouldBe("proposed");
+        @case
+            .Completes("decision-vote", data: Sheet(@case, """{"removal":5}""", 5, first: 321))
+            .Answer.Outcome.ShouldBe("proposed");
         @case.Completes("hearing");
         DeciderAt(@case, "decision-vote").ShouldBe((Commune, Bodies.StandingCommittee));
         // a meeting that did not come about changes nothing
-        @case.Completes("decision-vote", data: Sheet(@case, "[]", 4, first: 301)).Answer.Outcome.ShouldBe("no-meeting");
+        @case
+            .Completes("decision-vote", data: Sheet(@case, "[]", 4, first: 301))
+            .Answer.Outcome.ShouldBe("no-meeting");
         DeciderAt(@case, "decision-vote").ShouldBe((Commune, Bodies.StandingCommittee));
-        @case.Completes("decision-vote", data: Sheet(@case, """{"reprimand":4,"none":4}""", 9, first: 301).Replace("\"present\":9", "\"present\":9,\"valid\":8", StringComparison.Ordinal)).Answer.Outcome.ShouldBe("none-reached");
+        @case
+            .Completes(
+                "decision-vote",
+                data: Sheet(@case, """{"reprimand":4,"none":4}""", 9, first: 301)
+                    .Replace("\"present\":9", "\"present\":9,\"valid\":8", StringComparison.Ordinal)
+            )
+            .Answer.Outcome.ShouldBe("none-reached");
         @case.Completes("hearing");
         DeciderAt(@case, "decision-vote").ShouldBe((Province, Bodies.InspectionCommission));
     }
@@ -184,7 +305,11 @@ public sealed class DisciplineVoteTests
         var @case = Opened(duty: "assigned-above", holdsPost: false);
         @case.Does(new RaiseInterrupt("taken-over", "Đảng ủy trực tiếp xem xét", @case.Today) { By = Person(108) });
         @case.Completes("hearing");
-        DeciderAt(@case, "decision-vote").ShouldBe((Commune, Bodies.StandingCommittee), "of the commune's bodies the one that may decide every form");
+        DeciderAt(@case, "decision-vote")
+            .ShouldBe(
+                (Commune, Bodies.StandingCommittee),
+                "of the commune's bodies the one that may decide every form"
+            );
     }
 
     [Fact]
@@ -192,8 +317,15 @@ public sealed class DisciplineVoteTests
     {
         var @case = Opened();
         @case.SubjectState = MemberStates.Probationary;
-        @case.Looks("cell-vote", "{}").Sheet!.Ballot!.Grades.Select(grade => grade.Id).ShouldBe(["warning", "reprimand", "none"]);
-        @case.Refuses(@case.Completing("cell-vote", data: Sheet(@case, """{"removal":12,"warning":8}""")), "invalid").Errors["votes[0].count"].Single().Vi.ShouldBe("Phiếu của hội nghị chi bộ không có cách chức.");
+        @case
+            .Looks("cell-vote", "{}")
+            .Sheet!.Ballot!.Grades.Select(grade => grade.Id)
+            .ShouldBe(["warning", "reprimand", "none"]);
+        @case
+            .Refuses(@case.Completing("cell-vote", data: Sheet(@case, """{"removal":12,"warning":8}""")), "invalid")
+            .Errors["votes[0].count"]
+            .Single()
+            .Vi.ShouldBe("Phiếu của hội nghị chi bộ không có cách chức.");
     }
 
     [Fact]
@@ -201,14 +333,30 @@ public sealed class DisciplineVoteTests
     {
         var ballot = Opened().Looks("cell-vote", "{}").Sheet!.Ballot!;
         ballot.Decides.ShouldBeFalse();
-        ballot.Grades.Select(grade => $"{grade.Id} {grade.Decides} {grade.Needed}").ShouldBe(["expulsion False 14", "removal False 11", "warning True 11", "reprimand True 11", "none True 11"]);
+        ballot
+            .Grades.Select(grade => $"{grade.Id} {grade.Decides} {grade.Needed}")
+            .ShouldBe([
+                "expulsion False 14",
+                "removal False 11",
+                "warning True 11",
+                "reprimand True 11",
+                "none True 11",
+            ]);
     }
 
     [Fact]
     public void A_member_of_the_provincial_committee_has_no_case_here()
     {
-        var @case = Unopened(new Drawn().Task("open").Finish("done").Lines("open > done").With("matter", "\"member-discipline\"").Read(), subject: Member);
+        var @case = Unopened(
+            new Drawn().Task("open").Finish("done").Lines("open > done").With("matter", "\"member-discipline\"").Read(),
+            subject: Member
+        );
         (@case.SubjectState, @case.Seats) = (MemberStates.Official, Sitting(1, Bodies.FullCommittee, Member, 1));
-        @case.Refuses(new OpenCase(new CaseId(Guid.Empty), Cell, @case.Subject, CaseJson.Empty) { By = Secretary }, "kept-elsewhere").Sentence.Vi.ShouldBe("Hồ sơ này lập trên giấy theo chế độ bảo mật.");
+        @case
+            .Refuses(
+                new OpenCase(new CaseId(Guid.Empty), Cell, @case.Subject, CaseJson.Empty) { By = Secretary },
+                "kept-elsewhere"
+            )
+            .Sentence.Vi.ShouldBe("Hồ sơ này lập trên giấy theo chế độ bảo mật.");
     }
 }

@@ -6,9 +6,16 @@ namespace Procedures.Workflows.Tests.Running;
 /// <summary>A step that only a circle may know until another step is done.</summary>
 public sealed class DisclosingTests
 {
-    private static Drawn Procedure(string until) => new Drawn()
-        .Task("names", $$"""{"class":{"is":"C","until":"{{until}}","then":"B"},"neutral":{"vi":"Chuẩn bị"} }""").Task("meet", """{"outcomes":[{"id":"held","vi":"Đã họp"},{"id":"postponed","vi":"Hoãn"},{"id":"again","vi":"Làm lại"}]}""").Task("last").Finish("done")
-        .Lines("names > meet, meet.held > last, meet.postponed > meet, meet.again > names, last > done");
+    private static Drawn Procedure(string until) =>
+        new Drawn()
+            .Task("names", $$"""{"class":{"is":"C","until":"{{until}}","then":"B"},"neutral":{"vi":"Chuẩn bị"} }""")
+            .Task(
+                "meet",
+                """{"outcomes":[{"id":"held","vi":"Đã họp"},{"id":"postponed","vi":"Hoãn"},{"id":"again","vi":"Làm lại"}]}"""
+            )
+            .Task("last")
+            .Finish("done")
+            .Lines("names > meet, meet.held > last, meet.postponed > meet, meet.again > names, last > done");
 
     [Fact]
     public void What_was_secret_until_a_step_is_open_once_it_is_done()
@@ -32,5 +39,6 @@ public sealed class DisclosingTests
         Secret(@case).ShouldBe(["names"]);
     }
 
-    private static IEnumerable<string> Secret(ACase @case) => @case.Definition.Disclosing(@case.State.Disclosed).SecretSteps();
+    private static IEnumerable<string> Secret(ACase @case) =>
+        @case.Definition.Disclosing(@case.State.Disclosed).SecretSteps();
 }

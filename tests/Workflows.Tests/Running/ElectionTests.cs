@@ -17,15 +17,32 @@ public sealed class ElectionTests
     private const string Who = """ "who":[{"role":"cell-secretary","of":"cell"}] """;
 
     private static readonly Drawn Procedure = new Drawn()
-        .Task("personnel", """{"fields":[{"id":"seats","type":"number"},{"id":"nominees","type":"repeat","fields":[{"id":"member","type":"member"}]},{"id":"secretary","type":"member"}]}""")
-        .Activity("congress", "Procedures.Meeting", $$"""{ {{Who}},"body":{"kind":"cell-meeting","of":"cell"},"quorum":"quorum.congress"}""")
-        .Activity("committee", "Procedures.Election", $$"""
+        .Task(
+            "personnel",
+            """{"fields":[{"id":"seats","type":"number"},{"id":"nominees","type":"repeat","fields":[{"id":"member","type":"member"}]},{"id":"secretary","type":"member"}]}"""
+        )
+        .Activity(
+            "congress",
+            "Procedures.Meeting",
+            $$"""{ {{Who}},"body":{"kind":"cell-meeting","of":"cell"},"quorum":"quorum.congress"}"""
+        )
+        .Activity(
+            "committee",
+            "Procedures.Election",
+            $$"""
             { {{Who}},"meeting":"congress","elects":{"body":"cell-committee"},"seats":"personnel.seats","seatsMin":"committee.seats.min","seatsMax":"committee.seats.max","proposed":"personnel.nominees",
               "surplus":{"required":"surplus.required","max":"surplus.max"},"support":"nomination.support","bound":"nomination.bound","threshold":"vote.election","tie":"vote.tie"}
-            """)
-        .Activity("secretary", "Procedures.Election", $$"""{ {{Who}},"meeting":"congress","elects":{"role":"cell-secretary"},"proposed":"personnel.secretary","among":"committee.elected","threshold":"vote.election","tie":"vote.tie","rounds":"election.secretary.rounds"}""")
+            """
+        )
+        .Activity(
+            "secretary",
+            "Procedures.Election",
+            $$"""{ {{Who}},"meeting":"congress","elects":{"role":"cell-secretary"},"proposed":"personnel.secretary","among":"committee.elected","threshold":"vote.election","tie":"vote.tie","rounds":"election.secretary.rounds"}"""
+        )
         .Finish("done")
-        .Lines("personnel > congress, congress.held > committee, committee.complete > secretary, committee.incomplete > secretary, secretary.complete > done, secretary.incomplete > done, committee.no-meeting > congress, secretary.no-meeting > congress");
+        .Lines(
+            "personnel > congress, congress.held > committee, committee.complete > secretary, committee.incomplete > secretary, secretary.complete > done, secretary.incomplete > done, committee.no-meeting > congress, secretary.no-meeting > congress"
+        );
 
     [Fact]
     public void Scenario_1_a_congress_elects_three_of_four_and_its_secretary()
@@ -38,7 +55,9 @@ public sealed class ElectionTests
         Value.At(record, "open").Number.ShouldBe(0);
 
         Listed(@case, "secretary", """{ "board":[{"member":217,"head":true},{"member":216}]}""");
-        var answer = @case.Completes("secretary", data: Data(17, """[{"member":203,"for":16,"against":1}]""", 216)).Answer;
+        var answer = @case
+            .Completes("secretary", data: Data(17, """[{"member":203,"for":16,"against":1}]""", 216))
+            .Answer;
         answer.Outcome.ShouldBe("complete");
         answer.Explanation!.Vi.ShouldContain("Trúng cử 1/1");
         @case.State.Outcome.ShouldBe("done");
@@ -51,10 +70,18 @@ public sealed class ElectionTests
         Listed(@case);
         Ballot(@case, "committee", 17, [15, 12, 10, 10]).Answer.Outcome.ShouldBe("ballot");
         var offer = @case.Looks("committee", "{}");
-        offer.Sheet!.Rows.First(rows => rows.Id == "names").Rows.Select(row => row.Person!.Value.Value).ShouldBe([205, 206], ignoreOrder: true);
+        offer
+            .Sheet!.Rows.First(rows => rows.Id == "names")
+            .Rows.Select(row => row.Person!.Value.Value)
+            .ShouldBe([205, 206], ignoreOrder: true);
         offer.Sheet.Numbers.Select(number => number.Id).ShouldNotContain("needed", "the most votes are enough");
-        @case.Completes("committee", data: Data(15, """[{"member":205,"for":8},{"member":206,"for":7}]""")).Answer.Outcome.ShouldBe("complete");
-        Value.At(@case.State.Visits["committee"].Record!.Value, "elected.round").Items.Select(one => one.Whole).ShouldBe([1, 1, 2]);
+        @case
+            .Completes("committee", data: Data(15, """[{"member":205,"for":8},{"member":206,"for":7}]"""))
+            .Answer.Outcome.ShouldBe("complete");
+        Value
+            .At(@case.State.Visits["committee"].Record!.Value, "elected.round")
+            .Items.Select(one => one.Whole)
+            .ShouldBe([1, 1, 2]);
     }
 
     [Fact]
@@ -62,10 +89,15 @@ public sealed class ElectionTests
     {
         var @case = Held([203, 204, 205, 206]);
         Listed(@case);
-        var counts = """[{"member":203,"for":16},{"member":204,"for":14},{"member":205,"for":8},{"member":206,"for":8}]""";
+        var counts =
+            """[{"member":203,"for":16},{"member":204,"for":14},{"member":205,"for":8},{"member":206,"for":8}]""";
         @case.Looks("committee", Data(17, counts)).Step!.Fields.Select(field => field.Id).ShouldContain("next");
-        @case.RefusesAt("next", @case.Completing("committee", data: Data(17, counts))).ShouldBe("Please choose: Seats are left; the meeting decides.");
-        @case.Completes("committee", data: Data(17, counts, more: """ "next":"stop" """)).Answer.Outcome.ShouldBe("incomplete");
+        @case
+            .RefusesAt("next", @case.Completing("committee", data: Data(17, counts)))
+            .ShouldBe("Please choose: Seats are left; the meeting decides.");
+        @case
+            .Completes("committee", data: Data(17, counts, more: """ "next":"stop" """))
+            .Answer.Outcome.ShouldBe("incomplete");
         Value.At(@case.State.Visits["committee"].Record!.Value, "open").Number.ShouldBe(1);
     }
 
@@ -100,10 +132,27 @@ public sealed class ElectionTests
     {
         var @case = Held([203, 204, 205, 206]);
         Listed(@case);
-        var counts = """[{"member":203,"for":16},{"member":204,"for":14},{"member":205,"for":11},{"member":206,"for":8}]""";
-        var surplus = JsonSerializer.Serialize(new { issued = 17, collected = 18, valid = 17, secondPerson = 216, counts = JsonElement.Parse(counts) });
-        @case.RefusesAt("collected", @case.Completing("committee", data: surplus)).ShouldBe("18 collected, 17 issued; count again, else void the round.");
-        @case.Completes("committee", data: """{"issued":17,"collected":18,"secondPerson":216,"void":true,"voidReason":"Thừa một phiếu sau hai lần đếm"}""").Answer.Outcome.ShouldBe("ballot");
+        var counts =
+            """[{"member":203,"for":16},{"member":204,"for":14},{"member":205,"for":11},{"member":206,"for":8}]""";
+        var surplus = JsonSerializer.Serialize(
+            new
+            {
+                issued = 17,
+                collected = 18,
+                valid = 17,
+                secondPerson = 216,
+                counts = JsonElement.Parse(counts),
+            }
+        );
+        @case
+            .RefusesAt("collected", @case.Completing("committee", data: surplus))
+            .ShouldBe("18 collected, 17 issued; count again, else void the round.");
+        @case
+            .Completes(
+                "committee",
+                data: """{"issued":17,"collected":18,"secondPerson":216,"void":true,"voidReason":"Thừa một phiếu sau hai lần đếm"}"""
+            )
+            .Answer.Outcome.ShouldBe("ballot");
         Number(@case.Looks("committee", "{}").Sheet!, "round").ShouldBe(2);
         Ballot(@case, "committee", 17, [16, 14, 11, 8]).Answer.Outcome.ShouldBe("complete");
     }
@@ -112,7 +161,12 @@ public sealed class ElectionTests
     public void Scenario_12_the_counting_board_is_refused_where_it_names_somebody_who_stands()
     {
         var @case = Held([203, 204, 205, 206]);
-        @case.RefusesAt("board[1].member", @case.Completing("committee", data: List("""[{"member":217,"head":true},{"member":206}]"""))).ShouldEndWith("is on the list and cannot count votes.");
+        @case
+            .RefusesAt(
+                "board[1].member",
+                @case.Completing("committee", data: List("""[{"member":217,"head":true},{"member":206}]"""))
+            )
+            .ShouldEndWith("is on the list and cannot count votes.");
     }
 
     [Fact]
@@ -120,7 +174,10 @@ public sealed class ElectionTests
     {
         var @case = Held([203, 204, 205, 206]);
         Listed(@case);
-        @case.Completes("committee", data: """{"issued":17,"collected":18,"secondPerson":216,"void":true,"voidReason":"Thừa một phiếu","complaints":"Phát thừa phiếu"}""");
+        @case.Completes(
+            "committee",
+            data: """{"issued":17,"collected":18,"secondPerson":216,"void":true,"voidReason":"Thừa một phiếu","complaints":"Phát thừa phiếu"}"""
+        );
         Ballot(@case, "committee", 17, [16, 14, 11, 8]);
         var record = @case.State.Visits["committee"].Record!.Value;
         Value.At(record, "shares.counted").Items.Select(one => one.Print()).ShouldBe(["14–15", "16–17", "18–19", "20"]);
@@ -135,10 +192,35 @@ public sealed class ElectionTests
     public void Who_is_here_for_a_time_may_put_somebody_forward_and_only_the_counting_board_counts()
     {
         var @case = Held([203, 204, 205, 206]);
-        @case.Roll = [.. @case.Roll, new RollMember(new PersonId(300), "Đảng viên 300", MemberStates.Official, new DateOnly(2020, 1, 1), false, false, false, false) { TemporaryHere = true }];
-        @case.Looks("committee", "{}").Step!.Field("floor")!.Fields.Single(column => column.Id == "by").Options.Select(option => option.Id).ShouldContain("300");
+        @case.Roll =
+        [
+            .. @case.Roll,
+            new RollMember(
+                new PersonId(300),
+                "Đảng viên 300",
+                MemberStates.Official,
+                new DateOnly(2020, 1, 1),
+                false,
+                false,
+                false,
+                false
+            )
+            {
+                TemporaryHere = true,
+            },
+        ];
+        @case
+            .Looks("committee", "{}")
+            .Step!.Field("floor")!
+            .Fields.Single(column => column.Id == "by")
+            .Options.Select(option => option.Id)
+            .ShouldContain("300");
         Listed(@case);
-        @case.Looks("committee", "{}").Step!.Field("secondPerson")!.Options.Select(option => option.Id).ShouldBe(["216", "217"], ignoreOrder: true);
+        @case
+            .Looks("committee", "{}")
+            .Step!.Field("secondPerson")!
+            .Options.Select(option => option.Id)
+            .ShouldBe(["216", "217"], ignoreOrder: true);
     }
 
     [Fact]
@@ -147,7 +229,12 @@ public sealed class ElectionTests
         var @case = Held([203, 204, 205, 206]);
         Listed(@case);
         Ballot(@case, "committee", 17, [16, 14, 11, 8]);
-        @case.Looks("secretary", "{}").Prefill.GetProperty("board").EnumerateArray().Select(row => row.GetProperty("member").GetInt32()).ShouldBe([217, 216]);
+        @case
+            .Looks("secretary", "{}")
+            .Prefill.GetProperty("board")
+            .EnumerateArray()
+            .Select(row => row.GetProperty("member").GetInt32())
+            .ShouldBe([217, 216]);
     }
 
     [Fact]
@@ -157,10 +244,18 @@ public sealed class ElectionTests
         Listed(@case);
         Ballot(@case, "committee", 17, [15, 12, 10, 10]);
         var counts = """[{"member":205,"for":8},{"member":206,"for":8}]""";
-        @case.Looks("committee", Data(16, counts)).Sheet!.Result!.Vi.ShouldEndWith("lại cùng 8 phiếu: đại hội chọn bầu tiếp hay dừng");
+        @case
+            .Looks("committee", Data(16, counts))
+            .Sheet!.Result!.Vi.ShouldEndWith("lại cùng 8 phiếu: đại hội chọn bầu tiếp hay dừng");
         @case.RefusesAt("next", @case.Completing("committee", data: Data(16, counts)));
-        @case.Completes("committee", data: Data(16, counts, more: """ "next":"again" """)).Answer.Outcome.ShouldBe("ballot");
-        @case.Looks("committee", "{}").Sheet!.Rows.First(rows => rows.Id == "names").Rows.Select(row => row.Person!.Value.Value).ShouldBe([205, 206], ignoreOrder: true);
+        @case
+            .Completes("committee", data: Data(16, counts, more: """ "next":"again" """))
+            .Answer.Outcome.ShouldBe("ballot");
+        @case
+            .Looks("committee", "{}")
+            .Sheet!.Rows.First(rows => rows.Id == "names")
+            .Rows.Select(row => row.Person!.Value.Value)
+            .ShouldBe([205, 206], ignoreOrder: true);
     }
 
     [Fact]
@@ -175,29 +270,84 @@ public sealed class ElectionTests
         @case.State.Outcome.ShouldBe("done");
     }
 
-    private static decimal Number(OfferedSheet sheet, string id) => sheet.Numbers.First(number => number.Id == id).Value;
+    private static decimal Number(OfferedSheet sheet, string id) =>
+        sheet.Numbers.First(number => number.Id == id).Value;
 
     /// <summary>The congress has met; so many are there, the others are excused throughout.</summary>
     private static ACase Held(int[] nominees, int present = 17)
     {
         var @case = ACase.Of(Procedure);
-        @case.Completes("personnel", data: JsonSerializer.Serialize(new { seats = 3, nominees = nominees.Select(member => new { member }), secretary = 203 }));
-        var roll = @case.Roll.Select((member, i) => i < present ? (object)new { member = member.Person.Value, state = "present" } : new { member = member.Person.Value, state = "excused", reason = "duty" });
-        @case.Completes("congress", data: JsonSerializer.Serialize(new { meetingDate = "2026-03-02", chair = 101, minutesTaker = 102, roll })).Answer.Outcome.ShouldBe("held");
+        @case.Completes(
+            "personnel",
+            data: JsonSerializer.Serialize(
+                new
+                {
+                    seats = 3,
+                    nominees = nominees.Select(member => new { member }),
+                    secretary = 203,
+                }
+            )
+        );
+        var roll = @case.Roll.Select(
+            (member, i) =>
+                i < present
+                    ? (object)new { member = member.Person.Value, state = "present" }
+                    : new
+                    {
+                        member = member.Person.Value,
+                        state = "excused",
+                        reason = "duty",
+                    }
+        );
+        @case
+            .Completes(
+                "congress",
+                data: JsonSerializer.Serialize(
+                    new
+                    {
+                        meetingDate = "2026-03-02",
+                        chair = 101,
+                        minutesTaker = 102,
+                        roll,
+                    }
+                )
+            )
+            .Answer.Outcome.ShouldBe("held");
         return @case;
     }
 
-    private static string List(string board, int seats = 3) => $$"""{"seats":{{seats}},"listFor":14,"listAgainst":0,"board":{{board}}}""";
+    private static string List(string board, int seats = 3) =>
+        $$"""{"seats":{{seats}},"listFor":14,"listAgainst":0,"board":{{board}}}""";
 
     private static Accepted Listed(ACase @case, string step = "committee", string? data = null) =>
-        @case.Completes(step, data: data is null ? List("""[{"member":217,"head":true},{"member":216}]""") : List(JsonElement.Parse(data).GetProperty("board").GetRawText()));
+        @case.Completes(
+            step,
+            data: data is null
+                ? List("""[{"member":217,"head":true},{"member":216}]""")
+                : List(JsonElement.Parse(data).GetProperty("board").GetRawText())
+        );
 
     private static Accepted Ballot(ACase @case, string step, int ballots, int[] votes)
     {
-        var names = @case.Looks(step, "{}").Prefill.GetProperty("counts").EnumerateArray().Select(row => row.GetProperty("member").GetInt32());
-        return @case.Completes(step, data: Data(ballots, JsonSerializer.Serialize(names.Select((member, i) => new Dictionary<string, int> { ["member"] = member, ["for"] = votes[i] }))));
+        var names = @case
+            .Looks(step, "{}")
+            .Prefill.GetProperty("counts")
+            .EnumerateArray()
+            .Select(row => row.GetProperty("member").GetInt32());
+        return @case.Completes(
+            step,
+            data: Data(
+                ballots,
+                JsonSerializer.Serialize(
+                    names.Select((member, i) => new Dictionary<string, int> { ["member"] = member, ["for"] = votes[i] })
+                )
+            )
+        );
     }
 
     private static string Data(int ballots, string counts, int second = 216, string? more = null) =>
-        string.Create(CultureInfo.InvariantCulture, $$"""{"issued":{{ballots}},"collected":{{ballots}},"valid":{{ballots}},"secondPerson":{{second}},"counts":{{counts}}{{(more is null ? "" : "," + more)}}}""");
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $$"""{"issued":{{ballots}},"collected":{{ballots}},"valid":{{ballots}},"secondPerson":{{second}},"counts":{{counts}}{{(more is null ? "" : "," + more)}}}"""
+        );
 }

@@ -10,12 +10,13 @@ public sealed class EndlessTermTests
 
     public static TheoryData<string> Endless => ["cycle", "long chain", "doubling"];
 
-    private static string TermsOf(string shape) => shape switch
-    {
-        "cycle" => """{"a":{"sum":["terms.b"]},"b":{"sum":["terms.a"]}}""",
-        "long chain" => Chain(levels: 5_000, uses: 1),
-        _ => Chain(levels: 40, uses: 2),
-    };
+    private static string TermsOf(string shape) =>
+        shape switch
+        {
+            "cycle" => """{"a":{"sum":["terms.b"]},"b":{"sum":["terms.a"]}}""",
+            "long chain" => Chain(levels: 5_000, uses: 1),
+            _ => Chain(levels: 40, uses: 2),
+        };
 
     /// <summary>The term "a" and so many levels below it. Each adds up the next one so many times.</summary>
     private static string Chain(int levels, int uses)
@@ -30,15 +31,25 @@ public sealed class EndlessTermTests
     }
 
     private static Drawn AskingAfter(Drawn first, string terms) =>
-        first.Decision("ask", AsksForA).Finish("end").Lines("first > ask, ask.True > end, ask.False > end").With("terms", terms);
+        first
+            .Decision("ask", AsksForA)
+            .Finish("end")
+            .Lines("first > ask, ask.True > end, ask.False > end")
+            .With("terms", terms);
 
     [Theory, MemberData(nameof(Endless))]
     public void It_is_not_published(string shape) =>
-        CheckExamples.All(AskingAfter(new Drawn().Task("first"), TermsOf(shape)).Json).ShouldHaveSingleItem().Check.ShouldBe("endless-term");
+        CheckExamples
+            .All(AskingAfter(new Drawn().Task("first"), TermsOf(shape)).Json)
+            .ShouldHaveSingleItem()
+            .Check.ShouldBe("endless-term");
 
     [Fact]
     public void The_refusal_names_the_whole_cycle() =>
-        CheckExamples.All(AskingAfter(new Drawn().Task("first"), TermsOf("cycle")).Json).Single().Sentence.Vi.ShouldContain("“a” → “b” → “a”");
+        CheckExamples
+            .All(AskingAfter(new Drawn().Task("first"), TermsOf("cycle")).Json)
+            .Single()
+            .Sentence.Vi.ShouldContain("“a” → “b” → “a”");
 
     [Theory, MemberData(nameof(Endless))]
     public void The_step_that_needs_it_parks_its_token(string shape)
@@ -51,7 +62,9 @@ public sealed class EndlessTermTests
     [Fact]
     public void The_longest_chain_that_may_be_published_is_computed()
     {
-        CheckExamples.All(AskingAfter(new Drawn().Task("first"), Chain(levels: 49, uses: 1)).Json).ShouldContain(problem => problem.Check == "endless-term");
+        CheckExamples
+            .All(AskingAfter(new Drawn().Task("first"), Chain(levels: 49, uses: 1)).Json)
+            .ShouldContain(problem => problem.Check == "endless-term");
         var drawn = AskingAfter(new Drawn().Task("first"), Chain(levels: 48, uses: 1));
         CheckExamples.All(drawn.Json).ShouldNotContain(problem => problem.Check == "endless-term");
         var @case = ACase.Of(drawn);
@@ -70,8 +83,15 @@ public sealed class EndlessTermTests
     [Fact]
     public void A_timer_that_needs_it_itself_parks_the_token_and_does_not_come_again()
     {
-        var drawn = new Drawn().Wait("first", """{"addDays":["today",1]}""").Task("next").Finish("end").Lines("first > next, next > end")
-            .With("spans", """[{"id":"whole","vi":"Cả việc","startsAt":"first","from":"terms.a","rule":"sla.admission.opinions","until":["next"]}]""")
+        var drawn = new Drawn()
+            .Wait("first", """{"addDays":["today",1]}""")
+            .Task("next")
+            .Finish("end")
+            .Lines("first > next, next > end")
+            .With(
+                "spans",
+                """[{"id":"whole","vi":"Cả việc","startsAt":"first","from":"terms.a","rule":"sla.admission.opinions","until":["next"]}]"""
+            )
             .With("terms", TermsOf("cycle"));
         var @case = ACase.Of(drawn);
         @case.State.Faults.ShouldBeEmpty();
@@ -84,7 +104,11 @@ public sealed class EndlessTermTests
     public void A_form_that_needs_it_is_refused_with_a_sentence()
     {
         var step = """{"fields":[{"id":"on","type":"date","vi":"Ngày","notBefore":["terms.a"]}]}""";
-        var @case = ACase.Of(new Drawn().Task("first", step).Finish("end").Lines("first > end").With("terms", TermsOf("cycle")));
-        @case.Refuses(@case.Completing("first", data: """{"on":"2026-03-02"}"""), "rule-missing").Sentence.Vi.ShouldContain("terms.a");
+        var @case = ACase.Of(
+            new Drawn().Task("first", step).Finish("end").Lines("first > end").With("terms", TermsOf("cycle"))
+        );
+        @case
+            .Refuses(@case.Completing("first", data: """{"on":"2026-03-02"}"""), "rule-missing")
+            .Sentence.Vi.ShouldContain("terms.a");
     }
 }

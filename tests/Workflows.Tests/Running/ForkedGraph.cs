@@ -16,19 +16,23 @@ internal sealed class ForkedGraph
         this.tape = tape;
         var whole = Sequence(0, [], mayDie: false);
         Node("finish", "finish");
-        foreach (var (node, port) in whole.Exits) Lines.Add((node, port, "finish"));
+        foreach (var (node, port) in whole.Exits)
+            Lines.Add((node, port, "finish"));
         First = whole.Entry;
     }
 
     public string First { get; }
     public Dictionary<string, string> Kinds { get; } = [];
     public List<(string From, string Port, string To)> Lines { get; } = [];
+
     /// <summary>Human steps: where each may return to.</summary>
     public Dictionary<string, string[]> Returns { get; } = [];
     public Dictionary<string, string[]> Outcomes { get; } = [];
+
     /// <summary>Decisions and cases: true when the latest number given at the step is at least the amount.</summary>
     public Dictionary<(string Node, string Port), (string Step, int AtLeast)> Conditions { get; } = [];
     public Dictionary<string, JoinMode> Joins { get; } = [];
+
     /// <summary>The join in which a fork ends, and the nodes between them.</summary>
     public Dictionary<string, (string Join, HashSet<string> Inside)> Ends { get; } = [];
 
@@ -50,24 +54,26 @@ internal sealed class ForkedGraph
         {
             before.AddRange(steps);
             var next = Any(depth, before, mayDie);
-            foreach (var (node, port) in exits) Lines.Add((node, port, next.Entry));
+            foreach (var (node, port) in exits)
+                Lines.Add((node, port, next.Entry));
             steps.AddRange(next.Steps);
             exits = next.Exits;
         }
         return new Piece(first.Entry, exits, steps);
     }
 
-    private Piece Any(int depth, List<string> passed, bool mayDie) => (depth >= 3 ? 0 : tape.Next(9)) switch
-    {
-        1 => Choice(depth, passed, mayDie),
-        2 => Decided(depth, passed, mayDie),
-        3 or 4 => Forked(depth, passed),
-        5 => Switched(depth, passed),
-        6 => TwoLines(depth, passed),
-        7 => Nested(depth, passed),
-        8 => Loop(depth, passed),
-        _ => Step(passed),
-    };
+    private Piece Any(int depth, List<string> passed, bool mayDie) =>
+        (depth >= 3 ? 0 : tape.Next(9)) switch
+        {
+            1 => Choice(depth, passed, mayDie),
+            2 => Decided(depth, passed, mayDie),
+            3 or 4 => Forked(depth, passed),
+            5 => Switched(depth, passed),
+            6 => TwoLines(depth, passed),
+            7 => Nested(depth, passed),
+            8 => Loop(depth, passed),
+            _ => Step(passed),
+        };
 
     private Piece Step(List<string> passed, params string[] outcomes)
     {
@@ -91,7 +97,8 @@ internal sealed class ForkedGraph
     private List<(string, string)> Die(Piece piece)
     {
         var end = Node("end");
-        foreach (var (node, port) in piece.Exits) Lines.Add((node, port, end));
+        foreach (var (node, port) in piece.Exits)
+            Lines.Add((node, port, end));
         return [];
     }
 
@@ -105,22 +112,46 @@ internal sealed class ForkedGraph
         return new Piece(id, [.. yes.Exits, .. no.Exits], [.. yes.Steps, .. no.Steps]);
     }
 
-    private (string, int) Condition(List<string> passed) => (passed.Count == 0 ? "nowhere" : passed[tape.Next(passed.Count)], 1 + tape.Next(2));
+    private (string, int) Condition(List<string> passed) =>
+        (passed.Count == 0 ? "nowhere" : passed[tape.Next(passed.Count)], 1 + tape.Next(2));
 
-    private Piece Forked(int depth, List<string> passed) => Gather(Node("fork"), depth, passed, (JoinMode)tape.Next(3), [.. Enumerable.Range(0, 2 + tape.Next(2)).Select(n => $"b{n}")], []);
+    private Piece Forked(int depth, List<string> passed) =>
+        Gather(
+            Node("fork"),
+            depth,
+            passed,
+            (JoinMode)tape.Next(3),
+            [.. Enumerable.Range(0, 2 + tape.Next(2)).Select(n => $"b{n}")],
+            []
+        );
 
     private Piece Switched(int depth, List<string> passed)
     {
         var id = Node("switch");
         string[] ports = ["p", "q", "r"];
-        foreach (var port in ports) Conditions[(id, port)] = Condition(passed);
-        return Gather(id, depth, passed, tape.Next(2) == 0 ? JoinMode.WaitAllActive : JoinMode.WaitAny, [.. ports, "Default"], []);
+        foreach (var port in ports)
+            Conditions[(id, port)] = Condition(passed);
+        return Gather(
+            id,
+            depth,
+            passed,
+            tape.Next(2) == 0 ? JoinMode.WaitAllActive : JoinMode.WaitAny,
+            [.. ports, "Default"],
+            []
+        );
     }
 
     private Piece TwoLines(int depth, List<string> passed)
     {
         var step = Step(passed);
-        return Gather(step.Entry, depth, [.. passed, step.Entry], (JoinMode)tape.Next(3), ["done", "done"], [step.Entry]);
+        return Gather(
+            step.Entry,
+            depth,
+            [.. passed, step.Entry],
+            (JoinMode)tape.Next(3),
+            ["done", "done"],
+            [step.Entry]
+        );
     }
 
     /// <summary>A fork in a branch of a fork; both end in one join.</summary>
@@ -130,8 +161,10 @@ internal sealed class ForkedGraph
         var mode = Joins[join] = (JoinMode)tape.Next(3);
         Lines.Add((outer, "inner", inner));
         var steps = new List<string>();
-        foreach (var (fork, port) in new[] { (outer, "b0"), (inner, "b1"), (inner, "b2") }) steps.AddRange(Branch(fork, port, join, depth, passed, mode, mayDie: false).Steps);
-        HashSet<string> insideInner = Between(inner, join), insideOuter = Between(outer, join);
+        foreach (var (fork, port) in new[] { (outer, "b0"), (inner, "b1"), (inner, "b2") })
+            steps.AddRange(Branch(fork, port, join, depth, passed, mode, mayDie: false).Steps);
+        HashSet<string> insideInner = Between(inner, join),
+            insideOuter = Between(outer, join);
         Ends[inner] = (join, insideInner);
         Ends[outer] = (join, insideOuter);
         return new Piece(outer, [(join, "Done")], steps);
@@ -143,13 +176,24 @@ internal sealed class ForkedGraph
         Joins[join] = mode;
         List<string> steps = [.. own];
         // A join that one branch alone leads to is a merge: two branches at least live. Of a switch any case may be the only one that is hit.
-        foreach (var (index, port) in ports.Index()) steps.AddRange(Branch(fork, port, join, depth, passed, mode, mayDie: index > 1 && Kinds[fork] == "fork").Steps);
+        foreach (var (index, port) in ports.Index())
+            steps.AddRange(
+                Branch(fork, port, join, depth, passed, mode, mayDie: index > 1 && Kinds[fork] == "fork").Steps
+            );
         Ends[fork] = (join, Between(fork, join));
         return new Piece(fork, [(join, "Done")], steps);
     }
 
     /// <summary>A branch that waits for all ends in one step and one line; another one may die on the way, or wholly, and then returns to nowhere outside itself.</summary>
-    private Piece Branch(string fork, string port, string join, int depth, List<string> passed, JoinMode mode, bool mayDie)
+    private Piece Branch(
+        string fork,
+        string port,
+        string join,
+        int depth,
+        List<string> passed,
+        JoinMode mode,
+        bool mayDie
+    )
     {
         var dies = mode != JoinMode.WaitAll && mayDie && tape.Next(4) == 0;
         var branch = Sequence(depth + 1, dies ? [] : passed, mayDie: dies);
@@ -158,12 +202,15 @@ internal sealed class ForkedGraph
         if (mode == JoinMode.WaitAll)
         {
             var tail = Step([]);
-            foreach (var (node, from) in exits) Lines.Add((node, from, tail.Entry));
+            foreach (var (node, from) in exits)
+                Lines.Add((node, from, tail.Entry));
             branch = branch with { Steps = [.. branch.Steps, tail.Entry] };
             exits = tail.Exits;
         }
-        if (dies) exits = Die(branch);
-        foreach (var (node, from) in exits) Lines.Add((node, from, join));
+        if (dies)
+            exits = Die(branch);
+        foreach (var (node, from) in exits)
+            Lines.Add((node, from, join));
         return branch;
     }
 
@@ -171,7 +218,8 @@ internal sealed class ForkedGraph
     {
         var body = Sequence(depth + 1, passed, mayDie: false);
         var last = Step([.. passed, .. body.Steps], "done", "again");
-        foreach (var (node, port) in body.Exits) Lines.Add((node, port, last.Entry));
+        foreach (var (node, port) in body.Exits)
+            Lines.Add((node, port, last.Entry));
         Lines.Add((last.Entry, "again", body.Entry));
         return new Piece(body.Entry, [(last.Entry, "done")], [.. body.Steps, last.Entry]);
     }
@@ -182,7 +230,8 @@ internal sealed class ForkedGraph
         var open = new Stack<string>(Lines.Where(line => line.From == fork).Select(line => line.To));
         while (open.TryPop(out var node))
             if (node != join && seen.Add(node))
-                foreach (var line in Lines.Where(line => line.From == node)) open.Push(line.To);
+                foreach (var line in Lines.Where(line => line.From == node))
+                    open.Push(line.To);
         return seen;
     }
 
@@ -195,27 +244,53 @@ internal sealed class ForkedGraph
                 case "step":
 
                     var outcomes = Outcomes[id].Select(port => $$"""{"id":"{{port}}"}""").ToList();
-                    if (Returns[id].Length > 0) outcomes.Add($$"""{"id":"back","returnsTo":[{{string.Join(",", Returns[id].Select(to => $"\"{to}\""))}}]}""");
-                    drawn.Task(id, $$"""{"fields":[{"id":"n","type":"number","vi":"Số"}],"outcomes":[{{string.Join(",", outcomes)}}]}""");
+                    if (Returns[id].Length > 0)
+                        outcomes.Add(
+                            $$"""{"id":"back","returnsTo":[{{string.Join(",", Returns[id].Select(to => $"\"{to}\""))}}]}"""
+                        );
+                    drawn.Task(
+                        id,
+                        $$"""{"fields":[{"id":"n","type":"number","vi":"Số"}],"outcomes":[{{string.Join(",", outcomes)}}]}"""
+                    );
                     break;
-                case "decision": drawn.Decision(id, Json((id, "True"))); break;
-                case "switch": drawn.Switch(id, "MatchAny", [.. Conditions.Keys.Where(key => key.Node == id).Select(key => (key.Port, Json(key)))]); break;
-                case "fork": drawn.Fork(id, [.. Lines.Where(line => line.From == id).Select(line => line.Port)]); break;
-                case "join": drawn.Join(id, Joins[id]); break;
-                case "end": drawn.End(id); break;
-                case "finish": drawn.Finish(id); break;
+                case "decision":
+                    drawn.Decision(id, Json((id, "True")));
+                    break;
+                case "switch":
+                    drawn.Switch(
+                        id,
+                        "MatchAny",
+                        [.. Conditions.Keys.Where(key => key.Node == id).Select(key => (key.Port, Json(key)))]
+                    );
+                    break;
+                case "fork":
+                    drawn.Fork(id, [.. Lines.Where(line => line.From == id).Select(line => line.Port)]);
+                    break;
+                case "join":
+                    drawn.Join(id, Joins[id]);
+                    break;
+                case "end":
+                    drawn.End(id);
+                    break;
+                case "finish":
+                    drawn.Finish(id);
+                    break;
             }
-        foreach (var (from, port, to) in Lines) drawn.Line(from, port, to);
+        foreach (var (from, port, to) in Lines)
+            drawn.Line(from, port, to);
         return drawn;
     }
 
-    private string Json((string, string) key) => $$"""{"field":"{{Conditions[key].Step}}.n","op":"at-least","value":{{Conditions[key].AtLeast}}}""";
+    private string Json((string, string) key) =>
+        $$"""{"field":"{{Conditions[key].Step}}.n","op":"at-least","value":{{Conditions[key].AtLeast}}}""";
 }
 
 /// <summary>Numbers that decide what is drawn and done; after the last one all are zero, so that a shorter tape is a simpler story.</summary>
 internal sealed class Tape(byte[] numbers)
 {
     private int at;
+
     public int Next(int below) => at < numbers.Length ? numbers[at++] % below : 0;
+
     public bool IsOver => at >= numbers.Length;
 }

@@ -10,11 +10,20 @@ namespace Procedures.Workflows.Tests.Running;
 /// <summary>Ballots with several grades in a running case: a cell of twenty that may only propose, fourteen of whom have to come.</summary>
 public sealed class GradedVoteTests
 {
-    private const string Cell = """ "body":{"kind":"cell-meeting","of":"cell"},"threshold":"sample.majority","quorum":"quorum.cell" """;
+    private const string Cell =
+        """ "body":{"kind":"cell-meeting","of":"cell"},"threshold":"sample.majority","quorum":"quorum.cell" """;
 
-    private static ACase Opened(string more = "", string grades = "sample.grades", int subject = Applicant, string lines = "vote > done")
+    private static ACase Opened(
+        string more = "",
+        string grades = "sample.grades",
+        int subject = Applicant,
+        string lines = "vote > done"
+    )
     {
-        var drawn = new Drawn().GradedVote("vote", $$"""{ {{Cell}}, "grades":"{{grades}}"{{more}} }""").Finish("done").Lines(lines);
+        var drawn = new Drawn()
+            .GradedVote("vote", $$"""{ {{Cell}}, "grades":"{{grades}}"{{more}} }""")
+            .Finish("done")
+            .Lines(lines);
         var @case = Unopened(drawn.Read(), subject: subject);
         @case.Rules = SampleGrades.Book;
         @case.Open();
@@ -33,8 +42,15 @@ public sealed class GradedVoteTests
     {
         var @case = Opened();
         @case.Completes("vote", data: Sheet(votes)).Answer.Outcome.ShouldBe("proposed");
-        (Found(@case, "grade").Print(), Found(@case, "how").Print(), Found(@case, "sum").Number).ShouldBe((grade, how, sum));
-        (Found(@case, "base").Number, Found(@case, "needed").Number, Found(@case, "presentNeeded").Number, Found(@case, "valid").Number).ShouldBe((20, 11, 14, 17));
+        (Found(@case, "grade").Print(), Found(@case, "how").Print(), Found(@case, "sum").Number).ShouldBe(
+            (grade, how, sum)
+        );
+        (
+            Found(@case, "base").Number,
+            Found(@case, "needed").Number,
+            Found(@case, "presentNeeded").Number,
+            Found(@case, "valid").Number
+        ).ShouldBe((20, 11, 14, 17));
         Found(@case, "votes.completed").IsEmpty.ShouldBeFalse();
         @case.State.IsClosed.ShouldBeTrue();
     }
@@ -44,10 +60,14 @@ public sealed class GradedVoteTests
     {
         // scenario 3: seven ballots are spoilt; a week later sixteen came
         var @case = Opened();
-        var answer = @case.Completes("vote", data: Sheet("""{"excellent":6,"good":3,"completed":1}""", more: ""","valid":10""")).Answer;
+        var answer = @case
+            .Completes("vote", data: Sheet("""{"excellent":6,"good":3,"completed":1}""", more: ""","valid":10"""))
+            .Answer;
         (answer.Outcome, @case.Waiting).ShouldBe(("none-reached", "vote"));
         answer.Explanation!.Vi.ShouldContain("Không mức nào đủ 11/20 phiếu");
-        @case.Completes("vote", data: Sheet("""{"excellent":5,"good":9,"completed":2}""", present: 16)).Answer.Outcome.ShouldBe("proposed");
+        @case
+            .Completes("vote", data: Sheet("""{"excellent":5,"good":9,"completed":2}""", present: 16))
+            .Answer.Outcome.ShouldBe("proposed");
         (Found(@case, "grade").Print(), Found(@case, "sum").Number).ShouldBe(("good", 14));
     }
 
@@ -65,8 +85,13 @@ public sealed class GradedVoteTests
     {
         var @case = Opened();
         var refused = @case.Refuses(@case.Completing("vote", data: Sheet("""{"excellent":12,"good":4}""")), "invalid");
-        refused.Errors["votes"].Single().Vi.ShouldBe("Người xin vào Đảng 500: cộng các mức được 16, phải bằng 17 phiếu hợp lệ; đồng chí đếm lại.");
-        @case.RefusesAt("present", @case.Completing("vote", data: Sheet("""{"excellent":21}""", present: 21))).ShouldContain("20");
+        refused
+            .Errors["votes"]
+            .Single()
+            .Vi.ShouldBe("Người xin vào Đảng 500: cộng các mức được 16, phải bằng 17 phiếu hợp lệ; đồng chí đếm lại.");
+        @case
+            .RefusesAt("present", @case.Completing("vote", data: Sheet("""{"excellent":21}""", present: 21)))
+            .ShouldContain("20");
     }
 
     [Fact]
@@ -74,8 +99,15 @@ public sealed class GradedVoteTests
     {
         var @case = Opened(subject: 204);
         var refused = @case.Refuses(@case.Completing("vote", data: Sheet("""{"good":17}""")), "invalid");
-        refused.Errors["minutesTaker"].Single().Vi.ShouldBe("Đồng chí Người xin vào Đảng 204 là người được xét nên không chủ trì, không ghi biên bản, không kiểm phiếu dòng này.");
-        @case.Completes("vote", data: Sheet("""{"good":17}""", more: ""","standIn":207""")).Answer.Outcome.ShouldBe("proposed");
+        refused
+            .Errors["minutesTaker"]
+            .Single()
+            .Vi.ShouldBe(
+                "Đồng chí Người xin vào Đảng 204 là người được xét nên không chủ trì, không ghi biên bản, không kiểm phiếu dòng này."
+            );
+        @case
+            .Completes("vote", data: Sheet("""{"good":17}""", more: ""","standIn":207"""))
+            .Answer.Outcome.ShouldBe("proposed");
         Value.At(@case.State.Visits["vote"].Data, "minutesTaker").Number.ShouldBe(207);
         Found(@case, "base").Number.ShouldBe(19, "alone on his ballot he does not count");
     }
@@ -95,19 +127,27 @@ public sealed class GradedVoteTests
         const string list = ""","together":{"sheet":"decision","list":true}""";
         var listed = Opened(list);
         listed.Completes("vote", data: Sheet("[]", more: ""","listed":"good","listFor":16,"listAgainst":1"""));
-        (Found(listed, "grade").Print(), Found(listed, "how").Print(), Found(listed, "sum").Number).ShouldBe(("good", "list", 16));
+        (Found(listed, "grade").Print(), Found(listed, "how").Print(), Found(listed, "sum").Number).ShouldBe(
+            ("good", "list", 16)
+        );
         var apart = Opened(list);
         apart.Completes("vote", data: Sheet("""{"excellent":11,"good":6}"""));
         (Found(apart, "grade").Print(), Found(apart, "how").Print()).ShouldBe(("excellent", "majority"));
-        Opened(list).Completes("vote", data: Sheet("[]", more: ""","listed":"good","listFor":10,"listAgainst":7""")).Answer.Outcome.ShouldBe("none-reached");
+        Opened(list)
+            .Completes("vote", data: Sheet("[]", more: ""","listed":"good","listFor":10,"listAgainst":7"""))
+            .Answer.Outcome.ShouldBe("none-reached");
     }
 
     [Fact]
     public void Who_is_over_the_quota_gets_the_next_lower_grade()
     {
-        var @case = Opened(""","quota":{"rule":"sample.quota","grade":"excellent","group":{"value":"ngoài hệ thống chính trị"}}""");
+        var @case = Opened(
+            ""","quota":{"rule":"sample.quota","grade":"excellent","group":{"value":"ngoài hệ thống chính trị"}}"""
+        );
         var quota = @case.Looks("vote", Sheet("""{"excellent":12,"good":5}""")).Sheet!.Quota.ShouldNotBeNull();
-        (quota.Refuses, quota.Row.Group, quota.Row.Grade, quota.Cap.Allowed(63)).ShouldBe((true, "ngoài hệ thống chính trị", "excellent", 12));
+        (quota.Refuses, quota.Row.Group, quota.Row.Grade, quota.Cap.Allowed(63)).ShouldBe(
+            (true, "ngoài hệ thống chính trị", "excellent", 12)
+        );
         @case.Completes("vote", data: Sheet("""{"excellent":12,"good":5}""", more: ""","down":true"""));
         (Found(@case, "grade").Print(), Found(@case, "how").Print()).ShouldBe(("good", "quota"));
     }
@@ -118,12 +158,20 @@ public sealed class GradedVoteTests
     public void The_list_that_a_quota_counts_is_that_of_who_decides(string? matter, int organisation)
     {
         const string quota = """ "quota":{"rule":"sample.quota","grade":"excellent","group":{"value":"thôn"}} """;
-        var drawn = new Drawn().GradedVote("vote", $$"""{ {{Cell}}, "grades":"sample.grades",{{quota}} }""").Approval("check", $$"""{ {{quota}} }""").Finish("done").Lines("vote.proposed > check, vote.decided > check, check > done");
-        if (matter is not null) drawn.With("matter", $"\"{matter}\"");
+        var drawn = new Drawn()
+            .GradedVote("vote", $$"""{ {{Cell}}, "grades":"sample.grades",{{quota}} }""")
+            .Approval("check", $$"""{ {{quota}} }""")
+            .Finish("done")
+            .Lines("vote.proposed > check, vote.decided > check, check > done");
+        if (matter is not null)
+            drawn.With("matter", $"\"{matter}\"");
         var @case = Unopened(drawn.Read());
         @case.Rules = SampleGrades.Book;
         @case.Open();
-        @case.Looks("vote", Sheet("""{"excellent":17}""")).Sheet!.Quota.ShouldNotBeNull().Within.ShouldBe(new OrganisationId(organisation));
+        @case
+            .Looks("vote", Sheet("""{"excellent":17}"""))
+            .Sheet!.Quota.ShouldNotBeNull()
+            .Within.ShouldBe(new OrganisationId(organisation));
         @case.Completes("vote", data: Sheet("""{"excellent":17}"""));
         @case.Looks("check", "{}").Sheet!.Quota.ShouldNotBeNull().Within.ShouldBe(new OrganisationId(organisation));
     }
@@ -131,8 +179,14 @@ public sealed class GradedVoteTests
     [Fact]
     public void A_quota_that_cannot_be_counted_says_why()
     {
-        var drawn = new Drawn().GradedVote("vote", $$"""{ {{Cell}}, "grades":"sample.grades","quota":{"rule":"sample.quota","grade":"excellent","group":{"value":"thôn"},"within":"decider"} }""")
-            .Finish("done").Lines("vote.decided > done").With("matter", "\"prizes\"");
+        var drawn = new Drawn()
+            .GradedVote(
+                "vote",
+                $$"""{ {{Cell}}, "grades":"sample.grades","quota":{"rule":"sample.quota","grade":"excellent","group":{"value":"thôn"},"within":"decider"} }"""
+            )
+            .Finish("done")
+            .Lines("vote.decided > done")
+            .With("matter", "\"prizes\"");
         var @case = Unopened(drawn.Read());
         @case.Rules = SampleGrades.Book;
         @case.Open();
@@ -147,26 +201,42 @@ public sealed class GradedVoteTests
     {
         const string question = ""","question":{"vi":"Thi hành kỷ luật","en":"Discipline"}""";
         var no = Opened(question, "sample.discipline", lines: "vote > done, vote.none > done");
-        no.Completes("vote", data: Sheet("[]", more: ""","for":10,"against":6,"noOpinion":1""")).Answer.Outcome.ShouldBe("none");
+        no.Completes("vote", data: Sheet("[]", more: ""","for":10,"against":6,"noOpinion":1"""))
+            .Answer.Outcome.ShouldBe("none");
         var yes = Opened(question, "sample.discipline", lines: "vote > done, vote.none > done");
-        yes.Completes("vote", data: Sheet("""{"expulsion":6,"warning":6,"none":5}""", more: ""","for":11,"against":6,"noOpinion":0""")).Answer.Outcome.ShouldBe("proposed");
-        (Found(yes, "grade").Print(), Found(yes, "sum").Number).ShouldBe(("warning", 12), "votes for expulsion flow down");
+        yes.Completes(
+                "vote",
+                data: Sheet("""{"expulsion":6,"warning":6,"none":5}""", more: ""","for":11,"against":6,"noOpinion":0""")
+            )
+            .Answer.Outcome.ShouldBe("proposed");
+        (Found(yes, "grade").Print(), Found(yes, "sum").Number).ShouldBe(
+            ("warning", 12),
+            "votes for expulsion flow down"
+        );
         yes.State.Visits["vote"].Outcome.ShouldBe("proposed");
     }
 
     [Fact]
     public void The_page_shows_what_is_needed_and_the_result_while_it_is_typed()
     {
-        var offered = Opened().Looks("vote", Sheet("""{"excellent":7,"good":7,"completed":3}""")).Sheet.ShouldNotBeNull();
+        var offered = Opened()
+            .Looks("vote", Sheet("""{"excellent":7,"good":7,"completed":3}"""))
+            .Sheet.ShouldNotBeNull();
         var ballot = offered.Ballot.ShouldNotBeNull();
-        (ballot.Base, ballot.Needed, ballot.PresentNeeded, ballot.Decides, ballot.Grades.Length).ShouldBe((20, 11, 14, false, 4));
+        (ballot.Base, ballot.Needed, ballot.PresentNeeded, ballot.Decides, ballot.Grades.Length).ShouldBe(
+            (20, 11, 14, false, 4)
+        );
         offered.Result!.Vi.ShouldBe("Cần 11/20 phiếu; Xuất sắc 7, cộng dồn Tốt 14: xếp loại Hoàn thành tốt nhiệm vụ");
     }
 
     [Fact]
     public void A_body_decides_what_the_competence_table_does_not_know()
     {
-        var drawn = new Drawn().GradedVote("vote", $$"""{ {{Cell}}, "grades":"sample.grades" }""").Finish("done").Lines("vote.decided > done").With("matter", "\"prizes\"");
+        var drawn = new Drawn()
+            .GradedVote("vote", $$"""{ {{Cell}}, "grades":"sample.grades" }""")
+            .Finish("done")
+            .Lines("vote.decided > done")
+            .With("matter", "\"prizes\"");
         var @case = Unopened(drawn.Read());
         @case.Rules = SampleGrades.Book;
         @case.Open();
@@ -177,22 +247,44 @@ public sealed class GradedVoteTests
     public void A_body_that_may_only_propose_does_not_decide_because_nothing_else_is_drawn()
     {
         var @case = Opened(lines: "vote.decided > done");
-        @case.Refuses(@case.Completing("vote", data: Sheet("""{"good":17}""")), "invalid").Errors["votes"].Single().Vi
-            .ShouldBe("Hội nghị chi bộ chỉ được đề nghị, không được quyết định Hoàn thành tốt nhiệm vụ trong hồ sơ này.");
+        @case
+            .Refuses(@case.Completing("vote", data: Sheet("""{"good":17}""")), "invalid")
+            .Errors["votes"]
+            .Single()
+            .Vi.ShouldBe(
+                "Hội nghị chi bộ chỉ được đề nghị, không được quyết định Hoàn thành tốt nhiệm vụ trong hồ sơ này."
+            );
     }
 
     [Fact]
     public void A_scenario_tells_the_votes_of_each_grade()
     {
-        var example = JsonNode.Parse("""{"present":20,"issued":20,"collected":20,"valid":20,"votes":[{"grade":"excellent","count":20}]}""")!.AsObject();
-        Opened().Definition.Step("vote").Lay(example, JsonNode.Parse("""{"excellent":6,"good":3,"completed":1,"invalid":7,"meetingDate":"2026-11-22"}""")!.AsObject());
-        example.ToJsonString().ShouldBe("""{"present":17,"issued":17,"collected":17,"valid":10,"votes":[{"grade":"excellent","count":6},{"grade":"good","count":3},{"grade":"completed","count":1}],"meetingDate":"2026-11-22"}""");
+        var example = JsonNode
+            .Parse(
+                """{"present":20,"issued":20,"collected":20,"valid":20,"votes":[{"grade":"excellent","count":20}]}"""
+            )!
+            .AsObject();
+        Opened()
+            .Definition.Step("vote")
+            .Lay(
+                example,
+                JsonNode
+                    .Parse("""{"excellent":6,"good":3,"completed":1,"invalid":7,"meetingDate":"2026-11-22"}""")!
+                    .AsObject()
+            );
+        example
+            .ToJsonString()
+            .ShouldBe(
+                """{"present":17,"issued":17,"collected":17,"valid":10,"votes":[{"grade":"excellent","count":6},{"grade":"good","count":3},{"grade":"completed","count":1}],"meetingDate":"2026-11-22"}"""
+            );
     }
 
     [Fact]
     public void Its_example_passes()
     {
-        var @case = Opened(""","quota":{"rule":"sample.quota","grade":"excellent","group":{"value":"x"}},"together":{"sheet":"decision","list":true}""");
+        var @case = Opened(
+            ""","quota":{"rule":"sample.quota","grade":"excellent","group":{"value":"x"}},"together":{"sheet":"decision","list":true}"""
+        );
         var example = @case.Looks("vote", "{}").Examples;
         @case.Completes("vote", data: JsonSerializer.Serialize(example)).Answer.Outcome.ShouldBe("proposed");
     }

@@ -11,46 +11,100 @@ namespace Procedures.Workflows.Tests.Running;
 /// <summary>Whom a standing committee will decide about is heard by one of its members first: three invitations, each three working days before. The dates are those of the specification.</summary>
 public sealed class HearingTests
 {
-    private static ASimulatedCase Opened(string of = "decider") => new AProcedure().Node("start", "Elsa.Start")
-        .Node("hearing", "Procedures.Hearing", $$"""
-            { "who": [ { "role": "cell-secretary", "of": "cell" } ], "of": "{{of}}", "invitations": "hearing.invitations", "notice": "hearing.notice",
-              "fields": [ { "id": "until", "type": "date", "vi": "Đến ngày", "future": true }, { "id": "ownProposal", "options": [ { "id": "warning", "vi": "Cảnh cáo" } ] } ],
-              "outcomes": [ { "id": "heard", "vi": "Đã nghe" }, { "id": "written", "vi": "Bằng văn bản" }, { "id": "declined", "vi": "Từ chối" }, { "id": "absent", "vi": "Vắng mặt" }, { "id": "defer", "vi": "Chưa xem xét", "suspendsUntil": "until" } ] }
-            """)
-        .Step("decide", """
-            "eventDate": "meetingDate", "fields": [ { "id": "meetingDate", "type": "date", "vi": "Ngày họp", "required": true } ], "outcomes": [ { "id": "done", "vi": "Quyết định" }, { "id": "up", "vi": "Cấp trên quyết định", "returnsTo": [ "hearing" ] } ],
-            "checks": [ { "id": "heard", "outcomes": [ "done" ], "path": "meetingDate", "that": { "field": "hearing.heardOn", "op": "at-most", "value": { "field": "meetingDate" } }, "vi": "Hội nghị họp ngày {meetingDate}, cuộc nghe ngày {hearing.heardOn}." } ]
-            """)
-        .Finish("over").Lines("start -> hearing", "hearing.heard -> decide", "hearing.written -> decide", "hearing.declined -> decide", "hearing.absent -> decide", "decide.done -> over")
-        .With("matter", "\"admission\"").OpenedAbout();
+    private static ASimulatedCase Opened(string of = "decider") =>
+        new AProcedure()
+            .Node("start", "Elsa.Start")
+            .Node(
+                "hearing",
+                "Procedures.Hearing",
+                $$"""
+                { "who": [ { "role": "cell-secretary", "of": "cell" } ], "of": "{{of}}", "invitations": "hearing.invitations", "notice": "hearing.notice",
+                  "fields": [ { "id": "until", "type": "date", "vi": "Đến ngày", "future": true }, { "id": "ownProposal", "options": [ { "id": "warning", "vi": "Cảnh cáo" } ] } ],
+                  "outcomes": [ { "id": "heard", "vi": "Đã nghe" }, { "id": "written", "vi": "Bằng văn bản" }, { "id": "declined", "vi": "Từ chối" }, { "id": "absent", "vi": "Vắng mặt" }, { "id": "defer", "vi": "Chưa xem xét", "suspendsUntil": "until" } ] }
+                """
+            )
+            .Step(
+                "decide",
+                """
+                "eventDate": "meetingDate", "fields": [ { "id": "meetingDate", "type": "date", "vi": "Ngày họp", "required": true } ], "outcomes": [ { "id": "done", "vi": "Quyết định" }, { "id": "up", "vi": "Cấp trên quyết định", "returnsTo": [ "hearing" ] } ],
+                "checks": [ { "id": "heard", "outcomes": [ "done" ], "path": "meetingDate", "that": { "field": "hearing.heardOn", "op": "at-most", "value": { "field": "meetingDate" } }, "vi": "Hội nghị họp ngày {meetingDate}, cuộc nghe ngày {hearing.heardOn}." } ]
+                """
+            )
+            .Finish("over")
+            .Lines(
+                "start -> hearing",
+                "hearing.heard -> decide",
+                "hearing.written -> decide",
+                "hearing.declined -> decide",
+                "hearing.absent -> decide",
+                "decide.done -> over"
+            )
+            .With("matter", "\"admission\"")
+            .OpenedAbout();
 
     /// <summary>A member of the body that decides.</summary>
     private static int Hearer(ASimulatedCase @case)
     {
         var competent = @case.Province.CompetentIn("test", SceneTree.Cell, @case.Province.Today);
-        return @case.Province.Organisations.Body(competent.Decider, competent.DeciderBody, @case.Province.Today)[0].Person.Value;
+        return @case
+            .Province.Organisations.Body(competent.Decider, competent.DeciderBody, @case.Province.Today)[0]
+            .Person.Value;
     }
 
     /// <param name="invited">when an invitation arrived, and for which day it was</param>
-    private static string Sheet(int hearer, string on, (string Received, string For)[] invited, bool signed = true, string answer = "silent", string? reason = null) => JsonSerializer.Serialize(new
-    {
-        heardOn = on, heardBy = hearer, statement = "Nhận khuyết điểm", ownProposal = "warning", signedByPerson = signed, minutesKeptAt = "Tủ hồ sơ",
-        invitations = invited.Select(one => new { sentOn = one.Received, way = "by-hand", receivedOn = one.Received, forDate = one.For, proofKeptAt = "Tủ hồ sơ", answer, reason }),
-    });
+    private static string Sheet(
+        int hearer,
+        string on,
+        (string Received, string For)[] invited,
+        bool signed = true,
+        string answer = "silent",
+        string? reason = null
+    ) =>
+        JsonSerializer.Serialize(
+            new
+            {
+                heardOn = on,
+                heardBy = hearer,
+                statement = "Nhận khuyết điểm",
+                ownProposal = "warning",
+                signedByPerson = signed,
+                minutesKeptAt = "Tủ hồ sơ",
+                invitations = invited.Select(one => new
+                {
+                    sentOn = one.Received,
+                    way = "by-hand",
+                    receivedOn = one.Received,
+                    forDate = one.For,
+                    proofKeptAt = "Tủ hồ sơ",
+                    answer,
+                    reason,
+                }),
+            }
+        );
 
-    private static Dictionary<string, string> Errors(Decision decision) => decision.ShouldBeOfType<Refused>().Refusal.Errors.ToDictionary(error => error.Key, error => error.Value[0].Vi);
+    private static Dictionary<string, string> Errors(Decision decision) =>
+        decision.ShouldBeOfType<Refused>().Refusal.Errors.ToDictionary(error => error.Key, error => error.Value[0].Vi);
 
-    private static readonly (string, string)[] Three = [("2026-11-02", "2026-11-09"), ("2026-11-10", "2026-11-16"), ("2026-11-17", "2026-11-23")];
+    private static readonly (string, string)[] Three =
+    [
+        ("2026-11-02", "2026-11-09"),
+        ("2026-11-10", "2026-11-16"),
+        ("2026-11-17", "2026-11-23"),
+    ];
 
     [Fact]
     public void Nobody_is_heard_by_somebody_of_another_body()
     {
         var @case = Opened().On("2026-12-09");
         var competent = @case.Province.CompetentIn("test", SceneTree.Cell, @case.Province.Today);
-        Errors(@case.Tries("hearing", "heard", data: Sheet(2, "2026-12-09", []))).ShouldBe(new Dictionary<string, string>
-        {
-            ["heardBy"] = $"Người nghe phải là thành viên của {Bodies.Shipped.NameOf(competent.DeciderBody).ToLowerInvariant()} {@case.Province.Organisations.NameOf(competent.Decider)}.",
-        });
+        Errors(@case.Tries("hearing", "heard", data: Sheet(2, "2026-12-09", [])))
+            .ShouldBe(
+                new Dictionary<string, string>
+                {
+                    ["heardBy"] =
+                        $"Người nghe phải là thành viên của {Bodies.Shipped.NameOf(competent.DeciderBody).ToLowerInvariant()} {@case.Province.Organisations.NameOf(competent.Decider)}.",
+                }
+            );
         @case.Does("hearing", "heard", data: Sheet(Hearer(@case), "2026-12-09", [])).Waits.ShouldBe(["decide"]);
     }
 
@@ -67,10 +121,13 @@ public sealed class HearingTests
     {
         (string, string)[] invited = [("2026-11-20", "2026-11-25")];
         var @case = Opened().On("2026-11-26");
-        Errors(@case.Tries("hearing", "heard", data: Sheet(Hearer(@case), "2026-11-25", invited))).ShouldBe(new Dictionary<string, string>
-        {
-            ["invitations[0].receivedOn"] = "Giấy mời phải đến tay trước ngày nghe ít nhất 3 ngày làm việc.",
-        });
+        Errors(@case.Tries("hearing", "heard", data: Sheet(Hearer(@case), "2026-11-25", invited)))
+            .ShouldBe(
+                new Dictionary<string, string>
+                {
+                    ["invitations[0].receivedOn"] = "Giấy mời phải đến tay trước ngày nghe ít nhất 3 ngày làm việc.",
+                }
+            );
         @case.Does("hearing", "heard", data: Sheet(Hearer(@case), "2026-11-26", invited));
     }
 
@@ -78,10 +135,13 @@ public sealed class HearingTests
     public void Absence_is_recorded_after_three_proved_invitations()
     {
         var @case = Opened().On("2026-11-23");
-        Errors(@case.Tries("hearing", "absent", data: Sheet(Hearer(@case), "2026-11-23", Three[..2]))).ShouldBe(new Dictionary<string, string>
-        {
-            ["invitations"] = "Mới có 2/3 lần mời có giấy tờ chứng minh; mời đủ rồi mới ghi vắng mặt.",
-        });
+        Errors(@case.Tries("hearing", "absent", data: Sheet(Hearer(@case), "2026-11-23", Three[..2])))
+            .ShouldBe(
+                new Dictionary<string, string>
+                {
+                    ["invitations"] = "Mới có 2/3 lần mời có giấy tờ chứng minh; mời đủ rồi mới ghi vắng mặt.",
+                }
+            );
         @case.Does("hearing", "absent", data: Sheet(Hearer(@case), "2026-11-23", Three));
         Value.At(@case.State.Visits["hearing"].Record!.Value, "invited").Whole.ShouldBe(3);
     }
@@ -93,7 +153,8 @@ public sealed class HearingTests
         string Counted(string data) => Errors(@case.Tries("hearing", "absent", data: data))["invitations"];
         Counted(Sheet(Hearer(@case), "2026-11-23", [Three[0], Three[0], Three[1]])).ShouldStartWith("Mới có 2/3");
         Counted(Sheet(Hearer(@case), "2026-11-20", Three)).ShouldStartWith("Mới có 2/3");
-        Counted(Sheet(Hearer(@case), "2026-11-23", Three, answer: "asks-delay", reason: "Đi công tác")).ShouldStartWith("Mới có 0/3");
+        Counted(Sheet(Hearer(@case), "2026-11-23", Three, answer: "asks-delay", reason: "Đi công tác"))
+            .ShouldStartWith("Mới có 0/3");
         @case.Does("hearing", "absent", data: Sheet(Hearer(@case), "2026-11-23", Three, answer: "asks-delay"));
     }
 
@@ -101,11 +162,26 @@ public sealed class HearingTests
     public void While_a_case_is_deferred_nobody_is_heard_and_the_invitations_stay_for_later()
     {
         var @case = Opened().On("2026-11-02");
-        @case.Does("hearing", "defer", data: """{ "heardOn": "2026-11-02", "until": "2026-11-23", "invitations": [ { "sentOn": "2026-11-02", "way": "post", "forDate": "2026-11-20", "proofKeptAt": "Tủ hồ sơ" } ] }""");
-        @case.On("2026-11-20").Tries("hearing", "heard", data: Sheet(Hearer(@case), "2026-11-20", [])).ShouldBeOfType<Refused>().Refusal.Code.ShouldBe("case-suspended");
+        @case.Does(
+            "hearing",
+            "defer",
+            data: """{ "heardOn": "2026-11-02", "until": "2026-11-23", "invitations": [ { "sentOn": "2026-11-02", "way": "post", "forDate": "2026-11-20", "proofKeptAt": "Tủ hồ sơ" } ] }"""
+        );
+        @case
+            .On("2026-11-20")
+            .Tries("hearing", "heard", data: Sheet(Hearer(@case), "2026-11-20", []))
+            .ShouldBeOfType<Refused>()
+            .Refusal.Code.ShouldBe("case-suspended");
         @case.On("2026-11-23").Accepts(new Resume("Đã ra viện", new(2026, 11, 23)) { By = ASimulatedCase.Secretary });
-        Errors(@case.Tries("hearing", "heard", data: Sheet(Hearer(@case), "2026-11-20", []))).Keys.ShouldBe(["heardOn"]);
-        Value.At(@case.Province.Look(@case.Case, @case.Item("hearing"), ASimulatedCase.Secretary).Prefill, "invitations.forDate").Print().ShouldBe("20/11/2026");
+        Errors(@case.Tries("hearing", "heard", data: Sheet(Hearer(@case), "2026-11-20", [])))
+            .Keys.ShouldBe(["heardOn"]);
+        Value
+            .At(
+                @case.Province.Look(@case.Case, @case.Item("hearing"), ASimulatedCase.Secretary).Prefill,
+                "invitations.forDate"
+            )
+            .Print()
+            .ShouldBe("20/11/2026");
         @case.Does("hearing", "heard", data: Sheet(Hearer(@case), "2026-11-23", []));
     }
 
@@ -115,28 +191,46 @@ public sealed class HearingTests
         const string meeting = """{ "meetingDate": "2026-12-10" }""";
         var late = Opened().On("2026-12-11");
         late.Does("hearing", "heard", data: Sheet(Hearer(late), "2026-12-11", []));
-        Errors(late.Tries("decide", data: meeting))["meetingDate"].ShouldBe("Hội nghị họp ngày 10/12/2026, cuộc nghe ngày 11/12/2026.");
+        Errors(late.Tries("decide", data: meeting))["meetingDate"]
+            .ShouldBe("Hội nghị họp ngày 10/12/2026, cuộc nghe ngày 11/12/2026.");
         var before = Opened().On("2026-12-11");
-        before.Does("hearing", "heard", data: Sheet(Hearer(before), "2026-12-09", [])).Does("decide", data: meeting).State.Outcome.ShouldBe("over");
+        before
+            .Does("hearing", "heard", data: Sheet(Hearer(before), "2026-12-09", []))
+            .Does("decide", data: meeting)
+            .State.Outcome.ShouldBe("over");
     }
 
     [Fact]
     public void Who_does_not_sign_has_two_witnesses_and_who_declined_has_said_nothing()
     {
         var @case = Opened().On("2026-12-09");
-        Errors(@case.Tries("hearing", "written", data: Sheet(Hearer(@case), "2026-12-09", [], signed: false))).Keys.ShouldBe(["witnesses"]);
+        Errors(@case.Tries("hearing", "written", data: Sheet(Hearer(@case), "2026-12-09", [], signed: false)))
+            .Keys.ShouldBe(["witnesses"]);
         var sheet = Sheet(Hearer(@case), "2026-12-09", [], signed: false);
-        Errors(@case.Tries("hearing", "written", data: $$"""{{sheet[..^1]}}, "witnesses": [ { "fullName": "Lê Thị Hoa" } ] }""")).Keys.ShouldBe(["witnesses"]);
+        Errors(
+            @case.Tries(
+                "hearing",
+                "written",
+                data: $$"""{{sheet[..^1]}}, "witnesses": [ { "fullName": "Lê Thị Hoa" } ] }"""
+            )
+        )
+            .Keys.ShouldBe(["witnesses"]);
         @case.Does("hearing", "declined", data: sheet);
         var typed = @case.State.Visits["hearing"].Data;
-        (Value.At(typed, "statement").IsEmpty, Value.At(typed, "signedByPerson").IsEmpty, Value.At(typed, "minutesKeptAt").Print()).ShouldBe((true, true, "Tủ hồ sơ"));
+        (
+            Value.At(typed, "statement").IsEmpty,
+            Value.At(typed, "signedByPerson").IsEmpty,
+            Value.At(typed, "minutesKeptAt").Print()
+        ).ShouldBe((true, true, "Tủ hồ sơ"));
     }
 
     [Fact]
     public void Another_body_hears_him_anew()
     {
         var @case = Opened().On("2026-11-26");
-        @case.Does("hearing", "heard", data: Sheet(Hearer(@case), "2026-11-26", Three)).Does("decide", "up", data: """{ "meetingDate": "2026-11-26" }""");
+        @case
+            .Does("hearing", "heard", data: Sheet(Hearer(@case), "2026-11-26", Three))
+            .Does("decide", "up", data: """{ "meetingDate": "2026-11-26" }""");
         var start = @case.Province.Look(@case.Case, @case.Item("hearing"), ASimulatedCase.Secretary).Prefill;
         (Value.At(start, "invitations").IsEmpty, Value.At(start, "statement").IsEmpty).ShouldBe((true, true));
     }
@@ -152,9 +246,21 @@ public sealed class HearingTests
     [Fact]
     public void What_may_be_proposed_is_asked_where_it_is_drawn()
     {
-        static HumanStep Drawn(string fields) => new AProcedure().Node("start", "Elsa.Start").Node("hearing", "Procedures.Hearing", $$"""{ "of": "cell", "invitations": "hearing.invitations", "notice": "hearing.notice", "fields": {{fields}} }""")
-            .Finish("over").Lines("start -> hearing", "hearing.heard -> over").Drawn().Step("hearing");
+        static HumanStep Drawn(string fields) =>
+            new AProcedure()
+                .Node("start", "Elsa.Start")
+                .Node(
+                    "hearing",
+                    "Procedures.Hearing",
+                    $$"""{ "of": "cell", "invitations": "hearing.invitations", "notice": "hearing.notice", "fields": {{fields}} }"""
+                )
+                .Finish("over")
+                .Lines("start -> hearing", "hearing.heard -> over")
+                .Drawn()
+                .Step("hearing");
         Drawn("[]").Field("ownProposal").ShouldBeNull();
-        Drawn("""[ { "id": "ownProposal", "optionsFrom": "rule:grades.member" } ]""").Field("ownProposal")!.Type.ShouldBe(FieldType.Choice);
+        Drawn("""[ { "id": "ownProposal", "optionsFrom": "rule:grades.member" } ]""")
+            .Field("ownProposal")!
+            .Type.ShouldBe(FieldType.Choice);
     }
 }

@@ -14,13 +14,20 @@ public sealed class MeetingTests
         {"who":[{"role":"cell-secretary","of":"cell"}],"body":{"kind":"cell-meeting","of":"cell"},"quorum":"quorum.meeting","sharesMeeting":true,"motions":[{"id":"resolution","vi":"Thông qua nghị quyết","en":"Resolution","threshold":"vote.cell.ordinary"}],
          "fields":[{"id":"conclusion","type":"longText","vi":"Kết luận","en":"Conclusion","prefill":"meeting.draft"},{"id":"draft","type":"longText","vi":"Dự thảo","en":"Draft","part":"convene"}]
         """;
-    private const string Convening = """,{"convening":{"planned":{"value":"2026-03-12"},"notice":"meeting.documents","byItself":"meeting.notice"}}""";
+    private const string Convening =
+        """,{"convening":{"planned":{"value":"2026-03-12"},"notice":"meeting.documents","byItself":"meeting.notice"}}""";
 
     private static ACase Opened(bool convened = true, Action<ACase>? with = null)
     {
         var drawing = JsonNode.Parse(Drawing + "}")!.AsObject();
-        if (convened) drawing["convening"] = JsonNode.Parse(Convening[1..])!["convening"]!.DeepClone();
-        var drawn = new Drawn().Activity("meeting", "Procedures.Meeting", drawing.ToJsonString()).Decision("adopted", """{"field":"meeting.motions.resolution.adopted","op":"is","value":true}""").Finish("with").Finish("without").Finish("not-held")
+        if (convened)
+            drawing["convening"] = JsonNode.Parse(Convening[1..])!["convening"]!.DeepClone();
+        var drawn = new Drawn()
+            .Activity("meeting", "Procedures.Meeting", drawing.ToJsonString())
+            .Decision("adopted", """{"field":"meeting.motions.resolution.adopted","op":"is","value":true}""")
+            .Finish("with")
+            .Finish("without")
+            .Finish("not-held")
             .Lines("meeting.held > adopted, adopted.True > with, adopted.False > without, meeting.not-held > not-held");
         var @case = Unopened(drawn.Read());
         with?.Invoke(@case);
@@ -29,9 +36,20 @@ public sealed class MeetingTests
     }
 
     /// <summary>The others came; these did not, with a reason or without.</summary>
-    private static string Result(string on = "2026-03-12", string[]? excused = null, string[]? absent = null, string more = "") => $$"""
-        {"meetingDate":"{{on}}","chair":101,"minutesTaker":102,"rest":"present","roll":[{{string.Join(",", (excused ?? []).Select(id => $$"""{"member":{{id}},"state":"excused","reason":"duty"}""").Concat((absent ?? []).Select(id => $$"""{"member":{{id}},"state":"absent"}""")))}}]{{more}}}
-        """;
+    private static string Result(
+        string on = "2026-03-12",
+        string[]? excused = null,
+        string[]? absent = null,
+        string more = ""
+    ) =>
+        $$"""
+            {"meetingDate":"{{on}}","chair":101,"minutesTaker":102,"rest":"present","roll":[{{string.Join(
+                ",",
+                (excused ?? []).Select(id => $$"""{"member":{{id}},"state":"excused","reason":"duty"}""").Concat(
+                    (absent ?? []).Select(id => $$"""{"member":{{id}},"state":"absent"}""")
+                )
+            )}}]{{more}}}
+            """;
 
     private static string[] Members(int count) => [.. Enumerable.Range(203, count).Select(id => $"{id}")];
 
@@ -40,12 +58,16 @@ public sealed class MeetingTests
     [Fact]
     public void One_press_convenes_it_and_all_who_can_be_written_to_are_invited()
     {
-        var @case = Opened(with: @case => @case.Roll = [.. @case.Roll.Select(member => member with { HasMail = member.Person.Value < 210 })]);
+        var @case = Opened(with: @case =>
+            @case.Roll = [.. @case.Roll.Select(member => member with { HasMail = member.Person.Value < 210 })]
+        );
         var offer = @case.Looks("meeting", "{}");
         offer.Prefill.GetProperty("plannedOn").GetString().ShouldBe("2026-03-12");
         @case.Completes("meeting", data: offer.Prefill.GetRawText()).Answer.Outcome.ShouldBe("convene");
         var called = Calls(@case).ShouldHaveSingleItem();
-        (called.News, called.On, called.Changed, called.To.Length).ShouldBe((MeetingNews.Convened, new DateOnly(2026, 3, 12), null, 9));
+        (called.News, called.On, called.Changed, called.To.Length).ShouldBe(
+            (MeetingNews.Convened, new DateOnly(2026, 3, 12), null, 9)
+        );
         @case.Item("meeting").Part.ShouldBe("hold");
     }
 
@@ -72,8 +94,17 @@ public sealed class MeetingTests
     [Fact]
     public void An_invitation_that_comes_too_late_is_refused()
     {
-        Opened().On("12-03-2026").RefusesAt("plannedOn", Opened().On("12-03-2026").Completing("meeting", data: """{"plannedOn":"2026-03-12"}""")).ShouldBe("Convening on 12/03/2026 for 12/03/2026 is too short; 1 day are needed.");
-        Opened().On("11-03-2026").Completes("meeting", data: """{"plannedOn":"2026-03-12"}""").Answer.Outcome.ShouldBe("convene");
+        Opened()
+            .On("12-03-2026")
+            .RefusesAt(
+                "plannedOn",
+                Opened().On("12-03-2026").Completing("meeting", data: """{"plannedOn":"2026-03-12"}""")
+            )
+            .ShouldBe("Convening on 12/03/2026 for 12/03/2026 is too short; 1 day are needed.");
+        Opened()
+            .On("11-03-2026")
+            .Completes("meeting", data: """{"plannedOn":"2026-03-12"}""")
+            .Answer.Outcome.ShouldBe("convene");
     }
 
     [Fact]
@@ -81,9 +112,20 @@ public sealed class MeetingTests
     {
         var @case = Opened();
         @case.Completes("meeting", data: """{"plannedOn":"2026-03-12","place":"Nhà văn hóa"}""");
-        @case.Does(new VoidPart(@case.Item("meeting").Id, @case.State.Parts!["meeting"].Finished.Single().Number, "Trùng họp xã") { By = Secretary });
+        @case.Does(
+            new VoidPart(
+                @case.Item("meeting").Id,
+                @case.State.Parts!["meeting"].Finished.Single().Number,
+                "Trùng họp xã"
+            )
+            {
+                By = Secretary,
+            }
+        );
         @case.Completes("meeting", data: """{"plannedOn":"2026-03-13","place":"Nhà văn hóa"}""");
-        (Calls(@case)[1].Changed!.Vi, Calls(@case)[1].Reason).ShouldBe(("ngày họp 12/03/2026 → 13/03/2026", "Trùng họp xã"));
+        (Calls(@case)[1].Changed!.Vi, Calls(@case)[1].Reason).ShouldBe(
+            ("ngày họp 12/03/2026 → 13/03/2026", "Trùng họp xã")
+        );
     }
 
     [Fact]
@@ -99,10 +141,18 @@ public sealed class MeetingTests
     public void Everybody_present_makes_a_meeting_that_adopts_its_motion()
     {
         var @case = Opened(convened: false).On("12-03-2026");
-        @case.Completes("meeting", data: Result()).Answer.ShouldBe(new Answer("held", new("Có mặt 20/20, cần 11.", "20 of 20 present, 11 needed.")));
+        @case
+            .Completes("meeting", data: Result())
+            .Answer.ShouldBe(new Answer("held", new("Có mặt 20/20, cần 11.", "20 of 20 present, 11 needed.")));
         @case.State.Outcome.ShouldBe("with");
         var record = @case.State.Visits["meeting"].Record!.Value;
-        (Value.At(record, "attended").Whole, Value.At(record, "due").Whole, Value.At(record, "share").Number, Value.At(record, "absent").Whole, Value.At(record, "motions.resolution.for").Whole).ShouldBe((20, 20, 1, 0, 20));
+        (
+            Value.At(record, "attended").Whole,
+            Value.At(record, "due").Whole,
+            Value.At(record, "share").Number,
+            Value.At(record, "absent").Whole,
+            Value.At(record, "motions.resolution.for").Whole
+        ).ShouldBe((20, 20, 1, 0, 20));
     }
 
     [Fact]
@@ -111,10 +161,21 @@ public sealed class MeetingTests
         var @case = Opened().On("12-03-2026").TimePasses();
         @case.Looks("meeting", Result(absent: Members(9))).Sheet!.Result!.Vi.ShouldBe("Có mặt 11/20, cần 11.");
         // one more has left
-        @case.Completes("meeting", data: Result(absent: Members(10))).Answer.ShouldBe(new Answer("no-meeting", new(
-            "Cần có mặt 11/20; có mặt 10, thiếu 1: không đủ điều kiện họp.", "11 of 20 must be present; 10 are, 1 lacking: no valid meeting.")));
+        @case
+            .Completes("meeting", data: Result(absent: Members(10)))
+            .Answer.ShouldBe(
+                new Answer(
+                    "no-meeting",
+                    new(
+                        "Cần có mặt 11/20; có mặt 10, thiếu 1: không đủ điều kiện họp.",
+                        "11 of 20 must be present; 10 are, 1 lacking: no valid meeting."
+                    )
+                )
+            );
         var record = @case.State.Visits["meeting"].Record!.Value;
-        (Value.At(record, "motions.resolution.adopted").YesNo, Value.At(record, "attended").Whole).ShouldBe((false, 10));
+        (Value.At(record, "motions.resolution.adopted").YesNo, Value.At(record, "attended").Whole).ShouldBe(
+            (false, 10)
+        );
         (@case.Waiting, @case.Item("meeting").Part).ShouldBe(("meeting", "hold"));
         @case.On("16-03-2026").Completes("meeting", data: Result("2026-03-16")).Answer.Outcome.ShouldBe("held");
     }
@@ -125,7 +186,14 @@ public sealed class MeetingTests
         var @case = Opened(convened: false);
         var offer = @case.Looks("meeting", "{}");
         offer.Prefill.GetProperty("roll").EnumerateArray().ShouldAllBe(row => Value.At(row, "state").IsEmpty);
-        @case.RefusesAt("roll", @case.Completing("meeting", data: """{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"roll":[{"member":101,"state":"present"},{"member":102}]}"""))
+        @case
+            .RefusesAt(
+                "roll",
+                @case.Completing(
+                    "meeting",
+                    data: """{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"roll":[{"member":101,"state":"present"},{"member":102}]}"""
+                )
+            )
             .ShouldBe("Not on the roll yet: Đảng viên 102, Đảng viên 203, Đảng viên 204, Đảng viên 205 and 15 more.");
     }
 
@@ -135,7 +203,15 @@ public sealed class MeetingTests
         var @case = Opened(convened: false);
         var prefill = @case.Looks("meeting", "{}").Prefill;
         (prefill.GetProperty("chair").GetInt32(), prefill.GetProperty("minutesTaker").GetInt32()).ShouldBe((101, 102));
-        var errors = @case.Refuses(@case.Completing("meeting", data: """{"meetingDate":"2026-03-02","chair":101,"roll":[{"member":101}]}"""), "invalid").Errors;
+        var errors = @case
+            .Refuses(
+                @case.Completing(
+                    "meeting",
+                    data: """{"meetingDate":"2026-03-02","chair":101,"roll":[{"member":101}]}"""
+                ),
+                "invalid"
+            )
+            .Errors;
         errors.Keys.ShouldBe(["minutesTaker", "roll"]);
         errors["roll"].ShouldHaveSingleItem().Vi.ShouldStartWith("Chưa điểm danh: Đảng viên 101");
     }
@@ -145,7 +221,13 @@ public sealed class MeetingTests
     {
         var @case = Opened();
         @case.Completes("meeting", data: """{"plannedOn":"2026-03-12","agenda":"Thời sự\nLàm đường thôn"}""");
-        @case.On("12-03-2026").Looks("meeting", "{}").Prefill.GetProperty("lines").EnumerateArray().Select(line => (line.GetProperty("item").GetString(), line.GetProperty("done").GetBoolean())).ShouldBe([("Thời sự", true), ("Làm đường thôn", true)]);
+        @case
+            .On("12-03-2026")
+            .Looks("meeting", "{}")
+            .Prefill.GetProperty("lines")
+            .EnumerateArray()
+            .Select(line => (line.GetProperty("item").GetString(), line.GetProperty("done").GetBoolean()))
+            .ShouldBe([("Thời sự", true), ("Làm đường thôn", true)]);
     }
 
     [Fact]
@@ -154,8 +236,15 @@ public sealed class MeetingTests
         var regular = Opened(convened: false).On("12-03-2026");
         regular.Completes("meeting", data: Result(excused: ["203"], absent: ["204"]));
         var typed = regular.State.Visits["meeting"];
-        var combined = Opened(convened: false, with: @case => @case.SameMeeting = new("SH 2026/0001", VoteSheetFields.MeetingOf(typed.Data, typed.Record)));
-        var roll = combined.On("12-03-2026").Looks("meeting", "{}").Prefill.GetProperty("roll").EnumerateArray().ToDictionary(row => row.GetProperty("member").GetInt32(), row => row.GetProperty("state").GetString());
+        var combined = Opened(convened: false, with: @case =>
+            @case.SameMeeting = new("SH 2026/0001", VoteSheetFields.MeetingOf(typed.Data, typed.Record))
+        );
+        var roll = combined
+            .On("12-03-2026")
+            .Looks("meeting", "{}")
+            .Prefill.GetProperty("roll")
+            .EnumerateArray()
+            .ToDictionary(row => row.GetProperty("member").GetInt32(), row => row.GetProperty("state").GetString());
         (roll[203], roll[204], roll.Count(row => row.Value == "present")).ShouldBe(("excused", "absent", 18));
     }
 
@@ -163,7 +252,14 @@ public sealed class MeetingTests
     public void Who_is_excused_has_a_reason()
     {
         var @case = Opened(convened: false);
-        @case.RefusesAt("roll[0].reason", @case.Completing("meeting", data: """{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"rest":"present","roll":[{"member":203,"state":"excused"}]}"""))
+        @case
+            .RefusesAt(
+                "roll[0].reason",
+                @case.Completing(
+                    "meeting",
+                    data: """{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"rest":"present","roll":[{"member":203,"state":"excused"}]}"""
+                )
+            )
             .ShouldBe("Give the reason of Đảng viên 203's absence, or mark it as without reason.");
     }
 
@@ -171,30 +267,62 @@ public sealed class MeetingTests
     public void Who_does_not_belong_to_the_cell_that_day_is_not_on_its_roll()
     {
         var @case = Opened(convened: false);
-        @case.RefusesAt("roll[0]", @case.Completing("meeting", data: """{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"rest":"present","roll":[{"member":999,"state":"present"}]}"""))
+        @case
+            .RefusesAt(
+                "roll[0]",
+                @case.Completing(
+                    "meeting",
+                    data: """{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"rest":"present","roll":[{"member":999,"state":"present"}]}"""
+                )
+            )
             .ShouldBe("Đảng viên 999 was not in Organisation 6 on that day.");
     }
 
     [Fact]
     public void What_is_wrong_with_a_meeting_is_said_in_the_words_of_the_specification()
     {
-        Said(Opened().On("12-03-2026"), "plannedOn", """{"plannedOn":"2026-03-12"}""").ShouldBe("Triệu tập ngày 12/03/2026 cho cuộc họp ngày 12/03/2026 là quá gấp; cần báo trước 1 ngày.");
-        Said(Opened(convened: false), "roll[0].reason", Roll("""{"member":203,"state":"excused"}""")).ShouldBe("Đồng chí ghi lý do vắng của Đảng viên 203; không có lý do thì ghi “vắng không lý do”.");
-        Said(Opened(convened: false), "roll[0]", Roll("""{"member":999,"state":"present"}""")).ShouldBe("Đồng chí Đảng viên 999 không thuộc Tổ chức 6 vào ngày họp.");
-        Said(Opened(convened: false), "motions[0].for", Result("2026-03-02", more: ""","motions":[{"motion":"resolution","for":12,"against":5,"noOpinion":2}]"""))
+        Said(Opened().On("12-03-2026"), "plannedOn", """{"plannedOn":"2026-03-12"}""")
+            .ShouldBe("Triệu tập ngày 12/03/2026 cho cuộc họp ngày 12/03/2026 là quá gấp; cần báo trước 1 ngày.");
+        Said(Opened(convened: false), "roll[0].reason", Roll("""{"member":203,"state":"excused"}"""))
+            .ShouldBe("Đồng chí ghi lý do vắng của Đảng viên 203; không có lý do thì ghi “vắng không lý do”.");
+        Said(Opened(convened: false), "roll[0]", Roll("""{"member":999,"state":"present"}"""))
+            .ShouldBe("Đồng chí Đảng viên 999 không thuộc Tổ chức 6 vào ngày họp.");
+        Said(
+                Opened(convened: false),
+                "motions[0].for",
+                Result(
+                    "2026-03-02",
+                    more: ""","motions":[{"motion":"resolution","for":12,"against":5,"noOpinion":2}]"""
+                )
+            )
             .ShouldBe("Thông qua nghị quyết: cộng lại được 19, phải bằng 20 người có mặt được biểu quyết.");
 
-        static string Said(ACase @case, string path, string data) => @case.Refuses(@case.Completing("meeting", data: data), "invalid").Errors[path].ShouldHaveSingleItem().Vi;
-        static string Roll(string row) => $$"""{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"rest":"present","roll":[{{row}}]}""";
+        static string Said(ACase @case, string path, string data) =>
+            @case.Refuses(@case.Completing("meeting", data: data), "invalid").Errors[path].ShouldHaveSingleItem().Vi;
+        static string Roll(string row) =>
+            $$"""{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"rest":"present","roll":[{{row}}]}""";
     }
 
     [Fact]
     public void The_counts_of_a_motion_add_up_to_who_may_vote()
     {
         var @case = Opened(convened: false);
-        @case.RefusesAt("motions[0].for", @case.Completing("meeting", data: Result("2026-03-02", more: ""","motions":[{"motion":"resolution","for":12,"against":5,"noOpinion":2}]""")))
+        @case
+            .RefusesAt(
+                "motions[0].for",
+                @case.Completing(
+                    "meeting",
+                    data: Result(
+                        "2026-03-02",
+                        more: ""","motions":[{"motion":"resolution","for":12,"against":5,"noOpinion":2}]"""
+                    )
+                )
+            )
             .ShouldBe("Resolution: the counts add up to 19, not to the 20 present who may vote.");
-        @case.Completes("meeting", data: Result("2026-03-02", more: ""","motions":[{"motion":"resolution","against":10}]"""));
+        @case.Completes(
+            "meeting",
+            data: Result("2026-03-02", more: ""","motions":[{"motion":"resolution","against":10}]""")
+        );
         @case.State.Outcome.ShouldBe("without");
     }
 
@@ -204,10 +332,15 @@ public sealed class MeetingTests
         var @case = Opened();
         @case.Completes("meeting", data: """{"plannedOn":"2026-03-12"}""");
         @case.On("11-03-2026").RefusesAt("newDate", @case.Completing("meeting", "postpone", comment: "Mưa lũ"));
-        @case.Refuses(@case.Completing("meeting", "postpone", data: """{"newDate":"2026-03-19"}"""), "invalid").Errors.Keys.ShouldBe(["comment"]);
+        @case
+            .Refuses(@case.Completing("meeting", "postpone", data: """{"newDate":"2026-03-19"}"""), "invalid")
+            .Errors.Keys.ShouldBe(["comment"]);
         @case.Completes("meeting", "postpone", data: """{"newDate":"2026-03-19"}""", comment: "Mưa lũ");
         (Calls(@case)[1].News, Calls(@case)[1].On).ShouldBe((MeetingNews.Postponed, new DateOnly(2026, 3, 19)));
-        (@case.Item("meeting").Part, @case.Looks("meeting", "{}").Prefill.GetProperty("plannedOn").GetString()).ShouldBe(("convene", "2026-03-19"));
+        (
+            @case.Item("meeting").Part,
+            @case.Looks("meeting", "{}").Prefill.GetProperty("plannedOn").GetString()
+        ).ShouldBe(("convene", "2026-03-19"));
     }
 
     [Fact]
@@ -216,16 +349,35 @@ public sealed class MeetingTests
         var @case = Opened();
         @case.Completes("meeting", data: """{"plannedOn":"2026-03-12"}""");
         @case.Completes("meeting", "not-held", comment: "Cả chi bộ đi chống bão");
-        (@case.State.Outcome, Calls(@case)[1].News, Calls(@case)[1].On).ShouldBe(("not-held", MeetingNews.CalledOff, new DateOnly(2026, 3, 12)));
+        (@case.State.Outcome, Calls(@case)[1].News, Calls(@case)[1].On).ShouldBe(
+            ("not-held", MeetingNews.CalledOff, new DateOnly(2026, 3, 12))
+        );
     }
 
     [Fact]
     public void The_exempt_stand_there_already_and_count_when_they_come()
     {
-        var @case = Opened(convened: false, with: @case => @case.Roll = [.. @case.Roll.Select(member => member.Person.Value is 203 or 204 ? member with { Exempt = true } : member.Person.Value == 205 ? member with { TemporaryElsewhere = true } : member)]);
+        var @case = Opened(convened: false, with: @case => @case.Roll = [
+                .. @case.Roll.Select(member =>
+                    member.Person.Value is 203 or 204 ? member with { Exempt = true }
+                    : member.Person.Value == 205 ? member with { TemporaryElsewhere = true }
+                    : member
+                ),
+            ]);
         var sheet = @case.Looks("meeting", "{}").Sheet!;
-        sheet.Numbers.Where(number => number.Id is "summoned" or "needed" or "neededWith0" or "neededWith1" or "neededWith2").Select(number => number.Value).ShouldBe([17, 9, 9, 10, 10]);
-        @case.Completes("meeting", data: Result("2026-03-02", more: "").Replace("\"roll\":[", "\"roll\":[{\"member\":203,\"state\":\"present\"}", StringComparison.Ordinal)).Answer.Explanation!.Vi.ShouldBe("Có mặt 18/18, cần 10.");
+        sheet
+            .Numbers.Where(number =>
+                number.Id is "summoned" or "needed" or "neededWith0" or "neededWith1" or "neededWith2"
+            )
+            .Select(number => number.Value)
+            .ShouldBe([17, 9, 9, 10, 10]);
+        @case
+            .Completes(
+                "meeting",
+                data: Result("2026-03-02", more: "")
+                    .Replace("\"roll\":[", "\"roll\":[{\"member\":203,\"state\":\"present\"}", StringComparison.Ordinal)
+            )
+            .Answer.Explanation!.Vi.ShouldBe("Có mặt 18/18, cần 10.");
     }
 
     [Fact]
@@ -241,6 +393,8 @@ public sealed class MeetingTests
     public void The_example_of_a_form_passes_its_checks()
     {
         var @case = Opened(convened: false);
-        @case.Completes("meeting", data: @case.Looks("meeting", "{}").Examples.GetRawText()).Answer.Outcome.ShouldBe("held");
+        @case
+            .Completes("meeting", data: @case.Looks("meeting", "{}").Examples.GetRawText())
+            .Answer.Outcome.ShouldBe("held");
     }
 }

@@ -9,12 +9,22 @@ namespace Procedures.Workflows.Tests.Running;
 /// <summary>Carrying a running case over to another version. Fifteen working days from Monday 2-3-2026 end on 23-3-2026; five on 9-3-2026.</summary>
 public sealed class MigrationTests
 {
-    private const string FifteenDays = """ "deadline":{"rule":"sla.admission.opinions","ladder":"ladder.internal"} """, FiveDays = """ "deadline":{"rule":"sla.admission.cell-comment","ladder":"ladder.internal"} """;
+    private const string FifteenDays = """ "deadline":{"rule":"sla.admission.opinions","ladder":"ladder.internal"} """,
+        FiveDays = """ "deadline":{"rule":"sla.admission.cell-comment","ladder":"ladder.internal"} """;
 
-    private static Drawn Two(string first = FifteenDays, string step = "check") => new Drawn().Task(step, $$"""{ {{first}} }""").Task("next").Finish("done").Lines($"{step} > next, next > done");
+    private static Drawn Two(string first = FifteenDays, string step = "check") =>
+        new Drawn().Task(step, $$"""{ {{first}} }""").Task("next").Finish("done").Lines($"{step} > next, next > done");
 
     private static MigrateCase To(Definition next, ACase @case, params (string From, string To)[] mapping) =>
-        new(@case.Definition, next.VersionId, mapping.ToImmutableSortedDictionary(pair => pair.From, pair => pair.To, StringComparer.Ordinal), "Quy định mới") { By = Administrator };
+        new(
+            @case.Definition,
+            next.VersionId,
+            mapping.ToImmutableSortedDictionary(pair => pair.From, pair => pair.To, StringComparer.Ordinal),
+            "Quy định mới"
+        )
+        {
+            By = Administrator,
+        };
 
     private static Accepted CarryOver(ACase @case, Definition next, params (string From, string To)[] mapping)
     {
@@ -61,7 +71,12 @@ public sealed class MigrationTests
     [Theory]
     [InlineData(FiveDays, FifteenDays, "23-03-2026", false)]
     [InlineData(FifteenDays, FiveDays, "09-03-2026", true)]
-    public void A_passed_deadline_runs_again_when_the_new_version_gives_more_time(string before, string after, string due, bool late)
+    public void A_passed_deadline_runs_again_when_the_new_version_gives_more_time(
+        string before,
+        string after,
+        string due,
+        bool late
+    )
     {
         var @case = Of(Two(before)).On("24-03-2026").TimePasses();
         CarryOver(@case.On(late ? "24-03-2026" : "20-03-2026"), Two(after).Read(version: 2));
@@ -88,7 +103,11 @@ public sealed class MigrationTests
     [Fact]
     public void A_new_version_changes_nothing_about_lateness_rests_and_days_that_were_allowed()
     {
-        static Drawn Again(string more = "") => new Drawn().Task("check", $$"""{ {{FifteenDays}},"outcomes":["done","again"]{{more}} }""").Finish("done").Lines("check.done > done, check.again > check");
+        static Drawn Again(string more = "") =>
+            new Drawn()
+                .Task("check", $$"""{ {{FifteenDays}},"outcomes":["done","again"]{{more}} }""")
+                .Finish("done")
+                .Lines("check.done > done, check.again > check");
         var late = Of(Again()).On("31-03-2026");
         late.Completes("check", "again");
         CarryOver(late, Again(",\"basis\":\"x\"").Read(version: 2));
@@ -116,7 +135,12 @@ public sealed class MigrationTests
     [Fact]
     public void Time_that_rests_for_a_supplement_goes_on_at_the_step_that_takes_the_askers_place()
     {
-        static Drawn Asking(string asker, string deadline) => new Drawn().Approval(asker, $$"""{ {{deadline}},"outcomes":["approve",{"id":"supplement","supplement":true}]}""").Task("bring").Finish("done").Lines($"{asker} > done, {asker}.supplement > bring, bring > {asker}");
+        static Drawn Asking(string asker, string deadline) =>
+            new Drawn()
+                .Approval(asker, $$"""{ {{deadline}},"outcomes":["approve",{"id":"supplement","supplement":true}]}""")
+                .Task("bring")
+                .Finish("done")
+                .Lines($"{asker} > done, {asker}.supplement > bring, bring > {asker}");
         var @case = Of(Asking("check", FifteenDays)).On("31-03-2026");
         @case.Completes("check", "supplement");
         CarryOver(@case, Asking("examine", FifteenDays).Read(version: 2), ("check", "examine"));
@@ -143,7 +167,9 @@ public sealed class MigrationTests
         var refusal = @case.With(next).Refuses(command, "step-vanished");
         refusal.Sentence.Vi.ShouldContain("Bước check");
         refusal.Errors.Keys.ShouldBe(["mapping.check"]);
-        @case.Refuses(command with { Mapping = command.Mapping.Add("check", "nowhere") }, "step-vanished").Sentence.Vi.ShouldContain("nowhere");
+        @case
+            .Refuses(command with { Mapping = command.Mapping.Add("check", "nowhere") }, "step-vanished")
+            .Sentence.Vi.ShouldContain("nowhere");
 
         var (item, deadline) = (@case.Item("check"), @case.DeadlineOf("check"));
         @case.Does(command with { Mapping = command.Mapping.Add("check", "examine") });
@@ -159,7 +185,12 @@ public sealed class MigrationTests
     [Fact]
     public void Work_may_be_replaced_by_a_wait_and_a_wait_by_work()
     {
-        var drawn = new Drawn().Wait("pause", """{"value":"2026-04-01"}""").Task("next").Finish("done").Lines("pause > next, next > done").Read(version: 2);
+        var drawn = new Drawn()
+            .Wait("pause", """{"value":"2026-04-01"}""")
+            .Task("next")
+            .Finish("done")
+            .Lines("pause > next, next > done")
+            .Read(version: 2);
         var @case = Of(Two());
         CarryOver(@case, drawn, ("check", "pause"));
         @case.State.WorkItems.ShouldBeEmpty();
@@ -172,7 +203,12 @@ public sealed class MigrationTests
     [Fact]
     public void A_wait_waits_for_the_day_of_the_new_version()
     {
-        Drawn Until(string day) => new Drawn().Wait("pause", $$"""{"value":"{{day}}"}""").Task("next").Finish("done").Lines("pause > next, next > done");
+        Drawn Until(string day) =>
+            new Drawn()
+                .Wait("pause", $$"""{"value":"{{day}}"}""")
+                .Task("next")
+                .Finish("done")
+                .Lines("pause > next, next > done");
         var @case = Of(Until("2026-04-01"));
         CarryOver(@case, Until("2026-03-10").Read(version: 2));
         @case.On("10-03-2026").TimePasses().Waiting.ShouldBe("next");
@@ -181,7 +217,14 @@ public sealed class MigrationTests
     [Fact]
     public void Branches_stay_open_and_meet_at_the_join_of_the_new_version()
     {
-        Drawn Forked(string fork) => new Drawn().Fork(fork, "a", "b").Task("left").Task("right").Join("meet").Finish("done").Lines($"{fork}.a > left, {fork}.b > right, left > meet, right > meet, meet > done");
+        Drawn Forked(string fork) =>
+            new Drawn()
+                .Fork(fork, "a", "b")
+                .Task("left")
+                .Task("right")
+                .Join("meet")
+                .Finish("done")
+                .Lines($"{fork}.a > left, {fork}.b > right, left > meet, right > meet, meet > done");
         var @case = Of(Forked("both"));
         @case.Completes("left");
         var next = Forked("two").Read(version: 2);
@@ -195,12 +238,20 @@ public sealed class MigrationTests
     [Fact]
     public void Spans_are_counted_again_end_with_their_drawing_and_begin_when_they_would_have_begun()
     {
-        Drawn Spanning(string spans) => Two("\"eventDate\":\"on\",\"fields\":[{\"id\":\"on\",\"type\":\"date\",\"required\":true}]").With("spans", spans);
-        const string long15 = """[{"id":"all","vi":"Cả quy trình","rule":"sla.admission.opinions","from":"check.on","startsAt":"check","until":"next","who":[{"role":"cell-secretary","of":"cell"}]}]""";
+        Drawn Spanning(string spans) =>
+            Two("\"eventDate\":\"on\",\"fields\":[{\"id\":\"on\",\"type\":\"date\",\"required\":true}]")
+                .With("spans", spans);
+        const string long15 =
+            """[{"id":"all","vi":"Cả quy trình","rule":"sla.admission.opinions","from":"check.on","startsAt":"check","until":"next","who":[{"role":"cell-secretary","of":"cell"}]}]""";
         var @case = Of(Spanning(long15));
         @case.Completes("check", data: """{"on":"2026-03-02"}""");
         @case.DeadlineOf("all").Due.ShouldBe(Shelf.Day("23-03-2026"));
-        CarryOver(@case, Spanning(long15.Replace("opinions", "cell-comment", StringComparison.Ordinal)).Read(version: 2)).Events.OfType<NoticeSent>().ShouldHaveSingleItem();
+        CarryOver(
+            @case,
+            Spanning(long15.Replace("opinions", "cell-comment", StringComparison.Ordinal)).Read(version: 2)
+        )
+            .Events.OfType<NoticeSent>()
+            .ShouldHaveSingleItem();
         @case.DeadlineOf("all").Due.ShouldBe(Shelf.Day("09-03-2026"));
         CarryOver(@case, Spanning("[]").Read(version: 3));
         @case.State.Deadlines.ShouldBeEmpty();
@@ -211,10 +262,23 @@ public sealed class MigrationTests
     [Fact]
     public void The_dossier_asks_for_new_papers_and_forgets_those_of_which_nothing_came()
     {
-        static Drawn Asking(string codes) => new Drawn().Task("check", $$"""{"dossier":[{{string.Join(",", codes.Split(' ').Select(code => $$"""{"code":"{{code}}"}"""))}}]}""").Task("next").Finish("done").Lines("check > next, next > done")
-            .With("dossier", $"[{string.Join(",", codes.Split(' ').Select(code => $$"""{"code":"{{code}}","vi":"Giấy {{code}}"}"""))}]");
+        static Drawn Asking(string codes) =>
+            new Drawn()
+                .Task(
+                    "check",
+                    $$"""{"dossier":[{{string.Join(",", codes.Split(' ').Select(code => $$"""{"code":"{{code}}"}"""))}}]}"""
+                )
+                .Task("next")
+                .Finish("done")
+                .Lines("check > next, next > done")
+                .With(
+                    "dossier",
+                    $"[{string.Join(",", codes.Split(' ').Select(code => $$"""{"code":"{{code}}","vi":"Giấy {{code}}"}"""))}]"
+                );
         var @case = Of(Asking("A B"));
-        @case.Does(new TickDossier("A", new DossierTick(DossierState.Checked, null, null, null, null)) { By = Secretary });
+        @case.Does(
+            new TickDossier("A", new DossierTick(DossierState.Checked, null, null, null, null)) { By = Secretary }
+        );
         CarryOver(@case, Asking("C").Read(version: 2));
         @case.State.Dossier.Keys.ShouldBe(["A", "C"]);
     }
@@ -224,7 +288,10 @@ public sealed class MigrationTests
     {
         var @case = Of(Two());
         @case.Does(new Claim(@case.Item("check").Id) { By = Secretary });
-        CarryOver(@case, Two(FifteenDays + ",\"who\":[{\"role\":\"organisation-officer\",\"of\":\"grassroots\"}]").Read(version: 2));
+        CarryOver(
+            @case,
+            Two(FifteenDays + ",\"who\":[{\"role\":\"organisation-officer\",\"of\":\"grassroots\"}]").Read(version: 2)
+        );
         @case.Item("check").ClaimedBy.ShouldBeNull();
         @case.Refuses(@case.Completing("check"), "not-yours");
         @case.Completes("check", by: Officer);
@@ -252,14 +319,24 @@ public sealed class MigrationTests
     {
         var first = Two().Read();
         var (unread, read) = (Of(Two()), Of(Two()));
-        foreach (var @case in new[] { unread, read }) CarryOver(@case, Two(FiveDays).Read(version: 2));
-        unread.With(first).Does(new UndoMigration("Nhầm") { By = Administrator }).Events.OfType<NoticeSent>().ShouldBeEmpty();
+        foreach (var @case in new[] { unread, read })
+            CarryOver(@case, Two(FiveDays).Read(version: 2));
+        unread
+            .With(first)
+            .Does(new UndoMigration("Nhầm") { By = Administrator })
+            .Events.OfType<NoticeSent>()
+            .ShouldBeEmpty();
 
         read.NoticeReaders = [Secretary.Person!.Value];
-        var told = read.With(first).Does(new UndoMigration("Nhầm") { By = Administrator }).Events.OfType<NoticeSent>().ShouldHaveSingleItem();
+        var told = read.With(first)
+            .Does(new UndoMigration("Nhầm") { By = Administrator })
+            .Events.OfType<NoticeSent>()
+            .ShouldHaveSingleItem();
         told.To.Select(to => to.Person).ShouldBe([Secretary.Person!.Value]);
         told.Subject.Vi.ShouldEndWith("hạn vẫn là 23/03/2026");
-        told.Body.Vi.ShouldBe("Phiên bản mới của quy trình đã được thu hồi. Hạn của “Bước check” vẫn là 23/03/2026, không phải 09/03/2026.");
+        told.Body.Vi.ShouldBe(
+            "Phiên bản mới của quy trình đã được thu hồi. Hạn của “Bước check” vẫn là 23/03/2026, không phải 09/03/2026."
+        );
     }
 
     [Fact]

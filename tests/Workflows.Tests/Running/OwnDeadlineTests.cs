@@ -9,9 +9,15 @@ namespace Procedures.Workflows.Tests.Running;
 /// <summary>Deadlines that an office types itself: fifteen working days from Monday 2-3-2026 end on 23-3-2026, five on 9-3-2026.</summary>
 public sealed class OwnDeadlineTests
 {
-    private static Drawn Step(string deadline) => new Drawn().Task("ask", """{"fields":[{"id":"urgent","type":"yesNo","vi":"Khẩn"}]}""").Task("check", $$"""{"deadline":{{deadline}}}""").Finish("done").Lines("ask > check, check > done");
+    private static Drawn Step(string deadline) =>
+        new Drawn()
+            .Task("ask", """{"fields":[{"id":"urgent","type":"yesNo","vi":"Khẩn"}]}""")
+            .Task("check", $$"""{"deadline":{{deadline}}}""")
+            .Finish("done")
+            .Lines("ask > check, check > done");
 
-    private const string FiveWhenUrgent = """{"lasts":[{"amount":5,"unit":"working-days","when":{"field":"ask.urgent","op":"is","value":true}},{"amount":15,"unit":"working-days"}]}""";
+    private const string FiveWhenUrgent =
+        """{"lasts":[{"amount":5,"unit":"working-days","when":{"field":"ask.urgent","op":"is","value":true}},{"amount":15,"unit":"working-days"}]}""";
 
     private static ACase Asked(string deadline, string data = "{}")
     {
@@ -31,20 +37,25 @@ public sealed class OwnDeadlineTests
     [Theory]
     [InlineData("{}", "23-03-2026")]
     [InlineData("""{"urgent":true}""", "09-03-2026")]
-    public void Another_length_holds_under_its_condition(string data, string due) => Asked(FiveWhenUrgent, data).DeadlineOf("check").Due.ShouldBe(Shelf.Day(due));
+    public void Another_length_holds_under_its_condition(string data, string due) =>
+        Asked(FiveWhenUrgent, data).DeadlineOf("check").Due.ShouldBe(Shelf.Day(due));
 
     [Fact]
     public void Where_no_length_holds_the_step_has_no_deadline() =>
-        Asked("""{"lasts":[{"amount":5,"unit":"working-days","when":{"field":"ask.urgent","op":"is","value":true}}]}""").State.Deadlines.ShouldBeEmpty();
+        Asked("""{"lasts":[{"amount":5,"unit":"working-days","when":{"field":"ask.urgent","op":"is","value":true}}]}""")
+            .State.Deadlines.ShouldBeEmpty();
 
     [Fact]
     public void Who_handles_the_step_is_reminded_on_the_days_that_are_drawn()
     {
         var @case = Asked("""{"lasts":{"amount":15,"unit":"working-days"},"remind":[2,-3,0]}""");
         var handlers = @case.Item("check").Assignees.Select(one => one.Person);
-        foreach (var day in (string[])["18-03-2026", "23-03-2026", "25-03-2026"]) @case.On(day).TimePasses();
+        foreach (var day in (string[])["18-03-2026", "23-03-2026", "25-03-2026"])
+            @case.On(day).TimePasses();
         var reminded = @case.Events.OfType<Reminded>().ToArray();
-        reminded.Select(one => one.On).ShouldBe([Shelf.Day("18-03-2026"), Shelf.Day("23-03-2026"), Shelf.Day("25-03-2026")]);
+        reminded
+            .Select(one => one.On)
+            .ShouldBe([Shelf.Day("18-03-2026"), Shelf.Day("23-03-2026"), Shelf.Day("25-03-2026")]);
         reminded.ShouldAllBe(one => one.To.Select(to => to.Person).SequenceEqual(handlers));
     }
 
@@ -63,7 +74,14 @@ public sealed class OwnDeadlineTests
     private static void CarryOver(ACase @case, string deadline, int version)
     {
         var (before, next) = (@case.Definition, Step(deadline).Read(version: version));
-        @case.With(next).Does(new MigrateCase(before, next.VersionId, ImmutableSortedDictionary<string, string>.Empty, "Thời hạn mới") { By = Administrator });
+        @case
+            .With(next)
+            .Does(
+                new MigrateCase(before, next.VersionId, ImmutableSortedDictionary<string, string>.Empty, "Thời hạn mới")
+                {
+                    By = Administrator,
+                }
+            );
     }
 
     [Theory]
@@ -77,6 +95,8 @@ public sealed class OwnDeadlineTests
     public void What_is_no_length_is_said_in_words(string deadline, string sentence)
     {
         WorkflowDocument.TryRead(Step(deadline).Json, out _, out var problems).ShouldBeFalse();
-        problems.Select(problem => problem.Sentence.Vi).ShouldContain(said => said.Contains(sentence, StringComparison.Ordinal));
+        problems
+            .Select(problem => problem.Sentence.Vi)
+            .ShouldContain(said => said.Contains(sentence, StringComparison.Ordinal));
     }
 }

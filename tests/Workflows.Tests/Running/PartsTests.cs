@@ -12,14 +12,19 @@ public sealed class PartsTests
 
     private static ACase Opened(string json = "{}")
     {
-        var drawn = new Drawn().Task("reading", """{"outcomes":["heard","no-meeting"]}""").Decision("enough", """{"field":"reading.needed","op":"is","value":14}""").Task("last").Finish("done")
+        var drawn = new Drawn()
+            .Task("reading", """{"outcomes":["heard","no-meeting"]}""")
+            .Decision("enough", """{"field":"reading.needed","op":"is","value":14}""")
+            .Task("last")
+            .Finish("done")
             .Lines("reading.heard > enough, enough.True > last, enough.False > done, last > done");
         var @case = Unopened(drawn.Read().WithReading("reading", json));
         @case.Open();
         return @case;
     }
 
-    private static string Listened(int listeners, string on = "2026-03-05") => $$"""{"readOn":"{{on}}","listeners":{{listeners}}}""";
+    private static string Listened(int listeners, string on = "2026-03-05") =>
+        $$"""{"readOn":"{{on}}","listeners":{{listeners}}}""";
 
     [Fact]
     public void Each_part_asks_for_its_own_fields_and_leads_to_the_next_at_the_same_step()
@@ -31,7 +36,9 @@ public sealed class PartsTests
         (@case.Waiting, @case.Item("reading").Part).ShouldBe(("reading", "read"));
         @case.State.Visits.ShouldNotContainKey("reading");
         @case.Looks("reading", "{}").Step!.Fields.Select(field => field.Id).ShouldBe(["readOn", "listeners"]);
-        @case.RefusesAt("listeners", @case.On("05-03-2026").Completing("reading", data: Listened(21))).ShouldBe("More listeners than members.");
+        @case
+            .RefusesAt("listeners", @case.On("05-03-2026").Completing("reading", data: Listened(21)))
+            .ShouldBe("More listeners than members.");
     }
 
     [Fact]
@@ -42,9 +49,17 @@ public sealed class PartsTests
         var offer = @case.Looks("reading", "{}");
         offer.Prefill.GetProperty("readOn").GetString().ShouldBe("2026-03-05");
         offer.Sheet!.Numbers.ShouldHaveSingleItem().Value.ShouldBe(14);
-        @case.On("05-03-2026").Completes("reading", data: Listened(15)).Answer.ShouldBe(new Answer("heard", new("Có mặt 15, cần 14", "15 came, 14 needed")));
+        @case
+            .On("05-03-2026")
+            .Completes("reading", data: Listened(15))
+            .Answer.ShouldBe(new Answer("heard", new("Có mặt 15, cần 14", "15 came, 14 needed")));
         var visit = @case.State.Visits["reading"];
-        (visit.Count, visit.EventDate, Value.At(visit.Data, "plannedOn").Day, Value.At(visit.Data, "listeners").Whole).ShouldBe((1, new DateOnly(2026, 3, 5), new DateOnly(2026, 3, 5), 15));
+        (
+            visit.Count,
+            visit.EventDate,
+            Value.At(visit.Data, "plannedOn").Day,
+            Value.At(visit.Data, "listeners").Whole
+        ).ShouldBe((1, new DateOnly(2026, 3, 5), new DateOnly(2026, 3, 5), 15));
         @case.State.Parts.ShouldBeNull();
         // the decision looked at what the step found
         @case.Waiting.ShouldBe("last");
@@ -56,7 +71,9 @@ public sealed class PartsTests
         var @case = Opened();
         @case.Completes("reading", data: Planned);
         @case.On("05-03-2026").Completes("reading", data: Listened(13)).Answer.Outcome.ShouldBe("no-meeting");
-        (@case.Waiting, @case.Item("reading").Part, @case.State.Visits["reading"].Outcomes["no-meeting"]).ShouldBe(("reading", "announce", 1));
+        (@case.Waiting, @case.Item("reading").Part, @case.State.Visits["reading"].Outcomes["no-meeting"]).ShouldBe(
+            ("reading", "announce", 1)
+        );
     }
 
     [Fact]
@@ -85,8 +102,14 @@ public sealed class PartsTests
         var @case = Opened();
         @case.Completes("reading", data: Planned);
         var finished = @case.State.Parts!["reading"].Finished.Single();
-        @case.Refuses(new VoidPart(@case.Item("reading").Id, finished.Number, " ") { By = Secretary }, "reason-missing");
-        @case.Refuses(new VoidPart(@case.Item("reading").Id, finished.Number, "Nhầm ngày") { By = Stranger }, "not-yours");
+        @case.Refuses(
+            new VoidPart(@case.Item("reading").Id, finished.Number, " ") { By = Secretary },
+            "reason-missing"
+        );
+        @case.Refuses(
+            new VoidPart(@case.Item("reading").Id, finished.Number, "Nhầm ngày") { By = Stranger },
+            "not-yours"
+        );
         @case.Refuses(new VoidPart(@case.Item("reading").Id, 99, "Nhầm ngày") { By = Secretary }, "no-such-part");
         @case.Does(new VoidPart(@case.Item("reading").Id, finished.Number, "Nhầm ngày") { By = Secretary });
         @case.Item("reading").Part.ShouldBe("announce");

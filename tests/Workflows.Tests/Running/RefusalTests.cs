@@ -1,25 +1,34 @@
 using System.Collections.Immutable;
 using Procedures.Running;
 using Procedures.Workflows.Tests.Organisations;
-using Delegate = Procedures.Running.Delegate;
 using static Procedures.Workflows.Tests.Running.ACase;
+using Delegate = Procedures.Running.Delegate;
 
 namespace Procedures.Workflows.Tests.Running;
 
 public sealed class RefusalTests
 {
-    private static Drawn Procedure => new Drawn()
-        .With("dossier", """[{"code":"1-KNĐ","vi":"Đơn xin vào Đảng","en":"Application","required":true}]""")
-        .Task("ask", """
-            {"fields":[{"id":"askedOn","type":"date","vi":"Ngày hỏi","en":"Day of asking","requiredWhen":{"field":"outcome","op":"is","value":"done"}}],"eventDate":"askedOn","dossier":[{"code":"1-KNĐ","outcomes":["done"]}],
-             "outcomes":["done",{"id":"drop","commentRequired":true}]}
-            """)
-        .Task("answer", """
-            {"fields":[{"id":"answeredOn","type":"date","vi":"Ngày trả lời","en":"Day of the answer","required":true,"notBefore":["ask.askedOn"]},
-                       {"id":"rows","type":"repeat","vi":"Dòng","fields":[{"id":"n","type":"number","vi":"Số"}]}],
-             "checks":[{"id":"small","path":"rows[].n","that":{"each":"rows","that":{"field":"n","op":"at-most","value":3}},"vi":"Số {n} quá lớn.","en":"The number {n} is too large."}]}
-            """)
-        .Finish("done").Finish("dropped").Lines("ask > answer, answer > done, ask.drop > dropped");
+    private static Drawn Procedure =>
+        new Drawn()
+            .With("dossier", """[{"code":"1-KNĐ","vi":"Đơn xin vào Đảng","en":"Application","required":true}]""")
+            .Task(
+                "ask",
+                """
+                {"fields":[{"id":"askedOn","type":"date","vi":"Ngày hỏi","en":"Day of asking","requiredWhen":{"field":"outcome","op":"is","value":"done"}}],"eventDate":"askedOn","dossier":[{"code":"1-KNĐ","outcomes":["done"]}],
+                 "outcomes":["done",{"id":"drop","commentRequired":true}]}
+                """
+            )
+            .Task(
+                "answer",
+                """
+                {"fields":[{"id":"answeredOn","type":"date","vi":"Ngày trả lời","en":"Day of the answer","required":true,"notBefore":["ask.askedOn"]},
+                           {"id":"rows","type":"repeat","vi":"Dòng","fields":[{"id":"n","type":"number","vi":"Số"}]}],
+                 "checks":[{"id":"small","path":"rows[].n","that":{"each":"rows","that":{"field":"n","op":"at-most","value":3}},"vi":"Số {n} quá lớn.","en":"The number {n} is too large."}]}
+                """
+            )
+            .Finish("done")
+            .Finish("dropped")
+            .Lines("ask > answer, answer > done, ask.drop > dropped");
 
     private static ACase Asked()
     {
@@ -74,16 +83,25 @@ public sealed class RefusalTests
         var @case = Of(Procedure);
         @case.RefusesAt("comment", @case.Completing("ask", "drop")).ShouldBe("Give the reason.");
         @case.Refuses(new Suspend(" ", @case.Today) { By = Secretary }, "reason-missing");
-        @case.Refuses(new Delegate(@case.Item("ask").Id, Deputy.Person!.Value, "") { By = Secretary }, "reason-missing");
+        @case.Refuses(
+            new Delegate(@case.Item("ask").Id, Deputy.Person!.Value, "") { By = Secretary },
+            "reason-missing"
+        );
     }
 
     [Fact]
     public void A_line_of_the_dossier_that_nobody_checked_or_knows()
     {
         var @case = Of(Procedure);
-        @case.RefusesAt("dossier.1-KNĐ", @case.Completing("ask", "done", data: """{"askedOn":"2026-02-20"}""")).ShouldBe("1-KNĐ (Application) has not been checked.");
-        @case.RefusesAt("dossier.9", @case.Completing("ask", "drop", comment: "Thôi", ticked: "9")).ShouldContain("no line “9”");
-        @case.Does(new TickDossier("1-KNĐ", new DossierTick(DossierState.Checked, null, null, "Tủ 3", null)) { By = Secretary });
+        @case
+            .RefusesAt("dossier.1-KNĐ", @case.Completing("ask", "done", data: """{"askedOn":"2026-02-20"}"""))
+            .ShouldBe("1-KNĐ (Application) has not been checked.");
+        @case
+            .RefusesAt("dossier.9", @case.Completing("ask", "drop", comment: "Thôi", ticked: "9"))
+            .ShouldContain("no line “9”");
+        @case.Does(
+            new TickDossier("1-KNĐ", new DossierTick(DossierState.Checked, null, null, "Tủ 3", null)) { By = Secretary }
+        );
         @case.State.Dossier["1-KNĐ"].CheckedBy.ShouldBe(Secretary.Person);
         @case.Completes("ask", "done", data: """{"askedOn":"2026-02-20"}""");
     }
@@ -94,8 +112,18 @@ public sealed class RefusalTests
         var @case = Of(Procedure);
         var right = new DossierTick(DossierState.Checked, @case.Today, null, null, null);
         var lines = ImmutableSortedDictionary<string, DossierTick>.Empty.Add("1-KNĐ", right);
-        @case.RefusesAt("dossier.9", new TickPapers(lines.Add("9", right)) { By = Secretary }).ShouldContain("no line “9”");
-        @case.RefusesAt("dossier.1-KNĐ", new TickPapers(lines.SetItem("1-KNĐ", right with { PaperDate = @case.Today.AddDays(1) })) { By = Secretary }).ShouldContain("after today");
+        @case
+            .RefusesAt("dossier.9", new TickPapers(lines.Add("9", right)) { By = Secretary })
+            .ShouldContain("no line “9”");
+        @case
+            .RefusesAt(
+                "dossier.1-KNĐ",
+                new TickPapers(lines.SetItem("1-KNĐ", right with { PaperDate = @case.Today.AddDays(1) }))
+                {
+                    By = Secretary,
+                }
+            )
+            .ShouldContain("after today");
         @case.Does(new TickPapers(lines) { By = Secretary });
         @case.State.Dossier["1-KNĐ"].State.ShouldBe(DossierState.Checked);
     }
@@ -104,15 +132,24 @@ public sealed class RefusalTests
     public void What_a_drawn_check_forbids_with_its_sentence_at_the_row_that_fails()
     {
         var @case = Asked();
-        @case.RefusesAt("rows[1].n", @case.Completing("answer", data: """{"answeredOn":"2026-02-21","rows":[{"n":3},{"n":4}]}""")).ShouldBe("The number 4 is too large.");
+        @case
+            .RefusesAt(
+                "rows[1].n",
+                @case.Completing("answer", data: """{"answeredOn":"2026-02-21","rows":[{"n":3},{"n":4}]}""")
+            )
+            .ShouldBe("The number 4 is too large.");
     }
 
     [Fact]
     public void A_date_before_what_it_follows_or_in_the_future()
     {
         var @case = Asked();
-        @case.RefusesAt("answeredOn", @case.Completing("answer", data: """{"answeredOn":"2026-02-19"}""")).ShouldContain("20/02/2026");
-        @case.RefusesAt("answeredOn", @case.Completing("answer", data: """{"answeredOn":"2026-03-03"}""")).ShouldContain("future");
+        @case
+            .RefusesAt("answeredOn", @case.Completing("answer", data: """{"answeredOn":"2026-02-19"}"""))
+            .ShouldContain("20/02/2026");
+        @case
+            .RefusesAt("answeredOn", @case.Completing("answer", data: """{"answeredOn":"2026-03-03"}"""))
+            .ShouldContain("future");
         @case.Completes("answer", data: """{"answeredOn":"2026-02-20"}""");
     }
 
@@ -120,8 +157,14 @@ public sealed class RefusalTests
     public void An_opening_by_somebody_else_or_at_something_that_is_no_cell()
     {
         var @case = Unopened(Procedure.Read());
-        @case.Refuses(new OpenCase(default, ATree.Id(6), @case.Subject, CaseJson.Empty) { By = Stranger }, "may-not-start");
-        @case.Refuses(new OpenCase(default, ATree.Id(3), @case.Subject, CaseJson.Empty) { By = Secretary }, "not-a-cell");
+        @case.Refuses(
+            new OpenCase(default, ATree.Id(6), @case.Subject, CaseJson.Empty) { By = Stranger },
+            "may-not-start"
+        );
+        @case.Refuses(
+            new OpenCase(default, ATree.Id(3), @case.Subject, CaseJson.Empty) { By = Secretary },
+            "not-a-cell"
+        );
     }
 
     /// <summary>A refused form leaves nothing behind: the next attempt starts from the same state.</summary>

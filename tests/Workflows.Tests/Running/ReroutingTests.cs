@@ -1,8 +1,8 @@
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Workflows.Tests.Organisations;
-using Delegate = Procedures.Running.Delegate;
 using static Procedures.Workflows.Tests.Running.ACase;
+using Delegate = Procedures.Running.Delegate;
 
 namespace Procedures.Workflows.Tests.Running;
 
@@ -10,14 +10,25 @@ namespace Procedures.Workflows.Tests.Running;
 public sealed class ReroutingTests
 {
     private const string Reason = "Đồng chí Đảng viên 101 vắng mặt.";
-    private static readonly Actor Substitute = Person(103), Newcomer = Person(120);
-    private static readonly DateOnly Start = new(2026, 3, 3), End = new(2026, 3, 6);
+    private static readonly Actor Substitute = Person(103),
+        Newcomer = Person(120);
+    private static readonly DateOnly Start = new(2026, 3, 3),
+        End = new(2026, 3, 6);
 
     private static Drawn Procedure => new Drawn().Task("a").Finish("done").Lines("a > done");
 
-    private static readonly Absence[] AwayWithSubstitute = [new(Secretary.Person!.Value, Start, End, Substitute.Person)];
+    private static readonly Absence[] AwayWithSubstitute =
+    [
+        new(Secretary.Person!.Value, Start, End, Substitute.Person),
+    ];
+
     // the secretary's post goes to 120 on 3-3-2026
-    private static readonly Position[] Changed = [.. ATree.Posts.Where(post => post.Id != 1), ATree.Post(1, 101, 6, Roles.CellSecretary, to: new(2026, 3, 2)), ATree.Post(20, 120, 6, Roles.CellSecretary, Start)];
+    private static readonly Position[] Changed =
+    [
+        .. ATree.Posts.Where(post => post.Id != 1),
+        ATree.Post(1, 101, 6, Roles.CellSecretary, to: new(2026, 3, 2)),
+        ATree.Post(20, 120, 6, Roles.CellSecretary, Start),
+    ];
 
     [Fact]
     public void Work_goes_to_the_substitute_and_comes_back_after_the_absence()
@@ -103,7 +114,13 @@ public sealed class ReroutingTests
     [Fact]
     public void Released_work_goes_to_the_people_of_that_day()
     {
-        var @case = Of(new Drawn().Task("a", """{"who":[{"role":"cell-secretary","of":"cell"},{"role":"cell-deputy","of":"cell"}]}""").Finish("done").Lines("a > done"), Changed);
+        var @case = Of(
+            new Drawn()
+                .Task("a", """{"who":[{"role":"cell-secretary","of":"cell"},{"role":"cell-deputy","of":"cell"}]}""")
+                .Finish("done")
+                .Lines("a > done"),
+            Changed
+        );
         @case.Does(new Claim(@case.Item("a").Id) { By = Deputy });
         @case.On("03-03-2026").Does(new Release(@case.Item("a").Id) { By = Deputy });
         Who(@case).ShouldBe("120 holder, 102 holder");
@@ -124,8 +141,11 @@ public sealed class ReroutingTests
     [Fact]
     public void Work_of_somebody_whom_the_case_names_goes_to_his_substitute_while_he_is_away()
     {
-        var drawn = new Drawn().Task("name", """{"fields":[{"id":"helper","type":"member","vi":"Người giúp đỡ","required":true}]}""")
-            .Task("help", """{"who":[{"person":"name.helper","orElse":{"role":"cell-secretary","of":"cell"}}]}""").Finish("done").Lines("name > help, help > done");
+        var drawn = new Drawn()
+            .Task("name", """{"fields":[{"id":"helper","type":"member","vi":"Người giúp đỡ","required":true}]}""")
+            .Task("help", """{"who":[{"person":"name.helper","orElse":{"role":"cell-secretary","of":"cell"}}]}""")
+            .Finish("done")
+            .Lines("name > help, help > done");
         var @case = Of(drawn, absences: [new(new PersonId(150), Start, End, new PersonId(151), "Đảng viên 151")]);
         @case.Completes("name", data: """{"helper":150}""");
         Who(@case, "help").ShouldBe("150 person");
@@ -144,7 +164,9 @@ public sealed class ReroutingTests
         Who(@case).ShouldBe("103 substitute");
     }
 
-    private static bool Reroutes(ACase @case) => !@case.Does(new RerouteWork(Reason) { By = Actor.Clock }).Events.IsEmpty;
+    private static bool Reroutes(ACase @case) =>
+        !@case.Does(new RerouteWork(Reason) { By = Actor.Clock }).Events.IsEmpty;
 
-    private static string Who(ACase @case, string step = "a") => string.Join(", ", @case.Item(step).Assignees.Select(one => $"{one.Person} {one.How}"));
+    private static string Who(ACase @case, string step = "a") =>
+        string.Join(", ", @case.Item(step).Assignees.Select(one => $"{one.Person} {one.How}"));
 }

@@ -5,10 +5,20 @@ namespace Procedures.Workflows.Tests.Running;
 public sealed class ReturnTests
 {
     /// <summary>ask → fork: a1 → a2 (may return to a1 or ask) | b → join → check (may return to a1 or ask).</summary>
-    private static Drawn Procedure => new Drawn()
-        .With("dossier", """[{"code":"1-KNĐ","vi":"Đơn"}]""")
-        .Task("ask", """{"dossier":["1-KNĐ"]}""").Fork("fork", "x", "y").Task("a1").Task("a2", Back("done")).Task("b").Join("join").Approval("check", Back("approve")).Finish("done")
-        .Lines("ask > fork, fork.x > a1, fork.y > b, a1 > a2, a2.done > join, b > join, join > check, check.approve > done");
+    private static Drawn Procedure =>
+        new Drawn()
+            .With("dossier", """[{"code":"1-KNĐ","vi":"Đơn"}]""")
+            .Task("ask", """{"dossier":["1-KNĐ"]}""")
+            .Fork("fork", "x", "y")
+            .Task("a1")
+            .Task("a2", Back("done"))
+            .Task("b")
+            .Join("join")
+            .Approval("check", Back("approve"))
+            .Finish("done")
+            .Lines(
+                "ask > fork, fork.x > a1, fork.y > b, a1 > a2, a2.done > join, b > join, join > check, check.approve > done"
+            );
 
     private static string Back(string straight) =>
         $$"""{"outcomes":[{"id":"{{straight}}"},{"id":"return","commentRequired":true,"returnsTo":["a1","ask"]},{"id":"void","returnsTo":["a1"],"lapse":["1-KNĐ"]}]}""";
@@ -46,7 +56,8 @@ public sealed class ReturnTests
     public void A_return_into_a_branch_of_a_closed_fork_runs_that_branch_alone()
     {
         var @case = ACase.Of(Procedure);
-        foreach (var step in "ask a1 a2 b".Split(' ')) @case.Completes(step, step == "a2" ? "done" : null);
+        foreach (var step in "ask a1 a2 b".Split(' '))
+            @case.Completes(step, step == "a2" ? "done" : null);
         @case.Completes("check", "return", comment: "Xem lại", returnTo: "a1");
         @case.Waiting.ShouldBe("a1");
         @case.Completes("a1");
@@ -77,7 +88,8 @@ public sealed class ReturnTests
     {
         var @case = ACase.Of(Procedure);
         @case.Completes("ask", ticked: "1-KNĐ");
-        foreach (var step in "a1 a2 b".Split(' ')) @case.Completes(step, step == "a2" ? "done" : null);
+        foreach (var step in "a1 a2 b".Split(' '))
+            @case.Completes(step, step == "a2" ? "done" : null);
         @case.Completes("check", "void");
         @case.State.Dossier["1-KNĐ"].State.ShouldBe(DossierState.LapsedState);
         @case.State.Visits["a1"].Lapsed.ShouldBeTrue();
@@ -91,11 +103,20 @@ public sealed class ReturnTests
     [Fact]
     public void Only_steps_that_the_case_has_passed_can_be_returned_to()
     {
-        var @case = ACase.Of(new Drawn().Task("ask", """{"outcomes":["left","right"]}""").Task("left").Task("right").Approval("check", """{"outcomes":[{"id":"approve"},{"id":"return","returnsTo":["left","right"]}]}""").Finish("done")
-            .Lines("ask.left > left, ask.right > right, left > check, right > check, check > done"));
+        var @case = ACase.Of(
+            new Drawn()
+                .Task("ask", """{"outcomes":["left","right"]}""")
+                .Task("left")
+                .Task("right")
+                .Approval("check", """{"outcomes":[{"id":"approve"},{"id":"return","returnsTo":["left","right"]}]}""")
+                .Finish("done")
+                .Lines("ask.left > left, ask.right > right, left > check, right > check, check > done")
+        );
         @case.Completes("ask", "left");
         @case.Completes("left");
-        @case.RefusesAt("returnTo", @case.Completing("check", "return", returnTo: "right")).ShouldBe("Choose the step it goes back to.");
+        @case
+            .RefusesAt("returnTo", @case.Completing("check", "return", returnTo: "right"))
+            .ShouldBe("Choose the step it goes back to.");
         // One passed target alone needs no choice.
         @case.Completes("check", "return");
         @case.Waiting.ShouldBe("left");
@@ -104,10 +125,23 @@ public sealed class ReturnTests
     [Fact]
     public void A_return_closes_what_still_runs_of_a_fork_that_comes_after_its_target()
     {
-        var @case = ACase.Of(new Drawn().Task("ask").Fork("fork", "x", "y", "z").Task("a").Task("b").Task("aside").End("end").Join("join")
-            .Approval("check", """{"outcomes":[{"id":"approve"},{"id":"return","returnsTo":["ask"]}]}""").Finish("done")
-            .Lines("ask > fork, fork.x > a, fork.y > b, fork.z > aside, a > join, b > join, aside > end, join > check, check > done"));
-        foreach (var step in "ask a b".Split(' ')) @case.Completes(step);
+        var @case = ACase.Of(
+            new Drawn()
+                .Task("ask")
+                .Fork("fork", "x", "y", "z")
+                .Task("a")
+                .Task("b")
+                .Task("aside")
+                .End("end")
+                .Join("join")
+                .Approval("check", """{"outcomes":[{"id":"approve"},{"id":"return","returnsTo":["ask"]}]}""")
+                .Finish("done")
+                .Lines(
+                    "ask > fork, fork.x > a, fork.y > b, fork.z > aside, a > join, b > join, aside > end, join > check, check > done"
+                )
+        );
+        foreach (var step in "ask a b".Split(' '))
+            @case.Completes(step);
         @case.Waiting.ShouldBe("aside check");
         @case.Completes("check", "return");
         @case.Waiting.ShouldBe("ask");
@@ -118,7 +152,13 @@ public sealed class ReturnTests
     [Fact]
     public void An_opening_form_that_lacks_papers_waits_where_it_is()
     {
-        var @case = ACase.Of(new Drawn().Activity("open", "Procedures.Intake", """{"who":[{"role":"cell-secretary","of":"cell"}]}""").Finish("done").Finish("refused").Lines("open.accept > done, open.refuse > refused"));
+        var @case = ACase.Of(
+            new Drawn()
+                .Activity("open", "Procedures.Intake", """{"who":[{"role":"cell-secretary","of":"cell"}]}""")
+                .Finish("done")
+                .Finish("refused")
+                .Lines("open.accept > done, open.refuse > refused")
+        );
         @case.Completes("open", "supplement", comment: "Thiếu bản sao");
         @case.Waiting.ShouldBe("open");
         @case.Completes("open", "accept");
@@ -126,8 +166,17 @@ public sealed class ReturnTests
     }
 
     /// <summary>An approval as it comes out of the palette, behind a question.</summary>
-    private static Drawn Fresh => new Drawn().Task("ask").Task("complete").Decision("enough", """{"field":"ask.outcome","op":"is","value":"done"}""").Approval("decide").Finish("done").Finish("refused")
-        .Lines("ask > enough, enough.True > decide, enough.False > complete, complete > decide, decide.approve > done, decide.refuse > refused");
+    private static Drawn Fresh =>
+        new Drawn()
+            .Task("ask")
+            .Task("complete")
+            .Decision("enough", """{"field":"ask.outcome","op":"is","value":"done"}""")
+            .Approval("decide")
+            .Finish("done")
+            .Finish("refused")
+            .Lines(
+                "ask > enough, enough.True > decide, enough.False > complete, complete > decide, decide.approve > done, decide.refuse > refused"
+            );
 
     [Fact]
     public void What_nobody_has_drawn_otherwise_is_given_back_to_who_had_it_before_with_a_reason()
@@ -145,12 +194,31 @@ public sealed class ReturnTests
     public void A_line_that_is_drawn_or_a_step_that_is_named_takes_its_place()
     {
         Fresh.Lines("decide.return > complete").Read().Step("decide").Outcome("return")!.ReturnsTo.ShouldBeEmpty();
-        new Drawn().Task("first").Task("second").Approval("decide", """{"outcomes":[{"id":"approve"},{"id":"return","returnsTo":["first"]}]}""").Finish("done").Lines("first > second, second > decide, decide > done")
-            .Read().Step("decide").Outcome("return")!.ReturnsTo.ShouldBe(["first"]);
+        new Drawn()
+            .Task("first")
+            .Task("second")
+            .Approval("decide", """{"outcomes":[{"id":"approve"},{"id":"return","returnsTo":["first"]}]}""")
+            .Finish("done")
+            .Lines("first > second, second > decide, decide > done")
+            .Read()
+            .Step("decide")
+            .Outcome("return")!
+            .ReturnsTo.ShouldBe(["first"]);
     }
 
     [Fact]
     public void Behind_a_join_nobody_alone_had_it_before() =>
-        new Drawn().Task("ask").Fork("fork", "x", "y").Task("a").Task("b").Join("join").Approval("decide").Finish("done")
-            .Lines("ask > fork, fork.x > a, fork.y > b, a > join, b > join, join > decide, decide > done").Read().Step("decide").Outcome("return")!.ReturnsTo.ShouldBeEmpty();
+        new Drawn()
+            .Task("ask")
+            .Fork("fork", "x", "y")
+            .Task("a")
+            .Task("b")
+            .Join("join")
+            .Approval("decide")
+            .Finish("done")
+            .Lines("ask > fork, fork.x > a, fork.y > b, a > join, b > join, join > decide, decide > done")
+            .Read()
+            .Step("decide")
+            .Outcome("return")!
+            .ReturnsTo.ShouldBeEmpty();
 }

@@ -8,50 +8,95 @@ namespace Procedures.Workflows.Tests.Running;
 /// <summary>Points on a form, and the grades that they leave open.</summary>
 public sealed class ScoresTests
 {
-    private const string Terms = """{"beyond":{"share":["review.above","review.assigned"]},"disciplined":"review.disciplined","noPlan":"review.noPlan"}""";
+    private const string Terms =
+        """{"beyond":{"share":["review.above","review.assigned"]},"disciplined":"review.disciplined","noPlan":"review.noPlan"}""";
 
-    private static string Form(string by, string column = "self", string more = "") => $$"""
-        {"fields":[{"id":"assigned","type":"number","vi":"Nhiệm vụ","en":"Tasks"},{"id":"above","type":"number","vi":"Vượt yêu cầu","en":"Beyond"},{"id":"disciplined","type":"yesNo","vi":"Kỷ luật","en":"Disciplined"},{"id":"noPlan","type":"yesNo","vi":"Không có kế hoạch","en":"No plan"},
-         {"id":"points","type":"scores","vi":"Điểm","en":"Points","required":true,"criteria":"sample.criteria","by":"{{by}}","column":"{{column}}","bands":"sample.bands","gates":"sample.gates","grade":"proposed","reason":"reason"{{more}}},
-         {"id":"proposed","type":"choice","vi":"Mức","en":"Grade","required":true,"optionsFrom":"rule:sample.grades"},{"id":"reason","type":"longText","vi":"Lý do","en":"Reason"}]}
-        """;
+    private static string Form(string by, string column = "self", string more = "") =>
+        $$"""
+            {"fields":[{"id":"assigned","type":"number","vi":"Nhiệm vụ","en":"Tasks"},{"id":"above","type":"number","vi":"Vượt yêu cầu","en":"Beyond"},{"id":"disciplined","type":"yesNo","vi":"Kỷ luật","en":"Disciplined"},{"id":"noPlan","type":"yesNo","vi":"Không có kế hoạch","en":"No plan"},
+             {"id":"points","type":"scores","vi":"Điểm","en":"Points","required":true,"criteria":"sample.criteria","by":"{{by}}","column":"{{column}}","bands":"sample.bands","gates":"sample.gates","grade":"proposed","reason":"reason"{{more}}},
+             {"id":"proposed","type":"choice","vi":"Mức","en":"Grade","required":true,"optionsFrom":"rule:sample.grades"},{"id":"reason","type":"longText","vi":"Lý do","en":"Reason"}]}
+            """;
 
     private static ACase Opened(string by, bool ofYear = false)
     {
-        var drawn = new Drawn().Task("review", Form(by)).Task("cell", Form("total", "cell", ""","before":["review.points"]"""))
-            .GradedVote("vote", """{"body":{"kind":"cell-meeting","of":"cell"},"threshold":"sample.majority","quorum":"quorum.cell","grades":"sample.grades","gates":"cell.points"}""").Finish("done")
-            .Lines("review > cell, cell > vote, vote > done").With("terms", Terms);
-        if (ofYear) drawn.With("rulesOn", """[{"rules":["sample.*"],"on":{"value":"2026-12-31"}}]""");
+        var drawn = new Drawn()
+            .Task("review", Form(by))
+            .Task("cell", Form("total", "cell", ""","before":["review.points"]"""))
+            .GradedVote(
+                "vote",
+                """{"body":{"kind":"cell-meeting","of":"cell"},"threshold":"sample.majority","quorum":"quorum.cell","grades":"sample.grades","gates":"cell.points"}"""
+            )
+            .Finish("done")
+            .Lines("review > cell, cell > vote, vote > done")
+            .With("terms", Terms);
+        if (ofYear)
+            drawn.With("rulesOn", """[{"rules":["sample.*"],"on":{"value":"2026-12-31"}}]""");
         var @case = Unopened(drawn.Read());
         @case.Rules = SampleGrades.Book;
         @case.Open();
         return @case;
     }
 
-    private static string Typed(string points, int above = 6, string more = "") => $$"""{"assigned":20,"above":{{above}},"points":{{points}}{{more}}}""";
+    private static string Typed(string points, int above = 6, string more = "") =>
+        $$"""{"assigned":20,"above":{{above}},"points":{{points}}{{more}}}""";
 
-    private static string Of(ACase @case, string path, string step = "review") => Value.At(@case.State.Visits[step].Data, $"points.{path}").Print();
+    private static string Of(ACase @case, string path, string step = "review") =>
+        Value.At(@case.State.Visits[step].Data, $"points.{path}").Print();
 
     [Theory]
     [InlineData(27.4, 62.5, 6, "89,9", "good", "good")] // scenario 4
     [InlineData(27.5, 62.5, 6, "90", "excellent", "excellent")]
     [InlineData(27.5, 62.5, 5, "90", "excellent", "good")] // 25 % beyond requirement
-    public void Two_sums_give_the_band_and_the_gates_the_ceiling(double general, double results, int above, string sum, string band, string ceiling)
+    public void Two_sums_give_the_band_and_the_gates_the_ceiling(
+        double general,
+        double results,
+        int above,
+        string sum,
+        string band,
+        string ceiling
+    )
     {
         var @case = Opened("groups");
-        @case.Completes("review", data: Typed(string.Create(System.Globalization.CultureInfo.InvariantCulture, $$"""{"general":{{general}},"results":{{results}}}"""), above));
-        (Of(@case, "sum"), Of(@case, "band"), Of(@case, "ceiling"), Of(@case, "group.results")).ShouldBe((sum, band, ceiling, "62,5"));
-        Value.At(@case.State.Visits["review"].Data, "proposed").Print().ShouldBe(ceiling, "it is filled in from the points");
+        @case.Completes(
+            "review",
+            data: Typed(
+                string.Create(
+                    System.Globalization.CultureInfo.InvariantCulture,
+                    $$"""{"general":{{general}},"results":{{results}}}"""
+                ),
+                above
+            )
+        );
+        (Of(@case, "sum"), Of(@case, "band"), Of(@case, "ceiling"), Of(@case, "group.results")).ShouldBe(
+            (sum, band, ceiling, "62,5")
+        );
+        Value
+            .At(@case.State.Visits["review"].Data, "proposed")
+            .Print()
+            .ShouldBe(ceiling, "it is filled in from the points");
     }
 
     [Fact]
     public void A_barred_grade_is_refused_with_the_reason()
     {
         var @case = Opened("total");
-        var errors = @case.Refuses(@case.Completing("review", data: Typed("89.9", more: ""","proposed":"excellent" """)), "invalid").Errors;
-        errors["proposed"].Single().Vi.ShouldBe("Người xin vào Đảng 500 không xếp được mức Xuất sắc, vì tổng điểm là 89,9.");
-        errors = @case.Refuses(@case.Completing("review", data: Typed("95", above: 5, ""","proposed":"excellent" """)), "invalid").Errors;
-        errors["proposed"].Single().Vi.ShouldBe("Người xin vào Đảng 500 không xếp được mức Xuất sắc, vì mới " + Percent.Of(5, 20) + " nhiệm vụ vượt yêu cầu, cần 30 %.");
+        var errors = @case
+            .Refuses(@case.Completing("review", data: Typed("89.9", more: ""","proposed":"excellent" """)), "invalid")
+            .Errors;
+        errors["proposed"]
+            .Single()
+            .Vi.ShouldBe("Người xin vào Đảng 500 không xếp được mức Xuất sắc, vì tổng điểm là 89,9.");
+        errors = @case
+            .Refuses(@case.Completing("review", data: Typed("95", above: 5, ""","proposed":"excellent" """)), "invalid")
+            .Errors;
+        errors["proposed"]
+            .Single()
+            .Vi.ShouldBe(
+                "Người xin vào Đảng 500 không xếp được mức Xuất sắc, vì mới "
+                    + Percent.Of(5, 20)
+                    + " nhiệm vụ vượt yêu cầu, cần 30 %."
+            );
     }
 
     [Fact]
@@ -64,8 +109,15 @@ public sealed class ScoresTests
         @case.Completes("cell", data: """{"points":"95"}""");
         var offered = @case.Looks("vote", "{}").Sheet!.Ballot!.Grades;
         offered.Where(grade => grade.Barred is null).Select(grade => grade.Id).ShouldBe(["not-completed"]);
-        const string votes = """{"meetingDate":"2026-03-01","chair":101,"minutesTaker":204,"present":17,"votes":{"excellent":17},"tellers":[{"member":205}],"secondPerson":203}""";
-        @case.Refuses(@case.Completing("vote", data: votes), "invalid").Errors["votes[0].count"].Single().Vi.ShouldBe("Người xin vào Đảng 500 không xếp được mức Hoàn thành xuất sắc nhiệm vụ, vì bị kỷ luật trong năm.");
+        const string votes =
+            """{"meetingDate":"2026-03-01","chair":101,"minutesTaker":204,"present":17,"votes":{"excellent":17},"tellers":[{"member":205}],"secondPerson":203}""";
+        @case
+            .Refuses(@case.Completing("vote", data: votes), "invalid")
+            .Errors["votes[0].count"]
+            .Single()
+            .Vi.ShouldBe(
+                "Người xin vào Đảng 500 không xếp được mức Hoàn thành xuất sắc nhiệm vụ, vì bị kỷ luật trong năm."
+            );
     }
 
     [Theory]
@@ -85,7 +137,10 @@ public sealed class ScoresTests
     public void A_quarter_that_was_not_completed_bars_the_best_grade(int done, int excused, string ceiling)
     {
         var form = Form("total").Replace("sample.gates", "sample.quarter-gates", StringComparison.Ordinal);
-        var drawn = new Drawn().Task("review", form).Finish("done").Lines("review > done")
+        var drawn = new Drawn()
+            .Task("review", form)
+            .Finish("done")
+            .Lines("review > done")
             .With("terms", $$"""{"quarter":{"share":[{{done}},{"sum":[20,{{-excused}}]}]},"noPlan":false}""");
         var @case = Unopened(drawn.Read());
         @case.Rules = SampleGrades.Book;
@@ -99,20 +154,38 @@ public sealed class ScoresTests
     {
         var @case = Opened("total");
         @case.Completes("review", data: Typed("95"));
-        @case.Refuses(@case.Completing("cell", data: """{"points":75}"""), "invalid").Errors["reason"].Single().Vi.ShouldBe("Người xin vào Đảng 500: mức đề nghị khác với tự nhận; đồng chí ghi lý do.");
+        @case
+            .Refuses(@case.Completing("cell", data: """{"points":75}"""), "invalid")
+            .Errors["reason"]
+            .Single()
+            .Vi.ShouldBe("Người xin vào Đảng 500: mức đề nghị khác với tự nhận; đồng chí ghi lý do.");
         @case.Completes("cell", data: """{"points":75,"reason":"Còn việc chậm"}""");
-        (Value.At(@case.State.Visits["cell"].Data, "points.differs").YesNo, Of(@case, "grade", "cell")).ShouldBe((true, "good"));
+        (Value.At(@case.State.Visits["cell"].Data, "points.differs").YesNo, Of(@case, "grade", "cell")).ShouldBe(
+            (true, "good")
+        );
     }
 
     [Theory]
-    [InlineData("""{"conduct":30.5,"quality":50,"progress":20}""", "points.conduct", "Mục Phẩm chất tối đa 30 điểm, đồng chí đã nhập 30,5.")]
-    [InlineData("""{"conduct":29.95,"quality":50,"progress":20}""", "points.conduct", "Điểm ghi đến 0,1, đồng chí sửa 29,95.")]
+    [InlineData(
+        """{"conduct":30.5,"quality":50,"progress":20}""",
+        "points.conduct",
+        "Mục Phẩm chất tối đa 30 điểm, đồng chí đã nhập 30,5."
+    )]
+    [InlineData(
+        """{"conduct":29.95,"quality":50,"progress":20}""",
+        "points.conduct",
+        "Điểm ghi đến 0,1, đồng chí sửa 29,95."
+    )]
     [InlineData("""{"conduct":30,"quality":"năm mươi","progress":20}""", "points.quality", "Điểm: cần một số.")]
     [InlineData("""{"conduct":30,"quality":50}""", "points.progress", "Đề nghị nhập: Tiến độ.")]
     public void Points_that_no_criterion_allows_are_refused_at_their_place(string points, string path, string sentence)
     {
         var @case = Opened("criteria");
-        @case.Refuses(@case.Completing("review", data: Typed(points)), "invalid").Errors[path].First().Vi.ShouldBe(sentence);
+        @case
+            .Refuses(@case.Completing("review", data: Typed(points)), "invalid")
+            .Errors[path]
+            .First()
+            .Vi.ShouldBe(sentence);
     }
 
     [Fact]
@@ -129,7 +202,9 @@ public sealed class ScoresTests
         var @case = Opened("groups");
         @case.Completes("review", data: Typed("""{"general":30,"results":65}"""));
         var offered = @case.Looks("cell", """{"points":"89,9"}""").Scores["points"];
-        (offered.Lines.Single().Max, offered.Sum, offered.Ceiling, offered.Chosen).ShouldBe((100, 89.9m, "good", "proposed"));
+        (offered.Lines.Single().Max, offered.Sum, offered.Ceiling, offered.Chosen).ShouldBe(
+            (100, 89.9m, "good", "proposed")
+        );
         (offered.Before.Single().Sum, offered.Before.Single().Grade).ShouldBe((95, "excellent"));
     }
 }

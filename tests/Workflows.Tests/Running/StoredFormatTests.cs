@@ -13,11 +13,31 @@ namespace Procedures.Workflows.Tests.Running;
 /// <summary>What was written once stays readable: Fixtures/format-N holds a case as the release of that format wrote it, and is never written again.</summary>
 public sealed class StoredFormatTests
 {
-    private static readonly JsonSerializerOptions Readable = new(CaseJson.Options) { WriteIndented = true, NewLine = "\n" };
+    private static readonly JsonSerializerOptions Readable = new(CaseJson.Options)
+    {
+        WriteIndented = true,
+        NewLine = "\n",
+    };
 
     private sealed record Stored(List<CaseEntry> Entries, JsonElement State);
 
-    [Theory, InlineData("format-1"), InlineData("format-1-migration"), InlineData("format-1-parts"), InlineData("format-1-period"), InlineData("format-1-sheet"), InlineData("format-1-disclosed"), InlineData("format-1-meeting"), InlineData("format-1-campaign"), InlineData("format-1-beside"), InlineData("format-1-circle"), InlineData("format-1-eased"), InlineData("format-1-scans"), InlineData("format-1-asking"), InlineData("format-1-joined")]
+    [
+        Theory,
+        InlineData("format-1"),
+        InlineData("format-1-migration"),
+        InlineData("format-1-parts"),
+        InlineData("format-1-period"),
+        InlineData("format-1-sheet"),
+        InlineData("format-1-disclosed"),
+        InlineData("format-1-meeting"),
+        InlineData("format-1-campaign"),
+        InlineData("format-1-beside"),
+        InlineData("format-1-circle"),
+        InlineData("format-1-eased"),
+        InlineData("format-1-scans"),
+        InlineData("format-1-asking"),
+        InlineData("format-1-joined")
+    ]
     public void A_case_that_an_earlier_release_wrote_still_folds_to_its_state(string format)
     {
         var stored = JsonSerializer.Deserialize<Stored>(File.ReadAllText(Fixture(format)), CaseJson.Options)!;
@@ -29,15 +49,40 @@ public sealed class StoredFormatTests
     [Fact]
     public void The_fixtures_have_every_kind_of_event()
     {
-        var stored = new[] { "format-1", "format-1-migration", "format-1-parts", "format-1-period", "format-1-sheet", "format-1-disclosed", "format-1-meeting", "format-1-campaign", "format-1-beside", "format-1-circle", "format-1-eased", "format-1-scans", "format-1-asking", "format-1-joined" }.SelectMany(format => JsonSerializer.Deserialize<Stored>(File.ReadAllText(Fixture(format)), CaseJson.Options)!.Entries);
-        var kinds = typeof(CaseEvent).GetCustomAttributes(typeof(System.Text.Json.Serialization.JsonDerivedTypeAttribute), false).Cast<System.Text.Json.Serialization.JsonDerivedTypeAttribute>().Select(kind => kind.DerivedType);
-        kinds.Except(stored.SelectMany(entry => entry.Events).Select(@event => @event.GetType())).Select(kind => kind.Name).ShouldBe([]);
+        var stored = new[]
+        {
+            "format-1",
+            "format-1-migration",
+            "format-1-parts",
+            "format-1-period",
+            "format-1-sheet",
+            "format-1-disclosed",
+            "format-1-meeting",
+            "format-1-campaign",
+            "format-1-beside",
+            "format-1-circle",
+            "format-1-eased",
+            "format-1-scans",
+            "format-1-asking",
+            "format-1-joined",
+        }.SelectMany(format =>
+            JsonSerializer.Deserialize<Stored>(File.ReadAllText(Fixture(format)), CaseJson.Options)!.Entries
+        );
+        var kinds = typeof(CaseEvent)
+            .GetCustomAttributes(typeof(System.Text.Json.Serialization.JsonDerivedTypeAttribute), false)
+            .Cast<System.Text.Json.Serialization.JsonDerivedTypeAttribute>()
+            .Select(kind => kind.DerivedType);
+        kinds
+            .Except(stored.SelectMany(entry => entry.Events).Select(@event => @event.GetType()))
+            .Select(kind => kind.Name)
+            .ShouldBe([]);
     }
 
     [Fact]
     public void What_many_cases_say_alike_is_written_as_if_it_was_said_for_the_first_time()
     {
-        foreach (var entry in Story().Entries.Concat(Story().Entries)) Encoding.UTF8.GetString(CaseJson.WriteUtf8(entry.Events)).ShouldBe(CaseJson.Write(entry.Events));
+        foreach (var entry in Story().Entries.Concat(Story().Entries))
+            Encoding.UTF8.GetString(CaseJson.WriteUtf8(entry.Events)).ShouldBe(CaseJson.Write(entry.Events));
     }
 
     /// <summary>The story that the fixture tells, still told by the engine of today.</summary>
@@ -45,13 +90,16 @@ public sealed class StoredFormatTests
     public void The_story_of_the_fixture_can_still_be_told() => Story().State.Outcome.ShouldBe("done");
 
     [Fact]
-    public void The_story_of_the_period_can_still_be_told() => Period().State.GetProperty("outcome").GetString().ShouldBe("done");
+    public void The_story_of_the_period_can_still_be_told() =>
+        Period().State.GetProperty("outcome").GetString().ShouldBe("done");
 
     [Fact]
-    public void The_story_of_a_case_that_joins_another_can_still_be_told() => Beside().State.GetProperty("outcome").GetString().ShouldBe("done");
+    public void The_story_of_a_case_that_joins_another_can_still_be_told() =>
+        Beside().State.GetProperty("outcome").GetString().ShouldBe("done");
 
     [Fact]
-    public void The_story_of_a_case_that_others_have_joined_can_still_be_told() => Joined().State.GetProperty("outcome").GetString().ShouldBe("done");
+    public void The_story_of_a_case_that_others_have_joined_can_still_be_told() =>
+        Joined().State.GetProperty("outcome").GetString().ShouldBe("done");
 
     [Fact]
     public void The_story_of_the_migration_can_still_be_told() => Migration().State.Outcome.ShouldBe("done");
@@ -63,7 +111,8 @@ public sealed class StoredFormatTests
     public void The_story_of_work_on_a_shared_sheet_can_still_be_told() => OnASheet().State.Outcome.ShouldBe("done");
 
     [Fact]
-    public void The_story_of_a_secret_that_was_disclosed_can_still_be_told() => Disclosing().State.Outcome.ShouldBe("done");
+    public void The_story_of_a_secret_that_was_disclosed_can_still_be_told() =>
+        Disclosing().State.Outcome.ShouldBe("done");
 
     [Fact]
     public void The_story_of_the_meeting_can_still_be_told() => Meeting().State.Outcome.ShouldBe("done");
@@ -72,7 +121,8 @@ public sealed class StoredFormatTests
     public void The_story_of_a_campaign_can_still_be_told() => Campaign().State.Outcome.ShouldBe("done");
 
     [Fact]
-    public void The_story_of_a_circle_can_still_be_told() => (InACircle().State.Outcome, Eased().State.Outcome).ShouldBe(("done", "done"));
+    public void The_story_of_a_circle_can_still_be_told() =>
+        (InACircle().State.Outcome, Eased().State.Outcome).ShouldBe(("done", "done"));
 
     [Fact]
     public void The_story_of_a_question_can_still_be_told() => Asking().State.Outcome.ShouldBe("done");
@@ -81,7 +131,20 @@ public sealed class StoredFormatTests
     public void The_story_of_a_signed_paper_can_still_be_told() => Scanned().State.Outcome.ShouldBe("done");
 
     /// <summary>Only for a new format or for kinds of events that came later, into a new folder.</summary>
-    [Theory(Explicit = true), InlineData("format-1-period"), InlineData("format-1-sheet"), InlineData("format-1-disclosed"), InlineData("format-1-meeting"), InlineData("format-1-campaign"), InlineData("format-1-beside"), InlineData("format-1-circle"), InlineData("format-1-eased"), InlineData("format-1-scans"), InlineData("format-1-asking"), InlineData("format-1-joined")]
+    [
+        Theory(Explicit = true),
+        InlineData("format-1-period"),
+        InlineData("format-1-sheet"),
+        InlineData("format-1-disclosed"),
+        InlineData("format-1-meeting"),
+        InlineData("format-1-campaign"),
+        InlineData("format-1-beside"),
+        InlineData("format-1-circle"),
+        InlineData("format-1-eased"),
+        InlineData("format-1-scans"),
+        InlineData("format-1-asking"),
+        InlineData("format-1-joined")
+    ]
     public void Write_a_fixture(string format)
     {
         var stored = format switch
@@ -111,29 +174,82 @@ public sealed class StoredFormatTests
 
     private static ACase Scanned()
     {
-        var @case = Of(new Drawn().With("dossier", """[{"code":"1-KNĐ","vi":"Đơn xin vào Đảng","en":"Application"}]""").Task("meet").Finish("done").Lines("meet > done"));
+        var @case = Of(
+            new Drawn()
+                .With("dossier", """[{"code":"1-KNĐ","vi":"Đơn xin vào Đảng","en":"Application"}]""")
+                .Task("meet")
+                .Finish("done")
+                .Lines("meet > done")
+        );
         @case.Does(new AddScans(new("1-KNĐ"), ["01a2a5fb26327fe7ba4f1429a58e8075"]) { By = Secretary });
         @case.Completes("meet");
-        @case.Does(new AddScans(new("BB", "meet-1"), ["01a2a5fb262a783d98a8d37d8be2cc44", "01a2a5fb26297bb38e44b54cf98ddbf7"]) { By = Deputy });
-        @case.Does(new TakeOffScan(new("BB", "meet-1"), "01a2a5fb26297bb38e44b54cf98ddbf7", "Chụp nhầm") { By = Deputy });
+        @case.Does(
+            new AddScans(new("BB", "meet-1"), ["01a2a5fb262a783d98a8d37d8be2cc44", "01a2a5fb26297bb38e44b54cf98ddbf7"])
+            {
+                By = Deputy,
+            }
+        );
+        @case.Does(
+            new TakeOffScan(new("BB", "meet-1"), "01a2a5fb26297bb38e44b54cf98ddbf7", "Chụp nhầm") { By = Deputy }
+        );
         return @case;
     }
 
     private static ACase Story()
     {
-        var @case = Of(new Drawn()
-            .With("dossier", """[{"code":"1-KNĐ","vi":"Đơn xin vào Đảng","en":"Application"}]""")
-            .With("interrupts", """[{"id":"stale","command":"event","vi":"Hồ sơ quá hạn","goTo":"ask","lapse":["1-KNĐ"],"who":[{"role":"cell-secretary","of":"cell"}]}]""")
-            .Task("ask", """{"fields":[{"id":"n","type":"number","vi":"Số"}]}""")
-            .Vote("vote", """{"body":"proposer","threshold":"competence","quorum":"quorum.committee","reroute":"ask"}""")
-            .Decision("many", """{"field":"ask.n","op":"at-least","value":2}""").Fork("fork", "x", "y")
-            .Task("collect", """{"deadline":{"rule":"sla.admission.opinions","ladder":"ladder.internal"}}""").Task("escalate", """{"outcomes":["back"]}""")
-            .Vote("cell-vote").Document("resolution", """{"document":{"code":"1-KNĐ","vi":"Nghị quyết","series":"NQ/CB","issuer":"cell"}}""")
-            .Register("applicant", """[{"kind":"person-became-applicant","from":"today","cell":"case.organisation"}]""")
-            .Activity("tell", "Procedures.Notice", """{"to":[{"role":"cell-secretary","of":"cell"}],"mail":{"subject":{"vi":"Hồ sơ {case.number}"},"text":{"vi":"Đã cập nhật danh sách."}}}""")
-            .Join("join", Procedures.Steps.JoinMode.WaitAny).Task("last").Task("end-here").Finish("done")
-            .Lines("ask > many, many.True > fork, many.False > vote, vote > fork, fork.x > collect, collect.overdue > escalate, escalate.back > collect, collect > join, fork.y > cell-vote, cell-vote > resolution, resolution > applicant, applicant > tell, tell > join, join > last, end-here > done"));
-        @case.Does(new TickDossier("1-KNĐ", new DossierTick(DossierState.Checked, new DateOnly(2026, 2, 27), new DateOnly(2026, 8, 27), "Tủ 3", null)) { By = Secretary });
+        var @case = Of(
+            new Drawn()
+                .With("dossier", """[{"code":"1-KNĐ","vi":"Đơn xin vào Đảng","en":"Application"}]""")
+                .With(
+                    "interrupts",
+                    """[{"id":"stale","command":"event","vi":"Hồ sơ quá hạn","goTo":"ask","lapse":["1-KNĐ"],"who":[{"role":"cell-secretary","of":"cell"}]}]"""
+                )
+                .Task("ask", """{"fields":[{"id":"n","type":"number","vi":"Số"}]}""")
+                .Vote(
+                    "vote",
+                    """{"body":"proposer","threshold":"competence","quorum":"quorum.committee","reroute":"ask"}"""
+                )
+                .Decision("many", """{"field":"ask.n","op":"at-least","value":2}""")
+                .Fork("fork", "x", "y")
+                .Task("collect", """{"deadline":{"rule":"sla.admission.opinions","ladder":"ladder.internal"}}""")
+                .Task("escalate", """{"outcomes":["back"]}""")
+                .Vote("cell-vote")
+                .Document(
+                    "resolution",
+                    """{"document":{"code":"1-KNĐ","vi":"Nghị quyết","series":"NQ/CB","issuer":"cell"}}"""
+                )
+                .Register(
+                    "applicant",
+                    """[{"kind":"person-became-applicant","from":"today","cell":"case.organisation"}]"""
+                )
+                .Activity(
+                    "tell",
+                    "Procedures.Notice",
+                    """{"to":[{"role":"cell-secretary","of":"cell"}],"mail":{"subject":{"vi":"Hồ sơ {case.number}"},"text":{"vi":"Đã cập nhật danh sách."}}}"""
+                )
+                .Join("join", Procedures.Steps.JoinMode.WaitAny)
+                .Task("last")
+                .Task("end-here")
+                .Finish("done")
+                .Lines(
+                    "ask > many, many.True > fork, many.False > vote, vote > fork, fork.x > collect, collect.overdue > escalate, escalate.back > collect, collect > join, fork.y > cell-vote, cell-vote > resolution, resolution > applicant, applicant > tell, tell > join, join > last, end-here > done"
+                )
+        );
+        @case.Does(
+            new TickDossier(
+                "1-KNĐ",
+                new DossierTick(
+                    DossierState.Checked,
+                    new DateOnly(2026, 2, 27),
+                    new DateOnly(2026, 8, 27),
+                    "Tủ 3",
+                    null
+                )
+            )
+            {
+                By = Secretary,
+            }
+        );
         @case.Does(new Claim(@case.Item("ask").Id) { By = Secretary });
         var ask = @case.Item("ask").Id;
         @case.Completes("ask", data: """{"n":2}""");
@@ -157,7 +273,12 @@ public sealed class StoredFormatTests
         @case.Completes("cell-vote", "confirm", Deputy);
         @case.Completes("resolution", by: communeOfficer);
         @case.Completes("last", by: communeOfficer);
-        @case.Does(new Repair(@case.State.Faults.Single().Id, RepairAct.Move, "end-here", "Bước cuối chưa được nối") { By = Administrator });
+        @case.Does(
+            new Repair(@case.State.Faults.Single().Id, RepairAct.Move, "end-here", "Bước cuối chưa được nối")
+            {
+                By = Administrator,
+            }
+        );
         @case.Completes("end-here", by: communeOfficer);
         return @case;
     }
@@ -165,12 +286,40 @@ public sealed class StoredFormatTests
     /// <summary>Carried over to a version in which the step has another id and less time, taken back, and carried over again.</summary>
     private static ACase Migration()
     {
-        Drawn Version(string step, string rule, string codes) => new Drawn().With("dossier", $"[{codes}]")
-            .Fork("both", "x", "y").Task(step, $$"""{ "deadline":{ "rule":"{{rule}}", "ladder":"ladder.internal" } }""").Task("other").Join("join").Finish("done").Lines($"both.x > {step}, both.y > other, {step} > join, other > join, join > done");
-        var (first, second) = (Version("check", "sla.admission.opinions", """{"code":"A","vi":"Giấy A"},{"code":"B","vi":"Giấy B"}"""), Version("examine", "sla.admission.cell-comment", """{"code":"B","vi":"Giấy B"},{"code":"C","vi":"Giấy C"}""").Read(version: 2));
+        Drawn Version(string step, string rule, string codes) =>
+            new Drawn()
+                .With("dossier", $"[{codes}]")
+                .Fork("both", "x", "y")
+                .Task(step, $$"""{ "deadline":{ "rule":"{{rule}}", "ladder":"ladder.internal" } }""")
+                .Task("other")
+                .Join("join")
+                .Finish("done")
+                .Lines($"both.x > {step}, both.y > other, {step} > join, other > join, join > done");
+        var (first, second) = (
+            Version("check", "sla.admission.opinions", """{"code":"A","vi":"Giấy A"},{"code":"B","vi":"Giấy B"}"""),
+            Version(
+                    "examine",
+                    "sla.admission.cell-comment",
+                    """{"code":"B","vi":"Giấy B"},{"code":"C","vi":"Giấy C"}"""
+                )
+                .Read(version: 2)
+        );
         var @case = Of(first);
-        @case.Does(new TickDossier("B", new DossierTick(DossierState.Checked, new DateOnly(2026, 2, 27), null, null, null)) { By = Secretary });
-        var carried = new MigrateCase(@case.Definition, second.VersionId, System.Collections.Immutable.ImmutableSortedDictionary<string, string>.Empty.Add("check", "examine"), "Quy định mới") { By = Administrator };
+        @case.Does(
+            new TickDossier("B", new DossierTick(DossierState.Checked, new DateOnly(2026, 2, 27), null, null, null))
+            {
+                By = Secretary,
+            }
+        );
+        var carried = new MigrateCase(
+            @case.Definition,
+            second.VersionId,
+            System.Collections.Immutable.ImmutableSortedDictionary<string, string>.Empty.Add("check", "examine"),
+            "Quy định mới"
+        )
+        {
+            By = Administrator,
+        };
         @case.On("03-03-2026").With(second).Does(carried);
         @case.With(first.Read()).Does(new UndoMigration("Chọn nhầm nhóm") { By = Administrator });
         @case.On("04-03-2026").With(second).Does(carried);
@@ -182,7 +331,14 @@ public sealed class StoredFormatTests
     /// <summary>Announced, voided, announced anew, and held.</summary>
     private static ACase Parts()
     {
-        var @case = Unopened(new Drawn().Task("reading", """{"outcomes":["heard","no-meeting"]}""").Finish("done").Lines("reading.heard > done").Read().WithReading("reading"));
+        var @case = Unopened(
+            new Drawn()
+                .Task("reading", """{"outcomes":["heard","no-meeting"]}""")
+                .Finish("done")
+                .Lines("reading.heard > done")
+                .Read()
+                .WithReading("reading")
+        );
         @case.Open();
         @case.Completes("reading", data: """{"plannedOn":"2026-03-04"}""");
         @case.Does(new VoidPart(@case.Item("reading").Id, 2, "Nhầm ngày") { By = Secretary });
@@ -194,7 +350,13 @@ public sealed class StoredFormatTests
     /// <summary>Secret until the meeting was held.</summary>
     private static ACase Disclosing()
     {
-        var @case = Of(new Drawn().Task("names", """{"class":{"is":"C","until":"meet","then":"B"}}""").Task("meet").Finish("done").Lines("names > meet, meet > done"));
+        var @case = Of(
+            new Drawn()
+                .Task("names", """{"class":{"is":"C","until":"meet","then":"B"}}""")
+                .Task("meet")
+                .Finish("done")
+                .Lines("names > meet, meet > done")
+        );
         @case.Completes("names");
         @case.Completes("meet");
         return @case;
@@ -203,8 +365,15 @@ public sealed class StoredFormatTests
     /// <summary>Known to who handles it and to his head, who said why; then to the inspection commission alone.</summary>
     private static ACase InACircle()
     {
-        var @case = Of(new Drawn().With("class", "\"C\"").With("circle", """{"never":["look.involved"],"afterClose":"circle.after-close"}""")
-            .Task("look", """{"fields":[{"id":"involved","type":"member","vi":"Người liên quan"}]}""").Task("end", """{"who":[{"role":"organisation-officer","of":"grassroots"}]}""").Finish("done").Lines("look > end, end > done"));
+        var @case = Of(
+            new Drawn()
+                .With("class", "\"C\"")
+                .With("circle", """{"never":["look.involved"],"afterClose":"circle.after-close"}""")
+                .Task("look", """{"fields":[{"id":"involved","type":"member","vi":"Người liên quan"}]}""")
+                .Task("end", """{"who":[{"role":"organisation-officer","of":"grassroots"}]}""")
+                .Finish("done")
+                .Lines("look > end, end > done")
+        );
         @case.Completes("look", data: """{"involved":140}""");
         @case.Does(new AskToKnow("Phân công lại cán bộ") { By = CommitteeSecretary });
         @case.Completes("end", by: Officer);
@@ -214,7 +383,15 @@ public sealed class StoredFormatTests
     /// <summary>Known to a circle until it was decided.</summary>
     private static ACase Eased()
     {
-        var @case = Of(new Drawn().With("class", """{"is":"C","until":"decide","then":"B"}""").With("circle", "{}").Task("decide").Task("tell").Finish("done").Lines("decide > tell, tell > done"));
+        var @case = Of(
+            new Drawn()
+                .With("class", """{"is":"C","until":"decide","then":"B"}""")
+                .With("circle", "{}")
+                .Task("decide")
+                .Task("tell")
+                .Finish("done")
+                .Lines("decide > tell, tell > done")
+        );
         @case.Completes("decide");
         @case.Completes("tell");
         return @case;
@@ -223,12 +400,53 @@ public sealed class StoredFormatTests
     /// <summary>It asks others and works on their answers, and was asked itself by a case that has gone on.</summary>
     private static ACase Asking()
     {
-        var drawn = new Drawn().Activity("ask", "Procedures.Consultation", """{"for":{"organisations":{"field":"organisation.type","op":"is","value":"cell"}},"deadline":"consultation.answer"}""").Task("answer").Task("tell").Finish("done")
-            .Lines("ask.complete > answer, answer > tell, tell > done").Read();
+        var drawn = new Drawn()
+            .Activity(
+                "ask",
+                "Procedures.Consultation",
+                """{"for":{"organisations":{"field":"organisation.type","op":"is","value":"cell"}},"deadline":"consultation.answer"}"""
+            )
+            .Task("answer")
+            .Task("tell")
+            .Finish("done")
+            .Lines("ask.complete > answer, answer > tell, tell > done")
+            .Read();
         var @case = Unopened(drawn);
-        var parent = new ParentCase(new CaseId(new Guid("00000000-0000-0000-0000-000000000002")), drawn.VersionId, "ask", new ScopeKey(0, 6).Row) { Name = "Góp ý" };
-        @case.Does(new OpenCase(new CaseId(new Guid("00000000-0000-0000-0000-000000000001")), Organisations.ATree.Id(6), @case.Subject, CaseJson.Empty) { By = Secretary, Parent = parent });
-        @case.Does(new EndCampaign("ask", new CampaignCounts { Scope = 2, ScopeAtLaunch = 2, Done = 2 }) { By = Actor.Clock });
+        var parent = new ParentCase(
+            new CaseId(new Guid("00000000-0000-0000-0000-000000000002")),
+            drawn.VersionId,
+            "ask",
+            new ScopeKey(0, 6).Row
+        )
+        {
+            Name = "Góp ý",
+        };
+        @case.Does(
+            new OpenCase(
+                new CaseId(new Guid("00000000-0000-0000-0000-000000000001")),
+                Organisations.ATree.Id(6),
+                @case.Subject,
+                CaseJson.Empty
+            )
+            {
+                By = Secretary,
+                Parent = parent,
+            }
+        );
+        @case.Does(
+            new EndCampaign(
+                "ask",
+                new CampaignCounts
+                {
+                    Scope = 2,
+                    ScopeAtLaunch = 2,
+                    Done = 2,
+                }
+            )
+            {
+                By = Actor.Clock,
+            }
+        );
         @case.Completes("answer");
         @case.Does(new EndAsking(false) { By = Actor.Clock });
         return @case;
@@ -237,89 +455,271 @@ public sealed class StoredFormatTests
     /// <summary>A meeting is convened, put off, and held without two of its members.</summary>
     private static ACase Meeting()
     {
-        var @case = Of(new Drawn().Activity("meeting", "Procedures.Meeting", """
-            {"who":[{"role":"cell-secretary","of":"cell"}],"body":{"kind":"cell-meeting","of":"cell"},"quorum":"quorum.meeting","convening":{"planned":{"value":"2026-03-12"},"byItself":"meeting.notice"},
-             "motions":[{"id":"resolution","vi":"Thông qua nghị quyết","en":"Resolution","threshold":"vote.cell.ordinary"}]}
-            """).Finish("done").Lines("meeting.held > done"));
-        @case.Completes("meeting", data: """{"plannedOn":"2026-03-12","time":"19 giờ 30","place":"Nhà văn hóa","agenda":"Làm đường thôn"}""");
-        @case.On("11-03-2026").Completes("meeting", "postpone", data: """{"newDate":"2026-03-13"}""", comment: "Mưa lũ");
+        var @case = Of(
+            new Drawn()
+                .Activity(
+                    "meeting",
+                    "Procedures.Meeting",
+                    """
+                    {"who":[{"role":"cell-secretary","of":"cell"}],"body":{"kind":"cell-meeting","of":"cell"},"quorum":"quorum.meeting","convening":{"planned":{"value":"2026-03-12"},"byItself":"meeting.notice"},
+                     "motions":[{"id":"resolution","vi":"Thông qua nghị quyết","en":"Resolution","threshold":"vote.cell.ordinary"}]}
+                    """
+                )
+                .Finish("done")
+                .Lines("meeting.held > done")
+        );
+        @case.Completes(
+            "meeting",
+            data: """{"plannedOn":"2026-03-12","time":"19 giờ 30","place":"Nhà văn hóa","agenda":"Làm đường thôn"}"""
+        );
+        @case
+            .On("11-03-2026")
+            .Completes("meeting", "postpone", data: """{"newDate":"2026-03-13"}""", comment: "Mưa lũ");
         @case.Completes("meeting", data: """{"plannedOn":"2026-03-13"}""");
-        @case.On("13-03-2026").Completes("meeting", data: """{"meetingDate":"2026-03-13","chair":101,"minutesTaker":102,"rest":"present","roll":[{"member":203,"state":"excused","reason":"ill"},{"member":204,"state":"absent"}]}""");
+        @case
+            .On("13-03-2026")
+            .Completes(
+                "meeting",
+                data: """{"meetingDate":"2026-03-13","chair":101,"minutesTaker":102,"rest":"present","roll":[{"member":203,"state":"excused","reason":"ill"},{"member":204,"state":"absent"}]}"""
+            );
         return @case;
     }
 
     /// <summary>A case that a campaign has opened, whose day is moved, and that opens cases for others itself.</summary>
     private static ACase Campaign()
     {
-        var drawn = new Drawn().Task("plan", """{"fields":[{"id":"name","type":"text","vi":"Tên"},{"id":"heldBy","type":"date","vi":"Hạn","future":true}]}""")
-            .Activity("tasks", "Procedures.SubCases", """
-            {"who":[{"role":"cell-secretary","of":"cell"}],"opens":[{"procedure":"task","for":{"organisations":{"field":"organisation.type","op":"is","value":"cell"}}}],
-             "milestones":[{"id":"held","vi":"Đã họp","en":"Held","due":"plan.heldBy","reached":"plan"}]}
-            """).Finish("done").Lines("plan > tasks, tasks.complete > done").Read();
+        var drawn = new Drawn()
+            .Task(
+                "plan",
+                """{"fields":[{"id":"name","type":"text","vi":"Tên"},{"id":"heldBy","type":"date","vi":"Hạn","future":true}]}"""
+            )
+            .Activity(
+                "tasks",
+                "Procedures.SubCases",
+                """
+                {"who":[{"role":"cell-secretary","of":"cell"}],"opens":[{"procedure":"task","for":{"organisations":{"field":"organisation.type","op":"is","value":"cell"}}}],
+                 "milestones":[{"id":"held","vi":"Đã họp","en":"Held","due":"plan.heldBy","reached":"plan"}]}
+                """
+            )
+            .Finish("done")
+            .Lines("plan > tasks, tasks.complete > done")
+            .Read();
         var @case = Unopened(drawn);
-        var parent = new ParentCase(new CaseId(new Guid("00000000-0000-0000-0000-000000000002")), drawn.VersionId, "tasks", new ScopeKey(0, 6).Row) { Name = "Đợt họp" };
-        @case.Does(new OpenCase(new CaseId(new Guid("00000000-0000-0000-0000-000000000001")), Organisations.ATree.Id(6), @case.Subject, CaseJson.Empty) { By = Secretary, Parent = parent });
+        var parent = new ParentCase(
+            new CaseId(new Guid("00000000-0000-0000-0000-000000000002")),
+            drawn.VersionId,
+            "tasks",
+            new ScopeKey(0, 6).Row
+        )
+        {
+            Name = "Đợt họp",
+        };
+        @case.Does(
+            new OpenCase(
+                new CaseId(new Guid("00000000-0000-0000-0000-000000000001")),
+                Organisations.ATree.Id(6),
+                @case.Subject,
+                CaseJson.Empty
+            )
+            {
+                By = Secretary,
+                Parent = parent,
+            }
+        );
         @case.Completes("plan", data: """{"name":"Đợt giao việc","heldBy":"2026-03-31"}""");
-        @case.Does(new ChangeCampaign("Đợt họp", ImmutableSortedDictionary<string, JsonElement>.Empty.Add("plan.heldBy", JsonElement.Parse("\"2026-04-10\"")), "Mưa lũ") { By = Actor.Clock });
+        @case.Does(
+            new ChangeCampaign(
+                "Đợt họp",
+                ImmutableSortedDictionary<string, JsonElement>.Empty.Add(
+                    "plan.heldBy",
+                    JsonElement.Parse("\"2026-04-10\"")
+                ),
+                "Mưa lũ"
+            )
+            {
+                By = Actor.Clock,
+            }
+        );
         @case.Completes("tasks");
-        @case.Completes("tasks", data: """{"rows":[{"organisation":7,"change":"add","ground":"founded","on":"2026-03-02","documentNo":"12-QĐ/TU"}]}""");
+        @case.Completes(
+            "tasks",
+            data: """{"rows":[{"organisation":7,"change":"add","ground":"founded","on":"2026-03-02","documentNo":"12-QĐ/TU"}]}"""
+        );
         @case.Does(new MoveMilestone("tasks", "held", new DateOnly(2026, 4, 15), "Mưa lũ") { By = Secretary });
-        @case.Does(new EndCampaign("tasks", new CampaignCounts { Scope = 2, ScopeAtLaunch = 1, Added = 1, Done = 2 }) { By = Actor.Clock });
+        @case.Does(
+            new EndCampaign(
+                "tasks",
+                new CampaignCounts
+                {
+                    Scope = 2,
+                    ScopeAtLaunch = 1,
+                    Added = 1,
+                    Done = 2,
+                }
+            )
+            {
+                By = Actor.Clock,
+            }
+        );
         return @case;
     }
 
     /// <summary>Nothing was entered for February; in April somebody enters it later, and names the case.</summary>
     private static Stored Period()
     {
-        var drawn = new AProcedure().With("subject", "\"organisation\"").With("title", "\"meeting.topic\"")
-            .With("start", """{ "openings": [ { "organisations": { "field": "organisation.type", "op": "is", "value": "cell" }, "every": "month", "on": "period.start", "closes": { "addDays": [ "period.end", 5 ] } } ] }""")
-            .Step("meeting", """ "fields": [ { "id": "topic", "type": "text", "vi": "Nội dung" } ] """, "held").Finish("done").Lines("meeting.held -> done").Drawn();
-        var province = new SimulatedProvince(SceneTree.Build(new ScenarioScene(), Scenarios.Shipped.Tables), [drawn], Instant.StartOf(new(2026, 2, 2)));
+        var drawn = new AProcedure()
+            .With("subject", "\"organisation\"")
+            .With("title", "\"meeting.topic\"")
+            .With(
+                "start",
+                """{ "openings": [ { "organisations": { "field": "organisation.type", "op": "is", "value": "cell" }, "every": "month", "on": "period.start", "closes": { "addDays": [ "period.end", 5 ] } } ] }"""
+            )
+            .Step("meeting", """ "fields": [ { "id": "topic", "type": "text", "vi": "Nội dung" } ] """, "held")
+            .Finish("done")
+            .Lines("meeting.held -> done")
+            .Drawn();
+        var province = new SimulatedProvince(
+            SceneTree.Build(new ScenarioScene(), Scenarios.Shipped.Tables),
+            [drawn],
+            Instant.StartOf(new(2026, 2, 2))
+        );
         province.AdvanceTo(new DateOnly(2026, 4, 1));
         var @case = province.Cases.First(one => one.State.Subject.Organisation == SceneTree.Cell);
         province.Handle(@case, new Reopen { By = ASimulatedCase.Secretary }).ShouldBeOfType<Accepted>();
-        province.Complete(@case, "meeting", new ExampleWork { Data = new System.Text.Json.Nodes.JsonObject { ["topic"] = "Chuyển đổi số" } }).ShouldBeOfType<Accepted>();
+        province
+            .Complete(
+                @case,
+                "meeting",
+                new ExampleWork { Data = new System.Text.Json.Nodes.JsonObject { ["topic"] = "Chuyển đổi số" } }
+            )
+            .ShouldBeOfType<Accepted>();
         return new([.. @case.Entries], JsonElement.Parse(CaseJson.Write(@case.State)));
     }
 
     /// <summary>A case was deferred, then its papers go to another one about the same person, and one of another procedure opens with that.</summary>
     private static Stored Beside()
     {
-        var drawn = new AProcedure().With("subject", "\"member\"").With("start", """{ "single": false }""").With("dossier", """[ { "code": "DT", "vi": "Đơn thư" } ]""").Step("screen", """
-            "fields": [ { "id": "into", "type": "choice", "vi": "Gộp vào", "optionsFrom": "case.others" }, { "id": "until", "type": "date", "vi": "Đến ngày", "future": true } ],
-            "outcomes": [ { "id": "merge", "vi": "Gộp", "joins": "into", "opens": [ { "procedure": "other", "data": { "ground": { "value": "Khởi tố" } } } ] }, { "id": "defer", "vi": "Chưa xem xét", "suspendsUntil": "until" } ]
-            """).Finish("done").Lines("screen.merge -> done").Drawn();
-        var province = new SimulatedProvince(SceneTree.Build(new ScenarioScene(), Scenarios.Shipped.Tables), [drawn], Instant.StartOf(new(2026, 3, 2)));
+        var drawn = new AProcedure()
+            .With("subject", "\"member\"")
+            .With("start", """{ "single": false }""")
+            .With("dossier", """[ { "code": "DT", "vi": "Đơn thư" } ]""")
+            .Step(
+                "screen",
+                """
+                "fields": [ { "id": "into", "type": "choice", "vi": "Gộp vào", "optionsFrom": "case.others" }, { "id": "until", "type": "date", "vi": "Đến ngày", "future": true } ],
+                "outcomes": [ { "id": "merge", "vi": "Gộp", "joins": "into", "opens": [ { "procedure": "other", "data": { "ground": { "value": "Khởi tố" } } } ] }, { "id": "defer", "vi": "Chưa xem xét", "suspendsUntil": "until" } ]
+                """
+            )
+            .Finish("done")
+            .Lines("screen.merge -> done")
+            .Drawn();
+        var province = new SimulatedProvince(
+            SceneTree.Build(new ScenarioScene(), Scenarios.Shipped.Tables),
+            [drawn],
+            Instant.StartOf(new(2026, 3, 2))
+        );
         var (first, second) = (Open(), Open());
-        province.Complete(second, "screen", new ExampleWork { Outcome = "defer", Data = new System.Text.Json.Nodes.JsonObject { ["until"] = "2026-03-09", ["into"] = null } }).ShouldBeOfType<Accepted>();
+        province
+            .Complete(
+                second,
+                "screen",
+                new ExampleWork
+                {
+                    Outcome = "defer",
+                    Data = new System.Text.Json.Nodes.JsonObject { ["until"] = "2026-03-09", ["into"] = null },
+                }
+            )
+            .ShouldBeOfType<Accepted>();
         province.AdvanceTo(new DateOnly(2026, 3, 9));
-        province.Handle(second, new Resume("Đã ra viện", new(2026, 3, 9)) { By = ASimulatedCase.Secretary }).ShouldBeOfType<Accepted>();
-        province.Complete(second, "screen", new ExampleWork { Outcome = "merge", Data = new System.Text.Json.Nodes.JsonObject { ["into"] = first.State.Number } }).ShouldBeOfType<Accepted>();
+        province
+            .Handle(second, new Resume("Đã ra viện", new(2026, 3, 9)) { By = ASimulatedCase.Secretary })
+            .ShouldBeOfType<Accepted>();
+        province
+            .Complete(
+                second,
+                "screen",
+                new ExampleWork
+                {
+                    Outcome = "merge",
+                    Data = new System.Text.Json.Nodes.JsonObject { ["into"] = first.State.Number },
+                }
+            )
+            .ShouldBeOfType<Accepted>();
         return new([.. second.Entries], JsonElement.Parse(CaseJson.Write(second.State)));
 
-        SimulatedCase Open() => province.Open("test", SceneTree.Cell, new Subject(Subject.Member, SceneTree.Official(5), null, ""), ASimulatedCase.Secretary).Case!;
+        SimulatedCase Open() =>
+            province
+                .Open(
+                    "test",
+                    SceneTree.Cell,
+                    new Subject(Subject.Member, SceneTree.Official(5), null, ""),
+                    ASimulatedCase.Secretary
+                )
+                .Case!;
     }
 
     /// <summary>A case about somebody else waits for the answer of this one.</summary>
     private static Stored Joined()
     {
-        var drawn = new AProcedure().With("subject", "\"member\"").With("start", """{ "single": false }""").Node("start", "Elsa.Start").Step("handle", """
-            "fields": [ { "id": "into", "type": "choice", "vi": "Gộp vào", "optionsFrom": "case.alike" } ],
-            "outcomes": [ { "id": "answer", "vi": "Trả lời", "forJoined": true }, { "id": "merge", "vi": "Gộp", "joins": "into" } ]
-            """).Finish("done").Lines("start -> handle", "handle.answer -> done", "handle.merge -> handle").Drawn();
-        var province = new SimulatedProvince(SceneTree.Build(new ScenarioScene(), Scenarios.Shipped.Tables), [drawn], Instant.StartOf(new(2026, 3, 2)));
+        var drawn = new AProcedure()
+            .With("subject", "\"member\"")
+            .With("start", """{ "single": false }""")
+            .Node("start", "Elsa.Start")
+            .Step(
+                "handle",
+                """
+                "fields": [ { "id": "into", "type": "choice", "vi": "Gộp vào", "optionsFrom": "case.alike" } ],
+                "outcomes": [ { "id": "answer", "vi": "Trả lời", "forJoined": true }, { "id": "merge", "vi": "Gộp", "joins": "into" } ]
+                """
+            )
+            .Finish("done")
+            .Lines("start -> handle", "handle.answer -> done", "handle.merge -> handle")
+            .Drawn();
+        var province = new SimulatedProvince(
+            SceneTree.Build(new ScenarioScene(), Scenarios.Shipped.Tables),
+            [drawn],
+            Instant.StartOf(new(2026, 3, 2))
+        );
         var (first, second) = (Open(5), Open(6));
-        province.Complete(second, "handle", new ExampleWork { Outcome = "merge", Data = new System.Text.Json.Nodes.JsonObject { ["into"] = first.State.Number } }).ShouldBeOfType<Accepted>();
-        province.Complete(first, "handle", new ExampleWork { Outcome = "answer", Data = [] }).ShouldBeOfType<Accepted>();
+        province
+            .Complete(
+                second,
+                "handle",
+                new ExampleWork
+                {
+                    Outcome = "merge",
+                    Data = new System.Text.Json.Nodes.JsonObject { ["into"] = first.State.Number },
+                }
+            )
+            .ShouldBeOfType<Accepted>();
+        province
+            .Complete(first, "handle", new ExampleWork { Outcome = "answer", Data = [] })
+            .ShouldBeOfType<Accepted>();
         second.State.Outcome.ShouldBe("done");
         return new([.. first.Entries], JsonElement.Parse(CaseJson.Write(first.State)));
 
-        SimulatedCase Open(int about) => province.Open("test", SceneTree.Cell, new Subject(Subject.Member, SceneTree.Official(about), null, ""), ASimulatedCase.Secretary).Case!;
+        SimulatedCase Open(int about) =>
+            province
+                .Open(
+                    "test",
+                    SceneTree.Cell,
+                    new Subject(Subject.Member, SceneTree.Official(about), null, ""),
+                    ASimulatedCase.Secretary
+                )
+                .Case!;
     }
 
     private static ACase OnASheet()
     {
-        var @case = Of(new Drawn().Task("hand-out", """{"together":{"sheet":"cards","order":"subject.name","group":"case.organisation"}}""").Finish("done").Lines("hand-out > done"));
+        var @case = Of(
+            new Drawn()
+                .Task(
+                    "hand-out",
+                    """{"together":{"sheet":"cards","order":"subject.name","group":"case.organisation"}}"""
+                )
+                .Finish("done")
+                .Lines("hand-out > done")
+        );
         @case.Does(new PutOff(@case.Item("hand-out").Id, 1, "Đi công tác", @case.Today.AddDays(3)) { By = Secretary });
         @case.Does(@case.Completing("hand-out") with { OnSheet = true });
         return @case;
@@ -328,7 +728,8 @@ public sealed class StoredFormatTests
     private static string Fixture(string format)
     {
         var at = new DirectoryInfo(AppContext.BaseDirectory);
-        while (at is not null && !File.Exists(Path.Combine(at.FullName, "Procedures.sln"))) at = at.Parent;
+        while (at is not null && !File.Exists(Path.Combine(at.FullName, "Procedures.sln")))
+            at = at.Parent;
         return Path.Combine(at!.FullName, "tests", "Workflows.Tests", "Fixtures", format, "case.json");
     }
 }

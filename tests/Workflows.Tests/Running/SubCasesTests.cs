@@ -13,15 +13,37 @@ public sealed class SubCasesTests
 
     private static ACase Launched(string waits)
     {
-        var @case = ACase.Of(new Drawn().Activity("tasks", "Procedures.SubCases", """
-            {"who":[{"role":"cell-secretary","of":"cell"}],"opens":[{"procedure":"task","for":{"organisations":{"field":"organisation.type","op":"is","value":"cell"}}}],
-             "waits":"WAITS","until":{"value":"2026-03-31"}}
-            """.Replace("WAITS", waits, StringComparison.Ordinal)).Finish("done").Lines("tasks.complete > done, tasks.incomplete > done"));
+        var @case = ACase.Of(
+            new Drawn()
+                .Activity(
+                    "tasks",
+                    "Procedures.SubCases",
+                    """
+                    {"who":[{"role":"cell-secretary","of":"cell"}],"opens":[{"procedure":"task","for":{"organisations":{"field":"organisation.type","op":"is","value":"cell"}}}],
+                     "waits":"WAITS","until":{"value":"2026-03-31"}}
+                    """.Replace("WAITS", waits, StringComparison.Ordinal)
+                )
+                .Finish("done")
+                .Lines("tasks.complete > done, tasks.incomplete > done")
+        );
         @case.Completes("tasks");
         return @case;
     }
 
-    private static EndCampaign Counted(int done, int open) => new("tasks", new CampaignCounts { Scope = done + open, ScopeAtLaunch = done + open, Done = done, Open = open }) { By = Clock };
+    private static EndCampaign Counted(int done, int open) =>
+        new(
+            "tasks",
+            new CampaignCounts
+            {
+                Scope = done + open,
+                ScopeAtLaunch = done + open,
+                Done = done,
+                Open = open,
+            }
+        )
+        {
+            By = Clock,
+        };
 
     [Fact]
     public void It_ends_when_the_share_that_a_rule_asks_for_is_done_and_not_before()
@@ -42,33 +64,85 @@ public sealed class SubCasesTests
     [Fact]
     public void Without_anybody_to_launch_it_opens_a_case_for_each_row_as_soon_as_it_is_reached()
     {
-        var @case = ACase.Of(new Drawn()
-            .Task("plan", """{"fields":[{"id":"jobs","type":"repeat","vi":"Việc","fields":[{"id":"organisation","type":"organisation","vi":"Đơn vị"},{"id":"what","type":"text","vi":"Việc gì"}]}]}""")
-            .Activity("tasks", "Procedures.SubCases", """{"opens":[{"procedure":"task","for":{"rows":"plan.jobs"},"data":{"what":"what"}}],"until":{"value":"2026-03-31"}}""")
-            .Finish("done").Lines("plan > tasks, tasks.complete > done"));
-        var launched = @case.Completes("plan", data: """{"jobs":[{"organisation":6,"what":"Làm đường"},{"organisation":7,"what":"Dọn kênh"}]}""").Events.OfType<CampaignLaunched>().Single();
-        launched.Rows.Select(row => (row.Row, row.Organisation.Value, row.Data.GetProperty("what").GetString())).ShouldBe([(1, 6, "Làm đường"), (2, 7, "Dọn kênh")]);
+        var @case = ACase.Of(
+            new Drawn()
+                .Task(
+                    "plan",
+                    """{"fields":[{"id":"jobs","type":"repeat","vi":"Việc","fields":[{"id":"organisation","type":"organisation","vi":"Đơn vị"},{"id":"what","type":"text","vi":"Việc gì"}]}]}"""
+                )
+                .Activity(
+                    "tasks",
+                    "Procedures.SubCases",
+                    """{"opens":[{"procedure":"task","for":{"rows":"plan.jobs"},"data":{"what":"what"}}],"until":{"value":"2026-03-31"}}"""
+                )
+                .Finish("done")
+                .Lines("plan > tasks, tasks.complete > done")
+        );
+        var launched = @case
+            .Completes(
+                "plan",
+                data: """{"jobs":[{"organisation":6,"what":"Làm đường"},{"organisation":7,"what":"Dọn kênh"}]}"""
+            )
+            .Events.OfType<CampaignLaunched>()
+            .Single();
+        launched
+            .Rows.Select(row => (row.Row, row.Organisation.Value, row.Data.GetProperty("what").GetString()))
+            .ShouldBe([(1, 6, "Làm đường"), (2, 7, "Dọn kênh")]);
         @case.Does(Counted(2, 0)).Answer.Outcome.ShouldBe("complete");
     }
 
     [Fact]
     public void A_sub_case_says_what_it_is_like_once_it_is_done_and_after_which_step_it_is_so_no_more()
     {
-        var drawn = new Drawn().Task("report", """{"fields":[{"id":"elected","type":"number","vi":"Trúng cử"},{"id":"pilot","type":"yesNo","vi":"Điểm"}]}""").Task("annul").Task("end")
-            .Activity("tasks", "Procedures.SubCases", """
-            {"who":[{"role":"cell-secretary","of":"cell"}],"opens":[{"procedure":"task","for":{"organisations":{"field":"organisation.type","op":"is","value":"cell"}}}],"until":{"value":"2026-03-31"},
-             "done":{"all":[{"field":"visits.report","op":"at-least","value":1},{"field":"annul.eventDate","op":"is-empty"}]},
-             "structure":[{"id":"none","vi":"Không ai","en":"Nobody","when":{"field":"report.elected","op":"is","value":0}},{"id":"three","vi":"Từ ba người","en":"Three or more","when":{"field":"report.elected","op":"at-least","value":3}}],
-             "table":{"columns":[{"id":"elected","vi":"Trúng cử","en":"Elected","of":"report.elected"},{"id":"pilot","vi":"Điểm","en":"Pilot","of":"report.pilot"},{"id":"officials","vi":"Chính thức","en":"Official","of":"organisation.officials"}]}}
-            """).Finish("done").Lines("report > annul, annul > end, end > tasks, tasks.complete > done").Read();
+        var drawn = new Drawn()
+            .Task(
+                "report",
+                """{"fields":[{"id":"elected","type":"number","vi":"Trúng cử"},{"id":"pilot","type":"yesNo","vi":"Điểm"}]}"""
+            )
+            .Task("annul")
+            .Task("end")
+            .Activity(
+                "tasks",
+                "Procedures.SubCases",
+                """
+                {"who":[{"role":"cell-secretary","of":"cell"}],"opens":[{"procedure":"task","for":{"organisations":{"field":"organisation.type","op":"is","value":"cell"}}}],"until":{"value":"2026-03-31"},
+                 "done":{"all":[{"field":"visits.report","op":"at-least","value":1},{"field":"annul.eventDate","op":"is-empty"}]},
+                 "structure":[{"id":"none","vi":"Không ai","en":"Nobody","when":{"field":"report.elected","op":"is","value":0}},{"id":"three","vi":"Từ ba người","en":"Three or more","when":{"field":"report.elected","op":"at-least","value":3}}],
+                 "table":{"columns":[{"id":"elected","vi":"Trúng cử","en":"Elected","of":"report.elected"},{"id":"pilot","vi":"Điểm","en":"Pilot","of":"report.pilot"},{"id":"officials","vi":"Chính thức","en":"Official","of":"organisation.officials"}]}}
+                """
+            )
+            .Finish("done")
+            .Lines("report > annul, annul > end, end > tasks, tasks.complete > done")
+            .Read();
         var @case = ACase.Unopened(drawn);
-        var parent = new ParentCase(new CaseId(new Guid("00000000-0000-0000-0000-000000000002")), drawn.VersionId, "tasks", new ScopeKey(0, 6).Row) { Name = "Đợt bầu" };
-        @case.Does(new OpenCase(new CaseId(new Guid("00000000-0000-0000-0000-000000000001")), ATree.Id(6), @case.Subject, CaseJson.Empty) { By = ACase.Secretary, Parent = parent });
+        var parent = new ParentCase(
+            new CaseId(new Guid("00000000-0000-0000-0000-000000000002")),
+            drawn.VersionId,
+            "tasks",
+            new ScopeKey(0, 6).Row
+        )
+        {
+            Name = "Đợt bầu",
+        };
+        @case.Does(
+            new OpenCase(
+                new CaseId(new Guid("00000000-0000-0000-0000-000000000001")),
+                ATree.Id(6),
+                @case.Subject,
+                CaseJson.Empty
+            )
+            {
+                By = ACase.Secretary,
+                Parent = parent,
+            }
+        );
         @case.State.Parent!.Progress.ShouldBeNull();
 
         @case.Completes("report", data: """{"elected":3,"pilot":false}""");
         var progress = @case.State.Parent!.Progress!;
-        (progress.Done, progress.Structure, progress.UndoneBy, progress.Shown!.Value.GetRawText()).ShouldBe((new DateOnly(2026, 3, 2), 0b10, null, """{"elected":3}"""));
+        (progress.Done, progress.Structure, progress.UndoneBy, progress.Shown!.Value.GetRawText()).ShouldBe(
+            (new DateOnly(2026, 3, 2), 0b10, null, """{"elected":3}""")
+        );
 
         @case.Completes("annul");
         progress = @case.State.Parent!.Progress!;
@@ -80,16 +154,42 @@ public sealed class SubCasesTests
     [Theory, InlineData(0, 0, 0), InlineData(3, 1, 3), InlineData(200, 1, 127)]
     public void A_sub_case_says_how_many_people_it_has_where_people_are_counted(int women, int isCounted, int people)
     {
-        var drawn = new Drawn().Task("report", """{"fields":[{"id":"women","type":"number","vi":"Nữ trúng cử"}]}""")
-            .Activity("tasks", "Procedures.SubCases", """
-            {"who":[{"role":"cell-secretary","of":"cell"}],"opens":[{"procedure":"task","for":{"organisations":{"field":"organisation.type","op":"is","value":"cell"}}}],"until":{"value":"2026-03-31"},
-             "done":{"field":"visits.report","op":"at-least","value":1},
-             "structure":[{"id":"women","vi":"Nữ","when":{"field":"report.women","op":"more-than","value":0},"people":"report.women"},{"id":"some","vi":"Có nữ","when":{"field":"report.women","op":"more-than","value":0}}]}
-            """).Finish("done").Lines("report > tasks, tasks.complete > done").Read();
+        var drawn = new Drawn()
+            .Task("report", """{"fields":[{"id":"women","type":"number","vi":"Nữ trúng cử"}]}""")
+            .Activity(
+                "tasks",
+                "Procedures.SubCases",
+                """
+                {"who":[{"role":"cell-secretary","of":"cell"}],"opens":[{"procedure":"task","for":{"organisations":{"field":"organisation.type","op":"is","value":"cell"}}}],"until":{"value":"2026-03-31"},
+                 "done":{"field":"visits.report","op":"at-least","value":1},
+                 "structure":[{"id":"women","vi":"Nữ","when":{"field":"report.women","op":"more-than","value":0},"people":"report.women"},{"id":"some","vi":"Có nữ","when":{"field":"report.women","op":"more-than","value":0}}]}
+                """
+            )
+            .Finish("done")
+            .Lines("report > tasks, tasks.complete > done")
+            .Read();
         var @case = ACase.Unopened(drawn);
-        var parent = new ParentCase(new CaseId(new Guid("00000000-0000-0000-0000-000000000002")), drawn.VersionId, "tasks", new ScopeKey(0, 6).Row);
-        @case.Does(new OpenCase(new CaseId(new Guid("00000000-0000-0000-0000-000000000001")), ATree.Id(6), @case.Subject, CaseJson.Empty) { By = ACase.Secretary, Parent = parent });
+        var parent = new ParentCase(
+            new CaseId(new Guid("00000000-0000-0000-0000-000000000002")),
+            drawn.VersionId,
+            "tasks",
+            new ScopeKey(0, 6).Row
+        );
+        @case.Does(
+            new OpenCase(
+                new CaseId(new Guid("00000000-0000-0000-0000-000000000001")),
+                ATree.Id(6),
+                @case.Subject,
+                CaseJson.Empty
+            )
+            {
+                By = ACase.Secretary,
+                Parent = parent,
+            }
+        );
         @case.Completes("report", data: $$"""{"women":{{women}}}""");
-        StructureMark.Read(@case.State.Parent!.Progress!.Structure, drawn.Nodes["tasks"].Campaign!.Structure).ShouldBe([people, isCounted]);
+        StructureMark
+            .Read(@case.State.Parent!.Progress!.Structure, drawn.Nodes["tasks"].Campaign!.Structure)
+            .ShouldBe([people, isCounted]);
     }
 }

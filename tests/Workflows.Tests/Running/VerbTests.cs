@@ -1,20 +1,30 @@
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Workflows.Tests.Organisations;
-using Delegate = Procedures.Running.Delegate;
 using static Procedures.Workflows.Tests.Running.ACase;
+using Delegate = Procedures.Running.Delegate;
 
 namespace Procedures.Workflows.Tests.Running;
 
 /// <summary>Claim, release, delegate, reassign, take back, withdraw, suspend, move: in a branch beside another one.</summary>
 public sealed class VerbTests
 {
-    private const string EitherOfTwo = """{"who":[{"role":"cell-secretary","of":"cell"},{"role":"cell-deputy","of":"cell"}]}""";
+    private const string EitherOfTwo =
+        """{"who":[{"role":"cell-secretary","of":"cell"},{"role":"cell-deputy","of":"cell"}]}""";
 
-    private static Drawn Procedure => new Drawn()
-        .With("interrupts", """[{"id":"withdraw","command":"withdraw","vi":"Rút hồ sơ","who":[{"role":"cell-secretary","of":"cell"}]}]""")
-        .Fork("fork", "x", "y").Task("a", EitherOfTwo).Task("b", """{"who":[{"role":"committee-secretary","of":"grassroots"}]}""").Join("join").Task("next").Finish("done")
-        .Lines("fork.x > a, fork.y > b, a > join, b > join, join > next, next > done");
+    private static Drawn Procedure =>
+        new Drawn()
+            .With(
+                "interrupts",
+                """[{"id":"withdraw","command":"withdraw","vi":"Rút hồ sơ","who":[{"role":"cell-secretary","of":"cell"}]}]"""
+            )
+            .Fork("fork", "x", "y")
+            .Task("a", EitherOfTwo)
+            .Task("b", """{"who":[{"role":"committee-secretary","of":"grassroots"}]}""")
+            .Join("join")
+            .Task("next")
+            .Finish("done")
+            .Lines("fork.x > a, fork.y > b, a > join, b > join, join > next, next > done");
 
     [Fact]
     public void What_one_has_claimed_another_does_not_do()
@@ -119,12 +129,21 @@ public sealed class VerbTests
     }
 
     [Theory]
-    [InlineData("""{"document":{"code":"6-KNĐ","vi":"Nghị quyết","series":"NQ/CB","issuer":"cell"}}""", "Procedures.Document")]
-    [InlineData("""{"effects":[{"kind":"person-became-applicant","from":"today","cell":"case.organisation"}]}""", "Procedures.Task")]
+    [InlineData(
+        """{"document":{"code":"6-KNĐ","vi":"Nghị quyết","series":"NQ/CB","issuer":"cell"}}""",
+        "Procedures.Document"
+    )]
+    [InlineData(
+        """{"effects":[{"kind":"person-became-applicant","from":"today","cell":"case.organisation"}]}""",
+        "Procedures.Task"
+    )]
     public void A_paper_that_was_issued_and_a_change_of_the_register_are_not_taken_back(string json, string type)
     {
-        var @case = Of(type == "Procedures.Task" ? new Drawn().Task("act", json).Task("next").Finish("done").Lines("act > next, next > done")
-            : new Drawn().Document("act", json).Task("next").Finish("done").Lines("act > next, next > done"));
+        var @case = Of(
+            type == "Procedures.Task"
+                ? new Drawn().Task("act", json).Task("next").Finish("done").Lines("act > next, next > done")
+                : new Drawn().Document("act", json).Task("next").Finish("done").Lines("act > next, next > done")
+        );
         var item = @case.Item("act").Id;
         @case.Completes("act");
         @case.Refuses(new TakeBack(item) { By = Secretary }, "nothing-to-take-back");
@@ -145,7 +164,8 @@ public sealed class VerbTests
 
     [Fact]
     public void A_withdrawal_that_is_not_drawn_is_refused() =>
-        Of(new Drawn().Task("a").Finish("done").Lines("a > done")).Refuses(new Withdraw("Thôi", new DateOnly(2026, 3, 2)) { By = Secretary }, "cannot-withdraw");
+        Of(new Drawn().Task("a").Finish("done").Lines("a > done"))
+            .Refuses(new Withdraw("Thôi", new DateOnly(2026, 3, 2)) { By = Secretary }, "cannot-withdraw");
 
     [Fact]
     public void A_suspended_case_waits_and_goes_on_where_it_was()
@@ -177,15 +197,23 @@ public sealed class VerbTests
     public void The_person_concerned_never_handles_whatever_post_or_right_he_has()
     {
         var @case = Unopened(Procedure.Read(), subject: 101);
-        @case.Refuses(new OpenCase(default, ATree.Id(6), @case.Subject, CaseJson.Empty) { By = Secretary }, "may-not-start");
+        @case.Refuses(
+            new OpenCase(default, ATree.Id(6), @case.Subject, CaseJson.Empty) { By = Secretary },
+            "may-not-start"
+        );
         @case.Open(by: Deputy);
         @case.Item("a").Assignees.ShouldAllBe(one => one.Person == Deputy.Person);
         var item = @case.Item("a").Id;
-        foreach (var command in new Command[]
-        {
-            @case.Completing("a"), new Claim(item) { By = Secretary }, new Suspend("Dừng", @case.Today) { By = Secretary },
-            new Withdraw("Rút", @case.Today) { By = Secretary with { Administrator = true } }, new Reassign(item, new PersonId(107), "Đổi") { By = Secretary with { Administrator = true } },
-        })
+        foreach (
+            var command in new Command[]
+            {
+                @case.Completing("a"),
+                new Claim(item) { By = Secretary },
+                new Suspend("Dừng", @case.Today) { By = Secretary },
+                new Withdraw("Rút", @case.Today) { By = Secretary with { Administrator = true } },
+                new Reassign(item, new PersonId(107), "Đổi") { By = Secretary with { Administrator = true } },
+            }
+        )
             @case.Refuses(command, "person-concerned");
         @case.Refuses(new Delegate(item, Secretary.Person!.Value, "Nhờ") { By = Deputy }, "person-concerned");
     }
@@ -205,7 +233,10 @@ public sealed class VerbTests
         var away = new Absence(new PersonId(101), new DateOnly(2026, 3, 1), new DateOnly(2026, 3, 31));
         var @case = Unopened(new Drawn().Task("a").Finish("done").Lines("a > done").Read(), absences: [away]);
         @case.Open(by: Deputy);
-        @case.Item("a").Assignees.Single().ShouldBe(new Assignee(new PersonId(102), "Đảng viên 102", Roles.CellDeputy, ATree.Id(6), Holder.AsDeputy));
+        @case
+            .Item("a")
+            .Assignees.Single()
+            .ShouldBe(new Assignee(new PersonId(102), "Đảng viên 102", Roles.CellDeputy, ATree.Id(6), Holder.AsDeputy));
         @case.Completes("a", by: Deputy).Events.OfType<WorkItemCompleted>().Single().How.ShouldBe(Holder.AsDeputy);
     }
 }

@@ -10,10 +10,23 @@ namespace Procedures.Workflows.Tests.Running;
 /// <summary>Votes in a running case: twenty in the base, fourteen needed.</summary>
 public sealed class VoteTests
 {
-    private static Drawn Procedure => new Drawn().Vote("vote").Task("yes").Task("no").Finish("done").Lines("vote > yes, vote.not-reached > no, vote.no-meeting > no, yes > done, no > done");
+    private static Drawn Procedure =>
+        new Drawn()
+            .Vote("vote")
+            .Task("yes")
+            .Task("no")
+            .Finish("done")
+            .Lines("vote > yes, vote.not-reached > no, vote.no-meeting > no, yes > done, no > done");
 
     /// <summary>A secret ballot of everybody on Sunday 1-3-2026; member 203 has no account, the deputy 102 has one.</summary>
-    internal static string Sheet(int @for, int against, int present = 20, int secondPerson = 203, int? valid = null, string on = "2026-03-01") =>
+    internal static string Sheet(
+        int @for,
+        int against,
+        int present = 20,
+        int secondPerson = 203,
+        int? valid = null,
+        string on = "2026-03-01"
+    ) =>
         $$"""{"meetingDate":"{{on}}","chair":101,"minutesTaker":204,"form":"secret-ballot","present":{{present}},"issued":{{present}},"collected":{{present}},"valid":{{valid ?? @for + against}},"for":{{@for}},"against":{{against}},"secondPerson":{{secondPerson}}}""";
 
     [Theory]
@@ -70,10 +83,33 @@ public sealed class VoteTests
     [Fact]
     public void Where_a_committee_has_no_standing_committee_it_votes_itself()
     {
-        var @case = Unopened(new Drawn().Vote("vote", """{"body":{"kind":"standing-committee","of":"grassroots"},"threshold":"vote.standing","quorum":"quorum.committee"}""").Finish("done").Lines("vote > done").Read());
-        @case.Seats = [.. Enumerable.Range(301, 9).Select(id => new BodyMember(ATree.Id(3), Bodies.FullCommittee, new PersonId(id), $"Ủy viên {id}", new DateOnly(2025, 7, 1)))];
+        var @case = Unopened(
+            new Drawn()
+                .Vote(
+                    "vote",
+                    """{"body":{"kind":"standing-committee","of":"grassroots"},"threshold":"vote.standing","quorum":"quorum.committee"}"""
+                )
+                .Finish("done")
+                .Lines("vote > done")
+                .Read()
+        );
+        @case.Seats =
+        [
+            .. Enumerable
+                .Range(301, 9)
+                .Select(id => new BodyMember(
+                    ATree.Id(3),
+                    Bodies.FullCommittee,
+                    new PersonId(id),
+                    $"Ủy viên {id}",
+                    new DateOnly(2025, 7, 1)
+                )),
+        ];
         @case.Open();
-        @case.Completes("vote", data: Sheet(7, 2, present: 9, secondPerson: 303).Replace("101", "301").Replace("204", "302"));
+        @case.Completes(
+            "vote",
+            data: Sheet(7, 2, present: 9, secondPerson: 303).Replace("101", "301").Replace("204", "302")
+        );
         @case.State.Visits["vote"].Vote.ShouldNotBeNull().Counted.Length.ShouldBe(9);
     }
 
@@ -89,12 +125,18 @@ public sealed class VoteTests
     public void Who_may_not_vote_and_who_is_concerned_is_not_in_the_base()
     {
         var @case = Unopened(Procedure.Read(), subject: 220);
-        @case.Roll = [.. @case.Roll.Select(member => member.Person.Value == 219 ? member with { Suspended = true } : member)];
+        @case.Roll =
+        [
+            .. @case.Roll.Select(member => member.Person.Value == 219 ? member with { Suspended = true } : member),
+        ];
         @case.Open();
         @case.Completes("vote", data: Sheet(12, 6, present: 18));
         var vote = @case.State.Visits["vote"].Vote.ShouldNotBeNull();
         (vote.Base, vote.Needed).ShouldBe((18, 12));
-        vote.Excluded.ShouldBe([new ExcludedVoter(new PersonId(219), ExclusionReasons.Suspended), new ExcludedVoter(new PersonId(220), ExclusionReasons.PersonConcerned)]);
+        vote.Excluded.ShouldBe([
+            new ExcludedVoter(new PersonId(219), ExclusionReasons.Suspended),
+            new ExcludedVoter(new PersonId(220), ExclusionReasons.PersonConcerned),
+        ]);
     }
 
     [Fact]
@@ -129,18 +171,32 @@ public sealed class VoteTests
     public void The_same_person_is_no_second_person()
     {
         var @case = Of(Procedure);
-        @case.Refuses(@case.Completing("vote", data: Sheet(14, 6, secondPerson: 101)), "second-person").Errors.Keys.ShouldBe(["secondPerson"]);
+        @case
+            .Refuses(@case.Completing("vote", data: Sheet(14, 6, secondPerson: 101)), "second-person")
+            .Errors.Keys.ShouldBe(["secondPerson"]);
     }
 
     [Fact]
     public void When_another_body_became_competent_the_counts_do_not_count_and_the_case_goes_to_it()
     {
-        var @case = Unopened(new Drawn().Task("prepare").Vote("propose", """{"body":"proposer","threshold":"competence","quorum":"quorum.committee","reroute":"prepare","who":[{"role":"committee-secretary","of":"grassroots"}]}""").Finish("done")
-            .Lines("prepare > propose, propose > done, propose.not-reached > done, propose.no-meeting > done").Read());
+        var @case = Unopened(
+            new Drawn()
+                .Task("prepare")
+                .Vote(
+                    "propose",
+                    """{"body":"proposer","threshold":"competence","quorum":"quorum.committee","reroute":"prepare","who":[{"role":"committee-secretary","of":"grassroots"}]}"""
+                )
+                .Finish("done")
+                .Lines("prepare > propose, propose > done, propose.not-reached > done, propose.no-meeting > done")
+                .Read()
+        );
         @case.On("20-07-2026").Open();
         @case.Completes("prepare");
         @case.Item("propose").Bodies.ShouldNotBeNull().Case.ShouldBe("a");
-        var answer = @case.On("28-07-2026").Completes("propose", by: CommitteeSecretary, data: Sheet(14, 6, on: "2026-07-27")).Answer;
+        var answer = @case
+            .On("28-07-2026")
+            .Completes("propose", by: CommitteeSecretary, data: Sheet(14, 6, on: "2026-07-27"))
+            .Answer;
         answer.Outcome.ShouldBe(Answer.Rerouted);
         @case.Waiting.ShouldBe("prepare");
         @case.State.Visits.ShouldNotContainKey("propose");

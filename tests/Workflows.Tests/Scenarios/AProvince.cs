@@ -17,7 +17,14 @@ internal sealed class AProvince
         : this(clock, scene, [.. procedures.Select(id => Shipped.Definitions.Single(one => one.Id == id))]) { }
 
     public AProvince(string clock, ScenarioScene? scene, Definition[] drawings) =>
-        Simulated = new SimulatedProvince(SceneTree.Build(scene ?? new(), Shipped.Tables), drawings, Instant.StartOf(Day(clock)) + TimeSpan.FromHours(8)) { ChecksReplay = true };
+        Simulated = new SimulatedProvince(
+            SceneTree.Build(scene ?? new(), Shipped.Tables),
+            drawings,
+            Instant.StartOf(Day(clock)) + TimeSpan.FromHours(8)
+        )
+        {
+            ChecksReplay = true,
+        };
 
     public SimulatedProvince Simulated { get; }
 
@@ -33,44 +40,99 @@ internal sealed class AProvince
     public SimulatedCase About(string procedure, PersonId person)
     {
         var cell = Simulated.Register.Member(person, Simulated.Today, Simulated.Now)!.Cell;
-        var (opened, decision) = Simulated.Open(procedure, cell, new Subject(Subject.Member, person, null, ""), Holder("cell-secretary", cell));
+        var (opened, decision) = Simulated.Open(
+            procedure,
+            cell,
+            new Subject(Subject.Member, person, null, ""),
+            Holder("cell-secretary", cell)
+        );
         return opened ?? throw new InvalidOperationException(((Refused)decision).Refusal.Sentence.Vi);
     }
 
     /// <summary>A case about an organisation, opened by whoever may: somebody of its own, or of the committee above.</summary>
     public SimulatedCase Of(string procedure, OrganisationId organisation)
     {
-        foreach (var holder in new[] { organisation, SceneTree.Commune }.SelectMany(place => Mine.SelectMany(role => Simulated.Organisations.Holders(role, place, Simulated.Today).Take(1))))
-            if (Simulated.Open(procedure, organisation, new Subject(Subject.OrganisationKind, null, organisation, ""), new Actor(holder.Person, holder.Name, holder.Role, holder.Organisation)).Case is { } opened) return opened;
+        foreach (
+            var holder in new[] { organisation, SceneTree.Commune }.SelectMany(place =>
+                Mine.SelectMany(role => Simulated.Organisations.Holders(role, place, Simulated.Today).Take(1))
+            )
+        )
+            if (
+                Simulated
+                    .Open(
+                        procedure,
+                        organisation,
+                        new Subject(Subject.OrganisationKind, null, organisation, ""),
+                        new Actor(holder.Person, holder.Name, holder.Role, holder.Organisation)
+                    )
+                    .Case is
+                { } opened
+            )
+                return opened;
         throw new InvalidOperationException($"Nobody may open {procedure} there.");
     }
 
-    public Actor Holder(string role, OrganisationId at) => Simulated.Organisations.Holders(role, at, Simulated.Today).First() is var holder ? new(holder.Person, holder.Name, holder.Role, holder.Organisation) : throw new InvalidOperationException();
+    public Actor Holder(string role, OrganisationId at) =>
+        Simulated.Organisations.Holders(role, at, Simulated.Today).First() is var holder
+            ? new(holder.Person, holder.Name, holder.Role, holder.Organisation)
+            : throw new InvalidOperationException();
 
     public Decision Tries(SimulatedCase @case, string step, string? outcome = null, object? data = null) =>
-        Simulated.Complete(@case, step, new ExampleWork { Outcome = outcome, Data = data is null ? null : JsonSerializer.SerializeToNode(data)!.AsObject() });
+        Simulated.Complete(
+            @case,
+            step,
+            new ExampleWork
+            {
+                Outcome = outcome,
+                Data = data is null ? null : JsonSerializer.SerializeToNode(data)!.AsObject(),
+            }
+        );
 
     public AProvince Does(SimulatedCase @case, string step, string? outcome = null, object? data = null)
     {
-        if (Tries(@case, step, outcome, data) is Refused refused) throw new InvalidOperationException($"{step}: {Sentence(refused)}");
+        if (Tries(@case, step, outcome, data) is Refused refused)
+            throw new InvalidOperationException($"{step}: {Sentence(refused)}");
         return this;
     }
 
     /// <summary>Straight on until the step waits, or the case is closed.</summary>
     public AProvince Goes(SimulatedCase @case, string to)
     {
-        for (var done = 0; done < 50 && @case.State.WorkItems.Values.FirstOrDefault(item => item.Step != to) is { } next; done++) Does(@case, next.Step);
+        for (
+            var done = 0;
+            done < 50 && @case.State.WorkItems.Values.FirstOrDefault(item => item.Step != to) is { } next;
+            done++
+        )
+            Does(@case, next.Step);
         return this;
     }
 
-    public static string Sentence(Decision decision) => decision is Refused refused ? string.Join(" ", refused.Refusal.Errors.Values.SelectMany(sentences => sentences).Select(sentence => sentence.Vi).DefaultIfEmpty(refused.Refusal.Sentence.Vi)) : "";
+    public static string Sentence(Decision decision) =>
+        decision is Refused refused
+            ? string.Join(
+                " ",
+                refused
+                    .Refusal.Errors.Values.SelectMany(sentences => sentences)
+                    .Select(sentence => sentence.Vi)
+                    .DefaultIfEmpty(refused.Refusal.Sentence.Vi)
+            )
+            : "";
 
     /// <summary>Which cells count somebody on a day: exactly one while he is a member.</summary>
     public OrganisationId[] CountedBy(PersonId person, string day) =>
-    [
-        .. Simulated.Organisations.All.Where(cell => cell.Exists(Day(day)) && OrganisationTypes.IsCell(Simulated.Organisations.TypeAt(cell.Id, Day(day))))
-            .Where(cell => Simulated.Register.Roll(cell.Id, Day(day), Simulated.Now).Any(one => one.Person == person && !one.TemporaryHere)).Select(cell => cell.Id),
-    ];
+        [
+            .. Simulated
+                .Organisations.All.Where(cell =>
+                    cell.Exists(Day(day)) && OrganisationTypes.IsCell(Simulated.Organisations.TypeAt(cell.Id, Day(day)))
+                )
+                .Where(cell =>
+                    Simulated
+                        .Register.Roll(cell.Id, Day(day), Simulated.Now)
+                        .Any(one => one.Person == person && !one.TemporaryHere)
+                )
+                .Select(cell => cell.Id),
+        ];
 
-    public int MembersOf(OrganisationId cell, string day) => Simulated.Register.Roll(cell, Day(day), Simulated.Now).Length;
+    public int MembersOf(OrganisationId cell, string day) =>
+        Simulated.Register.Roll(cell, Day(day), Simulated.Now).Length;
 }

@@ -16,14 +16,27 @@ public sealed class CellCongressTests
         return run.Province;
     }
 
-    private static int[] Sitting(SimulatedProvince province, string day) => [.. province.Organisations.Body(SceneTree.Cell, Bodies.CellCommittee, Day(day)).Select(seat => seat.Person.Value).Order()];
+    private static int[] Sitting(SimulatedProvince province, string day) =>
+        [
+            .. province
+                .Organisations.Body(SceneTree.Cell, Bodies.CellCommittee, Day(day))
+                .Select(seat => seat.Person.Value)
+                .Order(),
+        ];
 
     /// <summary>Secretary and deputy on a day.</summary>
     private static string Leading(SimulatedProvince province, string day)
     {
         return $"{Holder(Roles.CellSecretary)}, {Holder(Roles.CellDeputy)}";
 
-        string Holder(string role) => string.Join(" and ", province.Organisations.PostAt(SceneTree.Cell, role, Day(day)).Select(post => $"{post.Person}").DefaultIfEmpty("nobody"));
+        string Holder(string role) =>
+            string.Join(
+                " and ",
+                province
+                    .Organisations.PostAt(SceneTree.Cell, role, Day(day))
+                    .Select(post => $"{post.Person}")
+                    .DefaultIfEmpty("nobody")
+            );
     }
 
     [Fact]
@@ -47,6 +60,9 @@ public sealed class CellCongressTests
         var province = Told(1);
         (Sitting(province, "2027-05-14").Length, Sitting(province, "2027-05-15").Length).ShouldBe((3, 0));
         var congress = province.Cases.Single().State.Visits["congress"].Record!.Value;
-        (Value.At(congress, "motions.agenda.adopted").YesNo, Value.At(congress, "motions.seats.adopted").IsEmpty).ShouldBe((true, true));
+        (
+            Value.At(congress, "motions.agenda.adopted").YesNo,
+            Value.At(congress, "motions.seats.adopted").IsEmpty
+        ).ShouldBe((true, true));
     }
 }

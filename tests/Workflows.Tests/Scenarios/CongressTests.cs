@@ -17,9 +17,11 @@ public sealed class CongressTests
         return run.Province;
     }
 
-    private static int[] Sitting(SimulatedProvince province, string body, string day) => [.. province.Organisations.Body(SceneTree.Commune, body, Day(day)).Select(seat => seat.Person.Value).Order()];
+    private static int[] Sitting(SimulatedProvince province, string body, string day) =>
+        [.. province.Organisations.Body(SceneTree.Commune, body, Day(day)).Select(seat => seat.Person.Value).Order()];
 
-    private static int Holder(SimulatedProvince province, string role, string day) => province.Organisations.Holders(role, SceneTree.Commune, Day(day)).First().Person.Value;
+    private static int Holder(SimulatedProvince province, string role, string day) =>
+        province.Organisations.Holders(role, SceneTree.Commune, Day(day)).First().Person.Value;
 
     [Fact]
     public void The_new_committee_sits_from_the_day_of_the_congress_and_its_officers_from_its_first_meeting()
@@ -29,14 +31,19 @@ public sealed class CongressTests
         Sitting(province, Bodies.FullCommittee, "2027-05-18").ShouldBe(Enumerable.Range(1, 15));
         Sitting(province, Bodies.StandingCommittee, "2027-05-19").ShouldBe([1, 2, 3, 4, 5]);
         Sitting(province, Bodies.InspectionCommission, "2027-05-19").ShouldBe([5, 8, 9, 10, 11]);
-        (Holder(province, Roles.CommitteeSecretary, "2027-05-19"), Holder(province, Roles.StandingDeputySecretary, "2027-05-19"), Holder(province, Roles.InspectionHead, "2027-05-19")).ShouldBe((1, 2, 5));
+        (
+            Holder(province, Roles.CommitteeSecretary, "2027-05-19"),
+            Holder(province, Roles.StandingDeputySecretary, "2027-05-19"),
+            Holder(province, Roles.InspectionHead, "2027-05-19")
+        ).ShouldBe((1, 2, 5));
     }
 
     [Fact]
     public void What_is_not_ratified_gives_the_former_committee_its_seats_back()
     {
         var province = Told("20-to-the-ratified-committee", 1);
-        Sitting(province, Bodies.FullCommittee, "2027-06-11").ShouldBe(Sitting(province, Bodies.FullCommittee, "2027-05-17"));
+        Sitting(province, Bodies.FullCommittee, "2027-06-11")
+            .ShouldBe(Sitting(province, Bodies.FullCommittee, "2027-05-17"));
     }
 
     [Fact]
@@ -44,10 +51,38 @@ public sealed class CongressTests
     {
         var province = new AProvince("2027-04-01", null, "committee-congress", "delegate-election");
         var congress = province.Of("committee-congress", SceneTree.Commune);
-        province.Does(congress, "schedule", data: new { plannedOn = "2027-05-18", form = "delegates", delegates = 30, termName = "2027–2032", termUntil = "2032-05-18" })
-            .Does(congress, "personnel", data: new { seats = 3, nominees = Enumerable.Range(1, 4).Select(member => new { member }) }).Goes(congress, "delegates");
+        province
+            .Does(
+                congress,
+                "schedule",
+                data: new
+                {
+                    plannedOn = "2027-05-18",
+                    form = "delegates",
+                    delegates = 30,
+                    termName = "2027–2032",
+                    termUntil = "2032-05-18",
+                }
+            )
+            .Does(
+                congress,
+                "personnel",
+                data: new { seats = 3, nominees = Enumerable.Range(1, 4).Select(member => new { member }) }
+            )
+            .Goes(congress, "delegates");
         var election = province.On("2027-04-12").Of("delegate-election", SceneTree.Cell);
-        province.Does(election, "allotment", data: new { congressOf = SceneTree.Commune.Value, seats = 2, alternates = 1 }).Goes(election, "elected");
+        province
+            .Does(
+                election,
+                "allotment",
+                data: new
+                {
+                    congressOf = SceneTree.Commune.Value,
+                    seats = 2,
+                    alternates = 1,
+                }
+            )
+            .Goes(election, "elected");
         election.State.Outcome.ShouldBe("elected");
 
         province.Goes(congress, "credentials");
@@ -56,7 +91,22 @@ public sealed class CongressTests
         Rows("delegates").ShouldBe(Noted(null), ignoreOrder: true);
         Rows("alternates").ShouldBe(Noted("có"), ignoreOrder: true);
 
-        int[] Rows(string field) => [.. Value.At(offered, field).Items.OfType<ObjectValue>().Select(row => Value.At(row.Json, "member").Whole!.Value)];
-        int[] Noted(string? substitute) => [.. province.Simulated.Register.Persons.Where(person => province.Simulated.Register.Records(RecordKinds.Delegate, person, null).Any(one => Value.TextAt(one.Data, "substitute") == substitute)).Select(person => person.Value)];
+        int[] Rows(string field) =>
+            [
+                .. Value
+                    .At(offered, field)
+                    .Items.OfType<ObjectValue>()
+                    .Select(row => Value.At(row.Json, "member").Whole!.Value),
+            ];
+        int[] Noted(string? substitute) =>
+            [
+                .. province
+                    .Simulated.Register.Persons.Where(person =>
+                        province
+                            .Simulated.Register.Records(RecordKinds.Delegate, person, null)
+                            .Any(one => Value.TextAt(one.Data, "substitute") == substitute)
+                    )
+                    .Select(person => person.Value),
+            ];
     }
 }

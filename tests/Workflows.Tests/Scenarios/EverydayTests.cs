@@ -18,27 +18,67 @@ public sealed class EverydayTests
     public void What_a_meeting_proposes_is_on_its_way_without_anybody_sending_it()
     {
         var province = AProvince("2027-01-04");
-        var meeting = province.Open("cell-meeting", SceneTree.Cell, new Subject(Subject.OrganisationKind, null, SceneTree.Cell, "Chi bộ"), Actor.Clock, period: "2027-01").Case!;
-        province.Complete(meeting, "meeting", new ExampleWork { Data = new System.Text.Json.Nodes.JsonObject { ["proposal"] = "Xây cầu qua suối Ia Mơ" } }).ShouldBeOfType<Accepted>();
+        var meeting = province
+            .Open(
+                "cell-meeting",
+                SceneTree.Cell,
+                new Subject(Subject.OrganisationKind, null, SceneTree.Cell, "Chi bộ"),
+                Actor.Clock,
+                period: "2027-01"
+            )
+            .Case!;
+        province
+            .Complete(
+                meeting,
+                "meeting",
+                new ExampleWork
+                {
+                    Data = new System.Text.Json.Nodes.JsonObject { ["proposal"] = "Xây cầu qua suối Ia Mơ" },
+                }
+            )
+            .ShouldBeOfType<Accepted>();
         var proposal = province.Cases.Single(one => one.State.Procedure == "proposal");
         province.AdvanceTo(province.Now + TimeSpan.FromMinutes(1));
-        (proposal.State.Title, string.Join(' ', proposal.State.WorkItems.Values.Select(item => item.Step))).ShouldBe(("Xây cầu qua suối Ia Mơ", "handle"));
+        (proposal.State.Title, string.Join(' ', proposal.State.WorkItems.Values.Select(item => item.Step))).ShouldBe(
+            ("Xây cầu qua suối Ia Mơ", "handle")
+        );
     }
 
     /// <summary>Scenario 19.</summary>
     [Fact]
     public void Of_twenty_one_members_to_be_reached_eighteen_came_two_were_visited_and_one_name_stays()
     {
-        var cell = Asked("dissemination", "reach", "15-01-2027", new()
-        {
-            ["received.about"] = "Nghị quyết 57", ["variants.rural"] = "Bản nông thôn", ["variants.minority"] = "Bản vùng đồng bào", ["variants.urban"] = "Bản đô thị",
-        }, out var launchedUntil);
+        var cell = Asked(
+            "dissemination",
+            "reach",
+            "15-01-2027",
+            new()
+            {
+                ["received.about"] = "Nghị quyết 57",
+                ["variants.rural"] = "Bản nông thôn",
+                ["variants.minority"] = "Bản vùng đồng bào",
+                ["variants.urban"] = "Bản đô thị",
+            },
+            out var launchedUntil
+        );
         launchedUntil.ShouldBe(new DateOnly(2027, 3, 5));
-        cell.Roll = [.. cell.Roll, .. cell.Roll.Take(2).Select((member, at) => member with { Person = new PersonId(300 + at) })];
+        cell.Roll =
+        [
+            .. cell.Roll,
+            .. cell.Roll.Take(2).Select((member, at) => member with { Person = new PersonId(300 + at) }),
+        ];
         Value.At(cell.Looks("answer", "{}").Prefill, "text").Print().ShouldBe("Bản nông thôn");
-        cell.On("03-02-2027").Completes("answer", data: """{"toldOn":"2027-02-03","roll":[{"member":203,"state":"exempt"},{"member":204,"state":"excused"},{"member":205,"state":"excused"},{"member":206,"state":"absent"}]}""");
+        cell.On("03-02-2027")
+            .Completes(
+                "answer",
+                data: """{"toldOn":"2027-02-03","roll":[{"member":203,"state":"exempt"},{"member":204,"state":"excused"},{"member":205,"state":"excused"},{"member":206,"state":"absent"}]}"""
+            );
         Reached(cell).ShouldBe((18, 21, "85,71 %"));
-        cell.Completes("absentees", "left", data: """{"members":[{"member":204,"how":"at-home"},{"member":205,"how":"at-home"},{"member":206}]}""");
+        cell.Completes(
+            "absentees",
+            "left",
+            data: """{"members":[{"member":204,"how":"at-home"},{"member":205,"how":"at-home"},{"member":206}]}"""
+        );
         Reached(cell).ShouldBe((20, 21, "95,23 %"));
         cell.Waiting.ShouldBe("absentees");
     }
@@ -53,7 +93,11 @@ public sealed class EverydayTests
     {
         var province = AProvince("2026-11-30", "work-programme");
         province.AdvanceTo(new DateOnly(2026, 12, 2));
-        province.Cases.Where(one => one.State.Procedure == "work-programme").Select(one => one.State.Occasion!.Period!.Id).Distinct().ShouldBe(["2027"]);
+        province
+            .Cases.Where(one => one.State.Procedure == "work-programme")
+            .Select(one => one.State.Occasion!.Period!.Id)
+            .Distinct()
+            .ShouldBe(["2027"]);
     }
 
     private static (int?, int?, string) Reached(ACase cell)
@@ -64,24 +108,59 @@ public sealed class EverydayTests
     }
 
     /// <summary>The case of one who is asked by a shipped procedure.</summary>
-    private static ACase Asked(string procedure, string step, string day, Dictionary<string, string> given, out DateOnly until)
+    private static ACase Asked(
+        string procedure,
+        string step,
+        string day,
+        Dictionary<string, string> given,
+        out DateOnly until
+    )
     {
         var asking = Shipped.Definition(procedure);
         var drawn = ((Consultation)asking.Nodes[step]).Opened.Opens[0].Drawn!;
-        until = Shelf.Calendar.AddWorkingDays(Shelf.Day(day), Shelf.Book.At(((Consultation)asking.Nodes[step]).AnswerWithin, Shelf.Day(day)).Duration.Duration.Amount);
+        until = Shelf.Calendar.AddWorkingDays(
+            Shelf.Day(day),
+            Shelf.Book.At(((Consultation)asking.Nodes[step]).AnswerWithin, Shelf.Day(day)).Duration.Duration.Amount
+        );
         var @case = ACase.Unopened(drawn);
         @case.Others = asking;
-        var all = given.ToImmutableSortedDictionary(one => one.Key, one => JsonSerializer.SerializeToElement(one.Value)).SetItem(AnswerDrawing.Until, JsonSerializer.SerializeToElement(until)).SetItem(AnswerDrawing.Number, JsonSerializer.SerializeToElement("QT 2027/0001"));
-        @case.On(day).Does(new OpenCase(new CaseId(new Guid(1, 0, 0, new byte[8])), ATree.Id(6), new Subject(Subject.OrganisationKind, null, ATree.Id(6), "Chi bộ 6"), CaseJson.Empty)
-        {
-            By = Actor.Clock, Parent = new ParentCase(new CaseId(new Guid(2, 0, 0, new byte[8])), asking.VersionId, step, new ScopeKey(0, 6).Row) { Given = all },
-        });
+        var all = given
+            .ToImmutableSortedDictionary(one => one.Key, one => JsonSerializer.SerializeToElement(one.Value))
+            .SetItem(AnswerDrawing.Until, JsonSerializer.SerializeToElement(until))
+            .SetItem(AnswerDrawing.Number, JsonSerializer.SerializeToElement("QT 2027/0001"));
+        @case
+            .On(day)
+            .Does(
+                new OpenCase(
+                    new CaseId(new Guid(1, 0, 0, new byte[8])),
+                    ATree.Id(6),
+                    new Subject(Subject.OrganisationKind, null, ATree.Id(6), "Chi bộ 6"),
+                    CaseJson.Empty
+                )
+                {
+                    By = Actor.Clock,
+                    Parent = new ParentCase(
+                        new CaseId(new Guid(2, 0, 0, new byte[8])),
+                        asking.VersionId,
+                        step,
+                        new ScopeKey(0, 6).Row
+                    )
+                    {
+                        Given = all,
+                    },
+                }
+            );
         return @case;
     }
 
     private static SimulatedProvince AProvince(string day, string? recurring = null)
     {
         var scene = SceneTree.Build(new ScenarioScene(), Shipped.Tables, new ScenarioSubject());
-        return new SimulatedProvince(scene, recurring is null ? Shipped.Definitions : Shipped.Definitions.Where(one => one.Id == recurring), Instant.StartOf(DateOnly.Parse(day, System.Globalization.CultureInfo.InvariantCulture)) + TimeSpan.FromHours(8));
+        return new SimulatedProvince(
+            scene,
+            recurring is null ? Shipped.Definitions : Shipped.Definitions.Where(one => one.Id == recurring),
+            Instant.StartOf(DateOnly.Parse(day, System.Globalization.CultureInfo.InvariantCulture))
+                + TimeSpan.FromHours(8)
+        );
     }
 }

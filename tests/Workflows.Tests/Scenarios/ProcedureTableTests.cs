@@ -10,13 +10,33 @@ public sealed partial class ProcedureTableTests
     [Fact]
     public void Every_procedure_has_a_line_that_says_who_begins_it_and_where_it_is_told()
     {
-        var lines = Line().Matches(File.ReadAllText(Path.Combine(Root, "README.md"))).Select(line => (Name: line.Groups["name"].Value, Who: line.Groups["who"].Value, Where: line.Groups["where"].Value)).ToArray();
-        lines.Select(line => line.Name).ShouldBe(Shipped.Definitions.Select(procedure => $"{procedure.Name.Vi} ({procedure.Name.En})"), ignoreOrder: true);
-        lines.Where(line => line.Who.StartsWith("by itself", StringComparison.Ordinal)).Select(line => line.Name)
-            .ShouldBe(Shipped.Definitions.Where(procedure => procedure.Start.OpensByItself).Select(procedure => $"{procedure.Name.Vi} ({procedure.Name.En})"), ignoreOrder: true);
+        var lines = Line()
+            .Matches(File.ReadAllText(Path.Combine(Root, "README.md")))
+            .Select(line =>
+                (Name: line.Groups["name"].Value, Who: line.Groups["who"].Value, Where: line.Groups["where"].Value)
+            )
+            .ToArray();
+        lines
+            .Select(line => line.Name)
+            .ShouldBe(
+                Shipped.Definitions.Select(procedure => $"{procedure.Name.Vi} ({procedure.Name.En})"),
+                ignoreOrder: true
+            );
+        lines
+            .Where(line => line.Who.StartsWith("by itself", StringComparison.Ordinal))
+            .Select(line => line.Name)
+            .ShouldBe(
+                Shipped
+                    .Definitions.Where(procedure => procedure.Start.OpensByItself)
+                    .Select(procedure => $"{procedure.Name.Vi} ({procedure.Name.En})"),
+                ignoreOrder: true
+            );
         lines.Select(line => line.Where).Where(where => !Path.Exists(Path.Combine(Root, where))).ShouldBeEmpty();
     }
 
-    [GeneratedRegex(@"^\| (?<name>[^|]+\)) \| (?<who>[^|]+) \| \[[^\]]+\]\((?<where>[^)]+)\) \|\r?$", RegexOptions.Multiline)]
+    [GeneratedRegex(
+        @"^\| (?<name>[^|]+\)) \| (?<who>[^|]+) \| \[[^\]]+\]\((?<where>[^)]+)\) \|\r?$",
+        RegexOptions.Multiline
+    )]
     private static partial Regex Line();
 }

@@ -14,8 +14,23 @@ public sealed class RatingTests
     private static void Moves(AProvince province, string on)
     {
         var transfer = province.On(on).About("transfer", Fifth);
-        province.Does(transfer, "request", data: new { kind = "official", ground = "new-job", effectiveOn = on, toCell = SceneTree.OtherCommuneCell.Value, toPlace = (string?)null, until = (string?)null })
-            .Does(transfer, "self-review").Does(transfer, "letter").Does(transfer, "reception", data: new { receivedOn = on });
+        province
+            .Does(
+                transfer,
+                "request",
+                data: new
+                {
+                    kind = "official",
+                    ground = "new-job",
+                    effectiveOn = on,
+                    toCell = SceneTree.OtherCommuneCell.Value,
+                    toPlace = (string?)null,
+                    until = (string?)null,
+                }
+            )
+            .Does(transfer, "self-review")
+            .Does(transfer, "letter")
+            .Does(transfer, "reception", data: new { receivedOn = on });
     }
 
     [Fact]
@@ -23,14 +38,21 @@ public sealed class RatingTests
     {
         var province = new AProvince("2026-11-02", null, "member-rating", "transfer");
         var rating = province.About("member-rating", Fifth);
-        province.Goes(rating, "cell-vote").On("2026-11-22").Does(rating, "cell-vote", data: new { meetingDate = "2026-11-22" });
+        province
+            .Goes(rating, "cell-vote")
+            .On("2026-11-22")
+            .Does(rating, "cell-vote", data: new { meetingDate = "2026-11-22" });
         Moves(province, "2026-11-30");
-        (rating.State.Organisation, province.CountedBy(Fifth, "2026-11-30").Single()).ShouldBe((SceneTree.Cell, SceneTree.OtherCommuneCell));
+        (rating.State.Organisation, province.CountedBy(Fifth, "2026-11-30").Single()).ShouldBe(
+            (SceneTree.Cell, SceneTree.OtherCommuneCell)
+        );
         rating.WorkItemOf("cell-report")!.Assignees.ShouldAllBe(one => one.Organisation == SceneTree.Cell);
         province.Goes(rating, "decision-vote");
         rating.WorkItemOf("decision-vote")!.Assignees.ShouldAllBe(one => one.Organisation == SceneTree.Commune);
         province.Goes(rating, "rated");
-        Value.At(province.Simulated.Register.Records(RecordKinds.Rating, Fifth, null).Single().Data, "year").Whole.ShouldBe(2026);
+        Value
+            .At(province.Simulated.Register.Records(RecordKinds.Rating, Fifth, null).Single().Data, "year")
+            .Whole.ShouldBe(2026);
     }
 
     [Fact]
@@ -48,7 +70,17 @@ public sealed class RatingTests
     {
         var province = new AProvince("2026-10-05", null, "rating-campaign");
         var officer = province.Holder(Roles.ProvincialOrganisationOfficer, SceneTree.Province);
-        var plan = province.Simulated.Open("rating-campaign", SceneTree.Province, new Subject(Subject.OrganisationKind, null, SceneTree.Province, ""), officer).Case!;
-        province.On("2027-01-04").Simulated.Look(plan, plan.WorkItemOf("plan")!.Id, officer).BasisOn.ShouldBe(Day("2026-12-31"));
+        var plan = province
+            .Simulated.Open(
+                "rating-campaign",
+                SceneTree.Province,
+                new Subject(Subject.OrganisationKind, null, SceneTree.Province, ""),
+                officer
+            )
+            .Case!;
+        province
+            .On("2027-01-04")
+            .Simulated.Look(plan, plan.WorkItemOf("plan")!.Id, officer)
+            .BasisOn.ShouldBe(Day("2026-12-31"));
     }
 }

@@ -13,7 +13,10 @@ public sealed class ScenarioTests
         from index in Enumerable.Range(0, one.Scenario.Cases.Length)
         select new TheoryDataRow<string, int>(one.File, index)
         {
-            TestDisplayName = string.Create(CultureInfo.InvariantCulture, $"Scenario {one.Scenario.Specification:00} ({one.Scenario.Procedure}) {one.Scenario.En ?? one.Scenario.Name}: {one.Scenario.Cases[index].En ?? one.Scenario.Cases[index].Name}"),
+            TestDisplayName = string.Create(
+                CultureInfo.InvariantCulture,
+                $"Scenario {one.Scenario.Specification:00} ({one.Scenario.Procedure}) {one.Scenario.En ?? one.Scenario.Name}: {one.Scenario.Cases[index].En ?? one.Scenario.Cases[index].Name}"
+            ),
         };
 
     [Theory, MemberData(nameof(Variants))]
@@ -23,10 +26,17 @@ public sealed class ScenarioTests
         var run = ScenarioRun.Of(scenario, scenario.Cases[variant], Shipped.Tables, Shipped.Definitions);
         run.Failures.ShouldBeEmpty();
         // events that other cases have had are not written anew
-        foreach (var entry in run.Province.Cases.SelectMany(one => one.Entries)) Encoding.UTF8.GetString(CaseJson.WriteUtf8(entry.Events)).ShouldBe(CaseJson.Write(entry.Events));
+        foreach (var entry in run.Province.Cases.SelectMany(one => one.Entries))
+            Encoding.UTF8.GetString(CaseJson.WriteUtf8(entry.Events)).ShouldBe(CaseJson.Write(entry.Events));
     }
 
     [Fact]
     public void All_sixteen_scenarios_of_the_specification_are_told() =>
-        Shipped.Scenarios().Select(one => one.Scenario.Specification).Where(row => row <= 16).Distinct().Order().ShouldBe(Enumerable.Range(1, 16));
+        Shipped
+            .Scenarios()
+            .Select(one => one.Scenario.Specification)
+            .Where(row => row <= 16)
+            .Distinct()
+            .Order()
+            .ShouldBe(Enumerable.Range(1, 16));
 }

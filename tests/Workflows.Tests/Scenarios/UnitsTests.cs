@@ -13,11 +13,19 @@ public sealed class UnitsTests
 {
     private static readonly ScenarioScene Twelve = new() { Officials = 12, Probationers = 2 };
 
-    private static object Merging(string on) => new
-    {
-        name = "Chi bộ thôn 9", area = "rural", effectiveOn = on, committee = new[] { new { member = 1, role = "cell-secretary" }, new { member = 2, role = "cell-deputy" } },
-        cells = new[] { new { organisation = SceneTree.Cell.Value, feesSettled = true }, new { organisation = SceneTree.OtherCell.Value, feesSettled = true } },
-    };
+    private static object Merging(string on) =>
+        new
+        {
+            name = "Chi bộ thôn 9",
+            area = "rural",
+            effectiveOn = on,
+            committee = new[] { new { member = 1, role = "cell-secretary" }, new { member = 2, role = "cell-deputy" } },
+            cells = new[]
+            {
+                new { organisation = SceneTree.Cell.Value, feesSettled = true },
+                new { organisation = SceneTree.OtherCell.Value, feesSettled = true },
+            },
+        };
 
     private static SimulatedCase Merged(AProvince province, string on)
     {
@@ -30,13 +38,35 @@ public sealed class UnitsTests
     private static AProvince FourteenAndNine(params string[] procedures)
     {
         var province = new AProvince("2027-03-01", Twelve, procedures);
-        var probationer = province.Simulated.Register.Member(new PersonId(801), Day("2027-03-01"), province.Simulated.Now)!;
-        province.Simulated.Record(probationer with { Id = new PersonId(890), Name = "Đảng viên dự bị 890", Cell = SceneTree.OtherCell }, Day("2026-05-10"));
-        province.Simulated.Record(probationer with { JoinDate = Day("2026-05-10"), DecisionDate = Day("2026-04-20"), ProbationEnd = Day("2027-05-10"), Helper = SceneTree.Official(4) }, Day("2026-05-10"));
+        var probationer = province.Simulated.Register.Member(
+            new PersonId(801),
+            Day("2027-03-01"),
+            province.Simulated.Now
+        )!;
+        province.Simulated.Record(
+            probationer with
+            {
+                Id = new PersonId(890),
+                Name = "Đảng viên dự bị 890",
+                Cell = SceneTree.OtherCell,
+            },
+            Day("2026-05-10")
+        );
+        province.Simulated.Record(
+            probationer with
+            {
+                JoinDate = Day("2026-05-10"),
+                DecisionDate = Day("2026-04-20"),
+                ProbationEnd = Day("2027-05-10"),
+                Helper = SceneTree.Official(4),
+            },
+            Day("2026-05-10")
+        );
         return province;
     }
 
-    private static Organisation Made(AProvince province) => province.Simulated.Organisations.All.Single(one => one.Name == "Chi bộ thôn 9");
+    private static Organisation Made(AProvince province) =>
+        province.Simulated.Organisations.All.Single(one => one.Name == "Chi bộ thôn 9");
 
     [Fact]
     public void Two_cells_are_counted_apart_to_the_last_day_and_as_one_from_the_next()
@@ -45,20 +75,45 @@ public sealed class UnitsTests
         Merged(province, "2027-04-01");
         province.On("2027-04-01");
         var made = Made(province);
-        (province.MembersOf(SceneTree.Cell, "2027-03-31"), province.MembersOf(SceneTree.OtherCell, "2027-03-31"), province.MembersOf(made.Id, "2027-03-31")).ShouldBe((14, 9, 0));
-        (province.MembersOf(SceneTree.Cell, "2027-04-01"), province.MembersOf(SceneTree.OtherCell, "2027-04-01"), province.MembersOf(made.Id, "2027-04-01")).ShouldBe((0, 0, 23));
-        province.Simulated.Register.Roll(made.Id, Day("2027-04-01"), province.Simulated.Now).Count(member => member.State == MemberStates.Official).ShouldBe(20);
+        (
+            province.MembersOf(SceneTree.Cell, "2027-03-31"),
+            province.MembersOf(SceneTree.OtherCell, "2027-03-31"),
+            province.MembersOf(made.Id, "2027-03-31")
+        ).ShouldBe((14, 9, 0));
+        (
+            province.MembersOf(SceneTree.Cell, "2027-04-01"),
+            province.MembersOf(SceneTree.OtherCell, "2027-04-01"),
+            province.MembersOf(made.Id, "2027-04-01")
+        ).ShouldBe((0, 0, 23));
+        province
+            .Simulated.Register.Roll(made.Id, Day("2027-04-01"), province.Simulated.Now)
+            .Count(member => member.State == MemberStates.Official)
+            .ShouldBe(20);
         new Threshold(2, 3, false).VotesNeeded(20).ShouldBe(14);
-        province.Simulated.Organisations.Holders(Roles.CellSecretary, made.Id, Day("2027-04-01")).First().Person.ShouldBe(SceneTree.Official(1));
+        province
+            .Simulated.Organisations.Holders(Roles.CellSecretary, made.Id, Day("2027-04-01"))
+            .First()
+            .Person.ShouldBe(SceneTree.Official(1));
         foreach (var person in province.Simulated.Register.Persons)
-            Counted.FirstDayWithout(province.Simulated.Register.History(person), province.Simulated.Organisations, province.Simulated.Now).ShouldBeNull($"{person}");
+            Counted
+                .FirstDayWithout(
+                    province.Simulated.Register.History(person),
+                    province.Simulated.Organisations,
+                    province.Simulated.Now
+                )
+                .ShouldBeNull($"{person}");
     }
 
     [Fact]
     public void The_April_meeting_is_due_for_the_new_cell_alone()
     {
         var province = FourteenAndNine("cell-merge", "cell-meeting");
-        SimulatedCase[] April(params OrganisationId[] cells) => [.. province.Simulated.Cases.Where(one => one.State.Occasion?.Period?.Id == "2027-04" && cells.Contains(one.State.Subject.Organisation!.Value))];
+        SimulatedCase[] April(params OrganisationId[] cells) =>
+            [
+                .. province.Simulated.Cases.Where(one =>
+                    one.State.Occasion?.Period?.Id == "2027-04" && cells.Contains(one.State.Subject.Organisation!.Value)
+                ),
+            ];
         Merged(province, "2027-04-01");
         province.On("2027-03-23");
         April(SceneTree.Cell, SceneTree.OtherCell).ShouldBeEmpty();
@@ -82,7 +137,12 @@ public sealed class UnitsTests
         province.On("2027-04-01");
         recognition.State.Organisation.ShouldBe(Made(province).Id);
         Days().ShouldBe(days);
-        string[] Days() => [.. recognition.State.Deadlines.Values.Select(deadline => $"{deadline.Of} {deadline.Due:yyyy-MM-dd}").Order(StringComparer.Ordinal)];
+        string[] Days() =>
+            [
+                .. recognition
+                    .State.Deadlines.Values.Select(deadline => $"{deadline.Of} {deadline.Due:yyyy-MM-dd}")
+                    .Order(StringComparer.Ordinal),
+            ];
     }
 
     [Fact]
@@ -90,7 +150,14 @@ public sealed class UnitsTests
     {
         var province = FourteenAndNine("cell-merge");
         var merge = province.Of("cell-merge", SceneTree.Commune);
-        province.Simulated.Look(merge, merge.WorkItemOf("plan")!.Id, Actor.Clock, JsonSerializer.SerializeToElement(Merging("2027-04-01"))).Warnings.Select(one => one.Vi)
+        province
+            .Simulated.Look(
+                merge,
+                merge.WorkItemOf("plan")!.Id,
+                Actor.Clock,
+                JsonSerializer.SerializeToElement(Merging("2027-04-01"))
+            )
+            .Warnings.Select(one => one.Vi)
             .ShouldContain("Chi bộ có 20 đảng viên chính thức phải có chi ủy: chỉ định ít nhất 3 người.");
     }
 
@@ -99,9 +166,20 @@ public sealed class UnitsTests
     {
         var province = FourteenAndNine("cell-merge");
         var merge = province.Of("cell-merge", SceneTree.Commune);
-        province.Simulated.Look(merge, merge.WorkItemOf("plan")!.Id, Actor.Clock).Examples.GetProperty("cells").EnumerateArray().Select(row => row.GetProperty("organisation").GetInt32())
+        province
+            .Simulated.Look(merge, merge.WorkItemOf("plan")!.Id, Actor.Clock)
+            .Examples.GetProperty("cells")
+            .EnumerateArray()
+            .Select(row => row.GetProperty("organisation").GetInt32())
             .ShouldBe([SceneTree.Cell.Value, SceneTree.OtherCell.Value]);
-        var withCommune = new { cells = new[] { new { organisation = SceneTree.Commune.Value, feesSettled = true }, new { organisation = SceneTree.Cell.Value, feesSettled = true } } };
+        var withCommune = new
+        {
+            cells = new[]
+            {
+                new { organisation = SceneTree.Commune.Value, feesSettled = true },
+                new { organisation = SceneTree.Cell.Value, feesSettled = true },
+            },
+        };
         Sentence(province.Tries(merge, "plan", data: withCommune)).ShouldContain("không thuộc danh sách được chọn");
     }
 
@@ -109,19 +187,47 @@ public sealed class UnitsTests
     public void A_village_that_would_be_left_without_a_cell_is_named()
     {
         var province = new AProvince("2027-03-01", Twelve, "cell-dissolve");
-        province.Simulated.Register.Note(null, SceneTree.Cell, new RegisterRecord(0, RecordKinds.Profile, Day("2026-01-05"), null, JsonSerializer.SerializeToElement(new { villages = new[] { new { name = "Thôn Kon Gang" } } })));
+        province.Simulated.Register.Note(
+            null,
+            SceneTree.Cell,
+            new RegisterRecord(
+                0,
+                RecordKinds.Profile,
+                Day("2026-01-05"),
+                null,
+                JsonSerializer.SerializeToElement(new { villages = new[] { new { name = "Thôn Kon Gang" } } })
+            )
+        );
         var dissolve = province.Of("cell-dissolve", SceneTree.Cell);
-        province.Simulated.Look(dissolve, dissolve.WorkItemOf("plan")!.Id, Actor.Clock, JsonSerializer.SerializeToElement(new { effectiveOn = "2027-04-01", successor = SceneTree.OtherCell.Value })).Warnings.Select(one => one.Vi).ShouldContain("Thôn Kon Gang sẽ không còn chi bộ.");
+        province
+            .Simulated.Look(
+                dissolve,
+                dissolve.WorkItemOf("plan")!.Id,
+                Actor.Clock,
+                JsonSerializer.SerializeToElement(
+                    new { effectiveOn = "2027-04-01", successor = SceneTree.OtherCell.Value }
+                )
+            )
+            .Warnings.Select(one => one.Vi)
+            .ShouldContain("Thôn Kon Gang sẽ không còn chi bộ.");
     }
 
     [Fact]
     public void While_something_is_under_way_that_only_its_circle_knows_the_cells_are_not_merged_and_nobody_says_why()
     {
-        var restricted = new AProcedure().Node("start", "Elsa.Start").Task("review").Finish("over").Lines("start -> review", "review.done -> over").With("class", "\"C\"").With("subject", "\"member\"").Drawn();
+        var restricted = new AProcedure()
+            .Node("start", "Elsa.Start")
+            .Task("review")
+            .Finish("over")
+            .Lines("start -> review", "review.done -> over")
+            .With("class", "\"C\"")
+            .With("subject", "\"member\"")
+            .Drawn();
         var province = new AProvince("2027-03-01", Twelve, [restricted, Shipped.Definition("cell-merge")]);
         province.About("test", SceneTree.Official(5));
         var merge = province.Of("cell-merge", SceneTree.Commune);
-        Sentence(province.Tries(merge, "plan", data: Merging("2027-04-01"))).ShouldBe("Cần trao đổi với Ủy ban Kiểm tra trước khi tiếp tục.");
+        Sentence(province.Tries(merge, "plan", data: Merging("2027-04-01")))
+            .ShouldBe("Cần trao đổi với Ủy ban Kiểm tra trước khi tiếp tục.");
     }
 
     [Fact]
@@ -132,7 +238,9 @@ public sealed class UnitsTests
         province.Does(exemption, "request");
         Merged(province, "2027-04-01");
         province.On("2027-04-01");
-        exemption.State.Organisation.ShouldBe(province.Simulated.Organisations.All.Single(one => one.Name == "Chi bộ thôn 9").Id);
+        exemption.State.Organisation.ShouldBe(
+            province.Simulated.Organisations.All.Single(one => one.Name == "Chi bộ thôn 9").Id
+        );
     }
 
     [Fact]

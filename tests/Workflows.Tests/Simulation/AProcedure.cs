@@ -11,7 +11,12 @@ internal sealed class AProcedure
 {
     private readonly JsonArray activities = [];
     private readonly JsonArray connections = [];
-    private readonly JsonObject procedure = new() { ["prefix"] = "TT", ["subject"] = "applicant", ["class"] = "B" };
+    private readonly JsonObject procedure = new()
+    {
+        ["prefix"] = "TT",
+        ["subject"] = "applicant",
+        ["class"] = "B",
+    };
 
     /// <summary>A step whose outcomes are named; "back&lt;a&lt;b" returns to a or b, "ask?" asks for a supplement.</summary>
     public AProcedure Task(string id, params string[] outcomes) => Step(id, null, outcomes);
@@ -19,14 +24,22 @@ internal sealed class AProcedure
     /// <summary>With further properties; without outcomes they may stand among them.</summary>
     public AProcedure Step(string id, string? more, params string[] outcomes)
     {
-        var properties = JsonNode.Parse($$"""{ "who": [ { "role": "cell-secretary", "of": "cell" } ] {{(more is null ? "" : ", " + more)}} }""")!.AsObject();
-        if (!properties.ContainsKey("outcomes")) properties["outcomes"] = JsonNode.Parse($"[ {string.Join(", ", (outcomes.Length == 0 ? ["done"] : outcomes).Select(Outcome))} ]");
+        var properties = JsonNode
+            .Parse(
+                $$"""{ "who": [ { "role": "cell-secretary", "of": "cell" } ] {{(more is null ? "" : ", " + more)}} }"""
+            )!
+            .AsObject();
+        if (!properties.ContainsKey("outcomes"))
+            properties["outcomes"] = JsonNode.Parse(
+                $"[ {string.Join(", ", (outcomes.Length == 0 ? ["done"] : outcomes).Select(Outcome))} ]"
+            );
         return Node(id, "Procedures.Task", properties.ToJsonString());
     }
 
     private static string Outcome(string drawn)
     {
-        if (drawn.EndsWith('?')) return $$"""{ "id": "{{drawn[..^1]}}", "vi": "{{drawn[..^1]}}", "supplement": true }""";
+        if (drawn.EndsWith('?'))
+            return $$"""{ "id": "{{drawn[..^1]}}", "vi": "{{drawn[..^1]}}", "supplement": true }""";
         var parts = drawn.Split('<');
         return $$"""{ "id": "{{parts[0]}}", "vi": "{{parts[0]}}", "returnsTo": [ {{string.Join(", ", parts.Skip(1).Select(to => $"\"{to}\""))}} ] }""";
     }
@@ -42,16 +55,31 @@ internal sealed class AProcedure
     }
 
     public AProcedure Fork(string id, params string[] branches) =>
-        Node(id, "Elsa.FlowFork", $$"""{ "branches": { "expression": { "type": "Object", "value": {{JsonValue.Create($"[{string.Join(",", branches.Select(branch => $"\"{branch}\""))}]").ToJsonString()}} } } }""");
+        Node(
+            id,
+            "Elsa.FlowFork",
+            $$"""{ "branches": { "expression": { "type": "Object", "value": {{JsonValue.Create($"[{string.Join(",", branches.Select(branch => $"\"{branch}\""))}]").ToJsonString()}} } } }"""
+        );
 
-    public AProcedure Join(string id, string mode = "WaitAllActive") => Node(id, "Elsa.FlowJoin", $$"""{ "mode": { "expression": { "type": "Literal", "value": "{{mode}}" } } }""");
+    public AProcedure Join(string id, string mode = "WaitAllActive") =>
+        Node(id, "Elsa.FlowJoin", $$"""{ "mode": { "expression": { "type": "Literal", "value": "{{mode}}" } } }""");
 
-    public AProcedure Decision(string id, string condition) => Node(id, "Elsa.FlowDecision", $$"""{ "condition": { "expression": { "type": "Condition", "value": {{condition}} } } }""");
+    public AProcedure Decision(string id, string condition) =>
+        Node(
+            id,
+            "Elsa.FlowDecision",
+            $$"""{ "condition": { "expression": { "type": "Condition", "value": {{condition}} } } }"""
+        );
 
-    public AProcedure Switch(string id, string mode, params (string Port, string Condition)[] cases) => Node(id, "Elsa.FlowSwitch",
-        $$"""{ "mode": "{{mode}}", "cases": [ {{string.Join(", ", cases.Select(one => $$"""{ "label": "{{one.Port}}", "condition": { "type": "Condition", "value": {{one.Condition}} } }"""))}} ] }""");
+    public AProcedure Switch(string id, string mode, params (string Port, string Condition)[] cases) =>
+        Node(
+            id,
+            "Elsa.FlowSwitch",
+            $$"""{ "mode": "{{mode}}", "cases": [ {{string.Join(", ", cases.Select(one => $$"""{ "label": "{{one.Port}}", "condition": { "type": "Condition", "value": {{one.Condition}} } }"""))}} ] }"""
+        );
 
     public AProcedure Finish(string id) => Node(id, "Elsa.Finish");
+
     public AProcedure End(string id) => Node(id, "Elsa.End");
 
     /// <summary>"a.done -> b", or "a -> b" for the port Done.</summary>
@@ -61,11 +89,17 @@ internal sealed class AProcedure
         {
             var ends = line.Split(" -> ");
             var from = ends[0].Split('.');
-            connections.Add(new JsonObject
-            {
-                ["source"] = new JsonObject { ["activity"] = from[0], ["port"] = from.Length > 1 ? from[1] : "Done" },
-                ["target"] = new JsonObject { ["activity"] = ends[1], ["port"] = "In" },
-            });
+            connections.Add(
+                new JsonObject
+                {
+                    ["source"] = new JsonObject
+                    {
+                        ["activity"] = from[0],
+                        ["port"] = from.Length > 1 ? from[1] : "Done",
+                    },
+                    ["target"] = new JsonObject { ["activity"] = ends[1], ["port"] = "In" },
+                }
+            );
         }
         return this;
     }
@@ -77,12 +111,22 @@ internal sealed class AProcedure
         return this;
     }
 
-    public string Json => new JsonObject
-    {
-        ["id"] = "test-1", ["definitionId"] = "test", ["name"] = "Thử", ["version"] = 1,
-        ["customProperties"] = new JsonObject { ["procedure"] = procedure.DeepClone() },
-        ["root"] = new JsonObject { ["id"] = "root", ["type"] = "Elsa.Flowchart", ["activities"] = activities.DeepClone(), ["connections"] = connections.DeepClone() },
-    }.ToJsonString();
+    public string Json =>
+        new JsonObject
+        {
+            ["id"] = "test-1",
+            ["definitionId"] = "test",
+            ["name"] = "Thử",
+            ["version"] = 1,
+            ["customProperties"] = new JsonObject { ["procedure"] = procedure.DeepClone() },
+            ["root"] = new JsonObject
+            {
+                ["id"] = "root",
+                ["type"] = "Elsa.Flowchart",
+                ["activities"] = activities.DeepClone(),
+                ["connections"] = connections.DeepClone(),
+            },
+        }.ToJsonString();
 
     public Definition Drawn()
     {
@@ -94,8 +138,16 @@ internal sealed class AProcedure
     public ASimulatedCase Opened() => new(Drawn());
 
     /// <summary>The same about the cell itself.</summary>
-    public ASimulatedCase OpenedAboutTheCell() => new(With("subject", "\"organisation\"").Drawn(), new Subject(Subject.OrganisationKind, null, SceneTree.Cell, ""));
+    public ASimulatedCase OpenedAboutTheCell() =>
+        new(
+            With("subject", "\"organisation\"").Drawn(),
+            new Subject(Subject.OrganisationKind, null, SceneTree.Cell, "")
+        );
 
     /// <summary>The same about a member of the cell, the fifth of its list where nobody is named.</summary>
-    public ASimulatedCase OpenedAbout(PersonId? member = null) => new(With("subject", "\"member\"").Drawn(), new Subject(Subject.Member, member ?? SceneTree.Official(5), null, ""));
+    public ASimulatedCase OpenedAbout(PersonId? member = null) =>
+        new(
+            With("subject", "\"member\"").Drawn(),
+            new Subject(Subject.Member, member ?? SceneTree.Official(5), null, "")
+        );
 }

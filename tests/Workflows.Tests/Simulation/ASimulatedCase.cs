@@ -11,15 +11,40 @@ namespace Procedures.Workflows.Tests.Simulation;
 /// <summary>One open case of a small procedure, and the people around it. Every step checks that the history replays.</summary>
 internal sealed class ASimulatedCase
 {
-    public static readonly Actor Secretary = new(SceneTree.Official(1), "Đảng viên 0001", Roles.CellSecretary, SceneTree.Cell);
-    public static readonly Actor Deputy = new(SceneTree.Official(2), "Đảng viên 0002", Roles.CellDeputy, SceneTree.Cell);
-    public static readonly Actor Administrator = new(SceneTree.Official(20), "Quản trị", Roles.Administrator, SceneTree.Province, Administrator: true);
+    public static readonly Actor Secretary = new(
+        SceneTree.Official(1),
+        "Đảng viên 0001",
+        Roles.CellSecretary,
+        SceneTree.Cell
+    );
+    public static readonly Actor Deputy = new(
+        SceneTree.Official(2),
+        "Đảng viên 0002",
+        Roles.CellDeputy,
+        SceneTree.Cell
+    );
+    public static readonly Actor Administrator = new(
+        SceneTree.Official(20),
+        "Quản trị",
+        Roles.Administrator,
+        SceneTree.Province,
+        Administrator: true
+    );
 
     /// <param name="about">null: an applicant</param>
     public ASimulatedCase(Definition definition, Subject? about = null)
     {
-        Province = new SimulatedProvince(SceneTree.Build(new ScenarioScene(), Shipped.Tables), [definition], Instant.StartOf(new(2026, 1, 5)) + TimeSpan.FromHours(8));
-        var (opened, decision) = Province.Open(definition.Id, SceneTree.Cell, about ?? new Subject(Subject.Applicant, null, null, "Người xin vào Đảng 001"), Secretary);
+        Province = new SimulatedProvince(
+            SceneTree.Build(new ScenarioScene(), Shipped.Tables),
+            [definition],
+            Instant.StartOf(new(2026, 1, 5)) + TimeSpan.FromHours(8)
+        );
+        var (opened, decision) = Province.Open(
+            definition.Id,
+            SceneTree.Cell,
+            about ?? new Subject(Subject.Applicant, null, null, "Người xin vào Đảng 001"),
+            Secretary
+        );
         decision.ShouldBeOfType<Accepted>();
         Case = opened!;
     }
@@ -33,14 +58,39 @@ internal sealed class ASimulatedCase
 
     public int Item(string step) => Case.WorkItemOf(step).ShouldNotBeNull().Id;
 
-    public ASimulatedCase Does(string step, string outcome = "done", string? returnTo = null, Actor? by = null, string data = "{}")
+    public ASimulatedCase Does(
+        string step,
+        string outcome = "done",
+        string? returnTo = null,
+        Actor? by = null,
+        string data = "{}"
+    )
     {
         Tries(step, outcome, returnTo, by, data).ShouldBeOfType<Accepted>();
         return this;
     }
 
-    public Decision Tries(string step, string outcome = "done", string? returnTo = null, Actor? by = null, string data = "{}") =>
-        Gives(new CompleteWorkItem(Item(step), null, outcome, JsonElement.Parse(data), ImmutableSortedDictionary<string, DossierTick>.Empty, null, returnTo) { By = by ?? Secretary });
+    public Decision Tries(
+        string step,
+        string outcome = "done",
+        string? returnTo = null,
+        Actor? by = null,
+        string data = "{}"
+    ) =>
+        Gives(
+            new CompleteWorkItem(
+                Item(step),
+                null,
+                outcome,
+                JsonElement.Parse(data),
+                ImmutableSortedDictionary<string, DossierTick>.Empty,
+                null,
+                returnTo
+            )
+            {
+                By = by ?? Secretary,
+            }
+        );
 
     public Decision Gives(Command command) => Province.Handle(Case, command);
 

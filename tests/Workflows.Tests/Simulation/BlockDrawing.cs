@@ -23,7 +23,8 @@ internal sealed class BlockDrawing
                 procedure.Task(step.Id, step.MayStop ? ["done", "stop"] : ["done"]);
                 Lead(from, step.Id);
                 Lead([$"{step.Id}.done"], next);
-                if (step.MayStop) Lead([$"{step.Id}.stop"], "end");
+                if (step.MayStop)
+                    Lead([$"{step.Id}.stop"], "end");
                 break;
             case Block.Then then:
                 // A node between the two keeps the drawing simple: its condition always holds.
@@ -52,14 +53,17 @@ internal sealed class BlockDrawing
                 {
                     procedure.Task(step1);
                     Lead(from, step1);
-                    foreach (var branch in fork.Branches) DrawBranch(branch, $"{step1}.done", join);
+                    foreach (var branch in fork.Branches)
+                        DrawBranch(branch, $"{step1}.done", join);
                     break;
                 }
                 procedure.Fork(fork.Id, [.. fork.Branches.Select((_, i) => $"b{i}")]);
                 Lead(from, fork.Id);
-                for (var i = 0; i < fork.Branches.Length; i++) DrawBranch(fork.Branches[i], $"{fork.Id}.b{i}", join);
+                for (var i = 0; i < fork.Branches.Length; i++)
+                    DrawBranch(fork.Branches[i], $"{fork.Id}.b{i}", join);
                 break;
-            default: throw new InvalidOperationException($"Nobody draws {block.GetType().Name}.");
+            default:
+                throw new InvalidOperationException($"Nobody draws {block.GetType().Name}.");
         }
     }
 

@@ -12,7 +12,10 @@ public sealed class BlockModelTests
 
     [Fact]
     public void Whatever_is_drawn_and_whoever_acts_first_the_case_is_where_the_model_says() =>
-        Check.One(Config.QuickThrowOnFailure.WithMaxTest(100), Prop.ForAll(Gen.Choose(0, int.MaxValue - 1).ToArbitrary(), (int seed) => Follow(seed)));
+        Check.One(
+            Config.QuickThrowOnFailure.WithMaxTest(100),
+            Prop.ForAll(Gen.Choose(0, int.MaxValue - 1).ToArbitrary(), (int seed) => Follow(seed))
+        );
 
     private static void Follow(int seed)
     {
@@ -32,7 +35,8 @@ public sealed class BlockModelTests
         }
         @case.State.Faults.ShouldBeEmpty($"seed {seed}");
         @case.State.IsClosed.ShouldBe(model.IsOver, $"seed {seed}, of {block}");
-        if (model.IsOver) @case.State.Outcome.ShouldBe(model == Block.Done ? "over" : "ended", $"seed {seed}, of {block}");
+        if (model.IsOver)
+            @case.State.Outcome.ShouldBe(model == Block.Done ? "over" : "ended", $"seed {seed}, of {block}");
     }
 
     private static Block Random(Random chance, int depth, bool mayStop, ref int names)
@@ -40,15 +44,27 @@ public sealed class BlockModelTests
         var id = $"s{names++}";
         switch (depth <= 0 ? 0 : chance.Next(7))
         {
-            case 0 or 1: return new Block.Step(id, mayStop && chance.Next(4) == 0);
-            case 2: return new Block.Then(Random(chance, depth - 1, mayStop, ref names), Random(chance, depth - 1, mayStop, ref names));
-            case 3: return new Block.Choice(id, Random(chance, depth - 1, mayStop, ref names), Random(chance, depth - 1, mayStop, ref names));
-            case 4: return new Block.Loop(id, Random(chance, depth - 1, mayStop, ref names), null);
+            case 0 or 1:
+                return new Block.Step(id, mayStop && chance.Next(4) == 0);
+            case 2:
+                return new Block.Then(
+                    Random(chance, depth - 1, mayStop, ref names),
+                    Random(chance, depth - 1, mayStop, ref names)
+                );
+            case 3:
+                return new Block.Choice(
+                    id,
+                    Random(chance, depth - 1, mayStop, ref names),
+                    Random(chance, depth - 1, mayStop, ref names)
+                );
+            case 4:
+                return new Block.Loop(id, Random(chance, depth - 1, mayStop, ref names), null);
             default:
                 var mode = Modes[chance.Next(Modes.Length)];
                 var branches = ImmutableArray.CreateBuilder<Block>();
                 // A branch that may die is refused beside a join of all by the checks of a definition.
-                for (var count = chance.Next(2, 4); count > 0; count--) branches.Add(Random(chance, depth - 1, mayStop && mode != "WaitAll", ref names));
+                for (var count = chance.Next(2, 4); count > 0; count--)
+                    branches.Add(Random(chance, depth - 1, mayStop && mode != "WaitAll", ref names));
                 return new Block.Fork(id, mode, branches.ToImmutable(), chance.Next(3) == 0 ? $"p{names++}" : null);
         }
     }

@@ -8,9 +8,16 @@ namespace Procedures.Workflows.Tests.Simulation;
 /// <summary>What a case is called, whom it may be about, and who is told.</summary>
 public sealed class CaseNameTests
 {
-    private const string Proposal = """ "fields": [ { "id": "topic", "type": "text", "vi": "Nội dung", "en": "Topic" }, { "id": "to", "type": "organisation", "vi": "Gửi", "en": "To" } ] """;
+    private const string Proposal =
+        """ "fields": [ { "id": "topic", "type": "text", "vi": "Nội dung", "en": "Topic" }, { "id": "to", "type": "organisation", "vi": "Gửi", "en": "To" } ] """;
 
-    private static AProcedure Proposals() => new AProcedure().Node("start", "Elsa.Start").Step("propose", Proposal, "done", "again<propose").Task("last").Finish("over").Lines("start -> propose", "propose.done -> last", "last.done -> over");
+    private static AProcedure Proposals() =>
+        new AProcedure()
+            .Node("start", "Elsa.Start")
+            .Step("propose", Proposal, "done", "again<propose")
+            .Task("last")
+            .Finish("over")
+            .Lines("start -> propose", "propose.done -> last", "last.done -> over");
 
     [Fact]
     public void A_case_about_an_organisation_is_called_like_the_organisation()
@@ -25,21 +32,37 @@ public sealed class CaseNameTests
     {
         var @case = Proposals().With("title", "\"propose.topic\"").OpenedAboutTheCell();
         @case.State.Name.ShouldBe("Chi bộ Mẫu 01");
-        @case.Does("propose", "again", data: """{ "topic": "Sửa đường\n liên thôn" }""").State.Name.ShouldBe("Sửa đường liên thôn");
+        @case
+            .Does("propose", "again", data: """{ "topic": "Sửa đường\n liên thôn" }""")
+            .State.Name.ShouldBe("Sửa đường liên thôn");
         @case.Does("propose", data: """{ "topic": "Sửa cầu" }""").State.Name.ShouldBe("Sửa cầu");
         @case.State.Subject.Name.ShouldBe("Chi bộ Mẫu 01");
     }
 
     [Fact]
     public void A_choice_or_an_organisation_names_the_case_with_its_words() =>
-        Proposals().With("title", "\"propose.to\"").OpenedAboutTheCell().Does("propose", data: $$"""{ "to": {{SceneTree.Commune}} }""").State.Name.ShouldBe("Đảng bộ xã Mẫu 01");
+        Proposals()
+            .With("title", "\"propose.to\"")
+            .OpenedAboutTheCell()
+            .Does("propose", data: $$"""{ "to": {{SceneTree.Commune}} }""")
+            .State.Name.ShouldBe("Đảng bộ xã Mẫu 01");
 
     [Fact]
     public void A_field_of_a_step_that_only_its_circle_may_know_names_nothing_and_the_drawing_is_refused()
     {
-        var drawn = new AProcedure().With("title", "\"propose.topic\"").Node("start", "Elsa.Start").Step("propose", Proposal + """, "class": "C", "neutral": { "vi": "Bước nội bộ" } """).Finish("over").Lines("start -> propose", "propose.done -> over");
-        drawn.OpenedAboutTheCell().Does("propose", data: """{ "topic": "Khiển trách" }""").State.Name.ShouldBe("Chi bộ Mẫu 01");
-        CheckExamples.All(drawn.Json).ShouldContain(problem => problem.Check == "secret-in-mail" && problem.Path == "title");
+        var drawn = new AProcedure()
+            .With("title", "\"propose.topic\"")
+            .Node("start", "Elsa.Start")
+            .Step("propose", Proposal + """, "class": "C", "neutral": { "vi": "Bước nội bộ" } """)
+            .Finish("over")
+            .Lines("start -> propose", "propose.done -> over");
+        drawn
+            .OpenedAboutTheCell()
+            .Does("propose", data: """{ "topic": "Khiển trách" }""")
+            .State.Name.ShouldBe("Chi bộ Mẫu 01");
+        CheckExamples
+            .All(drawn.Json)
+            .ShouldContain(problem => problem.Check == "secret-in-mail" && problem.Path == "title");
     }
 
     [Fact]
@@ -47,21 +70,48 @@ public sealed class CaseNameTests
     {
         var about = new Subject(Subject.OrganisationKind, null, SceneTree.Cell, "");
         var one = Proposals().OpenedAboutTheCell();
-        one.Province.Open("test", SceneTree.Cell, about, ASimulatedCase.Secretary).Decision.ShouldBeOfType<Refused>().Refusal.Code.ShouldBe("already-open");
-        var several = Proposals().With("start", """{ "who": [ { "role": "cell-secretary", "of": "cell" } ], "single": false }""").OpenedAboutTheCell();
-        several.Province.Open("test", SceneTree.Cell, about, ASimulatedCase.Secretary).Case.ShouldNotBeNull().State.Number.ShouldBe("TT 2026/0002");
+        one.Province.Open("test", SceneTree.Cell, about, ASimulatedCase.Secretary)
+            .Decision.ShouldBeOfType<Refused>()
+            .Refusal.Code.ShouldBe("already-open");
+        var several = Proposals()
+            .With("start", """{ "who": [ { "role": "cell-secretary", "of": "cell" } ], "single": false }""")
+            .OpenedAboutTheCell();
+        several
+            .Province.Open("test", SceneTree.Cell, about, ASimulatedCase.Secretary)
+            .Case.ShouldNotBeNull()
+            .State.Number.ShouldBe("TT 2026/0002");
     }
 
     [Fact]
     public void A_committee_may_be_the_subject_and_a_notice_reaches_everybody_who_belongs_to_a_cell()
     {
-        var drawn = new AProcedure().With("subject", "\"organisation\"").With("start", """{ "who": [ { "role": "committee-secretary", "of": "province" } ] }""").Node("start", "Elsa.Start")
-            .Node("told", "Procedures.Notice", """{ "to": [ { "members": "cell" } ], "mail": { "subject": { "vi": "Mời họp" }, "text": { "vi": "Kính mời." } } }""").Task("last").Finish("over").Lines("start -> told", "told -> last", "last.done -> over").Drawn();
-        var province = new SimulatedProvince(SceneTree.Build(new ScenarioScene(), Scenarios.Shipped.Tables), [drawn], Instant.StartOf(new(2026, 1, 5)));
+        var drawn = new AProcedure()
+            .With("subject", "\"organisation\"")
+            .With("start", """{ "who": [ { "role": "committee-secretary", "of": "province" } ] }""")
+            .Node("start", "Elsa.Start")
+            .Node(
+                "told",
+                "Procedures.Notice",
+                """{ "to": [ { "members": "cell" } ], "mail": { "subject": { "vi": "Mời họp" }, "text": { "vi": "Kính mời." } } }"""
+            )
+            .Task("last")
+            .Finish("over")
+            .Lines("start -> told", "told -> last", "last.done -> over")
+            .Drawn();
+        var province = new SimulatedProvince(
+            SceneTree.Build(new ScenarioScene(), Scenarios.Shipped.Tables),
+            [drawn],
+            Instant.StartOf(new(2026, 1, 5))
+        );
         var secretary = province.Organisations.Holders(Roles.CommitteeSecretary, SceneTree.Province, province.Today)[0];
         var by = new Actor(secretary.Person, secretary.Name, Roles.CommitteeSecretary, SceneTree.Province);
-        province.Open("test", SceneTree.Commune, new Subject(Subject.OrganisationKind, null, SceneTree.Commune, ""), by).Case.ShouldNotBeNull().State.Name.ShouldBe("Đảng bộ xã Mẫu 01");
-        province.Open("test", SceneTree.Cell, new Subject(Subject.OrganisationKind, null, SceneTree.Cell, ""), by).Case.ShouldNotBeNull();
+        province
+            .Open("test", SceneTree.Commune, new Subject(Subject.OrganisationKind, null, SceneTree.Commune, ""), by)
+            .Case.ShouldNotBeNull()
+            .State.Name.ShouldBe("Đảng bộ xã Mẫu 01");
+        province
+            .Open("test", SceneTree.Cell, new Subject(Subject.OrganisationKind, null, SceneTree.Cell, ""), by)
+            .Case.ShouldNotBeNull();
         province.Mails[^1].To.Length.ShouldBe(22);
     }
 }

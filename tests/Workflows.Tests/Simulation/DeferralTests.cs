@@ -7,23 +7,38 @@ namespace Procedures.Workflows.Tests.Simulation;
 /// <summary>Times in which a case may not be looked into. The violation ended on 15 January 2022, five years count, and what is deferred is added.</summary>
 public sealed class DeferralTests
 {
-    private static ASimulatedCase Opened() => new AProcedure().Node("start", "Elsa.Start")
-        .Step("screen", """
-            "eventDate": "on",
-            "fields": [ { "id": "on", "type": "date", "vi": "Ngày" }, { "id": "until", "type": "date", "vi": "Đến ngày", "future": true }, { "id": "limit", "type": "date", "vi": "Hết thời hiệu", "readOnly": true, "future": true, "prefill": "terms.limitDay" } ],
-            "outcomes": [ { "id": "done", "vi": "Xem xét" }, { "id": "defer", "vi": "Chưa xem xét", "suspendsUntil": "until" } ]
-            """)
-        .Finish("over").Lines("start -> screen", "screen.done -> over")
-        .With("terms", """{ "limitDay": { "addDays": [ { "addMonths": [ { "value": "2022-01-15" }, 60 ] }, "case.daysSuspended" ] } }""")
-        .With("interrupts", """[ { "id": "in-hospital", "command": "event", "vi": "Điều trị nội trú", "suspendsUntil": "until", "fields": [ { "id": "until", "type": "date", "vi": "Đến ngày", "future": true } ] } ]""")
-        .OpenedAbout();
+    private static ASimulatedCase Opened() =>
+        new AProcedure()
+            .Node("start", "Elsa.Start")
+            .Step(
+                "screen",
+                """
+                "eventDate": "on",
+                "fields": [ { "id": "on", "type": "date", "vi": "Ngày" }, { "id": "until", "type": "date", "vi": "Đến ngày", "future": true }, { "id": "limit", "type": "date", "vi": "Hết thời hiệu", "readOnly": true, "future": true, "prefill": "terms.limitDay" } ],
+                "outcomes": [ { "id": "done", "vi": "Xem xét" }, { "id": "defer", "vi": "Chưa xem xét", "suspendsUntil": "until" } ]
+                """
+            )
+            .Finish("over")
+            .Lines("start -> screen", "screen.done -> over")
+            .With(
+                "terms",
+                """{ "limitDay": { "addDays": [ { "addMonths": [ { "value": "2022-01-15" }, 60 ] }, "case.daysSuspended" ] } }"""
+            )
+            .With(
+                "interrupts",
+                """[ { "id": "in-hospital", "command": "event", "vi": "Điều trị nội trú", "suspendsUntil": "until", "fields": [ { "id": "until", "type": "date", "vi": "Đến ngày", "future": true } ] } ]"""
+            )
+            .OpenedAbout();
 
-    private static string Limit(ASimulatedCase @case) => Value.At(@case.Does("screen").State.Visits["screen"].Data, "limit").Print();
+    private static string Limit(ASimulatedCase @case) =>
+        Value.At(@case.Does("screen").State.Visits["screen"].Data, "limit").Print();
 
     [Fact]
     public void Days_of_a_drawn_deferral_are_not_counted_and_its_handler_is_reminded_on_the_next_working_day()
     {
-        var @case = Opened().On("2026-11-09").Does("screen", "defer", data: """{ "on": "2026-11-09", "until": "2027-03-20" }""");
+        var @case = Opened()
+            .On("2026-11-09")
+            .Does("screen", "defer", data: """{ "on": "2026-11-09", "until": "2027-03-20" }""");
         @case.State.Status.ShouldBe(CaseStatus.Suspended);
         @case.On("2027-03-22").Province.Mails.ShouldHaveSingleItem().On.ShouldBe(new(2027, 3, 22));
         @case.Accepts(new Resume("Con đủ 12 tháng", new(2027, 3, 22)) { By = ASimulatedCase.Secretary });
@@ -33,7 +48,15 @@ public sealed class DeferralTests
     [Fact]
     public void An_event_lets_the_case_rest_where_it_is()
     {
-        var @case = Opened().On("2026-11-02").Accepts(new RaiseInterrupt("in-hospital", "Vào viện", new(2026, 11, 2)) { By = ASimulatedCase.Secretary, Data = JsonElement.Parse("""{ "until": "2026-11-23" }""") });
+        var @case = Opened()
+            .On("2026-11-02")
+            .Accepts(
+                new RaiseInterrupt("in-hospital", "Vào viện", new(2026, 11, 2))
+                {
+                    By = ASimulatedCase.Secretary,
+                    Data = JsonElement.Parse("""{ "until": "2026-11-23" }"""),
+                }
+            );
         @case.State.Status.ShouldBe(CaseStatus.Suspended);
         @case.Waits.ShouldBe(["screen"]);
         @case.On("2026-11-23").Accepts(new Resume("Ra viện", new(2026, 11, 23)) { By = ASimulatedCase.Secretary });
@@ -43,7 +66,9 @@ public sealed class DeferralTests
     [Fact]
     public void Who_stops_a_case_by_hand_gains_no_time()
     {
-        var @case = Opened().Accepts(new Suspend("Chờ ý kiến", new(2026, 1, 5)) { By = ASimulatedCase.Secretary }).On("2026-02-05");
+        var @case = Opened()
+            .Accepts(new Suspend("Chờ ý kiến", new(2026, 1, 5)) { By = ASimulatedCase.Secretary })
+            .On("2026-02-05");
         @case.Accepts(new Resume("Đã có ý kiến", new(2026, 2, 5)) { By = ASimulatedCase.Secretary });
         Limit(@case).ShouldBe("15/01/2027");
     }

@@ -10,20 +10,58 @@ namespace Procedures.Workflows.Tests.Simulation;
 /// <summary>Two cases about one person become one.</summary>
 public sealed class JoinedCaseTests
 {
-    private static readonly Definition Drawn = new AProcedure().With("subject", "\"member\"").With("start", """{ "single": false }""")
-        .With("dossier", """[ { "code": "KL", "vi": "Kết luận kiểm tra" }, { "code": "DT", "vi": "Đơn thư" } ]""").Node("start", "Elsa.Start")
-        .Step("screen", """
+    private static readonly Definition Drawn = new AProcedure()
+        .With("subject", "\"member\"")
+        .With("start", """{ "single": false }""")
+        .With("dossier", """[ { "code": "KL", "vi": "Kết luận kiểm tra" }, { "code": "DT", "vi": "Đơn thư" } ]""")
+        .Node("start", "Elsa.Start")
+        .Step(
+            "screen",
+            """
             "fields": [ { "id": "summary", "type": "longText", "vi": "Sự việc" }, { "id": "into", "type": "choice", "vi": "Gộp vào", "optionsFrom": "case.others" } ],
             "outcomes": [ { "id": "done", "vi": "Xem xét" }, { "id": "merge", "vi": "Gộp", "joins": "into", "when": { "field": "case.others", "op": "is-not-empty" } } ]
-            """)
-        .Finish("closed").Finish("over").Lines("start -> screen", "screen.done -> over", "screen.merge -> closed").Drawn();
+            """
+        )
+        .Finish("closed")
+        .Finish("over")
+        .Lines("start -> screen", "screen.done -> over", "screen.merge -> closed")
+        .Drawn();
 
-    private readonly SimulatedProvince province = new(SceneTree.Build(new ScenarioScene(), Shipped.Tables), [Drawn], Instant.StartOf(new(2026, 1, 5)) + TimeSpan.FromHours(8));
+    private readonly SimulatedProvince province = new(
+        SceneTree.Build(new ScenarioScene(), Shipped.Tables),
+        [Drawn],
+        Instant.StartOf(new(2026, 1, 5)) + TimeSpan.FromHours(8)
+    );
 
-    private SimulatedCase Open(int about) => province.Open("test", SceneTree.Cell, new Subject(Subject.Member, SceneTree.Official(about), null, ""), ASimulatedCase.Secretary).Case!;
+    private SimulatedCase Open(int about) =>
+        province
+            .Open(
+                "test",
+                SceneTree.Cell,
+                new Subject(Subject.Member, SceneTree.Official(about), null, ""),
+                ASimulatedCase.Secretary
+            )
+            .Case!;
 
-    private Decision Merge(SimulatedCase @case, string into) => province.Handle(@case, new CompleteWorkItem(@case.WorkItemOf("screen")!.Id, null, "merge",
-        JsonSerializer.SerializeToElement(new { summary = "Đơn thứ hai", into }), ImmutableSortedDictionary<string, DossierTick>.Empty.Add("DT", new(DossierState.Checked, new(2026, 1, 5), null, "Tủ 2", null)), null, null) { By = ASimulatedCase.Secretary });
+    private Decision Merge(SimulatedCase @case, string into) =>
+        province.Handle(
+            @case,
+            new CompleteWorkItem(
+                @case.WorkItemOf("screen")!.Id,
+                null,
+                "merge",
+                JsonSerializer.SerializeToElement(new { summary = "Đơn thứ hai", into }),
+                ImmutableSortedDictionary<string, DossierTick>.Empty.Add(
+                    "DT",
+                    new(DossierState.Checked, new(2026, 1, 5), null, "Tủ 2", null)
+                ),
+                null,
+                null
+            )
+            {
+                By = ASimulatedCase.Secretary,
+            }
+        );
 
     [Fact]
     public void Its_papers_and_what_was_typed_go_to_the_open_case_and_it_ends()
@@ -32,7 +70,10 @@ public sealed class JoinedCaseTests
         Merge(second, first.State.Number).ShouldBeOfType<Accepted>();
         second.State.Outcome.ShouldBe("closed");
         (first.State.Dossier["DT"].KeptAt, first.State.Dossier["KL"].State).ShouldBe(("Tủ 2", DossierState.None));
-        first.Events.OfType<CommentAdded>().Single().Text.ShouldBe($"Gộp hồ sơ {second.State.Number} vào hồ sơ này. Sự việc: Đơn thứ hai");
+        first
+            .Events.OfType<CommentAdded>()
+            .Single()
+            .Text.ShouldBe($"Gộp hồ sơ {second.State.Number} vào hồ sơ này. Sự việc: Đơn thứ hai");
     }
 
     [Fact]
@@ -40,7 +81,10 @@ public sealed class JoinedCaseTests
     {
         var (other, alone) = (Open(6), Open(5));
         Merge(alone, other.State.Number).ShouldBeOfType<Refused>().Refusal.Code.ShouldBe("outcome-not-offered");
-        province.Look(alone, alone.WorkItemOf("screen")!.Id, ASimulatedCase.Secretary).Outcomes.Select(one => one.Outcome.Id).ShouldBe(["done"]);
+        province
+            .Look(alone, alone.WorkItemOf("screen")!.Id, ASimulatedCase.Secretary)
+            .Outcomes.Select(one => one.Outcome.Id)
+            .ShouldBe(["done"]);
         Open(5);
         Merge(alone, other.State.Number).ShouldBeOfType<Refused>().Refusal.Errors.Keys.ShouldBe(["into"]);
     }

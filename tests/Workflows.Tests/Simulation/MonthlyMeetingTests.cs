@@ -20,22 +20,43 @@ public sealed class MonthlyMeetingTests
     private static SimulatedProvince Province(string clock, ScenarioScene? scene = null, params Organisation[] more)
     {
         var built = SceneTree.Build(scene ?? new(), Shipped.Tables);
-        var province = new SimulatedProvince(built with { Organisations = built.Organisations.With(new TreeChange([.. more], [], [])) }, [Shipped.Definition(Monthly)], Instant.StartOf(Day(clock)) + TimeSpan.FromHours(8));
+        var province = new SimulatedProvince(
+            built with
+            {
+                Organisations = built.Organisations.With(new TreeChange([.. more], [], [])),
+            },
+            [Shipped.Definition(Monthly)],
+            Instant.StartOf(Day(clock)) + TimeSpan.FromHours(8)
+        );
         province.AdvanceTo(Day(clock));
         return province;
     }
 
     private static Organisation Founded(string on) =>
-        new(New, "20", "Chi bộ mới", "New cell", Dated.Since<OrganisationId?>(SceneTree.Grassroots, Day(on)), Dated.Since(OrganisationTypes.Cell, Day(on)), [], "rural", Day(on));
+        new(
+            New,
+            "20",
+            "Chi bộ mới",
+            "New cell",
+            Dated.Since<OrganisationId?>(SceneTree.Grassroots, Day(on)),
+            Dated.Since(OrganisationTypes.Cell, Day(on)),
+            [],
+            "rural",
+            Day(on)
+        );
 
-    private static SimulatedCase[] Of(SimulatedProvince province, OrganisationId cell) => [.. province.Cases.Where(one => one.State.Subject.Organisation == cell)];
+    private static SimulatedCase[] Of(SimulatedProvince province, OrganisationId cell) =>
+        [.. province.Cases.Where(one => one.State.Subject.Organisation == cell)];
 
     [Theory]
     [InlineData("2027-01-10", "2027-01")]
     [InlineData("2027-01-17", "2027-01")]
     [InlineData("2027-01-18", "2027-02")]
     [InlineData("2027-01-20", "2027-02")]
-    public void Scenario_4_a_cell_founded_in_January_owes_its_meeting_from_the_month_of_which_it_has_fifteen_days(string founded, string first)
+    public void Scenario_4_a_cell_founded_in_January_owes_its_meeting_from_the_month_of_which_it_has_fifteen_days(
+        string founded,
+        string first
+    )
     {
         var province = Province("2027-01-04", null, Founded(founded));
         province.AdvanceTo(Day("2027-01-31"));
@@ -47,10 +68,17 @@ public sealed class MonthlyMeetingTests
     {
         var province = Province("2027-01-04", null, Founded("2020-01-01"));
         province.AdvanceTo(Day("2027-01-12"));
-        province.Reorganise(province.Organisations.With(new TreeChange([province.Organisations.Get(New) with { Dissolved = Day("2027-01-11") }], [], [])), "Giải thể");
+        province.Reorganise(
+            province.Organisations.With(
+                new TreeChange([province.Organisations.Get(New) with { Dissolved = Day("2027-01-11") }], [], [])
+            ),
+            "Giải thể"
+        );
         province.AdvanceTo(Day("2027-02-13"));
         Of(province, New).ShouldHaveSingleItem().State.Outcome.ShouldBe(PeriodEnds.OutOfScope);
-        var owed = province.Cases.Where(one => one.State is { Outcome: not PeriodEnds.OutOfScope, Occasion.Period.Id: "2027-01" }).Select(one => new PeriodMeeting(one.State.Subject.Organisation!.Value, "2027-01", one.State.Outcome));
+        var owed = province
+            .Cases.Where(one => one.State is { Outcome: not PeriodEnds.OutOfScope, Occasion.Period.Id: "2027-01" })
+            .Select(one => new PeriodMeeting(one.State.Subject.Organisation!.Value, "2027-01", one.State.Outcome));
         MeetingRhythm.Of(owed, ["2027-01"]).Owing.ShouldNotContain(cell => cell.Cell == New);
     }
 
@@ -66,15 +94,29 @@ public sealed class MonthlyMeetingTests
     [Theory]
     [InlineData("online", OrganisationFlags.OnlineMeeting, "Chi bộ chưa được cho phép họp trực tuyến.")]
     [InlineData("groups", OrganisationFlags.PartyGroups, "Chi bộ chưa có tổ đảng để họp theo tổ.")]
-    public void A_cell_meets_in_another_way_than_in_person_only_from_the_day_of_its_consent(string way, string flag, string refused)
+    public void A_cell_meets_in_another_way_than_in_person_only_from_the_day_of_its_consent(
+        string way,
+        string flag,
+        string refused
+    )
     {
         var province = Province("2027-01-04");
         var january = Of(province, SceneTree.Cell).Single(one => one.State.Occasion!.Period!.Id == "2027-01");
         var cell = province.Organisations.Get(SceneTree.Cell);
         // from the day after the meeting: too late for it
-        province.Reorganise(province.Organisations.With(new TreeChange([cell with { Flags = [new(flag, Day("2027-01-04"))] }], [], [])), "Đồng ý");
-        Holds(province, january, way).ShouldBeOfType<Refused>().Refusal.Errors["way"].ShouldHaveSingleItem().Vi.ShouldBe(refused);
-        province.Reorganise(province.Organisations.With(new TreeChange([cell with { Flags = [new(flag, Day("2027-01-03"))] }], [], [])), "Đồng ý");
+        province.Reorganise(
+            province.Organisations.With(new TreeChange([cell with { Flags = [new(flag, Day("2027-01-04"))] }], [], [])),
+            "Đồng ý"
+        );
+        Holds(province, january, way)
+            .ShouldBeOfType<Refused>()
+            .Refusal.Errors["way"]
+            .ShouldHaveSingleItem()
+            .Vi.ShouldBe(refused);
+        province.Reorganise(
+            province.Organisations.With(new TreeChange([cell with { Flags = [new(flag, Day("2027-01-03"))] }], [], [])),
+            "Đồng ý"
+        );
         Holds(province, january, way).ShouldBeOfType<Accepted>();
     }
 
@@ -82,11 +124,35 @@ public sealed class MonthlyMeetingTests
     public void Who_misses_several_months_in_a_row_is_counted_over_them()
     {
         var province = Province("2027-01-04");
-        foreach (var (month, on) in new[] { ("2027-01", "2027-01-04"), ("2027-02", "2027-02-03"), ("2027-03", "2027-03-03") })
+        foreach (
+            var (month, on) in new[] { ("2027-01", "2027-01-04"), ("2027-02", "2027-02-03"), ("2027-03", "2027-03-03") }
+        )
         {
             province.AdvanceTo(Day(on));
             var meeting = Of(province, SceneTree.Cell).Single(one => one.State.Occasion!.Period!.Id == month);
-            province.Complete(meeting, "meeting", new ExampleWork { Data = new() { ["meetingDate"] = on, ["rest"] = "present", ["roll"] = new JsonArray(new JsonObject { ["member"] = province.Register.Roll(SceneTree.Cell, Day(on), province.Now)[^1].Person.Value, ["state"] = "absent" }) } }).ShouldBeOfType<Accepted>();
+            province
+                .Complete(
+                    meeting,
+                    "meeting",
+                    new ExampleWork
+                    {
+                        Data = new()
+                        {
+                            ["meetingDate"] = on,
+                            ["rest"] = "present",
+                            ["roll"] = new JsonArray(
+                                new JsonObject
+                                {
+                                    ["member"] = province
+                                        .Register.Roll(SceneTree.Cell, Day(on), province.Now)[^1]
+                                        .Person.Value,
+                                    ["state"] = "absent",
+                                }
+                            ),
+                        },
+                    }
+                )
+                .ShouldBeOfType<Accepted>();
         }
         var march = Of(province, SceneTree.Cell).Single(one => one.State.Occasion!.Period!.Id == "2027-03");
         Value.At(march.State.Visits["meeting"].Record!.Value, "longestAbsence").Whole.ShouldBe(3);
@@ -96,12 +162,30 @@ public sealed class MonthlyMeetingTests
     public void A_conference_to_which_nobody_came_from_the_cells_below_may_not_decide()
     {
         // the committee's members all belong to the cell of the offices
-        var drawn = new AProcedure().Node("start", "Elsa.Start")
-            .Node("meeting", "Procedures.Meeting", """{ "who": [ { "role": "cell-secretary", "of": "cell" } ], "body": { "kind": "full-committee", "of": "grassroots" }, "represented": "quorum.meeting" }""")
-            .Finish("held").Finish("not-held").Lines("start -> meeting", "meeting.held -> held", "meeting.not-held -> not-held").Drawn();
+        var drawn = new AProcedure()
+            .Node("start", "Elsa.Start")
+            .Node(
+                "meeting",
+                "Procedures.Meeting",
+                """{ "who": [ { "role": "cell-secretary", "of": "cell" } ], "body": { "kind": "full-committee", "of": "grassroots" }, "represented": "quorum.meeting" }"""
+            )
+            .Finish("held")
+            .Finish("not-held")
+            .Lines("start -> meeting", "meeting.held -> held", "meeting.not-held -> not-held")
+            .Drawn();
         var conference = new ASimulatedCase(drawn);
-        conference.Province.Complete(conference.Case, "meeting").ShouldBeOfType<Accepted>().Answer.ShouldBe(new Answer("no-meeting", new(
-            "Cần có người dự của 2/2 tổ chức trực thuộc; mới có 0, thiếu 2: không đủ điều kiện họp.", "2 of 2 organisations must be represented; 0 are, 2 lacking: no valid meeting.")));
+        conference
+            .Province.Complete(conference.Case, "meeting")
+            .ShouldBeOfType<Accepted>()
+            .Answer.ShouldBe(
+                new Answer(
+                    "no-meeting",
+                    new(
+                        "Cần có người dự của 2/2 tổ chức trực thuộc; mới có 0, thiếu 2: không đủ điều kiện họp.",
+                        "2 of 2 organisations must be represented; 0 are, 2 lacking: no valid meeting."
+                    )
+                )
+            );
     }
 
     [Fact]
@@ -110,11 +194,23 @@ public sealed class MonthlyMeetingTests
         var province = Province("2026-12-24");
         var january = Of(province, SceneTree.Cell).Single(one => one.State.Occasion!.Period!.Id == "2027-01");
         var late = new ExampleWork { Data = new() { ["plannedOn"] = "2027-02-02" } };
-        province.Complete(january, "meeting", late).ShouldBeOfType<Refused>().Refusal.Errors["plannedOn"].ShouldHaveSingleItem().Vi.ShouldBe("Ngày họp 02/02/2027 không thuộc kỳ tháng 1/2027.");
+        province
+            .Complete(january, "meeting", late)
+            .ShouldBeOfType<Refused>()
+            .Refusal.Errors["plannedOn"]
+            .ShouldHaveSingleItem()
+            .Vi.ShouldBe("Ngày họp 02/02/2027 không thuộc kỳ tháng 1/2027.");
         province.Complete(january, "meeting").ShouldBeOfType<Accepted>();
     }
 
     /// <summary>The meeting of 3 January, all present.</summary>
     private static Decision Holds(SimulatedProvince province, SimulatedCase @case, string way) =>
-        province.Complete(@case, "meeting", new ExampleWork { Data = new() { ["meetingDate"] = "2027-01-03", ["way"] = way } });
+        province.Complete(
+            @case,
+            "meeting",
+            new ExampleWork
+            {
+                Data = new() { ["meetingDate"] = "2027-01-03", ["way"] = way },
+            }
+        );
 }

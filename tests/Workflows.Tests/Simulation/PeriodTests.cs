@@ -18,26 +18,71 @@ public sealed class PeriodTests
           "minDays": "recurring.min-days", "alert": { "after": "recurring.alert-after", "to": [ { "role": "committee-secretary", "of": "grassroots" } ] } } ] }
         """;
 
-    private static Definition Drawn { get; } = new AProcedure().With("subject", "\"organisation\"").With("start", Meeting).Node("start", "Elsa.Start")
-        .Step("meeting", """ "eventDate": "meetingDate", "fields": [ { "id": "meetingDate", "type": "date", "vi": "Ngày họp", "en": "The meeting of", "required": true } ] """, "held").Finish("held").Lines("start -> meeting", "meeting.held -> held").Drawn();
+    private static Definition Drawn { get; } =
+        new AProcedure()
+            .With("subject", "\"organisation\"")
+            .With("start", Meeting)
+            .Node("start", "Elsa.Start")
+            .Step(
+                "meeting",
+                """ "eventDate": "meetingDate", "fields": [ { "id": "meetingDate", "type": "date", "vi": "Ngày họp", "en": "The meeting of", "required": true } ] """,
+                "held"
+            )
+            .Finish("held")
+            .Lines("start -> meeting", "meeting.held -> held")
+            .Drawn();
 
     private static DateOnly Day(string day) => DateOnly.ParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture);
 
     private static SimulatedProvince Province(string clock, params Organisation[] more)
     {
         var scene = SceneTree.Build(new ScenarioScene(), Shipped.Tables);
-        var province = new SimulatedProvince(scene with { Organisations = scene.Organisations.With(new TreeChange([.. more], [], [])) }, [Drawn], Instant.StartOf(Day(clock)) + TimeSpan.FromHours(8));
+        var province = new SimulatedProvince(
+            scene with
+            {
+                Organisations = scene.Organisations.With(new TreeChange([.. more], [], [])),
+            },
+            [Drawn],
+            Instant.StartOf(Day(clock)) + TimeSpan.FromHours(8)
+        );
         province.AdvanceTo(Day(clock));
         return province;
     }
 
     private static Organisation NewCell(int id, string founded) =>
-        new(new(id), $"{id}", $"Chi bộ mới {id}", $"New cell {id}", Dated.Since<OrganisationId?>(SceneTree.Grassroots, Day(founded)), Dated.Since(OrganisationTypes.Cell, Day(founded)), [], "rural", Day(founded));
+        new(
+            new(id),
+            $"{id}",
+            $"Chi bộ mới {id}",
+            $"New cell {id}",
+            Dated.Since<OrganisationId?>(SceneTree.Grassroots, Day(founded)),
+            Dated.Since(OrganisationTypes.Cell, Day(founded)),
+            [],
+            "rural",
+            Day(founded)
+        );
 
-    private static SimulatedCase? Of(SimulatedProvince province, OrganisationId cell, string period) => province.Cases.SingleOrDefault(one => one.State.Subject.Organisation == cell && one.State.Occasion?.Period?.Id == period);
+    private static SimulatedCase? Of(SimulatedProvince province, OrganisationId cell, string period) =>
+        province.Cases.SingleOrDefault(one =>
+            one.State.Subject.Organisation == cell && one.State.Occasion?.Period?.Id == period
+        );
 
-    private static Decision Enters(SimulatedProvince province, SimulatedCase @case, string on) => province.Handle(@case,
-        new CompleteWorkItem(@case.WorkItemOf("meeting")!.Id, null, "held", JsonElement.Parse($$"""{ "meetingDate": "{{on}}" }"""), System.Collections.Immutable.ImmutableSortedDictionary<string, DossierTick>.Empty, null, null) { By = ASimulatedCase.Secretary });
+    private static Decision Enters(SimulatedProvince province, SimulatedCase @case, string on) =>
+        province.Handle(
+            @case,
+            new CompleteWorkItem(
+                @case.WorkItemOf("meeting")!.Id,
+                null,
+                "held",
+                JsonElement.Parse($$"""{ "meetingDate": "{{on}}" }"""),
+                System.Collections.Immutable.ImmutableSortedDictionary<string, DossierTick>.Empty,
+                null,
+                null
+            )
+            {
+                By = ASimulatedCase.Secretary,
+            }
+        );
 
     [Fact]
     public void January_is_planned_for_the_third_and_opens_ten_days_before_once_for_every_cell()
@@ -47,7 +92,9 @@ public sealed class PeriodTests
         Of(province, SceneTree.Cell, "2027-01").ShouldBeNull();
         province.AdvanceTo(Day("2026-12-24"));
         var january = Of(province, SceneTree.Cell, "2027-01").ShouldNotBeNull();
-        (january.State.Occasion!.Planned, january.State.Occasion.Closes).ShouldBe((Day("2027-01-03"), Day("2027-02-12")));
+        (january.State.Occasion!.Planned, january.State.Occasion.Closes).ShouldBe(
+            (Day("2027-01-03"), Day("2027-02-12"))
+        );
         province.AdvanceTo(Day("2026-12-30"));
         province.Cases.Count(one => one.State.Occasion!.Period!.Id == "2027-01").ShouldBe(4);
     }
@@ -66,8 +113,18 @@ public sealed class PeriodTests
     public void What_somebody_opens_by_hand_for_a_period_that_has_its_case_is_refused_with_the_number_of_the_case()
     {
         var province = Province("2027-01-04");
-        var refusal = province.Open("test", SceneTree.Cell, new Subject(Subject.OrganisationKind, null, SceneTree.Cell, ""), ASimulatedCase.Secretary).Decision.ShouldBeOfType<Refused>().Refusal;
-        refusal.Sentence.Vi.ShouldBe($"Kỳ tháng 1/2027 của Chi bộ Mẫu 01 đã có hồ sơ {Of(province, SceneTree.Cell, "2027-01")!.State.Number}.");
+        var refusal = province
+            .Open(
+                "test",
+                SceneTree.Cell,
+                new Subject(Subject.OrganisationKind, null, SceneTree.Cell, ""),
+                ASimulatedCase.Secretary
+            )
+            .Decision.ShouldBeOfType<Refused>()
+            .Refusal;
+        refusal.Sentence.Vi.ShouldBe(
+            $"Kỳ tháng 1/2027 của Chi bộ Mẫu 01 đã có hồ sơ {Of(province, SceneTree.Cell, "2027-01")!.State.Number}."
+        );
     }
 
     [Fact]
@@ -90,11 +147,17 @@ public sealed class PeriodTests
         province.Handle(january, new Reopen { By = ASimulatedCase.Secretary }).ShouldBeOfType<Accepted>();
         Enters(province, january, "2027-01-28").ShouldBeOfType<Accepted>();
         (january.State.Outcome, january.State.EnteredLater).ShouldBe(("held", true));
-        province.Handle(january, new Reopen { By = ASimulatedCase.Secretary }).ShouldBeOfType<Refused>().Refusal.Code.ShouldBe("case-closed");
+        province
+            .Handle(january, new Reopen { By = ASimulatedCase.Secretary })
+            .ShouldBeOfType<Refused>()
+            .Refusal.Code.ShouldBe("case-closed");
         province.AdvanceTo(Day("2027-04-08"));
         Alerts().ShouldBe(2, "February and March are two in a row again");
 
-        int Alerts() => province.Mails.Count(mail => mail.Case.State.Subject.Organisation == SceneTree.Cell && mail.Of == Deadline.Closing);
+        int Alerts() =>
+            province.Mails.Count(mail =>
+                mail.Case.State.Subject.Organisation == SceneTree.Cell && mail.Of == Deadline.Closing
+            );
     }
 
     [Fact]
@@ -102,8 +165,13 @@ public sealed class PeriodTests
     {
         var province = Province("2027-01-04");
         province.AdvanceTo(Day("2027-02-04"));
-        var refusal = Enters(province, Of(province, SceneTree.Cell, "2027-01")!, "2027-02-03").ShouldBeOfType<Refused>().Refusal;
-        refusal.Errors["meetingDate"].ShouldHaveSingleItem().Vi.ShouldBe("Ngày họp 03/02/2027 không thuộc kỳ tháng 1/2027.");
+        var refusal = Enters(province, Of(province, SceneTree.Cell, "2027-01")!, "2027-02-03")
+            .ShouldBeOfType<Refused>()
+            .Refusal;
+        refusal
+            .Errors["meetingDate"]
+            .ShouldHaveSingleItem()
+            .Vi.ShouldBe("Ngày họp 03/02/2027 không thuộc kỳ tháng 1/2027.");
     }
 
     [Theory]
@@ -115,7 +183,11 @@ public sealed class PeriodTests
     {
         var province = Province("2027-01-04", NewCell(20, founded));
         province.AdvanceTo(Day("2027-01-31"));
-        province.Cases.Where(one => one.State.Subject.Organisation == new OrganisationId(20)).Select(one => one.State.Occasion!.Period!.Id).Min(StringComparer.Ordinal).ShouldBe(first);
+        province
+            .Cases.Where(one => one.State.Subject.Organisation == new OrganisationId(20))
+            .Select(one => one.State.Occasion!.Period!.Id)
+            .Min(StringComparer.Ordinal)
+            .ShouldBe(first);
     }
 
     [Fact]
@@ -124,7 +196,12 @@ public sealed class PeriodTests
         var province = Province("2027-01-04", NewCell(20, "2020-01-01"));
         var january = Of(province, new(20), "2027-01").ShouldNotBeNull();
         province.AdvanceTo(Day("2027-01-12"));
-        province.Reorganise(province.Organisations.With(new TreeChange([province.Organisations.Get(new(20)) with { Dissolved = Day("2027-01-11") }], [], [])), "Giải thể");
+        province.Reorganise(
+            province.Organisations.With(
+                new TreeChange([province.Organisations.Get(new(20)) with { Dissolved = Day("2027-01-11") }], [], [])
+            ),
+            "Giải thể"
+        );
         province.AdvanceTo(Day("2027-02-15"));
         january.State.Outcome.ShouldBe(PeriodEnds.OutOfScope);
         Of(province, new(20), "2027-02").ShouldBeNull();
@@ -137,8 +214,17 @@ public sealed class PeriodTests
         province.AdvanceTo(Day("2027-03-25"));
         var april = new[] { 20, 21 }.Select(id => Of(province, new(id), "2027-04").ShouldNotBeNull()).ToArray();
         province.AdvanceTo(Instant.StartOf(Day("2027-04-01")));
-        var merged = new[] { 20, 21 }.Select(id => province.Organisations.Get(new(id)) with { Dissolved = Day("2027-03-31"), Successor = new(22) });
-        province.Reorganise(province.Organisations.With(new TreeChange([.. merged, NewCell(22, "2027-04-01")], [], [])), "Sáp nhập");
+        var merged = new[] { 20, 21 }.Select(id =>
+            province.Organisations.Get(new(id)) with
+            {
+                Dissolved = Day("2027-03-31"),
+                Successor = new(22),
+            }
+        );
+        province.Reorganise(
+            province.Organisations.With(new TreeChange([.. merged, NewCell(22, "2027-04-01")], [], [])),
+            "Sáp nhập"
+        );
         province.AdvanceTo(Day("2027-04-01"));
         april.ShouldAllBe(one => one.State.Outcome == PeriodEnds.OutOfScope);
         Of(province, new(22), "2027-04").ShouldNotBeNull().State.IsClosed.ShouldBeFalse();
@@ -150,7 +236,17 @@ public sealed class PeriodTests
     {
         var scene = SceneTree.Build(new ScenarioScene(), Shipped.Tables);
         var province = new SimulatedProvince(scene, [Drawn], Instant.StartOf(Day("2027-01-04")));
-        province.Register.Note(null, SceneTree.Cell, new RegisterRecord(0, RecordKinds.Profile, Day("2026-01-01"), null, JsonElement.Parse("""{ "meetingDay": 31 }""")));
+        province.Register.Note(
+            null,
+            SceneTree.Cell,
+            new RegisterRecord(
+                0,
+                RecordKinds.Profile,
+                Day("2026-01-01"),
+                null,
+                JsonElement.Parse("""{ "meetingDay": 31 }""")
+            )
+        );
         province.AdvanceTo(Day("2027-02-19"));
         Of(province, SceneTree.Cell, "2027-01")!.State.Occasion!.Planned.ShouldBe(Day("2027-01-31"));
         Of(province, SceneTree.Cell, "2027-02")!.State.Occasion!.Planned.ShouldBe(Day("2027-02-28"));
@@ -161,11 +257,29 @@ public sealed class PeriodTests
     [InlineData("\"quarter\"", "2027-Q2", "quý II/2027", "2027-04-01", "2027-06-30")]
     [InlineData("\"half-year\"", "2027-H1", "6 tháng đầu năm 2027", "2027-01-01", "2027-06-30")]
     [InlineData("\"year\"", "2027", "năm 2027", "2027-01-01", "2027-12-31")]
-    public void A_period_has_an_id_that_lasts_and_a_name_that_officials_say(string every, string id, string name, string from, string to)
+    public void A_period_has_an_id_that_lasts_and_a_name_that_officials_say(
+        string every,
+        string id,
+        string name,
+        string from,
+        string to
+    )
     {
-        var drawn = new AProcedure().With("subject", "\"organisation\"").With("start", $$"""{ "openings": [ { "organisations": { "field": "organisation.type", "op": "is", "value": "cell" }, "every": {{every}}, "on": "period.start" } ] }""")
-            .Task("first").Finish("over").Lines("first.done -> over").Drawn();
-        var province = new SimulatedProvince(SceneTree.Build(new ScenarioScene(), Shipped.Tables), [drawn], Instant.StartOf(Day("2027-05-12")));
+        var drawn = new AProcedure()
+            .With("subject", "\"organisation\"")
+            .With(
+                "start",
+                $$"""{ "openings": [ { "organisations": { "field": "organisation.type", "op": "is", "value": "cell" }, "every": {{every}}, "on": "period.start" } ] }"""
+            )
+            .Task("first")
+            .Finish("over")
+            .Lines("first.done -> over")
+            .Drawn();
+        var province = new SimulatedProvince(
+            SceneTree.Build(new ScenarioScene(), Shipped.Tables),
+            [drawn],
+            Instant.StartOf(Day("2027-05-12"))
+        );
         province.AdvanceTo(Day("2027-05-12"));
         var period = province.Cases[0].State.Occasion!.Period!;
         (period.Id, period.Name.Vi, period.Start, period.End).ShouldBe((id, name, Day(from), Day(to)));

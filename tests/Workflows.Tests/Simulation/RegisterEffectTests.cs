@@ -10,25 +10,43 @@ namespace Procedures.Workflows.Tests.Simulation;
 /// <summary>What a finished step changes in the register. The cell has 20 official members and 2 probationers; number 1 is its secretary, 2 his deputy. Today is 5 January 2026.</summary>
 public sealed class RegisterEffectTests
 {
-    private const string People = """ "fields": [ { "id": "elected", "type": "repeat", "vi": "Trúng cử", "fields": [ { "id": "member", "type": "member", "vi": "Đồng chí" } ] }, { "id": "person", "type": "member", "vi": "Đồng chí" }, { "id": "cell", "type": "organisation", "vi": "Chi bộ" } ] """;
+    private const string People =
+        """ "fields": [ { "id": "elected", "type": "repeat", "vi": "Trúng cử", "fields": [ { "id": "member", "type": "member", "vi": "Đồng chí" } ] }, { "id": "person", "type": "member", "vi": "Đồng chí" }, { "id": "cell", "type": "organisation", "vi": "Chi bộ" } ] """;
     private static readonly DateOnly Today = new(2026, 1, 5);
 
-    private static AProcedure Drawn(params string[] effects) => new AProcedure().Node("start", "Elsa.Start")
-        .Step("decide", $$"""{{People}}, "outcomes": [ { "id": "done", "vi": "Xong" }, { "id": "again", "vi": "Làm lại", "returnsTo": [ "decide" ] } ], "effects": [ {{string.Join(", ", effects)}} ] """)
-        .Finish("over").Lines("start -> decide", "decide.done -> over");
+    private static AProcedure Drawn(params string[] effects) =>
+        new AProcedure()
+            .Node("start", "Elsa.Start")
+            .Step(
+                "decide",
+                $$"""{{People}}, "outcomes": [ { "id": "done", "vi": "Xong" }, { "id": "again", "vi": "Làm lại", "returnsTo": [ "decide" ] } ], "effects": [ {{string.Join(", ", effects)}} ] """
+            )
+            .Finish("over")
+            .Lines("start -> decide", "decide.done -> over");
 
-    private static string Elected(params int[] members) => JsonSerializer.Serialize(new { elected = members.Select(member => new { member }) });
+    private static string Elected(params int[] members) =>
+        JsonSerializer.Serialize(new { elected = members.Select(member => new { member }) });
 
     private static string Sentence(Decision decision) => decision.ShouldBeOfType<Refused>().Refusal.Sentence.Vi;
 
-    private static MemberRecord Member(ASimulatedCase @case, int number, DateOnly? on = null) => @case.Province.Register.Member(SceneTree.Official(number), on ?? Today, @case.Province.Now).ShouldNotBeNull();
+    private static MemberRecord Member(ASimulatedCase @case, int number, DateOnly? on = null) =>
+        @case.Province.Register.Member(SceneTree.Official(number), on ?? Today, @case.Province.Now).ShouldNotBeNull();
 
-    private static int[] Seats(ASimulatedCase @case, DateOnly? on = null) => [.. @case.Province.Organisations.Body(SceneTree.Cell, Bodies.CellCommittee, on ?? Today).Select(seat => seat.Person.Value).Order()];
+    private static int[] Seats(ASimulatedCase @case, DateOnly? on = null) =>
+        [
+            .. @case
+                .Province.Organisations.Body(SceneTree.Cell, Bodies.CellCommittee, on ?? Today)
+                .Select(seat => seat.Person.Value)
+                .Order(),
+        ];
 
     [Fact]
     public void An_election_sets_the_whole_committee_and_who_is_not_elected_again_leaves_the_day_before()
     {
-        var @case = Drawn("""{ "kind": "seats-set", "body": { "value": "cell-committee" }, "rows": "decide.elected", "from": "today" }""").OpenedAboutTheCell();
+        var @case = Drawn(
+                """{ "kind": "seats-set", "body": { "value": "cell-committee" }, "rows": "decide.elected", "from": "today" }"""
+            )
+            .OpenedAboutTheCell();
         @case.Does("decide", "again", data: Elected(1, 2, 3)).On("2026-01-08").Does("decide", data: Elected(2, 3, 4));
         Seats(@case, new(2026, 1, 7)).ShouldBe([1, 2, 3]);
         Seats(@case, new(2026, 1, 8)).ShouldBe([2, 3, 4]);
@@ -37,9 +55,17 @@ public sealed class RegisterEffectTests
     [Fact]
     public void An_election_that_was_not_ratified_gives_the_seats_back_to_those_who_sat_there_before()
     {
-        var @case = Drawn("""{ "kind": "seats-set", "body": { "value": "cell-committee" }, "rows": "decide.elected", "from": "today", "when": { "field": "decide.elected", "op": "is-not-empty" } }""",
-            """{ "kind": "seats-set", "body": { "value": "cell-committee" }, "rows": { "value": "former" }, "from": "today", "when": { "field": "decide.elected", "op": "is-empty" } }""").OpenedAboutTheCell();
-        @case.Does("decide", "again", data: Elected(1, 2, 3)).On("2026-01-08").Does("decide", "again", data: Elected(4, 5, 6)).On("2026-01-20").Does("decide");
+        var @case = Drawn(
+                """{ "kind": "seats-set", "body": { "value": "cell-committee" }, "rows": "decide.elected", "from": "today", "when": { "field": "decide.elected", "op": "is-not-empty" } }""",
+                """{ "kind": "seats-set", "body": { "value": "cell-committee" }, "rows": { "value": "former" }, "from": "today", "when": { "field": "decide.elected", "op": "is-empty" } }"""
+            )
+            .OpenedAboutTheCell();
+        @case
+            .Does("decide", "again", data: Elected(1, 2, 3))
+            .On("2026-01-08")
+            .Does("decide", "again", data: Elected(4, 5, 6))
+            .On("2026-01-20")
+            .Does("decide");
         Seats(@case, new(2026, 1, 19)).ShouldBe([4, 5, 6]);
         Seats(@case, new(2026, 1, 20)).ShouldBe([1, 2, 3]);
     }
@@ -47,9 +73,13 @@ public sealed class RegisterEffectTests
     [Fact]
     public void A_committee_has_no_more_seats_than_its_congress_decided()
     {
-        var @case = Drawn("""{ "kind": "recorded", "record": { "value": "congress" }, "from": "today", "values": { "seats": { "value": 2 } }, "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
-            """{ "kind": "post-given", "of": "member", "each": "decide.elected", "body": { "value": "cell-committee" }, "from": "today" }""").OpenedAboutTheCell();
-        Sentence(@case.Tries("decide", data: Elected(1, 2, 3))).ShouldBe("Cấp ủy đã đủ 2 người như đại hội quyết định.");
+        var @case = Drawn(
+                """{ "kind": "recorded", "record": { "value": "congress" }, "from": "today", "values": { "seats": { "value": 2 } }, "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
+                """{ "kind": "post-given", "of": "member", "each": "decide.elected", "body": { "value": "cell-committee" }, "from": "today" }"""
+            )
+            .OpenedAboutTheCell();
+        Sentence(@case.Tries("decide", data: Elected(1, 2, 3)))
+            .ShouldBe("Cấp ủy đã đủ 2 người như đại hội quyết định.");
         Seats(@case).ShouldBeEmpty();
         @case.Does("decide", data: Elected(1, 2));
         Seats(@case).ShouldBe([1, 2]);
@@ -58,39 +88,63 @@ public sealed class RegisterEffectTests
     [Fact]
     public void A_post_passes_from_one_to_the_next_on_the_day()
     {
-        var @case = Drawn("""{ "kind": "post-given", "of": "decide.person", "role": { "value": "cell-secretary" }, "from": "today" }""").OpenedAboutTheCell();
+        var @case = Drawn(
+                """{ "kind": "post-given", "of": "decide.person", "role": { "value": "cell-secretary" }, "from": "today" }"""
+            )
+            .OpenedAboutTheCell();
         @case.Does("decide", data: """{ "person": 7 }""");
         Secretaries(Today).ShouldBe([7]);
         Secretaries(Today.AddDays(-1)).ShouldBe([1]);
 
-        int[] Secretaries(DateOnly on) => [.. @case.Province.Organisations.AllPostsAt(SceneTree.Cell).Where(post => post.Role == Roles.CellSecretary && post.Covers(on)).Select(post => post.Person.Value)];
+        int[] Secretaries(DateOnly on) =>
+            [
+                .. @case
+                    .Province.Organisations.AllPostsAt(SceneTree.Cell)
+                    .Where(post => post.Role == Roles.CellSecretary && post.Covers(on))
+                    .Select(post => post.Person.Value),
+            ];
     }
 
     [Fact]
     public void A_mark_stands_beside_the_state_until_its_last_day_and_a_member_who_is_suspended_has_no_part_in_votes()
     {
-        var @case = Drawn("""{ "kind": "marked", "mark": { "value": "suspended" }, "from": "today", "until": { "addDays": [ "today", 89 ] } }""").OpenedAbout();
+        var @case = Drawn(
+                """{ "kind": "marked", "mark": { "value": "suspended" }, "from": "today", "until": { "addDays": [ "today", 89 ] } }"""
+            )
+            .OpenedAbout();
         @case.Does("decide");
-        (Member(@case, 5).Suspended, Member(@case, 5, new(2026, 4, 4)).Suspended, Member(@case, 5, new(2026, 4, 5)).Suspended).ShouldBe((true, true, false));
+        (
+            Member(@case, 5).Suspended,
+            Member(@case, 5, new(2026, 4, 4)).Suspended,
+            Member(@case, 5, new(2026, 4, 5)).Suspended
+        ).ShouldBe((true, true, false));
         Member(@case, 5).State.ShouldBe(MemberStates.Official);
     }
 
     [Fact]
     public void Who_moves_out_of_the_province_is_counted_there_and_again_here_when_he_is_back()
     {
-        var @case = Drawn("""{ "kind": "moved-out", "from": "today", "place": { "value": "Đảng bộ tỉnh khác" }, "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
-            $$"""{ "kind": "moved-in", "cell": { "value": {{SceneTree.OtherCell}} }, "from": "today", "when": { "field": "visits.decide", "op": "more-than", "value": 1 } }""").OpenedAbout();
+        var @case = Drawn(
+                """{ "kind": "moved-out", "from": "today", "place": { "value": "Đảng bộ tỉnh khác" }, "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
+                $$"""{ "kind": "moved-in", "cell": { "value": {{SceneTree.OtherCell}} }, "from": "today", "when": { "field": "visits.decide", "op": "more-than", "value": 1 } }"""
+            )
+            .OpenedAbout();
         @case.Does("decide", "again");
         (Member(@case, 5).State, Member(@case, 5).IsMember).ShouldBe((MemberStates.Elsewhere, false));
         @case.On("2026-02-02").Does("decide");
-        (Member(@case, 5, new(2026, 2, 2)).State, Member(@case, 5, new(2026, 2, 2)).Cell).ShouldBe((MemberStates.Official, SceneTree.OtherCell));
+        (Member(@case, 5, new(2026, 2, 2)).State, Member(@case, 5, new(2026, 2, 2)).Cell).ShouldBe(
+            (MemberStates.Official, SceneTree.OtherCell)
+        );
     }
 
     [Fact]
     public void A_membership_that_ended_wrongly_goes_on_with_its_dates()
     {
-        var @case = Drawn("""{ "kind": "membership-ended", "state": { "value": "expelled" }, "from": "today", "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
-            """{ "kind": "membership-restored", "from": "today", "when": { "field": "visits.decide", "op": "more-than", "value": 1 } }""").OpenedAbout();
+        var @case = Drawn(
+                """{ "kind": "membership-ended", "state": { "value": "expelled" }, "from": "today", "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
+                """{ "kind": "membership-restored", "from": "today", "when": { "field": "visits.decide", "op": "more-than", "value": 1 } }"""
+            )
+            .OpenedAbout();
         var before = Member(@case, 5);
         @case.Does("decide", "again").On("2026-03-02").Does("decide");
         Member(@case, 5, new(2026, 3, 2)).ShouldBe(before);
@@ -99,8 +153,11 @@ public sealed class RegisterEffectTests
     [Fact]
     public void Who_is_restored_by_a_decision_votes_from_the_day_it_was_signed()
     {
-        var @case = Drawn("""{ "kind": "membership-ended", "state": { "value": "expelled" }, "from": "today", "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
-            """{ "kind": "membership-restored", "from": "today", "votingFrom": "today", "when": { "field": "visits.decide", "op": "more-than", "value": 1 } }""").OpenedAbout();
+        var @case = Drawn(
+                """{ "kind": "membership-ended", "state": { "value": "expelled" }, "from": "today", "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
+                """{ "kind": "membership-restored", "from": "today", "votingFrom": "today", "when": { "field": "visits.decide", "op": "more-than", "value": 1 } }"""
+            )
+            .OpenedAbout();
         var before = Member(@case, 5);
         @case.Does("decide", "again").On("2026-03-02").Does("decide");
         Member(@case, 5, new(2026, 3, 2)).ShouldBe(before with { VotingFrom = new(2026, 3, 2) });
@@ -109,38 +166,61 @@ public sealed class RegisterEffectTests
     [Fact]
     public void Who_is_removed_from_his_posts_leaves_them_wherever_he_holds_them()
     {
-        const string posts = """{ "kind": "post-given", "role": { "value": "cell-deputy" }, "from": "today", "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""";
-        const string seat = """{ "kind": "post-given", "body": { "value": "full-committee" }, "organisation": "place.grassroots", "from": "today", "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""";
-        var @case = Drawn(posts, seat, """{ "kind": "post-ended", "everywhere": { "value": true }, "from": "today", "when": { "field": "visits.decide", "op": "more-than", "value": 1 } }""").OpenedAbout();
+        const string posts =
+            """{ "kind": "post-given", "role": { "value": "cell-deputy" }, "from": "today", "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""";
+        const string seat =
+            """{ "kind": "post-given", "body": { "value": "full-committee" }, "organisation": "place.grassroots", "from": "today", "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""";
+        var @case = Drawn(
+                posts,
+                seat,
+                """{ "kind": "post-ended", "everywhere": { "value": true }, "from": "today", "when": { "field": "visits.decide", "op": "more-than", "value": 1 } }"""
+            )
+            .OpenedAbout();
         @case.Does("decide", "again");
         Held(Today).ShouldBe((1, 1));
         @case.On("2026-02-02").Does("decide");
         (Held(new(2026, 2, 1)), Held(new(2026, 2, 2))).ShouldBe(((1, 1), (0, 0)));
 
-        (int Posts, int Seats) Held(DateOnly on) => (@case.Province.Organisations.PostsOf(SceneTree.Official(5), on).Count(), @case.Province.Organisations.AllSeats.Count(one => one.Person == SceneTree.Official(5) && one.Covers(on)));
+        (int Posts, int Seats) Held(DateOnly on) =>
+            (
+                @case.Province.Organisations.PostsOf(SceneTree.Official(5), on).Count(),
+                @case.Province.Organisations.AllSeats.Count(one =>
+                    one.Person == SceneTree.Official(5) && one.Covers(on)
+                )
+            );
     }
 
     [Fact]
     public void A_new_row_takes_the_place_of_the_one_that_is_named_not_of_the_latest()
     {
         const string row = """ "kind": "recorded", "record": { "value": "sanction" }, "from": "today" """;
-        var @case = Drawn($$"""{ {{row}}, "values": { "grade": { "value": "warning" } }, "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
-            $$"""{ {{row}}, "values": { "grade": { "value": "removal" } }, "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
-            $$"""{ {{row}}, "values": { "grade": { "value": "reprimand" } }, "which": { "max": [ { "values": "records.sanction", "of": "id", "that": { "field": "grade", "op": "is", "value": "warning" } } ] }, "when": { "field": "visits.decide", "op": "more-than", "value": 1 } }""").OpenedAbout();
+        var @case = Drawn(
+                $$"""{ {{row}}, "values": { "grade": { "value": "warning" } }, "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
+                $$"""{ {{row}}, "values": { "grade": { "value": "removal" } }, "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
+                $$"""{ {{row}}, "values": { "grade": { "value": "reprimand" } }, "which": { "max": [ { "values": "records.sanction", "of": "id", "that": { "field": "grade", "op": "is", "value": "warning" } } ] }, "when": { "field": "visits.decide", "op": "more-than", "value": 1 } }"""
+            )
+            .OpenedAbout();
         @case.Does("decide", "again").On("2026-02-02").Does("decide");
-        @case.Province.Register.Records(RecordKinds.Sanction, SceneTree.Official(5), null).Select(one => Value.At(one.Data, "grade").Print()).ShouldBe(["removal", "reprimand"]);
+        @case
+            .Province.Register.Records(RecordKinds.Sanction, SceneTree.Official(5), null)
+            .Select(one => Value.At(one.Data, "grade").Print())
+            .ShouldBe(["removal", "reprimand"]);
     }
 
     [Fact]
     public void A_card_number_is_given_to_nobody_twice_and_a_lapsed_row_is_not_changed()
     {
-        const string card = """{ "kind": "recorded", "record": { "value": "card" }, "from": "today", "values": { "number": { "value": "47.123456" } }, "of": "decide.person" }""";
+        const string card =
+            """{ "kind": "recorded", "record": { "value": "card" }, "from": "today", "values": { "number": { "value": "47.123456" } }, "of": "decide.person" }""";
         var @case = Drawn(card).OpenedAboutTheCell();
         @case.Does("decide", "again", data: """{ "person": 7 }""");
         Sentence(@case.Tries("decide", data: """{ "person": 8 }""")).ShouldBe("Số 47.123456 đã cấp cho người khác.");
 
-        var sanctioned = Drawn("""{ "kind": "recorded", "record": { "value": "sanction" }, "from": "today", "until": { "addMonths": [ "today", 12 ] }, "values": { "grade": { "value": "warning" } }, "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
-            """{ "kind": "record-changed", "record": { "value": "sanction" }, "state": { "value": "annulled" }, "when": { "field": "visits.decide", "op": "more-than", "value": 1 } }""").OpenedAbout();
+        var sanctioned = Drawn(
+                """{ "kind": "recorded", "record": { "value": "sanction" }, "from": "today", "until": { "addMonths": [ "today", 12 ] }, "values": { "grade": { "value": "warning" } }, "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
+                """{ "kind": "record-changed", "record": { "value": "sanction" }, "state": { "value": "annulled" }, "when": { "field": "visits.decide", "op": "more-than", "value": 1 } }"""
+            )
+            .OpenedAbout();
         sanctioned.Does("decide", "again").On("2027-01-06");
         Sentence(sanctioned.Tries("decide")).ShouldBe("Dòng này đã hết hiệu lực từ 06/01/2027.");
     }
@@ -148,21 +228,45 @@ public sealed class RegisterEffectTests
     [Fact]
     public void A_record_that_changes_keeps_what_is_not_named_and_the_old_row_stays()
     {
-        var @case = Drawn("""{ "kind": "recorded", "record": { "value": "congress" }, "from": "today", "values": { "seats": { "value": 5 }, "termName": { "value": "2025–2030" } }, "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
-            """{ "kind": "record-changed", "record": { "value": "congress" }, "values": { "ratifiedOn": "today" }, "when": { "field": "visits.decide", "op": "more-than", "value": 1 } }""").OpenedAboutTheCell();
+        var @case = Drawn(
+                """{ "kind": "recorded", "record": { "value": "congress" }, "from": "today", "values": { "seats": { "value": 5 }, "termName": { "value": "2025–2030" } }, "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
+                """{ "kind": "record-changed", "record": { "value": "congress" }, "values": { "ratifiedOn": "today" }, "when": { "field": "visits.decide", "op": "more-than", "value": 1 } }"""
+            )
+            .OpenedAboutTheCell();
         @case.Does("decide", "again").On("2026-01-12").Does("decide");
         var row = @case.Province.Register.Records(RecordKinds.Congress, null, SceneTree.Cell).ShouldHaveSingleItem();
-        (Value.At(row.Data, "seats").Print(), Value.At(row.Data, "termName").Print(), Value.At(row.Data, "ratifiedOn").Print()).ShouldBe(("5", "2025–2030", "12/01/2026"));
+        (
+            Value.At(row.Data, "seats").Print(),
+            Value.At(row.Data, "termName").Print(),
+            Value.At(row.Data, "ratifiedOn").Print()
+        ).ShouldBe(("5", "2025–2030", "12/01/2026"));
     }
 
     [Fact]
     public void A_cell_is_dissolved_when_everybody_has_a_new_place_and_all_move_or_none()
     {
-        const string moves = """{ "kind": "moved-to-cell", "each": "decide.elected", "of": "member", "cell": "decide.cell", "from": "today" }""";
-        var @case = Drawn(moves, """{ "kind": "organisation-dissolved", "from": "today", "successor": "decide.cell" }""").OpenedAboutTheCell();
-        string To(int cell, int members) => JsonSerializer.Serialize(new { cell, elected = Enumerable.Range(1, members).Concat(members == 20 ? [801, 802] : []).Select(member => new { member }) });
-        Sentence(@case.Tries("decide", data: To(SceneTree.OtherCell.Value, 19))).ShouldBe("Còn 3 đảng viên chưa có nơi sinh hoạt mới.");
-        Sentence(@case.Tries("decide", data: To(SceneTree.Commune.Value, 20))).ShouldBe("Đảng bộ xã Mẫu 01 không phải là chi bộ. Đề nghị chọn chi bộ.");
+        const string moves =
+            """{ "kind": "moved-to-cell", "each": "decide.elected", "of": "member", "cell": "decide.cell", "from": "today" }""";
+        var @case = Drawn(
+                moves,
+                """{ "kind": "organisation-dissolved", "from": "today", "successor": "decide.cell" }"""
+            )
+            .OpenedAboutTheCell();
+        string To(int cell, int members) =>
+            JsonSerializer.Serialize(
+                new
+                {
+                    cell,
+                    elected = Enumerable
+                        .Range(1, members)
+                        .Concat(members == 20 ? [801, 802] : [])
+                        .Select(member => new { member }),
+                }
+            );
+        Sentence(@case.Tries("decide", data: To(SceneTree.OtherCell.Value, 19)))
+            .ShouldBe("Còn 3 đảng viên chưa có nơi sinh hoạt mới.");
+        Sentence(@case.Tries("decide", data: To(SceneTree.Commune.Value, 20)))
+            .ShouldBe("Đảng bộ xã Mẫu 01 không phải là chi bộ. Đề nghị chọn chi bộ.");
         Member(@case, 1).Cell.ShouldBe(SceneTree.Cell);
         @case.Does("decide", data: To(SceneTree.OtherCell.Value, 20));
         Member(@case, 1).Cell.ShouldBe(SceneTree.OtherCell);
@@ -173,7 +277,10 @@ public sealed class RegisterEffectTests
     [Fact]
     public void A_new_cell_is_founded_below_the_committee_that_decides()
     {
-        var @case = Drawn("""{ "kind": "organisation-founded", "name": { "value": "Chi bộ thôn 9" }, "type": { "value": "cell" }, "parent": "place.grassroots", "from": "today" }""").OpenedAboutTheCell();
+        var @case = Drawn(
+                """{ "kind": "organisation-founded", "name": { "value": "Chi bộ thôn 9" }, "type": { "value": "cell" }, "parent": "place.grassroots", "from": "today" }"""
+            )
+            .OpenedAboutTheCell();
         @case.Does("decide");
         var made = @case.Province.Organisations.All.Single(one => one.Name == "Chi bộ thôn 9");
         @case.Province.Organisations.ParentAt(made.Id, Today).ShouldBe(SceneTree.Grassroots);
@@ -182,9 +289,24 @@ public sealed class RegisterEffectTests
     /// <summary>Everybody is counted by exactly one cell that exists.</summary>
     private static void Counted(SimulatedProvince province)
     {
-        var cells = province.Organisations.All.Where(one => one.Exists(province.Today) && OrganisationTypes.IsCell(province.Organisations.TypeAt(one.Id, province.Today))).Select(one => one.Id).ToArray();
-        ImmutableArray<PersonId> counted = [.. cells.SelectMany(cell => province.Register.Roll(cell, province.Today, province.Now)).Select(one => one.Person)];
+        var cells = province
+            .Organisations.All.Where(one =>
+                one.Exists(province.Today)
+                && OrganisationTypes.IsCell(province.Organisations.TypeAt(one.Id, province.Today))
+            )
+            .Select(one => one.Id)
+            .ToArray();
+        ImmutableArray<PersonId> counted =
+        [
+            .. cells
+                .SelectMany(cell => province.Register.Roll(cell, province.Today, province.Now))
+                .Select(one => one.Person),
+        ];
         counted.ShouldBeUnique();
-        counted.Length.ShouldBe(province.Register.Persons.Count(person => province.Register.Member(person, province.Today, province.Now)?.IsMember == true));
+        counted.Length.ShouldBe(
+            province.Register.Persons.Count(person =>
+                province.Register.Member(person, province.Today, province.Now)?.IsMember == true
+            )
+        );
     }
 }

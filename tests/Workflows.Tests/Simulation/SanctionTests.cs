@@ -13,31 +13,51 @@ public sealed class SanctionTests
     private static readonly PersonId Person = SceneTree.Official(5);
 
     /// <summary>A restricted case about the fifth member, with the event by which its handler says that the earlier sanction has lapsed.</summary>
-    private static Definition Restricted => new AProcedure().Node("start", "Elsa.Start").Task("review").Finish("over").Lines("start -> review", "review.done -> over")
-        .With("class", "\"C\"").With("subject", "\"member\"").With("start", """{ "single": false }""").With("interrupts", """
-            [ { "id": "earlier-sanction", "command": "event", "vi": "Kỷ luật trước hết hiệu lực", "who": [ { "role": "cell-secretary", "of": "cell" } ], "when": { "some": "records.sanction", "that": { "field": "state", "op": "is", "value": "under-review" } },
-                "effects": [ { "kind": "record-changed", "record": { "value": "sanction" }, "which": { "max": [ { "values": "records.sanction", "of": "id", "that": { "field": "state", "op": "is", "value": "under-review" } } ] } } ] } ]
-            """).Drawn();
+    private static Definition Restricted =>
+        new AProcedure()
+            .Node("start", "Elsa.Start")
+            .Task("review")
+            .Finish("over")
+            .Lines("start -> review", "review.done -> over")
+            .With("class", "\"C\"")
+            .With("subject", "\"member\"")
+            .With("start", """{ "single": false }""")
+            .With(
+                "interrupts",
+                """
+                [ { "id": "earlier-sanction", "command": "event", "vi": "Kỷ luật trước hết hiệu lực", "who": [ { "role": "cell-secretary", "of": "cell" } ], "when": { "some": "records.sanction", "that": { "field": "state", "op": "is", "value": "under-review" } },
+                    "effects": [ { "kind": "record-changed", "record": { "value": "sanction" }, "which": { "max": [ { "values": "records.sanction", "of": "id", "that": { "field": "state", "op": "is", "value": "under-review" } } ] } } ] } ]
+                """
+            )
+            .Drawn();
 
     /// <summary>A reprimand announced on 15 December 2025, and a review opened on 10 December 2026.</summary>
     private static ScenarioRun Told(params string[] steps)
     {
-        var scenario = Scenario.Read($$"""
-            { "specification": 0, "name": "Kỷ luật trước", "procedure": "test", "cases": [ { "name": "Kỷ luật trước", "steps": [ { "do": "open" }, {{string.Join(", ", steps)}} ], "given": { "clock": "2026-12-10", "subject": { "official": 5 },
+        var scenario = Scenario.Read(
+            $$"""
+            { "specification": 0, "name": "Kỷ luật trước", "procedure": "test", "cases": [ { "name": "Kỷ luật trước", "steps": [ { "do": "open" }, {{string.Join(
+                ", ",
+                steps
+            )}} ], "given": { "clock": "2026-12-10", "subject": { "official": 5 },
               "records": [ { "record": "sanction", "from": "2025-12-15", "to": "2026-12-15", "values": { "grade": "reprimand", "announcedOn": "2025-12-15" } } ] } } ] }
-            """);
+            """
+        );
         var run = ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, [Restricted]);
         run.Failures.ShouldBeEmpty();
         return run;
     }
 
-    private static RegisterRecord SanctionIn(ScenarioRun run) => run.Province.Register.Records(RecordKinds.Sanction, Person, null).ShouldHaveSingleItem();
+    private static RegisterRecord SanctionIn(ScenarioRun run) =>
+        run.Province.Register.Records(RecordKinds.Sanction, Person, null).ShouldHaveSingleItem();
 
     [Fact]
     public void A_reprimand_announced_on_15_12_2025_holds_to_15_12_2026_and_has_lapsed_on_the_next_day()
     {
         var reprimand = Sanction("reprimand", new(2025, 12, 15), new(2026, 12, 15));
-        (Sanctions.IsInForce(reprimand, new(2026, 12, 15)), Sanctions.IsInForce(reprimand, new(2026, 12, 16))).ShouldBe((true, false));
+        (Sanctions.IsInForce(reprimand, new(2026, 12, 15)), Sanctions.IsInForce(reprimand, new(2026, 12, 16))).ShouldBe(
+            (true, false)
+        );
     }
 
     [Fact]
@@ -52,15 +72,28 @@ public sealed class SanctionTests
     [Fact]
     public void It_lapses_when_the_handler_says_so_or_when_the_review_ends()
     {
-        SanctionIn(Told("""{ "at": "2026-12-16", "do": "event", "interrupt": "earlier-sanction" }""")).State.ShouldBeNull();
+        SanctionIn(Told("""{ "at": "2026-12-16", "do": "event", "interrupt": "earlier-sanction" }"""))
+            .State.ShouldBeNull();
         SanctionIn(Told("""{ "at": "2026-12-20", "do": "complete", "step": "review" }""")).State.ShouldBeNull();
     }
 
     [Fact]
     public void After_a_removal_nobody_gives_a_post_for_12_months_and_nobody_is_told_why()
     {
-        var appointed = new AProcedure().Node("start", "Elsa.Start").Step("appoint", """ "effects": [ { "kind": "post-given", "role": { "value": "cell-deputy" }, "from": "today" } ] """).Finish("over").Lines("start -> appoint", "appoint.done -> over").OpenedAbout();
-        appointed.Province.Register.Note(Person, null, Sanction("removal", new(2025, 3, 2), new(2026, 3, 10), signedOn: new(2025, 3, 2)));
+        var appointed = new AProcedure()
+            .Node("start", "Elsa.Start")
+            .Step(
+                "appoint",
+                """ "effects": [ { "kind": "post-given", "role": { "value": "cell-deputy" }, "from": "today" } ] """
+            )
+            .Finish("over")
+            .Lines("start -> appoint", "appoint.done -> over")
+            .OpenedAbout();
+        appointed.Province.Register.Note(
+            Person,
+            null,
+            Sanction("removal", new(2025, 3, 2), new(2026, 3, 10), signedOn: new(2025, 3, 2))
+        );
         appointed.On("2026-03-02").Tries("appoint").ShouldBeOfType<Refused>().Refusal.ShouldBe(Refusal.SpeakFirst);
         appointed.On("2026-03-03").Tries("appoint").ShouldBeOfType<Accepted>();
     }
@@ -68,8 +101,18 @@ public sealed class SanctionTests
     [Fact]
     public void While_a_review_is_open_a_transfer_is_refused_and_the_review_hears_of_it_once_a_day()
     {
-        var moved = new AProcedure().Node("start", "Elsa.Start").Step("move", """ "effects": [ { "kind": "moved-to-cell", "cell": { "value": 6 }, "from": "today" } ] """).Finish("over").Lines("start -> move", "move.done -> over").With("subject", "\"member\"").Drawn();
-        var province = new SimulatedProvince(SceneTree.Build(new(), Shipped.Tables), [Restricted, moved with { Id = "transfer" }], Instant.StartOf(new(2026, 1, 5)) + TimeSpan.FromHours(8));
+        var moved = new AProcedure()
+            .Node("start", "Elsa.Start")
+            .Step("move", """ "effects": [ { "kind": "moved-to-cell", "cell": { "value": 6 }, "from": "today" } ] """)
+            .Finish("over")
+            .Lines("start -> move", "move.done -> over")
+            .With("subject", "\"member\"")
+            .Drawn();
+        var province = new SimulatedProvince(
+            SceneTree.Build(new(), Shipped.Tables),
+            [Restricted, moved with { Id = "transfer" }],
+            Instant.StartOf(new(2026, 1, 5)) + TimeSpan.FromHours(8)
+        );
         var secretary = new Actor(SceneTree.Secretary, "");
         var about = new Subject(Subject.Member, Person, null, "");
         var review = province.Open("test", SceneTree.Cell, about, secretary).Case.ShouldNotBeNull();
@@ -77,7 +120,8 @@ public sealed class SanctionTests
 
         var refused = province.Complete(transfer, "move", new ExampleWork()).ShouldBeOfType<Refused>();
         (refused.Refusal, refused.Barred).ShouldBe((Refusal.SpeakFirst, Person));
-        for (var tried = 0; tried < 2; tried++) province.Handle(review, new AttemptBarred { By = Actor.Clock });
+        for (var tried = 0; tried < 2; tried++)
+            province.Handle(review, new AttemptBarred { By = Actor.Clock });
         province.Mails.Count(mail => mail.Case == review).ShouldBe(1);
 
         province.Complete(review, "review", new ExampleWork()).ShouldBeOfType<Accepted>();
@@ -88,8 +132,11 @@ public sealed class SanctionTests
     public void A_badge_comes_six_nine_or_twelve_months_later()
     {
         int Months(string rule, DateOnly on) => Shipped.Tables.Rules.At(rule, on).Duration.Duration.Amount;
-        DateOnly? Until(string grade) => Sanctions.NoBadgeUntil([Sanction(grade, new(2026, 1, 20), null, signedOn: new(2026, 1, 20))], Months);
-        (Until("reprimand"), Until("warning"), Until("removal"), Until("expulsion")).ShouldBe((new DateOnly(2026, 7, 20), new DateOnly(2026, 10, 20), new DateOnly(2027, 1, 20), null));
+        DateOnly? Until(string grade) =>
+            Sanctions.NoBadgeUntil([Sanction(grade, new(2026, 1, 20), null, signedOn: new(2026, 1, 20))], Months);
+        (Until("reprimand"), Until("warning"), Until("removal"), Until("expulsion")).ShouldBe(
+            (new DateOnly(2026, 7, 20), new DateOnly(2026, 10, 20), new DateOnly(2027, 1, 20), null)
+        );
     }
 
     [Fact]
@@ -97,17 +144,29 @@ public sealed class SanctionTests
     {
         var directory = SceneTree.Build(new(), Shipped.Tables).Organisations;
         var today = new DateOnly(2026, 12, 1);
-        SanctionsTold Of(string role, OrganisationId at) => SanctionRights.Of(SceneTree.Cell, directory.Holders(role, at, today).First().Person, directory, today);
+        SanctionsTold Of(string role, OrganisationId at) =>
+            SanctionRights.Of(SceneTree.Cell, directory.Holders(role, at, today).First().Person, directory, today);
         Of(Roles.CellSecretary, SceneTree.Cell).ShouldBe(SanctionsTold.InForce);
         Of(Roles.CommitteeSecretary, SceneTree.Commune).ShouldBe(SanctionsTold.InForce);
         Of(Roles.InspectionHead, SceneTree.Commune).ShouldBe(SanctionsTold.All);
         Of(Roles.InspectionOfficer, SceneTree.Province).ShouldBe(SanctionsTold.All);
-        foreach (var (role, at) in new[] { (Roles.CellSecretary, SceneTree.OtherCell), (Roles.OrganisationOfficer, SceneTree.Commune), (Roles.CommitteeSecretary, SceneTree.OtherCommune), (Roles.Administrator, SceneTree.Province) })
+        foreach (
+            var (role, at) in new[]
+            {
+                (Roles.CellSecretary, SceneTree.OtherCell),
+                (Roles.OrganisationOfficer, SceneTree.Commune),
+                (Roles.CommitteeSecretary, SceneTree.OtherCommune),
+                (Roles.Administrator, SceneTree.Province),
+            }
+        )
             Of(role, at).ShouldBe(SanctionsTold.Nothing, $"{role} {at}");
 
         var lapsed = Sanction("reprimand", new(2025, 1, 1), new(2026, 1, 1));
-        (SanctionsTold.InForce.MayRead(lapsed, today), SanctionsTold.All.MayRead(lapsed, today)).ShouldBe((false, true));
+        (SanctionsTold.InForce.MayRead(lapsed, today), SanctionsTold.All.MayRead(lapsed, today)).ShouldBe(
+            (false, true)
+        );
     }
 
-    private static RegisterRecord Sanction(string grade, DateOnly from, DateOnly? to, DateOnly? signedOn = null) => new(0, RecordKinds.Sanction, from, to, JsonSerializer.SerializeToElement(new { grade, signedOn }));
+    private static RegisterRecord Sanction(string grade, DateOnly from, DateOnly? to, DateOnly? signedOn = null) =>
+        new(0, RecordKinds.Sanction, from, to, JsonSerializer.SerializeToElement(new { grade, signedOn }));
 }

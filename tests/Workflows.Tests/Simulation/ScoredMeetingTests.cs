@@ -11,16 +11,31 @@ namespace Procedures.Workflows.Tests.Simulation;
 /// <summary>The monthly meeting where the province has it scored, by its scenarios 6 and 7. Cells meet on the 3rd.</summary>
 public sealed class ScoredMeetingTests
 {
-    private const string Monthly = "cell-meeting", Thematic = "thematic-meeting";
+    private const string Monthly = "cell-meeting",
+        Thematic = "thematic-meeting";
 
     [Theory]
     [InlineData(4, "89,4 Khá")]
     [InlineData(5, "95,7 Tốt")]
-    public void Scenario_6_a_meeting_without_a_draft_is_fair_with_four_of_five_tasks_done_and_good_with_all(int done, string score)
+    public void Scenario_6_a_meeting_without_a_draft_is_fair_with_four_of_five_tasks_done_and_good_with_all(
+        int done,
+        string score
+    )
     {
         var province = Province("2026-12-24");
         var january = Of(province, Monthly, "2027-01");
-        Complete(province, january, "meeting", new() { ["plannedOn"] = "2027-01-03", ["agenda"] = "Làm đường thôn", ["committeeMet"] = true, ["draftConclusion"] = null });
+        Complete(
+            province,
+            january,
+            "meeting",
+            new()
+            {
+                ["plannedOn"] = "2027-01-03",
+                ["agenda"] = "Làm đường thôn",
+                ["committeeMet"] = true,
+                ["draftConclusion"] = null,
+            }
+        );
         province.AdvanceTo(Day("2027-01-04"));
         var result = Held(province, january, "2027-01-03", done, new() { ["combined"] = false });
         result.Explanation!.Vi.ShouldEndWith($" Điểm buổi sinh hoạt: {score}.");
@@ -35,9 +50,21 @@ public sealed class ScoredMeetingTests
         Complete(province, quarter, "choose", new() { ["month"] = "2" });
         province.AdvanceTo(Day("2027-03-03"));
         var march = Of(province, Monthly, "2027-03");
-        Held(province, march, "2027-03-03", 5, new() { ["combined"] = true }).Explanation!.Vi.ShouldContain("Họp 90 phút, dưới 120 phút.");
+        Held(province, march, "2027-03-03", 5, new() { ["combined"] = true })
+            .Explanation!.Vi.ShouldContain("Họp 90 phút, dưới 120 phút.");
         Value.At(march.State.Visits["meeting"].Data, "score.given.length").Number.ShouldBe(3);
-        Complete(province, quarter, "meeting", new() { ["meetingDate"] = "2027-03-03", ["length"] = "90", ["combined"] = true }).Explanation!.Vi.ShouldContain("dưới 120 phút");
+        Complete(
+            province,
+            quarter,
+            "meeting",
+            new()
+            {
+                ["meetingDate"] = "2027-03-03",
+                ["length"] = "90",
+                ["combined"] = true,
+            }
+        )
+            .Explanation!.Vi.ShouldContain("dưới 120 phút");
         (march.State.Outcome, quarter.State.Outcome).ShouldBe(("held", "held"));
     }
 
@@ -46,7 +73,8 @@ public sealed class ScoredMeetingTests
     {
         var province = Province("2027-01-04", scored: false);
         var january = Of(province, Monthly, "2027-01");
-        Complete(province, january, "meeting", new() { ["meetingDate"] = "2027-01-03" }).Explanation!.Vi.ShouldNotContain("Điểm");
+        Complete(province, january, "meeting", new() { ["meetingDate"] = "2027-01-03" })
+            .Explanation!.Vi.ShouldNotContain("Điểm");
         Value.At(january.State.Visits["meeting"].Data, "score").IsEmpty.ShouldBeTrue();
     }
 
@@ -57,32 +85,65 @@ public sealed class ScoredMeetingTests
         members.Length.ShouldBe(22);
         var typed = new JsonObject
         {
-            ["meetingDate"] = on, ["length"] = "90", ["conclusion"] = "Vận động 12 hộ góp đất", ["contentRating"] = "good", ["chairRating"] = "fair", ["principlesRating"] = "good",
-            ["rest"] = "present", ["roll"] = new JsonArray([.. members.TakeLast(2).Select(member => new JsonObject { ["member"] = member.Person.Value, ["state"] = "absent" })]),
-            ["lastTasks"] = new JsonArray([.. Enumerable.Range(1, 5).Select(task => new JsonObject { ["task"] = $"Việc {task}", ["done"] = task <= done })]),
+            ["meetingDate"] = on,
+            ["length"] = "90",
+            ["conclusion"] = "Vận động 12 hộ góp đất",
+            ["contentRating"] = "good",
+            ["chairRating"] = "fair",
+            ["principlesRating"] = "good",
+            ["rest"] = "present",
+            ["roll"] = new JsonArray([
+                .. members
+                    .TakeLast(2)
+                    .Select(member => new JsonObject { ["member"] = member.Person.Value, ["state"] = "absent" }),
+            ]),
+            ["lastTasks"] = new JsonArray([
+                .. Enumerable
+                    .Range(1, 5)
+                    .Select(task => new JsonObject { ["task"] = $"Việc {task}", ["done"] = task <= done }),
+            ]),
             ["tasks"] = new JsonArray(new JsonObject { ["task"] = "Làm đường", ["owner"] = members[0].Person.Value }),
         };
-        foreach (var (field, value) in more) typed[field] = value?.DeepClone();
+        foreach (var (field, value) in more)
+            typed[field] = value?.DeepClone();
         return Complete(province, @case, "meeting", typed);
     }
 
     private static Answer Complete(SimulatedProvince province, SimulatedCase @case, string step, JsonObject typed)
     {
         var decision = province.Complete(@case, step, new ExampleWork { Data = typed });
-        return decision.ShouldBeOfType<Accepted>(decision is Refused { Refusal: var refusal } ? string.Join(' ', refusal.Errors.Select(error => $"{error.Key}: {error.Value[0].Vi}")) : null).Answer;
+        return decision
+            .ShouldBeOfType<Accepted>(
+                decision is Refused { Refusal: var refusal }
+                    ? string.Join(' ', refusal.Errors.Select(error => $"{error.Key}: {error.Value[0].Vi}"))
+                    : null
+            )
+            .Answer;
     }
 
     private static SimulatedProvince Province(string clock, bool scored = true)
     {
-        var rules = RuleBook.Of(Shipped.Tables.Rules.All.Select(rule => rule.Id == "meeting.scored" ? rule with { Content = new FlagRule(scored) } : rule));
+        var rules = RuleBook.Of(
+            Shipped.Tables.Rules.All.Select(rule =>
+                rule.Id == "meeting.scored" ? rule with { Content = new FlagRule(scored) } : rule
+            )
+        );
         var scene = SceneTree.Build(new(), Shipped.Tables) with { Rules = rules };
-        var province = new SimulatedProvince(scene, [Shipped.Definition(Monthly), Shipped.Definition(Thematic)], Instant.StartOf(Day(clock)) + TimeSpan.FromHours(8));
+        var province = new SimulatedProvince(
+            scene,
+            [Shipped.Definition(Monthly), Shipped.Definition(Thematic)],
+            Instant.StartOf(Day(clock)) + TimeSpan.FromHours(8)
+        );
         province.AdvanceTo(Day(clock));
         return province;
     }
 
     private static SimulatedCase Of(SimulatedProvince province, string procedure, string period) =>
-        province.Cases.Single(one => one.State.Procedure == procedure && one.State.Subject.Organisation == SceneTree.Cell && one.State.Occasion?.Period?.Id == period);
+        province.Cases.Single(one =>
+            one.State.Procedure == procedure
+            && one.State.Subject.Organisation == SceneTree.Cell
+            && one.State.Occasion?.Period?.Id == period
+        );
 
     private static DateOnly Day(string day) => DateOnly.ParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture);
 }

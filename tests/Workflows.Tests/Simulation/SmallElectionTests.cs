@@ -11,10 +11,23 @@ public sealed class SmallElectionTests
     [Fact]
     public void It_is_held_by_the_examples_of_its_forms()
     {
-        var drawn = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Examples", "drawings", "small-election.json")).Replace("\"organisation-officer\", \"of\": \"grassroots\"", "\"cell-secretary\", \"of\": \"cell\"", StringComparison.Ordinal);
-        var @case = new ASimulatedCase(WorkflowDocument.Parse(drawn).ToDefinition(), new Subject(Subject.OrganisationKind, null, SceneTree.Cell, ""));
+        var drawn = File.ReadAllText(
+                Path.Combine(AppContext.BaseDirectory, "Examples", "drawings", "small-election.json")
+            )
+            .Replace(
+                "\"organisation-officer\", \"of\": \"grassroots\"",
+                "\"cell-secretary\", \"of\": \"cell\"",
+                StringComparison.Ordinal
+            );
+        var @case = new ASimulatedCase(
+            WorkflowDocument.Parse(drawn).ToDefinition(),
+            new Subject(Subject.OrganisationKind, null, SceneTree.Cell, "")
+        );
         foreach (var step in new[] { "meeting", "elect", "elect" })
-            if (@case.Province.Complete(@case.Case, step) is Refused { Refusal: var refusal }) Assert.Fail($"{step}: {refusal.Sentence.En} {string.Join(" ", refusal.Errors.Select(error => $"{error.Key}: {error.Value[0].En}"))}");
+            if (@case.Province.Complete(@case.Case, step) is Refused { Refusal: var refusal })
+                Assert.Fail(
+                    $"{step}: {refusal.Sentence.En} {string.Join(" ", refusal.Errors.Select(error => $"{error.Key}: {error.Value[0].En}"))}"
+                );
         @case.State.Outcome.ShouldBe("elected");
     }
 }

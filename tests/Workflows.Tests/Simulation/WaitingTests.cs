@@ -8,8 +8,15 @@ public sealed class WaitingTests
 {
     private static ScenarioRun Tell(string wait)
     {
-        var drawn = new AProcedure().Node("start", "Elsa.Start").Task("first").Finish("over").Lines("start -> first", "first.done -> over").Drawn();
-        var scenario = Scenario.Read($$"""{ "specification": 0, "name": "waiting", "procedure": "test", "cases": [ { "name": "waiting", "given": { "clock": "2026-01-05" }, "steps": [ { "do": "open" }, {{wait}} ] } ] }""");
+        var drawn = new AProcedure()
+            .Node("start", "Elsa.Start")
+            .Task("first")
+            .Finish("over")
+            .Lines("start -> first", "first.done -> over")
+            .Drawn();
+        var scenario = Scenario.Read(
+            $$"""{ "specification": 0, "name": "waiting", "procedure": "test", "cases": [ { "name": "waiting", "given": { "clock": "2026-01-05" }, "steps": [ { "do": "open" }, {{wait}} ] } ] }"""
+        );
         return ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, [drawn]);
     }
 
@@ -28,5 +35,6 @@ public sealed class WaitingTests
     }
 
     [Fact]
-    public void A_number_of_working_days_passes_whatever_comes() => Tell("""{ "do": "wait", "workingDays": 3 }""").Province.Today.ShouldBe(new(2026, 1, 8));
+    public void A_number_of_working_days_passes_whatever_comes() =>
+        Tell("""{ "do": "wait", "workingDays": 3 }""").Province.Today.ShouldBe(new(2026, 1, 8));
 }

@@ -6,15 +6,25 @@ namespace Procedures.Workflows.Tests.Simulation;
 /// <summary>A step that watches a day which may be put off once: a suspension of thirty days from 5 January 2026.</summary>
 public sealed class WatchedDayTests
 {
-    private static ASimulatedCase Opened() => new AProcedure().Node("start", "Elsa.Start")
-        .Step("watch", """
-            "fields": [ { "id": "until", "type": "date", "vi": "Gia hạn đến", "future": true }, { "id": "deliveredOn", "type": "date", "vi": "Ngày giao", "required": true } ],
-            "deadline": { "due": "terms.last", "statutory": false, "ladder": null },
-            "outcomes": [ { "id": "done", "vi": "Chấm dứt sớm" }, { "id": "extend", "vi": "Gia hạn", "returnsTo": [ "watch" ] }, { "id": "ended", "vi": "Hết hạn", "unfinished": true, "byItself": { "addDays": [ "terms.last", 1 ] } } ]
-            """)
-        .Finish("lifted").Finish("over").Lines("start -> watch", "watch.done -> lifted", "watch.ended -> over")
-        .With("terms", """{ "last": { "first": [ { "when": { "field": "watch.until", "op": "is-not-empty" }, "is": "watch.until" }, { "is": { "addDays": [ "case.openedOn", 30 ] } } ] } }""")
-        .OpenedAbout();
+    private static ASimulatedCase Opened() =>
+        new AProcedure()
+            .Node("start", "Elsa.Start")
+            .Step(
+                "watch",
+                """
+                "fields": [ { "id": "until", "type": "date", "vi": "Gia hạn đến", "future": true }, { "id": "deliveredOn", "type": "date", "vi": "Ngày giao", "required": true } ],
+                "deadline": { "due": "terms.last", "statutory": false, "ladder": null },
+                "outcomes": [ { "id": "done", "vi": "Chấm dứt sớm" }, { "id": "extend", "vi": "Gia hạn", "returnsTo": [ "watch" ] }, { "id": "ended", "vi": "Hết hạn", "unfinished": true, "byItself": { "addDays": [ "terms.last", 1 ] } } ]
+                """
+            )
+            .Finish("lifted")
+            .Finish("over")
+            .Lines("start -> watch", "watch.done -> lifted", "watch.ended -> over")
+            .With(
+                "terms",
+                """{ "last": { "first": [ { "when": { "field": "watch.until", "op": "is-not-empty" }, "is": "watch.until" }, { "is": { "addDays": [ "case.openedOn", 30 ] } } ] } }"""
+            )
+            .OpenedAbout();
 
     [Fact]
     public void It_ends_by_itself_the_day_after_the_last()
@@ -28,7 +38,11 @@ public sealed class WatchedDayTests
     public void What_somebody_has_typed_by_then_is_kept()
     {
         var @case = Opened();
-        @case.Province.SaveDraft(@case.Case, @case.Item("watch"), System.Text.Json.JsonElement.Parse("""{ "deliveredOn": "2026-01-05" }"""));
+        @case.Province.SaveDraft(
+            @case.Case,
+            @case.Item("watch"),
+            System.Text.Json.JsonElement.Parse("""{ "deliveredOn": "2026-01-05" }""")
+        );
         Value.At(@case.On("2026-02-05").State.Visits["watch"].Data, "deliveredOn").Print().ShouldBe("05/01/2026");
     }
 
@@ -37,7 +51,10 @@ public sealed class WatchedDayTests
     {
         var @case = Opened();
         @case.Case.DeadlineOf("watch")!.Due.ShouldBe(new(2026, 2, 4));
-        @case.Does("watch", "extend", data: """{ "until": "2026-02-20" }""").Case.DeadlineOf("watch")!.Due.ShouldBe(new(2026, 2, 20));
+        @case
+            .Does("watch", "extend", data: """{ "until": "2026-02-20" }""")
+            .Case.DeadlineOf("watch")!
+            .Due.ShouldBe(new(2026, 2, 20));
         @case.On("2026-02-20").Waits.ShouldBe(["watch"]);
         @case.On("2026-02-21").State.Outcome.ShouldBe("over");
     }

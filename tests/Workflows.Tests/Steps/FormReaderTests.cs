@@ -9,27 +9,37 @@ namespace Procedures.Workflows.Tests.Steps;
 public sealed class FormReaderTests
 {
     private static readonly DateOnly Today = new(2026, 3, 2);
-    private static readonly GivenValues Case = new("""{ "open-dossier.birthDate": "2000-05-01", "plan-verification.requests": [ { "place": "Đảng ủy A" }, { "place": "Đảng ủy B" } ] }""");
+    private static readonly GivenValues Case = new(
+        """{ "open-dossier.birthDate": "2000-05-01", "plan-verification.requests": [ { "place": "Đảng ủy A" }, { "place": "Đảng ủy B" } ] }"""
+    );
 
     private sealed class Directory : IFormDirectory
     {
         public bool IsMember(PersonId id) => id.Value is >= 1 and <= 9;
+
         public bool IsOrganisation(OrganisationId id) => id.Value == 100;
+
         public bool IsFile(string id) => id == "f1";
-        public ImmutableArray<FieldOption> Options(string optionsFrom) => optionsFrom switch
-        {
-            "cell-officials" => [new("3", new("Đảng viên 0003")), new("4", new("Đảng viên 0004"))],
-            "members" => [new("1", new("Đảng viên 0001"))],
-            "organisations" => [new("100", new("Chi bộ 100"))],
-            _ => [],
-        };
+
+        public ImmutableArray<FieldOption> Options(string optionsFrom) =>
+            optionsFrom switch
+            {
+                "cell-officials" => [new("3", new("Đảng viên 0003")), new("4", new("Đảng viên 0004"))],
+                "members" => [new("1", new("Đảng viên 0001"))],
+                "organisations" => [new("100", new("Chi bộ 100"))],
+                _ => [],
+            };
     }
 
     private static HumanStep Step(string fields, string extra = "")
     {
-        WorkflowDocument.TryRead($$"""
+        WorkflowDocument.TryRead(
+            $$"""
             { "definitionId": "x", "name": "x", "root": { "type": "Elsa.Flowchart", "activities": [ { "id": "step", "type": "Procedures.Task", "fields": [ {{fields}} ]{{extra}} } ], "connections": [] } }
-            """, out var definition, out var problems);
+            """,
+            out var definition,
+            out var problems
+        );
         problems.ShouldBeEmpty();
         return definition!.Step("step");
     }
@@ -63,9 +73,14 @@ public sealed class FormReaderTests
     [InlineData("file", "\"f1\"", "[\"f1\"]")]
     public void A_value_is_stored_in_one_form_however_it_was_sent(string type, string sent, string stored)
     {
-        var result = Read($$"""{ "id": "f", "type": "{{type}}", "vi": "Trường" }""", $$"""{ "f": {{sent}}, "unknown": 1 }""");
+        var result = Read(
+            $$"""{ "id": "f", "type": "{{type}}", "vi": "Trường" }""",
+            $$"""{ "f": {{sent}}, "unknown": 1 }"""
+        );
         result.Errors.ShouldBeEmpty();
-        JsonElement.DeepEquals(result.Data, JsonElement.Parse($$"""{ "f": {{stored}} }""")).ShouldBeTrue(result.Data.ToString());
+        JsonElement
+            .DeepEquals(result.Data, JsonElement.Parse($$"""{ "f": {{stored}} }"""))
+            .ShouldBeTrue(result.Data.ToString());
     }
 
     [Theory]
@@ -87,16 +102,23 @@ public sealed class FormReaderTests
     [InlineData("date", "\"2026-03-03\"", "Trường không được ở tương lai (hôm nay 02/03/2026).")]
     [InlineData("choice", "\"x\"", "Trường: không có lựa chọn “x”.")]
     public void A_value_of_the_wrong_kind_is_refused_in_a_sentence(string type, string sent, string sentence) =>
-        Refused($$"""{ "id": "f", "type": "{{type}}", "vi": "Trường", "en": "Field" }""", $$"""{ "f": {{sent}} }""", "f", sentence);
+        Refused(
+            $$"""{ "id": "f", "type": "{{type}}", "vi": "Trường", "en": "Field" }""",
+            $$"""{ "f": {{sent}} }""",
+            "f",
+            sentence
+        );
 
-    private const string People = """{ "id": "total", "type": "number", "vi": "Tổng số ủy viên", "en": "All", "whole": true }, { "id": "for", "type": "number", "vi": "Số người tán thành", "en": "For", "whole": true, "notAfter": ["total"] }""";
+    private const string People =
+        """{ "id": "total", "type": "number", "vi": "Tổng số ủy viên", "en": "All", "whole": true }, { "id": "for", "type": "number", "vi": "Số người tán thành", "en": "For", "whole": true, "notAfter": ["total"] }""";
 
     [Theory]
     [InlineData("14.9", "Số người tán thành: cần một số nguyên, ví dụ 14.")]
     [InlineData("\"14,9\"", "Số người tán thành: cần một số nguyên, ví dụ 14.")]
     [InlineData("99999999999", "Số người tán thành: số này lớn quá, đề nghị kiểm tra lại.")]
     [InlineData("16", "Số người tán thành (16) không được nhiều hơn tổng số ủy viên (15).")]
-    public void People_are_counted_in_whole_numbers_and_no_part_is_more_than_the_whole(string sent, string sentence) => Refused(People, $$"""{ "total": 15, "for": {{sent}} }""", "for", sentence);
+    public void People_are_counted_in_whole_numbers_and_no_part_is_more_than_the_whole(string sent, string sentence) =>
+        Refused(People, $$"""{ "total": 15, "for": {{sent}} }""", "for", sentence);
 
     [Fact]
     public void A_whole_number_is_one_however_it_was_written() =>
@@ -105,8 +127,18 @@ public sealed class FormReaderTests
     [Fact]
     public void Texts_have_a_greatest_length()
     {
-        Refused("""{ "id": "f", "type": "text", "vi": "Trường" , "en": "Field"}""", $$"""{ "f": "{{new string('a', 501)}}" }""", "f", "Trường: dài quá 500 ký tự.");
-        Refused("""{ "id": "f", "type": "longText", "vi": "Trường", "en": "Field" }""", $$"""{ "f": "{{new string('a', 10_001)}}" }""", "f", "Trường: dài quá 10.000 ký tự.");
+        Refused(
+            """{ "id": "f", "type": "text", "vi": "Trường" , "en": "Field"}""",
+            $$"""{ "f": "{{new string('a', 501)}}" }""",
+            "f",
+            "Trường: dài quá 500 ký tự."
+        );
+        Refused(
+            """{ "id": "f", "type": "longText", "vi": "Trường", "en": "Field" }""",
+            $$"""{ "f": "{{new string('a', 10_001)}}" }""",
+            "f",
+            "Trường: dài quá 10.000 ký tự."
+        );
     }
 
     [Fact]
@@ -152,8 +184,18 @@ public sealed class FormReaderTests
             { "id": "meetingDate", "type": "date", "vi": "Ngày họp", "en": "Meeting date" },
             { "id": "signedOn", "type": "date", "vi": "Ngày ký", "en": "Signed on", "notBefore": [ "meetingDate", "open-dossier.birthDate" ], "notAfter": [ "today", { "addMonths": [ "meetingDate", 1 ] } ] }
             """;
-        Refused(Fields, """{ "meetingDate": "2026-02-05", "signedOn": "2026-02-04" }""", "signedOn", "Ngày ký không được trước ngày họp (05/02/2026).");
-        Refused(Fields, """{ "meetingDate": "2026-01-05", "signedOn": "2026-02-06" }""", "signedOn", "Ngày ký không được sau mốc tính từ ngày họp (05/02/2026).");
+        Refused(
+            Fields,
+            """{ "meetingDate": "2026-02-05", "signedOn": "2026-02-04" }""",
+            "signedOn",
+            "Ngày ký không được trước ngày họp (05/02/2026)."
+        );
+        Refused(
+            Fields,
+            """{ "meetingDate": "2026-01-05", "signedOn": "2026-02-06" }""",
+            "signedOn",
+            "Ngày ký không được sau mốc tính từ ngày họp (05/02/2026)."
+        );
         Read(Fields, """{ "signedOn": "2026-02-06" }""").IsValid.ShouldBeTrue();
     }
 
@@ -166,49 +208,81 @@ public sealed class FormReaderTests
     [Fact]
     public void Errors_in_rows_are_addressed_by_row()
     {
-        var errors = Read(Sponsors, """{ "sponsors": [ { "member": 3, "togetherSince": "1999-01-01" }, { "member": 5 }, {} ] }""").Errors;
-        errors.Select(error => error.Path).ShouldBe(["sponsors[0].togetherSince", "sponsors[1].member", "sponsors[1].togetherSince"]);
+        var errors = Read(
+            Sponsors,
+            """{ "sponsors": [ { "member": 3, "togetherSince": "1999-01-01" }, { "member": 5 }, {} ] }"""
+        ).Errors;
+        errors
+            .Select(error => error.Path)
+            .ShouldBe(["sponsors[0].togetherSince", "sponsors[1].member", "sponsors[1].togetherSince"]);
         Refused(Sponsors, "{}", "sponsors", "Đề nghị thêm ít nhất một dòng: Người giới thiệu.");
-        Refused(Sponsors, """{ "sponsors": [ { "member": 3, "togetherSince": "2024-01-01" } ] }""", "sponsors", "Người giới thiệu: cần ít nhất 2 dòng.");
+        Refused(
+            Sponsors,
+            """{ "sponsors": [ { "member": 3, "togetherSince": "2024-01-01" } ] }""",
+            "sponsors",
+            "Người giới thiệu: cần ít nhất 2 dòng."
+        );
     }
 
     [Fact]
     public void A_choice_may_come_from_the_rows_of_an_earlier_step()
     {
-        const string Fields = """{ "id": "request", "type": "choice", "vi": "Yêu cầu", "en": "Request", "optionsFrom": "plan-verification.requests" }""";
-        FormReader.Options(Step(Fields).Fields[0], Case, new Directory()).Select(option => $"{option.Id}={option.Label.Vi}").ShouldBe(["1=1. Đảng ủy A", "2=2. Đảng ủy B"]);
+        const string Fields =
+            """{ "id": "request", "type": "choice", "vi": "Yêu cầu", "en": "Request", "optionsFrom": "plan-verification.requests" }""";
+        FormReader
+            .Options(Step(Fields).Fields[0], Case, new Directory())
+            .Select(option => $"{option.Id}={option.Label.Vi}")
+            .ShouldBe(["1=1. Đảng ủy A", "2=2. Đảng ủy B"]);
         Read(Fields, """{ "request": "2" }""").IsValid.ShouldBeTrue();
         Read(Fields, """{ "request": "3" }""").IsValid.ShouldBeFalse();
     }
 
     [Fact]
     public void A_read_only_field_has_its_prefilled_value_whatever_was_sent() =>
-        Read("""{ "id": "born", "type": "date", "vi": "Ngày sinh", "prefill": "open-dossier.birthDate", "readOnly": true }""", """{ "born": "2001-01-01" }""").Data.GetProperty("born").GetString().ShouldBe("2000-05-01");
+        Read(
+            """{ "id": "born", "type": "date", "vi": "Ngày sinh", "prefill": "open-dossier.birthDate", "readOnly": true }""",
+            """{ "born": "2001-01-01" }"""
+        )
+            .Data.GetProperty("born")
+            .GetString()
+            .ShouldBe("2000-05-01");
 
     [Fact]
     public void An_example_passes_the_checks_of_its_form()
     {
-        var step = Step(Sponsors + """
-            , { "id": "name", "type": "text", "vi": "Tên", "required": true }, { "id": "share", "type": "number", "vi": "Tỷ lệ", "min": 20, "required": true }
-            , { "id": "next", "type": "date", "vi": "Ngày tới", "future": true, "notBefore": [ { "addDays": [ "today", 0 ] } ], "required": true }
-            , { "id": "born", "type": "date", "vi": "Ngày sinh", "example": { "value": "2000-01-01" }, "required": true }
-            , { "id": "cell", "type": "organisation", "vi": "Chi bộ", "required": true }, { "id": "helper", "type": "member", "vi": "Người giúp đỡ", "required": true }
-            , { "id": "books", "type": "multiChoice", "vi": "Sổ", "options": [ "a", "b" ], "minItems": 2, "required": true }
-            """);
+        var step = Step(
+            Sponsors
+                + """
+                , { "id": "name", "type": "text", "vi": "Tên", "required": true }, { "id": "share", "type": "number", "vi": "Tỷ lệ", "min": 20, "required": true }
+                , { "id": "next", "type": "date", "vi": "Ngày tới", "future": true, "notBefore": [ { "addDays": [ "today", 0 ] } ], "required": true }
+                , { "id": "born", "type": "date", "vi": "Ngày sinh", "example": { "value": "2000-01-01" }, "required": true }
+                , { "id": "cell", "type": "organisation", "vi": "Chi bộ", "required": true }, { "id": "helper", "type": "member", "vi": "Người giúp đỡ", "required": true }
+                , { "id": "books", "type": "multiChoice", "vi": "Sổ", "options": [ "a", "b" ], "minItems": 2, "required": true }
+                """
+        );
         var example = FormReader.Example(step, null, Case, Today, new Directory());
         var read = FormReader.Read(step, null, example, Case, Today, new Directory());
         read.Errors.ShouldBeEmpty();
-        read.Data.GetProperty("sponsors")[1].GetProperty("member").GetInt32().ShouldBe(4, "two sponsors are two people");
+        read.Data.GetProperty("sponsors")[1]
+            .GetProperty("member")
+            .GetInt32()
+            .ShouldBe(4, "two sponsors are two people");
         read.Data.GetProperty("born").GetString().ShouldBe("2000-01-01");
     }
 
     [Fact]
     public void What_is_asked_only_for_the_likely_outcome_has_an_example_too()
     {
-        var step = Step("""
+        var step = Step(
+            """
             { "id": "handedOn", "type": "date", "vi": "Nộp ngày", "required": true, "shownWhen": { "field": "outcome", "op": "is", "value": "hand-in" } },
             { "id": "trouble", "type": "text", "vi": "Khó khăn gì", "required": true, "shownWhen": { "field": "outcome", "op": "is", "value": "trouble" } }
-            """);
-        FormReader.Example(step, "hand-in", Case, Today, new Directory()).EnumerateObject().Select(field => field.Name).ShouldBe(["handedOn"]);
+            """
+        );
+        FormReader
+            .Example(step, "hand-in", Case, Today, new Directory())
+            .EnumerateObject()
+            .Select(field => field.Name)
+            .ShouldBe(["handedOn"]);
     }
 }

@@ -13,37 +13,74 @@ namespace Procedures.Workflows.Tests.Steps;
 /// <summary>A kind that the product does not have: a text is read to a cell, once it has been announced, and enough must listen. What the engine lets a kind do is tried on it.</summary>
 public sealed record Reading(string Id, Text Label) : HumanStep(Id, Label)
 {
-    public const string Announce = "announce", Read = "read", Heard = "heard", TooFew = "no-meeting";
+    public const string Announce = "announce",
+        Read = "read",
+        Heard = "heard",
+        TooFew = "no-meeting";
 
     public override string Kind => "reading";
     public required string Quorum { get; init; }
     private static VotingBody Cell => new(VotingBody.CellMeeting, Places.Cell);
 
     internal override ImmutableArray<Part> OwnParts =>
-    [
-        new(Announce, new("Thông báo", "Announcement")) { Fields = [new("plannedOn", FieldType.Date, new("Ngày đọc", "Day of the reading")) { Required = true, Future = true }] },
-        new(Read, new("Đọc", "Reading"))
-        {
-            EventDate = "readOn",
-            Fields = [new("readOn", FieldType.Date, new("Ngày đọc", "Read on")) { Required = true }, new("listeners", FieldType.Number, new("Số người nghe", "Listeners")) { Required = true, Min = 0, Whole = true }],
-        },
-    ];
+        [
+            new(Announce, new("Thông báo", "Announcement"))
+            {
+                Fields =
+                [
+                    new("plannedOn", FieldType.Date, new("Ngày đọc", "Day of the reading"))
+                    {
+                        Required = true,
+                        Future = true,
+                    },
+                ],
+            },
+            new(Read, new("Đọc", "Reading"))
+            {
+                EventDate = "readOn",
+                Fields =
+                [
+                    new("readOn", FieldType.Date, new("Ngày đọc", "Read on")) { Required = true },
+                    new("listeners", FieldType.Number, new("Số người nghe", "Listeners"))
+                    {
+                        Required = true,
+                        Min = 0,
+                        Whole = true,
+                    },
+                ],
+            },
+        ];
 
     internal override Seat? Seat(Look look) => look.Seat(Cell);
-    public override ImmutableArray<RecordPath> Paths => [new("needed", RecordPath.Number, new("Số người cần có", "Listeners needed"))];
+
+    public override ImmutableArray<RecordPath> Paths =>
+        [new("needed", RecordPath.Number, new("Số người cần có", "Listeners needed"))];
     public override IEnumerable<Use> Uses => Use.Rule<ThresholdRule>("quorum", Quorum);
 
-    internal override JsonObject Prefill(Look look) => look.Part!.Id == Announce ? [] : new() { ["readOn"] = look.Values.At($"{Id}.plannedOn").ToJson() };
-    internal override JsonObject Example(Look look) => look.Part!.Id == Announce ? [] : new() { ["listeners"] = look.Base(Cell).Size };
-    internal override OfferedSheet? Offer(Look look) => look.Part!.Id == Announce ? null : new() { Numbers = [new("needed", new("Cần có mặt", "Must be present"), Needed(look))] };
+    internal override JsonObject Prefill(Look look) =>
+        look.Part!.Id == Announce ? [] : new() { ["readOn"] = look.Values.At($"{Id}.plannedOn").ToJson() };
+
+    internal override JsonObject Example(Look look) =>
+        look.Part!.Id == Announce ? [] : new() { ["listeners"] = look.Base(Cell).Size };
+
+    internal override OfferedSheet? Offer(Look look) =>
+        look.Part!.Id == Announce
+            ? null
+            : new() { Numbers = [new("needed", new("Cần có mặt", "Must be present"), Needed(look))] };
 
     internal override Settled? Settle(Look look, JsonElement data, Errors errors)
     {
-        if (look.Part!.Id == Announce) return Settled.Then(Read);
+        if (look.Part!.Id == Announce)
+            return Settled.Then(Read);
         var (came, needed) = (Value.At(data, "listeners").Whole ?? 0, Needed(look));
-        if (came > look.Base(Cell).Size) errors.Add("listeners", new("Số người nghe nhiều hơn số đảng viên.", "More listeners than members."));
+        if (came > look.Base(Cell).Size)
+            errors.Add("listeners", new("Số người nghe nhiều hơn số đảng viên.", "More listeners than members."));
         return errors.IsEmpty
-            ? new(came < needed ? TooFew : Heard, new($"Có mặt {came}, cần {needed}", $"{came} came, {needed} needed")) { TookPlace = came >= needed, Record = Settled.Recorded(new { needed }) }
+            ? new(came < needed ? TooFew : Heard, new($"Có mặt {came}, cần {needed}", $"{came} came, {needed} needed"))
+            {
+                TookPlace = came >= needed,
+                Record = Settled.Recorded(new { needed }),
+            }
             : null;
     }
 
@@ -52,11 +89,24 @@ public sealed record Reading(string Id, Text Label) : HumanStep(Id, Label)
 
 internal static class ReadingKind
 {
-    public static readonly StepKind Kind = new("Procedures.Reading", new("Đọc trước chi bộ", "Reading"), new("Đọc một văn bản trước chi bộ.", "A text is read to a cell."),
-        (activity, id, label) => StepReader.Human(activity, new Reading(id, label) { Quorum = activity["quorum"].Input.RequiredText("quorum") }, Kind!))
+    public static readonly StepKind Kind = new(
+        "Procedures.Reading",
+        new("Đọc trước chi bộ", "Reading"),
+        new("Đọc một văn bản trước chi bộ.", "A text is read to a cell."),
+        (activity, id, label) =>
+            StepReader.Human(
+                activity,
+                new Reading(id, label) { Quorum = activity["quorum"].Input.RequiredText("quorum") },
+                Kind!
+            )
+    )
     {
         IsHuman = true,
-        Outcomes = [new(Reading.Heard, new("Đã đọc", "Heard")) { Computed = true }, new(Reading.TooFew, new("Không đủ điều kiện họp", "No quorum")) { Computed = true, ReturnsToItself = true }],
+        Outcomes =
+        [
+            new(Reading.Heard, new("Đã đọc", "Heard")) { Computed = true },
+            new(Reading.TooFew, new("Không đủ điều kiện họp", "No quorum")) { Computed = true, ReturnsToItself = true },
+        ],
         Ports = StepKind.Overdue,
         Inputs = [.. StepKind.Human, StepKind.DrawnOutcomes],
     };
@@ -67,7 +117,16 @@ internal static class ReadingKind
         var activity = JsonNode.Parse(json)!.AsObject();
         activity["quorum"] = "quorum.cell";
         activity["who"] = new JsonArray(new JsonObject { ["role"] = "cell-secretary", ["of"] = "cell" });
-        var step = (HumanStep)Kind.Read(new Source(JsonSerializer.SerializeToElement(activity), "$", [], id), id, definition[id].Label);
-        return definition with { Nodes = definition.Nodes.ToDictionary(node => node.Key, node => node.Key == id ? step.Returning(definition.Lines) : node.Value).ToFrozenDictionary() };
+        var step = (HumanStep)
+            Kind.Read(new Source(JsonSerializer.SerializeToElement(activity), "$", [], id), id, definition[id].Label);
+        return definition with
+        {
+            Nodes = definition
+                .Nodes.ToDictionary(
+                    node => node.Key,
+                    node => node.Key == id ? step.Returning(definition.Lines) : node.Value
+                )
+                .ToFrozenDictionary(),
+        };
     }
 }

@@ -14,9 +14,14 @@ public sealed class StepKindsTests
         kind.Name.English.ShouldNotBeNullOrEmpty();
         kind.Description.English.ShouldNotBeNullOrEmpty();
         kind.Inputs.Select(input => input.Name).ShouldBeUnique();
-        if (kind.Outcomes.Length > 0) kind.IsHuman.ShouldBeTrue();
+        if (kind.Outcomes.Length > 0)
+            kind.IsHuman.ShouldBeTrue();
 
-        WorkflowDocument.TryRead($$"""{ "definitionId": "p", "name": "p", "root": { "type": "Elsa.Flowchart", "activities": [ { "id": "a", "type": "{{type}}" } ] } }""", out var definition, out _);
+        WorkflowDocument.TryRead(
+            $$"""{ "definitionId": "p", "name": "p", "root": { "type": "Elsa.Flowchart", "activities": [ { "id": "a", "type": "{{type}}" } ] } }""",
+            out var definition,
+            out _
+        );
         definition!["a"].ShouldNotBeOfType<UnknownNode>();
         (definition["a"] is HumanStep).ShouldBe(kind.IsHuman);
     }

@@ -8,22 +8,40 @@ namespace Procedures.Workflows.Tests.Steps;
 
 public sealed class TypedDayTests
 {
-    private static readonly string[] Written = ["d/M/yyyy", "dd/MM/yyyy", "ddMMyyyy", "d-M-yyyy", "d.M.yyyy", "d M yyyy", "yyyy-MM-dd"];
+    private static readonly string[] Written =
+    [
+        "d/M/yyyy",
+        "dd/MM/yyyy",
+        "ddMMyyyy",
+        "d-M-yyyy",
+        "d.M.yyyy",
+        "d M yyyy",
+        "yyyy-MM-dd",
+    ];
 
     [Fact]
     public void Every_day_is_read_in_every_form_that_people_write()
     {
-        var days = Gen.Choose(new DateOnly(1900, 1, 1).DayNumber, new DateOnly(2200, 12, 31).DayNumber).Select(DateOnly.FromDayNumber);
-        Check.One(Config.QuickThrowOnFailure.WithReplay(11, 17).WithMaxTest(300), Prop.ForAll(days.ToArbitrary(), Gen.Elements(Written).ToArbitrary(), (day, form) =>
-            TypedDay.Read($" {day.ToString(form, CultureInfo.InvariantCulture)} ") == day));
+        var days = Gen.Choose(new DateOnly(1900, 1, 1).DayNumber, new DateOnly(2200, 12, 31).DayNumber)
+            .Select(DateOnly.FromDayNumber);
+        Check.One(
+            Config.QuickThrowOnFailure.WithReplay(11, 17).WithMaxTest(300),
+            Prop.ForAll(days.ToArbitrary(), Gen.Elements(Written).ToArbitrary(), (day, form) =>
+                TypedDay.Read($" {day.ToString(form, CultureInfo.InvariantCulture)} ") == day
+            )
+        );
     }
 
     [Fact]
     public void Whatever_else_is_typed_is_answered_in_a_sentence()
     {
         var letters = Gen.Elements([.. "0123456789/-. aà\u0301"]);
-        Check.One(Config.QuickThrowOnFailure.WithReplay(11, 17).WithMaxTest(500), Prop.ForAll(letters.ArrayOf().ToArbitrary(), typed =>
-            TypedDay.Read(new string(typed)) is not null || TypedDay.Wrong(new string(typed)).Vi.EndsWith('.')));
+        Check.One(
+            Config.QuickThrowOnFailure.WithReplay(11, 17).WithMaxTest(500),
+            Prop.ForAll(letters.ArrayOf().ToArbitrary(), typed =>
+                TypedDay.Read(new string(typed)) is not null || TypedDay.Wrong(new string(typed)).Vi.EndsWith('.')
+            )
+        );
     }
 
     [Theory]

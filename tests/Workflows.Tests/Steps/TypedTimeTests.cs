@@ -17,5 +17,12 @@ public sealed class TypedTimeTests
     [InlineData("sau giờ làm việc", null)]
     [InlineData("", null)]
     [InlineData(null, null)]
-    public void A_time_is_read_as_people_write_it(string? typed, string? time) => TypedTime.Read(typed).ShouldBe(time is null ? null : TimeOnly.ParseExact(time, "HH:mm", System.Globalization.CultureInfo.InvariantCulture));
+    public void A_time_is_read_as_people_write_it(string? typed, string? time) =>
+        TypedTime
+            .Read(typed)
+            .ShouldBe(
+                time is null
+                    ? null
+                    : TimeOnly.ParseExact(time, "HH:mm", System.Globalization.CultureInfo.InvariantCulture)
+            );
 }

@@ -15,7 +15,8 @@ public sealed class ThresholdTests
     [InlineData(20, 14)] // 13.33 rounds up
     [InlineData(21, 14)]
     [InlineData(1_000_000_000, 666_666_667)]
-    public void At_least_two_thirds(int @base, int needed) => Threshold.AtLeast(2, 3).VotesNeeded(@base).ShouldBe(needed);
+    public void At_least_two_thirds(int @base, int needed) =>
+        Threshold.AtLeast(2, 3).VotesNeeded(@base).ShouldBe(needed);
 
     [Theory]
     [InlineData(1, 1)]
@@ -51,14 +52,23 @@ public sealed class ThresholdTests
     [Fact]
     public void The_votes_needed_reach_the_share_and_one_fewer_does_not()
     {
-        var thresholds = from whole in Gen.Choose(1, 12) from part in Gen.Choose(1, whole) from strict in Gen.Elements(true, false) where !(strict && part == whole) select new Threshold(part, whole, strict);
+        var thresholds =
+            from whole in Gen.Choose(1, 12)
+            from part in Gen.Choose(1, whole)
+            from strict in Gen.Elements(true, false)
+            where !(strict && part == whole)
+            select new Threshold(part, whole, strict);
         Prop.ForAll(thresholds.ToArbitrary(), Gen.Choose(1, 500).ToArbitrary(), (threshold, size) =>
-        {
-            var needed = threshold.VotesNeeded(size);
-            return Reaches(needed) && !Reaches(needed - 1) && needed <= size;
+            {
+                var needed = threshold.VotesNeeded(size);
+                return Reaches(needed) && !Reaches(needed - 1) && needed <= size;
 
-            bool Reaches(int votes) => threshold.Strict ? votes * threshold.Whole > threshold.Part * size : votes * threshold.Whole >= threshold.Part * size;
-        }).QuickCheckThrowOnFailure();
+                bool Reaches(int votes) =>
+                    threshold.Strict
+                        ? votes * threshold.Whole > threshold.Part * size
+                        : votes * threshold.Whole >= threshold.Part * size;
+            })
+            .QuickCheckThrowOnFailure();
     }
 
     [Fact]

@@ -24,7 +24,8 @@ public sealed class VoteBaseTests
     public void A_move_or_recognition_that_is_typed_after_the_meeting_changes_the_base_and_nothing_else_does()
     {
         RollMember[] roll = [Official(1), Official(2), Official(3) with { Exempt = true }, Probationary(4)];
-        PersonId[] counted = [new(1), new(3)], excluded = [new(2), new(4)]; // 3 is exempt and came; 2 is the person concerned
+        PersonId[] counted = [new(1), new(3)],
+            excluded = [new(2), new(4)]; // 3 is exempt and came; 2 is the person concerned
         Changed(roll).ShouldBeFalse();
         Changed([.. roll, Probationary(5)]).ShouldBeFalse();
         Changed([.. roll, Official(5)]).ShouldBeTrue();
@@ -34,21 +35,32 @@ public sealed class VoteBaseTests
     }
 
     [Fact]
-    public void Away_on_business_stays_in_the_base() => Base([Official(1) with { AwayOnBusiness = true }]).Size.ShouldBe(1);
+    public void Away_on_business_stays_in_the_base() =>
+        Base([Official(1) with { AwayOnBusiness = true }]).Size.ShouldBe(1);
 
     [Fact]
     public void Minutes_say_of_the_suspended_only_how_many_they_are()
     {
-        ExclusionReasons.OnMinutes([("Lê Thị Mơ", ExclusionReasons.Probationary), ("Trần Văn Ba", ExclusionReasons.Suspended), ("Vũ Thị Tư", ExclusionReasons.Suspended)])
-            .ShouldBe([("Lê Thị Mơ", "đảng viên dự bị, chưa có quyền biểu quyết"), ("2 đồng chí", "không tính theo quy định")]);
+        ExclusionReasons
+            .OnMinutes([
+                ("Lê Thị Mơ", ExclusionReasons.Probationary),
+                ("Trần Văn Ba", ExclusionReasons.Suspended),
+                ("Vũ Thị Tư", ExclusionReasons.Suspended),
+            ])
+            .ShouldBe([
+                ("Lê Thị Mơ", "đảng viên dự bị, chưa có quyền biểu quyết"),
+                ("2 đồng chí", "không tính theo quy định"),
+            ]);
         ExclusionReasons.OnMinutes([]).ShouldBeEmpty();
     }
 
     [Fact]
-    public void In_temporary_activity_elsewhere_does_not_count() => ReasonFor(Official(1) with { TemporaryElsewhere = true }).ShouldBe("temporary-elsewhere");
+    public void In_temporary_activity_elsewhere_does_not_count() =>
+        ReasonFor(Official(1) with { TemporaryElsewhere = true }).ShouldBe("temporary-elsewhere");
 
     [Fact]
-    public void A_suspended_member_does_not_count() => ReasonFor(Official(1) with { Suspended = true }).ShouldBe("suspended");
+    public void A_suspended_member_does_not_count() =>
+        ReasonFor(Official(1) with { Suspended = true }).ShouldBe("suspended");
 
     [Fact]
     public void An_exempt_member_counts_when_he_comes_and_only_then()
@@ -69,24 +81,35 @@ public sealed class VoteBaseTests
     public void Scenario_14_a_vote_on_20_April_does_not_count_him_and_one_on_11_May_does()
     {
         var recognised = Official(1) with { VotingFrom = Day("08-05-2026") };
-        VoteBase.OfCell(Today, [recognised], Day("20-04-2026"), Attendance.Unknown).Excluded.Single().Reason.ShouldBe("not-yet-voting");
+        VoteBase
+            .OfCell(Today, [recognised], Day("20-04-2026"), Attendance.Unknown)
+            .Excluded.Single()
+            .Reason.ShouldBe("not-yet-voting");
         VoteBase.OfCell(Today, [recognised], Day("11-05-2026"), Attendance.Unknown).Size.ShouldBe(1);
     }
 
     [Fact]
-    public void An_official_member_without_a_voting_date_does_not_count() => ReasonFor(Official(1) with { VotingFrom = null }).ShouldBe("not-yet-voting");
+    public void An_official_member_without_a_voting_date_does_not_count() =>
+        ReasonFor(Official(1) with { VotingFrom = null }).ShouldBe("not-yet-voting");
 
     [Fact]
     public void The_person_concerned_does_not_count() =>
-        VoteBase.OfCell(Today, [Official(1), Official(2)], Meeting, Attendance.Unknown, new PersonId(2)).Excluded.Single().Reason.ShouldBe("person-concerned");
+        VoteBase
+            .OfCell(Today, [Official(1), Official(2)], Meeting, Attendance.Unknown, new PersonId(2))
+            .Excluded.Single()
+            .Reason.ShouldBe("person-concerned");
 
     [Fact]
-    public void Who_has_left_does_not_count() => ReasonFor(Official(1) with { State = "struck-off" }).ShouldBe("not-a-member");
+    public void Who_has_left_does_not_count() =>
+        ReasonFor(Official(1) with { State = "struck-off" }).ShouldBe("not-a-member");
 
     [Fact]
     public void A_committee_counts_all_its_members()
     {
-        var @base = VoteBase.OfCommittee(WhoCounts.Everybody, [Official(1), Official(2) with { AwayOnBusiness = true }, Official(3) with { TemporaryElsewhere = true }]);
+        var @base = VoteBase.OfCommittee(
+            WhoCounts.Everybody,
+            [Official(1), Official(2) with { AwayOnBusiness = true }, Official(3) with { TemporaryElsewhere = true }]
+        );
         @base.Size.ShouldBe(3);
         @base.Committee.ShouldBeTrue();
     }
@@ -110,7 +133,8 @@ public sealed class VoteBaseTests
         ExclusionReasons.Vi("đi học xa").ShouldBe("đi học xa");
     }
 
-    private static VoteBase Base(IEnumerable<RollMember> roll, params PersonId[] attending) => VoteBase.OfCell(Today, roll, Meeting, new Attendance([.. attending], []));
+    private static VoteBase Base(IEnumerable<RollMember> roll, params PersonId[] attending) =>
+        VoteBase.OfCell(Today, roll, Meeting, new Attendance([.. attending], []));
 
     private static string ReasonFor(RollMember member)
     {
@@ -119,7 +143,8 @@ public sealed class VoteBaseTests
         return @base.Excluded.Single().Reason;
     }
 
-    internal static RollMember Official(int n) => new(new(n), $"Đảng viên {n:0000}", "official", Day("01-01-2020"), false, false, false, false);
+    internal static RollMember Official(int n) =>
+        new(new(n), $"Đảng viên {n:0000}", "official", Day("01-01-2020"), false, false, false, false);
 
     private static RollMember Probationary(int n) => Official(n) with { State = "probationary", VotingFrom = null };
 }

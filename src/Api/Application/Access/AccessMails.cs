@@ -10,51 +10,99 @@ namespace Procedures.Api.Application.Access;
 /// Mails that must not lie in the outbox: a one-time password is in the hands of the mail server or nowhere. They go out while whoever asked for them
 /// waits, and he is told for whom it did not work.
 /// </summary>
-public sealed class AccessMails(IMailTransport transport, MailAddresses addresses, IOptions<SmtpOptions> smtp, TimeProvider time, IServiceProvider services, ILoggerFactory loggers)
+public sealed class AccessMails(
+    IMailTransport transport,
+    MailAddresses addresses,
+    IOptions<SmtpOptions> smtp,
+    TimeProvider time,
+    IServiceProvider services,
+    ILoggerFactory loggers
+)
 {
     private const string Footer = "Thư tự động của hệ thống Quy trình công tác Đảng.";
 
     /// <summary>Sends each his password, without his user name: that goes another way. What was sent is not shown again.</summary>
-    public async Task<ImmutableArray<HandedOut>> SendAsync(ImmutableArray<HandedOut> people, DateOnly lastDay, CancellationToken cancel = default)
+    public async Task<ImmutableArray<HandedOut>> SendAsync(
+        ImmutableArray<HandedOut> people,
+        DateOnly lastDay,
+        CancellationToken cancel = default
+    )
     {
-        var faults = await SendAsync([.. people.Select(one => new Mailbox(one.Email!, one.Name))], people.Select(one => new MailContent
-        {
-            Language = Language.Vietnamese,
-            Subject = "Mật khẩu dùng một lần của đồng chí",
-            Greeting = $"Kính gửi đồng chí {one.Name},",
-            Lead = "Đồng chí đã có tài khoản để xử lý hồ sơ của chi bộ, cấp ủy. Tên đăng nhập được báo riêng.",
-            Lines = [new("Mật khẩu dùng một lần", one.Password!), new("Dùng được đến hết ngày", Written.Date(lastDay))],
-            Paragraphs = ["Lần đầu đăng nhập, đồng chí đặt mật khẩu của mình."],
-            Button = new("Đăng nhập", addresses.SignIn),
-            Footer = Footer,
-        }), cancel);
-        return [.. people.Zip(faults, (one, fault) => one with { Password = fault is null ? null : one.Password, Fault = fault?.Text })];
+        var faults = await SendAsync(
+            [.. people.Select(one => new Mailbox(one.Email!, one.Name))],
+            people.Select(one => new MailContent
+            {
+                Language = Language.Vietnamese,
+                Subject = "Mật khẩu dùng một lần của đồng chí",
+                Greeting = $"Kính gửi đồng chí {one.Name},",
+                Lead = "Đồng chí đã có tài khoản để xử lý hồ sơ của chi bộ, cấp ủy. Tên đăng nhập được báo riêng.",
+                Lines =
+                [
+                    new("Mật khẩu dùng một lần", one.Password!),
+                    new("Dùng được đến hết ngày", Written.Date(lastDay)),
+                ],
+                Paragraphs = ["Lần đầu đăng nhập, đồng chí đặt mật khẩu của mình."],
+                Button = new("Đăng nhập", addresses.SignIn),
+                Footer = Footer,
+            }),
+            cancel
+        );
+        return
+        [
+            .. people.Zip(faults, (one, fault) =>
+                one with
+                {
+                    Password = fault is null ? null : one.Password,
+                    Fault = fault?.Text,
+                }
+            ),
+        ];
     }
 
     /// <summary>One mail, to see whether it arrives.</summary>
     /// <returns>what the server answered</returns>
-    public async Task<RecipientResult> TryAsync(string address, string name, Language language, CancellationToken cancel = default)
+    public async Task<RecipientResult> TryAsync(
+        string address,
+        string name,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
         string Say(string vi, string en) => language == Language.English ? en : vi;
         var content = new MailContent
         {
-            Language = language, Subject = Say("Thư thử", "A trial mail"), Greeting = Say($"Kính gửi đồng chí {name},", $"Dear {name},"),
-            Lead = Say("Thư này đến nơi nghĩa là hệ thống gửi được thư nhắc việc.", "That this arrives means that reminders will too."), Footer = Footer,
+            Language = language,
+            Subject = Say("Thư thử", "A trial mail"),
+            Greeting = Say($"Kính gửi đồng chí {name},", $"Dear {name},"),
+            Lead = Say(
+                "Thư này đến nơi nghĩa là hệ thống gửi được thư nhắc việc.",
+                "That this arrives means that reminders will too."
+            ),
+            Footer = Footer,
         };
         RecipientResult? answer = null;
-        await foreach (var result in transport.SendAsync([await MessageAsync(new Mailbox(address, name), content)], cancel)) answer = result.Recipients[0];
+        await foreach (
+            var result in transport.SendAsync([await MessageAsync(new Mailbox(address, name), content)], cancel)
+        )
+            answer = result.Recipients[0];
         return answer!;
     }
 
     /// <returns>for each mail why it did not go out; null when it did</returns>
-    private async Task<List<RecipientResult?>> SendAsync(IReadOnlyList<Mailbox> to, IEnumerable<MailContent> contents, CancellationToken cancel)
+    private async Task<List<RecipientResult?>> SendAsync(
+        IReadOnlyList<Mailbox> to,
+        IEnumerable<MailContent> contents,
+        CancellationToken cancel
+    )
     {
         var messages = new List<MailMessage>();
         await using (var scope = services.CreateAsyncScope())
         await using (var renderer = new MailRenderer(scope.ServiceProvider, loggers))
-            foreach (var (mailbox, content) in to.Zip(contents)) messages.Add(Message(mailbox, content, await renderer.HtmlAsync(content)));
+            foreach (var (mailbox, content) in to.Zip(contents))
+                messages.Add(Message(mailbox, content, await renderer.HtmlAsync(content)));
         var faults = new List<RecipientResult?>();
-        await foreach (var result in transport.SendAsync(messages, cancel)) faults.Add(result.IsAccepted ? null : result.Recipients[0]);
+        await foreach (var result in transport.SendAsync(messages, cancel))
+            faults.Add(result.IsAccepted ? null : result.Recipients[0]);
         return faults;
     }
 
@@ -65,9 +113,15 @@ public sealed class AccessMails(IMailTransport transport, MailAddresses addresse
         return Message(to, content, await renderer.HtmlAsync(content));
     }
 
-    private MailMessage Message(Mailbox to, MailContent content, string html) => new()
-    {
-        MessageId = addresses.MessageId($"access.{Guid.NewGuid():N}"), Date = Instant.From(time.GetUtcNow()), From = transport.IsConfigured ? smtp.Value.Sender : to, To = [to],
-        Subject = content.Subject, TextBody = content.ToPlainText(), HtmlBody = html,
-    };
+    private MailMessage Message(Mailbox to, MailContent content, string html) =>
+        new()
+        {
+            MessageId = addresses.MessageId($"access.{Guid.NewGuid():N}"),
+            Date = Instant.From(time.GetUtcNow()),
+            From = transport.IsConfigured ? smtp.Value.Sender : to,
+            To = [to],
+            Subject = content.Subject,
+            TextBody = content.ToPlainText(),
+            HtmlBody = html,
+        };
 }

@@ -7,21 +7,37 @@ namespace Procedures.Api.Application.Access;
 /// <param name="UserName">null: as suggested</param>
 public sealed record CreateAccount(PersonId Person, string? UserName = null) : UserAct(Person)
 {
-    internal static readonly Refusal BadUserName = At("userName", "Tên đăng nhập gồm 3 đến 50 chữ cái không dấu, số, dấu chấm, gạch nối hoặc gạch dưới; bắt đầu bằng chữ cái.",
-        "A user name has 3 to 50 plain letters, figures, dots, hyphens or underscores and begins with a letter.");
+    internal static readonly Refusal BadUserName = At(
+        "userName",
+        "Tên đăng nhập gồm 3 đến 50 chữ cái không dấu, số, dấu chấm, gạch nối hoặc gạch dưới; bắt đầu bằng chữ cái.",
+        "A user name has 3 to 50 plain letters, figures, dots, hyphens or underscores and begins with a letter."
+    );
 
     public override string Name => "account-created";
+
     internal override NewPassword MakePassword() => NewPassword.OneTime();
 
     internal override async ValueTask<Refusal?> DecideAsync(UserDesk desk)
     {
-        if (desk.Account is { } there) return new("account-exists", $"Đồng chí này đã có tài khoản {there.UserName}.", $"This person already has the account {there.UserName}.");
+        if (desk.Account is { } there)
+            return new(
+                "account-exists",
+                $"Đồng chí này đã có tài khoản {there.UserName}.",
+                $"This person already has the account {there.UserName}."
+            );
         var wanted = UserName is { Length: > 0 } typed ? AccountStore.Key(typed) : UserNames.Suggest(desk.Name);
-        if (!UserNames.IsGood(wanted)) return BadUserName;
+        if (!UserNames.IsGood(wanted))
+            return BadUserName;
         var taken = await desk.Changes.UserNamesLikeAsync(wanted);
-        if (taken.Contains(wanted) && UserName is { Length: > 0 }) return At("userName", $"Tên đăng nhập {wanted} đã có người dùng. Đề nghị chọn tên khác.", $"The user name {wanted} is taken. Choose another.");
+        if (taken.Contains(wanted) && UserName is { Length: > 0 })
+            return At(
+                "userName",
+                $"Tên đăng nhập {wanted} đã có người dùng. Đề nghị chọn tên khác.",
+                $"The user name {wanted} is taken. Choose another."
+            );
         desk.Follow($"Đồng chí {desk.Name} đã có tài khoản.", $"{desk.Name} has an account now.");
-        if (desk.Directory.AllPostsOf(Person).Any(post => post.OnPaper)) desk.Changes.WorksOnPaper(Person, false);
+        if (desk.Directory.AllPostsOf(Person).Any(post => post.OnPaper))
+            desk.Changes.WorksOnPaper(Person, false);
         return desk.PutOneTime(new(UserNames.Free(wanted, taken), null, Person, true, desk.Name));
     }
 }
@@ -32,12 +48,28 @@ public sealed record DisableAccount(PersonId Person, string Reason) : UserAct(Pe
 
     internal override async ValueTask<Refusal?> DecideAsync(UserDesk desk)
     {
-        if (desk.Account is not { Enabled: true } account) return desk.Account is null ? NoAccount : new("already-disabled", "Tài khoản này đã khóa.", "This account is disabled already.");
-        if (desk.By.Person == Person) return new("own-account", "Đồng chí không tự khóa được tài khoản của mình.", "You cannot disable your own account.");
-        if (string.IsNullOrWhiteSpace(Reason)) return NoReason;
-        if (desk.Directory.AllPostsOf(Person).Any(post => post.Role == Roles.Administrator && post.To is null) && !await desk.AnotherAdministratorAsync(desk.Today)) return LastAdministrator;
+        if (desk.Account is not { Enabled: true } account)
+            return desk.Account is null
+                ? NoAccount
+                : new("already-disabled", "Tài khoản này đã khóa.", "This account is disabled already.");
+        if (desk.By.Person == Person)
+            return new(
+                "own-account",
+                "Đồng chí không tự khóa được tài khoản của mình.",
+                "You cannot disable your own account."
+            );
+        if (string.IsNullOrWhiteSpace(Reason))
+            return NoReason;
+        if (
+            desk.Directory.AllPostsOf(Person).Any(post => post.Role == Roles.Administrator && post.To is null)
+            && !await desk.AnotherAdministratorAsync(desk.Today)
+        )
+            return LastAdministrator;
         if (desk.Directory.PostsOf(Person, desk.Today).Any())
-            desk.Warn("Các chức danh vẫn giữ, việc vẫn đến đồng chí này. Nếu thôi giữ chức danh, đề nghị kết thúc chức danh; nếu chỉ vắng, ghi vắng mặt.", "The posts remain and work still goes to this person. End the posts, or note an absence, if that is meant.");
+            desk.Warn(
+                "Các chức danh vẫn giữ, việc vẫn đến đồng chí này. Nếu thôi giữ chức danh, đề nghị kết thúc chức danh; nếu chỉ vắng, ghi vắng mặt.",
+                "The posts remain and work still goes to this person. End the posts, or note an absence, if that is meant."
+            );
         desk.Follow($"Tài khoản của đồng chí {desk.Name} đã khóa.", $"The account of {desk.Name} was disabled.");
         desk.Entry = new(Reason: Reason.Trim());
         return desk.Put(account with { Enabled = false, Stamp = Credentials.NewStamp() });
@@ -50,8 +82,14 @@ public sealed record EnableAccount(PersonId Person, string Reason) : UserAct(Per
 
     internal override ValueTask<Refusal?> DecideAsync(UserDesk desk)
     {
-        if (desk.Account is not { Enabled: false } account) return new(desk.Account is null ? NoAccount : new("already-enabled", "Tài khoản này đang mở.", "This account is enabled already."));
-        if (string.IsNullOrWhiteSpace(Reason)) return new(NoReason);
+        if (desk.Account is not { Enabled: false } account)
+            return new(
+                desk.Account is null
+                    ? NoAccount
+                    : new("already-enabled", "Tài khoản này đang mở.", "This account is enabled already.")
+            );
+        if (string.IsNullOrWhiteSpace(Reason))
+            return new(NoReason);
         desk.Follow($"Tài khoản của đồng chí {desk.Name} đã mở lại.", $"The account of {desk.Name} was enabled again.");
         desk.Entry = new(Reason: Reason.Trim());
         return new(desk.Put(account with { Enabled = true }));
@@ -61,8 +99,11 @@ public sealed record EnableAccount(PersonId Person, string Reason) : UserAct(Per
 public sealed record GiveOneTimePassword(PersonId Person) : UserAct(Person)
 {
     public override string Name => "one-time-password-given";
+
     internal override NewPassword MakePassword() => NewPassword.OneTime();
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk desk) => new(desk.Account is { } account ? desk.PutOneTime(account) : NoAccount);
+
+    internal override ValueTask<Refusal?> DecideAsync(UserDesk desk) =>
+        new(desk.Account is { } account ? desk.PutOneTime(account) : NoAccount);
 }
 
 /// <summary>Links the account to what an identity provider calls the person; without both, unlinks it.</summary>
@@ -72,37 +113,78 @@ public record LinkSubject(PersonId Person, string? Issuer, string? Sub) : UserAc
 
     internal override async ValueTask<Refusal?> DecideAsync(UserDesk desk)
     {
-        if (desk.Account is not { } account) return NoAccount;
-        if (Sub is null && Issuer is null) return desk.Put(account with { Issuer = null, Sub = null, Stamp = Credentials.NewStamp() });
+        if (desk.Account is not { } account)
+            return NoAccount;
+        if (Sub is null && Issuer is null)
+            return desk.Put(account with { Issuer = null, Sub = null, Stamp = Credentials.NewStamp() });
         if (!Uri.TryCreate(Issuer, UriKind.Absolute, out var issuer) || issuer.Scheme is not ("https" or "http"))
-            return At("issuer", "Đề nghị nhập địa chỉ của hệ thống đăng nhập, ví dụ https://dangnhap.example.", "Give the address of the identity provider, e.g. https://sign-in.example.");
-        if (string.IsNullOrWhiteSpace(Sub) || Sub.Length > 255) return At("sub", "Đề nghị nhập mã định danh (sub) của người dùng ở hệ thống đăng nhập.", "Give the provider's own name of the person (sub).");
-        if (await desk.Changes.AccountAsync(Issuer, Sub) is { } other && other.UserName != account.UserName) return At("sub", $"Mã này đã gắn với tài khoản {other.UserName}.", $"This is linked to the account {other.UserName}.");
+            return At(
+                "issuer",
+                "Đề nghị nhập địa chỉ của hệ thống đăng nhập, ví dụ https://dangnhap.example.",
+                "Give the address of the identity provider, e.g. https://sign-in.example."
+            );
+        if (string.IsNullOrWhiteSpace(Sub) || Sub.Length > 255)
+            return At(
+                "sub",
+                "Đề nghị nhập mã định danh (sub) của người dùng ở hệ thống đăng nhập.",
+                "Give the provider's own name of the person (sub)."
+            );
+        if (await desk.Changes.AccountAsync(Issuer, Sub) is { } other && other.UserName != account.UserName)
+            return At(
+                "sub",
+                $"Mã này đã gắn với tài khoản {other.UserName}.",
+                $"This is linked to the account {other.UserName}."
+            );
         if (IsOwn && account.Sub is not null && (account.Issuer, account.Sub) != (Issuer, Sub))
-            return At("userName", "Tài khoản này đã gắn với một tài khoản cơ quan khác. Đề nghị báo người quản trị.", "This account is linked to another office account. Tell the administrator.");
+            return At(
+                "userName",
+                "Tài khoản này đã gắn với một tài khoản cơ quan khác. Đề nghị báo người quản trị.",
+                "This account is linked to another office account. Tell the administrator."
+            );
         desk.Entry = new(Other: Issuer, Reason: Sub);
-        var linked = account with { Issuer = Issuer, Sub = Sub.Trim(), OneTime = account is { OneTime: true, PasswordHash: not null } };
+        var linked = account with
+        {
+            Issuer = Issuer,
+            Sub = Sub.Trim(),
+            OneTime = account is { OneTime: true, PasswordHash: not null },
+        };
         // a one-time password with which he has said who he is has had its one time
         return desk.Put(IsOwn && linked.OneTime ? linked with { PasswordHash = null, OneTime = false } : linked);
     }
 }
 
 /// <summary>The same by himself, who has just shown that he is both: at the provider, and here by his password.</summary>
-public sealed record LinkAtSignIn(PersonId Person, string Issuer, string Sub) : LinkSubject(Person, Issuer, Sub) { public override bool IsOwn => true; }
+public sealed record LinkAtSignIn(PersonId Person, string Issuer, string Sub) : LinkSubject(Person, Issuer, Sub)
+{
+    public override bool IsOwn => true;
+}
 
 public sealed record ChangePassword(PersonId Person, string Old, string New) : UserAct(Person)
 {
     public override string Name => "password-changed";
     public override bool IsOwn => true;
+
     internal override NewPassword MakePassword() => new(PasswordHashes.Hash(New), null);
 
     internal override ValueTask<Refusal?> DecideAsync(UserDesk desk)
     {
-        if (desk.Account is not { PasswordHash: not null } account) return new(NoAccount);
-        if (!PasswordHashes.Matches(account, Old)) return new(At("old", "Mật khẩu hiện tại không đúng.", "The present password is wrong."));
-        if (Passwords.FaultOf(New, account.UserName, desk.Name) is { } fault) return new(Refusal.At("new", "weak-password", fault));
-        if (Credentials.Normalized(New) == Credentials.Normalized(Old)) return new(At("new", "Mật khẩu mới phải khác mật khẩu hiện tại.", "The new password must differ from the present one."));
-        return new(desk.Put(account with { PasswordHash = desk.Hash, OneTime = false, Stamp = Credentials.NewStamp() }));
+        if (desk.Account is not { PasswordHash: not null } account)
+            return new(NoAccount);
+        if (!PasswordHashes.Matches(account, Old))
+            return new(At("old", "Mật khẩu hiện tại không đúng.", "The present password is wrong."));
+        if (Passwords.FaultOf(New, account.UserName, desk.Name) is { } fault)
+            return new(Refusal.At("new", "weak-password", fault));
+        if (Credentials.Normalized(New) == Credentials.Normalized(Old))
+            return new(
+                At(
+                    "new",
+                    "Mật khẩu mới phải khác mật khẩu hiện tại.",
+                    "The new password must differ from the present one."
+                )
+            );
+        return new(
+            desk.Put(account with { PasswordHash = desk.Hash, OneTime = false, Stamp = Credentials.NewStamp() })
+        );
     }
 }
 
@@ -110,5 +192,7 @@ public sealed record SignOutEverywhere(PersonId Person) : UserAct(Person)
 {
     public override string Name => "signed-out-everywhere";
     public override bool IsOwn => true;
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk desk) => new(desk.Account is { } account ? desk.Put(account with { Stamp = Credentials.NewStamp() }) : NoAccount);
+
+    internal override ValueTask<Refusal?> DecideAsync(UserDesk desk) =>
+        new(desk.Account is { } account ? desk.Put(account with { Stamp = Credentials.NewStamp() }) : NoAccount);
 }

@@ -9,17 +9,59 @@ internal sealed class AccountList(UserQueries users) : ITakenList
     public string Id => "users";
     public Text Lines { get; } = new("người dùng", "users");
 
-    public ValueTask<TakenList?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel)
+    public ValueTask<TakenList?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
     {
-        if (!viewer.Administrator) return new((TakenList?)null);
+        if (!viewer.Administrator)
+            return new((TakenList?)null);
         string Say(string vi, string en) => language == Language.English ? en : vi;
         var query = new UserQuery(filter[ListFilter.Words], filter["state"]);
-        return new(new TakenList(null,
-            [new(Say("Tên đăng nhập", "User name"), 20), new(Say("Họ và tên", "Name"), 30), new(Say("Tình trạng", "State"), 22), new(Say("Chi bộ", "Cell"), 32), new(Say("Chức danh đang giữ", "Posts held"), 80)],
-            Paged.AllAsync(async cursor => await users.SearchAsync(viewer, query with { Cursor = cursor }, language), cancel).Select<UserView, SheetValue[]>(one =>
-                [one.UserName, one.Name, one.StateWords, one.Cell.Name, string.Join("; ", one.Posts.Where(post => post.State == "held").Select(post => $"{post.Name}, {post.OrganisationWords}"))]))
-        {
-            Narrowed = [.. query.State switch { "enabled" => [new("đang dùng", "enabled")], "disabled" => [new("đã khóa", "disabled")], _ => Array.Empty<Text>() }, .. filter.Searched], IsOfPeople = true,
-        });
+        return new(
+            new TakenList(
+                null,
+                [
+                    new(Say("Tên đăng nhập", "User name"), 20),
+                    new(Say("Họ và tên", "Name"), 30),
+                    new(Say("Tình trạng", "State"), 22),
+                    new(Say("Chi bộ", "Cell"), 32),
+                    new(Say("Chức danh đang giữ", "Posts held"), 80),
+                ],
+                Paged
+                    .AllAsync(
+                        async cursor => await users.SearchAsync(viewer, query with { Cursor = cursor }, language),
+                        cancel
+                    )
+                    .Select<UserView, SheetValue[]>(one =>
+                        [
+                            one.UserName,
+                            one.Name,
+                            one.StateWords,
+                            one.Cell.Name,
+                            string.Join(
+                                "; ",
+                                one.Posts.Where(post => post.State == "held")
+                                    .Select(post => $"{post.Name}, {post.OrganisationWords}")
+                            ),
+                        ]
+                    )
+            )
+            {
+                Narrowed =
+                [
+                    .. query.State switch
+                    {
+                        "enabled" => [new("đang dùng", "enabled")],
+                        "disabled" => [new("đã khóa", "disabled")],
+                        _ => Array.Empty<Text>(),
+                    },
+                    .. filter.Searched,
+                ],
+                IsOfPeople = true,
+            }
+        );
     }
 }

@@ -12,38 +12,117 @@ namespace Procedures.Api.Application.Access;
 /// Gives posts and accounts to many people at once: one transaction, after which open work follows once. Done again for people who have not chosen a
 /// password yet, it gives them new ones and the first are dead; who has chosen one keeps it.
 /// </summary>
-public sealed class AccountsInBulk(UserTransactions users, ReferenceDataCache register, CaseClock clock, Rerouting rerouting, IMailTransport transport, AccessMails mails, bool provider)
+public sealed class AccountsInBulk(
+    UserTransactions users,
+    ReferenceDataCache register,
+    CaseClock clock,
+    Rerouting rerouting,
+    IMailTransport transport,
+    AccessMails mails,
+    bool provider
+)
 {
     private const int Most = 20_000;
 
     /// <summary>The ways that this installation has.</summary>
-    public IReadOnlyList<string> WaysHere => [.. Ways.All.Where(way => way switch { Ways.Mail => transport.IsConfigured, Ways.Provider => provider, _ => true })];
+    public IReadOnlyList<string> WaysHere =>
+        [
+            .. Ways.All.Where(way =>
+                way switch
+                {
+                    Ways.Mail => transport.IsConfigured,
+                    Ways.Provider => provider,
+                    _ => true,
+                }
+            ),
+        ];
 
-    public async Task<HandingOutResult> HandOutAsync(ActingUser by, string way, IReadOnlyCollection<PostHolder> rows, Idempotency? idempotency = null)
+    public async Task<HandingOutResult> HandOutAsync(
+        ActingUser by,
+        string way,
+        IReadOnlyCollection<PostHolder> rows,
+        Idempotency? idempotency = null
+    )
     {
-        if (!by.Administrator) return HandingOutResult.No(Refusal.NotAllowed);
-        if (!WaysHere.Contains(way)) return HandingOutResult.No(Refusal.At("way", "invalid", new("Đề nghị chọn cách giao tài khoản.", "Choose how the accounts are handed out.")));
-        if (rows.Count == 0) return HandingOutResult.No(Refusal.At("rows", "invalid", new("Đề nghị chọn ít nhất một người.", "Choose at least one person.")));
-        if (rows.Count > Most) return HandingOutResult.No(Refusal.At("rows", "invalid", new($"Mỗi lần nhiều nhất {Most.ToString("#,0", Vietnamese.Culture)} người.", $"At most {Most:N0} people at a time.")));
+        if (!by.Administrator)
+            return HandingOutResult.No(Refusal.NotAllowed);
+        if (!WaysHere.Contains(way))
+            return HandingOutResult.No(
+                Refusal.At(
+                    "way",
+                    "invalid",
+                    new("Đề nghị chọn cách giao tài khoản.", "Choose how the accounts are handed out.")
+                )
+            );
+        if (rows.Count == 0)
+            return HandingOutResult.No(
+                Refusal.At("rows", "invalid", new("Đề nghị chọn ít nhất một người.", "Choose at least one person."))
+            );
+        if (rows.Count > Most)
+            return HandingOutResult.No(
+                Refusal.At(
+                    "rows",
+                    "invalid",
+                    new(
+                        $"Mỗi lần nhiều nhất {Most.ToString("#,0", Vietnamese.Culture)} người.",
+                        $"At most {Most:N0} people at a time."
+                    )
+                )
+            );
         // made before anybody has to wait for the lock
-        var passwords = way is Ways.Slip or Ways.Mail ? rows.Select(row => row.Person).Distinct().ToDictionary(person => person, _ => OneTimePasswords.New()) : [];
+        var passwords = way is Ways.Slip or Ways.Mail
+            ? rows.Select(row => row.Person).Distinct().ToDictionary(person => person, _ => OneTimePasswords.New())
+            : [];
         var hashes = passwords.ToDictionary(one => one.Key, one => OneTimePasswords.Hash(one.Value));
-        var result = await users.RunAsync(changes => WriteAsync(changes, by, way, rows, passwords, hashes, idempotency));
-        if (result is not { Refusal: null, Repeated: false }) return result;
+        var result = await users.RunAsync(changes =>
+            WriteAsync(changes, by, way, rows, passwords, hashes, idempotency)
+        );
+        if (result is not { Refusal: null, Repeated: false })
+            return result;
         await register.RefreshAsync();
         await rerouting.SoonAsync();
-        return way == Ways.Mail ? result with { People = await mails.SendAsync(result.People, result.LastDay) } : result;
+        return way == Ways.Mail
+            ? result with
+            {
+                People = await mails.SendAsync(result.People, result.LastDay),
+            }
+            : result;
     }
 
     private async Task<HandingOutResult> WriteAsync(
-        UserChanges changes, ActingUser by, string way, IReadOnlyCollection<PostHolder> rows, Dictionary<PersonId, string> passwords, Dictionary<PersonId, string> hashes, Idempotency? idempotency)
+        UserChanges changes,
+        ActingUser by,
+        string way,
+        IReadOnlyCollection<PostHolder> rows,
+        Dictionary<PersonId, string> passwords,
+        Dictionary<PersonId, string> hashes,
+        Idempotency? idempotency
+    )
     {
         var end = OneTimePasswords.EndOf(register, clock);
         var last = end.Day.AddDays(-1);
-        if (await changes.RepeatsAsync(idempotency) is { } same) return same ? new HandingOutResult(null, way, [], [], clock.Today, last, Repeated: true) : HandingOutResult.No(Idempotency.KeyReused);
-        var plan = new HandingOutPlan(way, await changes.FindAsync(rows.Select(row => row.Person)), changes, clock.Today, hashes, end);
-        if (await plan.MakeAsync(rows) is { } refusal) return HandingOutResult.No(refusal);
+        if (await changes.RepeatsAsync(idempotency) is { } same)
+            return same
+                ? new HandingOutResult(null, way, [], [], clock.Today, last, Repeated: true)
+                : HandingOutResult.No(Idempotency.KeyReused);
+        var plan = new HandingOutPlan(
+            way,
+            await changes.FindAsync(rows.Select(row => row.Person)),
+            changes,
+            clock.Today,
+            hashes,
+            end
+        );
+        if (await plan.MakeAsync(rows) is { } refusal)
+            return HandingOutResult.No(refusal);
         await changes.CommitAsync(by.Person, by.Name, idempotency);
-        return new HandingOutResult(null, way, [.. plan.Done.Select(one => one with { Password = passwords.GetValueOrDefault(one.Person) })], [.. plan.Kept], clock.Today, last);
+        return new HandingOutResult(
+            null,
+            way,
+            [.. plan.Done.Select(one => one with { Password = passwords.GetValueOrDefault(one.Person) })],
+            [.. plan.Kept],
+            clock.Today,
+            last
+        );
     }
 }

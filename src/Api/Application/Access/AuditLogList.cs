@@ -10,16 +10,40 @@ internal sealed class AuditLogList(UserQueries users) : ITakenList
     public Text Lines { get; } = new("việc", "entries");
     public Text Name { get; } = new("nhật ký", "protocol");
 
-    public ValueTask<TakenList?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel)
+    public ValueTask<TakenList?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
     {
-        if (!viewer.Administrator) return new((TakenList?)null);
+        if (!viewer.Administrator)
+            return new((TakenList?)null);
         string Say(string vi, string en) => language == Language.English ? en : vi;
         var (person, act) = (filter.Number("person") is { } one ? new PersonId(one) : (PersonId?)null, filter["act"]);
-        return new(new TakenList(null,
-            [new(Say("Số", "No."), 10), new(Say("Lúc", "At"), 17), new(Say("Ai làm", "By whom"), 28), new(Say("Việc", "What"), 90), new(Say("Lý do, mục đích", "Reason or purpose"), 50)],
-            Paged.AllAsync(async cursor => await users.ProtocolAsync(viewer, person, cursor, language, act, Paged.Size), cancel).Select<AuditLogEntryView, SheetValue[]>(entry => [entry.Number, entry.At, entry.By, entry.Sentence, entry.Reason]))
-        {
-            Title = new("Nhật ký", "Protocol"), Narrowed = act == TakenLists.Act ? [new("danh sách đã tải về", "lists taken")] : [],
-        });
+        return new(
+            new TakenList(
+                null,
+                [
+                    new(Say("Số", "No."), 10),
+                    new(Say("Lúc", "At"), 17),
+                    new(Say("Ai làm", "By whom"), 28),
+                    new(Say("Việc", "What"), 90),
+                    new(Say("Lý do, mục đích", "Reason or purpose"), 50),
+                ],
+                Paged
+                    .AllAsync(
+                        async cursor => await users.ProtocolAsync(viewer, person, cursor, language, act, Paged.Size),
+                        cancel
+                    )
+                    .Select<AuditLogEntryView, SheetValue[]>(entry =>
+                        [entry.Number, entry.At, entry.By, entry.Sentence, entry.Reason]
+                    )
+            )
+            {
+                Title = new("Nhật ký", "Protocol"),
+                Narrowed = act == TakenLists.Act ? [new("danh sách đã tải về", "lists taken")] : [],
+            }
+        );
     }
 }

@@ -17,25 +17,78 @@ public sealed class DemoChoices(AccountStore accounts, InboxStore inbox, Referen
 {
     private static readonly (string Role, Text Does)[] Kinds =
     [
-        (Roles.CellSecretary, new("Lập hồ sơ kết nạp, ghi kết quả họp chi bộ và lễ kết nạp.", "Opens admissions, enters the cell's votes and ceremonies.")),
-        (Roles.OrganisationOfficer, new("Thẩm định hồ sơ của các chi bộ, yêu cầu bổ sung chỗ thiếu.", "Appraises the cells' dossiers and asks for what is missing.")),
-        (Roles.StandingDeputySecretary, new("Ghi kết quả ban thường vụ xét, quyết định kết nạp.", "Enters how the standing committee decides.")),
-        (Roles.Clerk, new("Ra quyết định, công văn: lấy số, xem trước, in.", "Issues decisions and letters: number, preview, print.")),
-        (Roles.CommitteeSecretary, new("Chứng nhận lý lịch khi đã đọc ý kiến của các nơi.", "Certifies a CV after reading what others said.")),
-        (Roles.Administrator, new("Vẽ quy trình, cấp tài khoản, xem thư đã gửi.", "Draws procedures, gives out accounts, reads the mails sent.")),
+        (
+            Roles.CellSecretary,
+            new(
+                "Lập hồ sơ kết nạp, ghi kết quả họp chi bộ và lễ kết nạp.",
+                "Opens admissions, enters the cell's votes and ceremonies."
+            )
+        ),
+        (
+            Roles.OrganisationOfficer,
+            new(
+                "Thẩm định hồ sơ của các chi bộ, yêu cầu bổ sung chỗ thiếu.",
+                "Appraises the cells' dossiers and asks for what is missing."
+            )
+        ),
+        (
+            Roles.StandingDeputySecretary,
+            new("Ghi kết quả ban thường vụ xét, quyết định kết nạp.", "Enters how the standing committee decides.")
+        ),
+        (
+            Roles.Clerk,
+            new(
+                "Ra quyết định, công văn: lấy số, xem trước, in.",
+                "Issues decisions and letters: number, preview, print."
+            )
+        ),
+        (
+            Roles.CommitteeSecretary,
+            new("Chứng nhận lý lịch khi đã đọc ý kiến của các nơi.", "Certifies a CV after reading what others said.")
+        ),
+        (
+            Roles.Administrator,
+            new(
+                "Vẽ quy trình, cấp tài khoản, xem thư đã gửi.",
+                "Draws procedures, gives out accounts, reads the mails sent."
+            )
+        ),
     ];
 
-    private static readonly int[] MainScene = [DemoScene.MainCell.Value, DemoScene.MainCommittee.Value, DemoScene.Commune.Value, DemoScene.Province.Value];
+    private static readonly int[] MainScene =
+    [
+        DemoScene.MainCell.Value,
+        DemoScene.MainCommittee.Value,
+        DemoScene.Commune.Value,
+        DemoScene.Province.Value,
+    ];
 
     /// <param name="all">the demo's accounts, in their order</param>
     public async Task<IReadOnlyList<DemoChoice>> OfAsync(IReadOnlyList<DemoAccountView> all)
     {
-        var there = all.Where(account => MainScene.Contains(account.Organisation.Id) && Kinds.Any(kind => kind.Role == account.Role)).ToArray();
+        var there = all.Where(account =>
+                MainScene.Contains(account.Organisation.Id) && Kinds.Any(kind => kind.Role == account.Role)
+            )
+            .ToArray();
         var people = (await accounts.DemoAsync()).ToDictionary(account => account.UserName, account => account.Person);
         var loads = await inbox.OpenAsync(there.Select(account => people[account.UserName]), clock.Today);
-        return [.. Kinds.SelectMany(kind => there.Where(account => account.Role == kind.Role)
-            .Select(account => new DemoChoice(account, kind.Does, loads[people[account.UserName]].Items, loads[people[account.UserName]].Late))
-            .OrderByDescending(choice => choice.Open > 0).ThenByDescending(choice => choice.Late).ThenByDescending(choice => Array.IndexOf(MainScene, choice.Account.Organisation.Id)).Take(1))];
+        return
+        [
+            .. Kinds.SelectMany(kind =>
+                there
+                    .Where(account => account.Role == kind.Role)
+                    .Select(account => new DemoChoice(
+                        account,
+                        kind.Does,
+                        loads[people[account.UserName]].Items,
+                        loads[people[account.UserName]].Late
+                    ))
+                    .OrderByDescending(choice => choice.Open > 0)
+                    .ThenByDescending(choice => choice.Late)
+                    .ThenByDescending(choice => Array.IndexOf(MainScene, choice.Account.Organisation.Id))
+                    .Take(1)
+            ),
+        ];
     }
 
     /// <summary>The main scene's cell secretary first. One line an account: its first post of the day.</summary>
@@ -46,8 +99,19 @@ public sealed class DemoChoices(AccountStore accounts, InboxStore inbox, Referen
         var list = new List<DemoAccountView>();
         foreach (var account in await accounts.DemoAsync())
             if (directory.PostsOf(account.Person, clock.Today).FirstOrDefault() is { } post)
-                list.Add(new DemoAccountView(account.UserName, account.Name, post.Role, directory.Roles.NameOf(post.Role, english),
-                    new OrganisationReference(post.Organisation.Value, directory.NameOf(post.Organisation, english), directory.TypeAt(post.Organisation, clock.Today))));
+                list.Add(
+                    new DemoAccountView(
+                        account.UserName,
+                        account.Name,
+                        post.Role,
+                        directory.Roles.NameOf(post.Role, english),
+                        new OrganisationReference(
+                            post.Organisation.Value,
+                            directory.NameOf(post.Organisation, english),
+                            directory.TypeAt(post.Organisation, clock.Today)
+                        )
+                    )
+                );
         return list;
     }
 }

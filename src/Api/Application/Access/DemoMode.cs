@@ -16,9 +16,15 @@ public sealed record DemoMode(bool On, bool Full = false, bool LivedIn = false)
     {
         var on = configuration.GetValue("Demo:Enabled", false);
         if (on && configuration["Public:Url"] is { Length: > 0 } address && IsPublic(address))
-            throw new ConfigurationFaultException($"Chế độ trình diễn không chạy ở địa chỉ công khai ({address}): bỏ Demo:Enabled hoặc đặt Public:Url về máy này.", $"Demo mode does not run at a public address ({address}): unset Demo:Enabled, or set Public:Url to this machine.");
+            throw new ConfigurationFaultException(
+                $"Chế độ trình diễn không chạy ở địa chỉ công khai ({address}): bỏ Demo:Enabled hoặc đặt Public:Url về máy này.",
+                $"Demo mode does not run at a public address ({address}): unset Demo:Enabled, or set Public:Url to this machine."
+            );
         if (!on && configuration["Clock:Start"] is { Length: > 0 })
-            throw new ConfigurationFaultException("Clock:Start chỉ dùng trong chế độ trình diễn.", "Clock:Start is for demo mode alone.");
+            throw new ConfigurationFaultException(
+                "Clock:Start chỉ dùng trong chế độ trình diễn.",
+                "Clock:Start is for demo mode alone."
+            );
         var full = on && configuration.GetValue("Demo:Full", false);
         // the months of a whole province take minutes to live through
         return new DemoMode(on, full, on && !full && configuration.GetValue("Demo:LivedIn", false));
@@ -27,11 +33,20 @@ public sealed record DemoMode(bool On, bool Full = false, bool LivedIn = false)
     /// <summary>Anything but this machine and private networks; what cannot be read counts as public.</summary>
     public static bool IsPublic(string address)
     {
-        if (!Uri.TryCreate(address, UriKind.Absolute, out var url)) return true;
-        if (url.IsLoopback) return false;
-        if (!IPAddress.TryParse(url.Host.Trim('[', ']'), out var ip)) return true;
-        if (ip.AddressFamily == System.Net.Sockets.AddressFamily.InterNetworkV6) return !(ip.IsIPv6LinkLocal || ip.IsIPv6UniqueLocal);
+        if (!Uri.TryCreate(address, UriKind.Absolute, out var url))
+            return true;
+        if (url.IsLoopback)
+            return false;
+        if (!IPAddress.TryParse(url.Host.Trim('[', ']'), out var ip))
+            return true;
+        if (ip.AddressFamily == System.Net.Sockets.AddressFamily.InterNetworkV6)
+            return !(ip.IsIPv6LinkLocal || ip.IsIPv6UniqueLocal);
         var octets = ip.GetAddressBytes();
-        return !(octets[0] == 10 || octets[0] == 172 && octets[1] is >= 16 and <= 31 || octets[0] == 192 && octets[1] == 168 || octets[0] == 169 && octets[1] == 254);
+        return !(
+            octets[0] == 10
+            || octets[0] == 172 && octets[1] is >= 16 and <= 31
+            || octets[0] == 192 && octets[1] == 168
+            || octets[0] == 169 && octets[1] == 254
+        );
     }
 }

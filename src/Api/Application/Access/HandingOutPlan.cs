@@ -6,9 +6,17 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>Posts and accounts for many people in the making: whether it may be, and what is written.</summary>
-internal sealed class HandingOutPlan(string way, UsersFound known, UserChanges changes, DateOnly today, IReadOnlyDictionary<PersonId, string> hashes, Instant end)
+internal sealed class HandingOutPlan(
+    string way,
+    UsersFound known,
+    UserChanges changes,
+    DateOnly today,
+    IReadOnlyDictionary<PersonId, string> hashes,
+    Instant end
+)
 {
-    public const string PostGiven = "post-given", HandedOut = "accounts-handed-out";
+    public const string PostGiven = "post-given",
+        HandedOut = "accounts-handed-out";
 
     private readonly OrganisationDirectory directory = changes.Directory;
     private readonly HashSet<PersonId> seen = [];
@@ -18,31 +26,60 @@ internal sealed class HandingOutPlan(string way, UsersFound known, UserChanges c
 
     public async Task<Refusal?> MakeAsync(IReadOnlyCollection<PostHolder> rows)
     {
-        if (rows.Any(row => !known.People.ContainsKey(row.Person))) return Refusals.NotFound;
-        if (way == Ways.Mail && rows.Select(row => row.Person).Distinct().Count(person => !IsLeftAlone(person) && known.People[person].Email is null) is > 0 and var without)
-            return new("no-address", $"Có {without} người không có thư điện tử; chọn phiếu in cho những người này.",
-                without == 1 ? "One person has no e-mail address; choose a slip for him." : $"{without} people have no e-mail address; choose slips for them.");
+        if (rows.Any(row => !known.People.ContainsKey(row.Person)))
+            return Refusals.NotFound;
+        if (
+            way == Ways.Mail
+            && rows.Select(row => row.Person)
+                .Distinct()
+                .Count(person => !IsLeftAlone(person) && known.People[person].Email is null)
+                is > 0
+                    and var without
+        )
+            return new(
+                "no-address",
+                $"Có {without} người không có thư điện tử; chọn phiếu in cho những người này.",
+                without == 1
+                    ? "One person has no e-mail address; choose a slip for him."
+                    : $"{without} people have no e-mail address; choose slips for them."
+            );
         foreach (var row in rows.Distinct())
         {
-            if (await GiveAsync(row) is { } refusal) return refusal;
-            if (seen.Add(row.Person)) HandOut(row);
+            if (await GiveAsync(row) is { } refusal)
+                return refusal;
+            if (seen.Add(row.Person))
+                HandOut(row);
         }
         Follow();
         return null;
     }
 
     /// <summary>An account that somebody uses, or that was closed on purpose.</summary>
-    private bool IsLeftAlone(PersonId person) => known.Accounts.TryGetValue(person, out var account) && (!account.OneTime || !account.Enabled && !WorksOnPaper(person));
+    private bool IsLeftAlone(PersonId person) =>
+        known.Accounts.TryGetValue(person, out var account)
+        && (!account.OneTime || !account.Enabled && !WorksOnPaper(person));
 
     private bool WorksOnPaper(PersonId person) => directory.AllPostsOf(person).Any(post => post.OnPaper);
 
     private async Task<Refusal?> GiveAsync(PostHolder row)
     {
-        if (directory.PostAt(row.Organisation, row.Role, today).Any(post => post.Person == row.Person)) return null;
+        if (directory.PostAt(row.Organisation, row.Role, today).Any(post => post.Person == row.Person))
+            return null;
         var (name, state, _) = known.People[row.Person];
-        if (PostRules.FaultOf(directory, row, name, state, today) is { } fault) return fault;
+        if (PostRules.FaultOf(directory, row, name, state, today) is { } fault)
+            return fault;
         await changes.GiveAsync(row.Person, name, row.Role, row.Organisation, today);
-        changes.Tell(PostGiven, new(row.Person, name, known.Accounts.GetValueOrDefault(row.Person)?.UserName, row.Role, row.Organisation, today));
+        changes.Tell(
+            PostGiven,
+            new(
+                row.Person,
+                name,
+                known.Accounts.GetValueOrDefault(row.Person)?.UserName,
+                row.Role,
+                row.Organisation,
+                today
+            )
+        );
         return null;
     }
 
@@ -58,16 +95,34 @@ internal sealed class HandingOutPlan(string way, UsersFound known, UserChanges c
         if (way == Ways.Paper)
         {
             changes.WorksOnPaper(row.Person, true);
-            if (account is not null) changes.Put(account with { Enabled = false, Stamp = Credentials.NewStamp() });
+            if (account is not null)
+                changes.Put(account with { Enabled = false, Stamp = Credentials.NewStamp() });
             account = null;
         }
         else
         {
-            if (WorksOnPaper(row.Person)) changes.WorksOnPaper(row.Person, false);
-            account = (account ?? new Account(UserNames.Free(UserNames.Suggest(name), known.UserNames), null, row.Person, true, name)).WithOneTime(hashes.GetValueOrDefault(row.Person), end) with { Enabled = true };
+            if (WorksOnPaper(row.Person))
+                changes.WorksOnPaper(row.Person, false);
+            account = (
+                account
+                ?? new Account(UserNames.Free(UserNames.Suggest(name), known.UserNames), null, row.Person, true, name)
+            ).WithOneTime(hashes.GetValueOrDefault(row.Person), end) with
+            {
+                Enabled = true,
+            };
             changes.Put(account);
         }
-        Done.Add(new HandedOut(row.Person, name, row.Role, row.Organisation, account?.UserName, null, way == Ways.Mail ? email : null));
+        Done.Add(
+            new HandedOut(
+                row.Person,
+                name,
+                row.Role,
+                row.Organisation,
+                account?.UserName,
+                null,
+                way == Ways.Mail ? email : null
+            )
+        );
         changes.Tell(HandedOut, new(row.Person, name, account?.UserName, row.Role, row.Organisation, Other: way));
     }
 
@@ -76,7 +131,16 @@ internal sealed class HandingOutPlan(string way, UsersFound known, UserChanges c
     {
         // where somebody works on paper, a colleague without an account cannot step in either: the work goes on to the organisation officer
         foreach (var place in Done.Where(_ => way == Ways.Paper).Select(one => one.Organisation).Distinct())
-            foreach (var post in directory.AllPostsAt(place).Where(post => post.Covers(today) && !known.Accounts.ContainsKey(post.Person))) changes.WorksOnPaper(post.Person, true);
-        if (Done.Count > 0 && way != Ways.Paper) changes.Follow(Done.Select(one => one.Person), new($"{Done.Count} đồng chí đã có tài khoản.", $"{Done.Count} people have an account now."));
+        foreach (
+            var post in directory
+                .AllPostsAt(place)
+                .Where(post => post.Covers(today) && !known.Accounts.ContainsKey(post.Person))
+        )
+            changes.WorksOnPaper(post.Person, true);
+        if (Done.Count > 0 && way != Ways.Paper)
+            changes.Follow(
+                Done.Select(one => one.Person),
+                new($"{Done.Count} đồng chí đã có tài khoản.", $"{Done.Count} people have an account now.")
+            );
     }
 }

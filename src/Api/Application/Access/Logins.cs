@@ -12,7 +12,8 @@ public sealed class Logins(AccountStore accounts, ReferenceDataCache referenceDa
 
     public Task<Account?> FindAsync(string userName, CancellationToken cancel) => accounts.FindAsync(userName, cancel);
 
-    public Task RenewHashAsync(Account account, string password) => accounts.RenewHashAsync(account, PasswordHashes.Hash(password));
+    public Task RenewHashAsync(Account account, string password) =>
+        accounts.RenewHashAsync(account, PasswordHashes.Hash(password));
 
     /// <summary>Null when the account was closed, or its password changed, after the session began.</summary>
     /// <param name="stamp">the account's stamp when the session began</param>
@@ -20,8 +21,16 @@ public sealed class Logins(AccountStore accounts, ReferenceDataCache referenceDa
     {
         // another host may have ended a post, or the account, a moment ago
         var (current, account) = await referenceData.RefreshWithAccountAsync(userName);
-        if (account is not { Enabled: true } || account.Stamp != stamp) return null;
-        var viewer = Viewer.Of(account.UserName, account.Person, account.UserName, account.Name, current.Directory, clock.Today);
+        if (account is not { Enabled: true } || account.Stamp != stamp)
+            return null;
+        var viewer = Viewer.Of(
+            account.UserName,
+            account.Person,
+            account.UserName,
+            account.Name,
+            current.Directory,
+            clock.Today
+        );
         return viewer with { Now = clock.Now };
     }
 }

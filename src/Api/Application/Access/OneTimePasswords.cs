@@ -16,16 +16,32 @@ public static class OneTimePasswords
     public const string ValidFor = "account.one-time-valid";
 
     private const string Mark = "once:";
-    private const int Groups = 4, SaltLength = 16;
+    private const int Groups = 4,
+        SaltLength = 16;
+
     // without those that are mistaken for each other when they are read out or copied from paper
     private const string Letters = "abcdefghjkmnpqrstuvwxyz23456789";
 
     /// <summary>Until when one that is given out now is good: to the end of its last day, in real time.</summary>
     public static Instant EndOf(ReferenceDataCache register, CaseClock clock) =>
-        Instant.StartOf(clock.Real.Day.AddDays(1 + ((DurationRule)register.Current.Rules.At(ValidFor, clock.Today, register.Current.Province).Content).Duration.Amount));
+        Instant.StartOf(
+            clock.Real.Day.AddDays(
+                1
+                    + (
+                        (DurationRule)
+                            register.Current.Rules.At(ValidFor, clock.Today, register.Current.Province).Content
+                    )
+                        .Duration
+                        .Amount
+            )
+        );
 
     /// <summary>Sixteen letters and figures in groups of four.</summary>
-    public static string New() => string.Join('-', RandomNumberGenerator.GetString(Letters, 4 * Groups).Chunk(4).Select(group => new string(group)));
+    public static string New() =>
+        string.Join(
+            '-',
+            RandomNumberGenerator.GetString(Letters, 4 * Groups).Chunk(4).Select(group => new string(group))
+        );
 
     public static string Hash(string password)
     {
@@ -40,9 +56,15 @@ public static class OneTimePasswords
     public static bool Matches(string hash, string typed)
     {
         var parts = hash[Mark.Length..].Split(':');
-        return CryptographicOperations.FixedTimeEquals(Digest(Convert.FromBase64String(parts[0]), typed), Convert.FromBase64String(parts[1]));
+        return CryptographicOperations.FixedTimeEquals(
+            Digest(Convert.FromBase64String(parts[0]), typed),
+            Convert.FromBase64String(parts[1])
+        );
     }
 
     private static byte[] Digest(byte[] salt, string password) =>
-        SHA256.HashData([.. salt, .. Encoding.UTF8.GetBytes(string.Concat(password.Where(char.IsLetterOrDigit)).ToLowerInvariant())]);
+        SHA256.HashData([
+            .. salt,
+            .. Encoding.UTF8.GetBytes(string.Concat(password.Where(char.IsLetterOrDigit)).ToLowerInvariant()),
+        ]);
 }

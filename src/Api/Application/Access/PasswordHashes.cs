@@ -11,12 +11,20 @@ public static class PasswordHashes
 
     public static string Hash(string password) => Hasher.HashPassword("", Credentials.Normalized(password));
 
-    public static bool Matches(Account account, string password) => FormThatFits(account.PasswordHash!, password) is not null;
+    public static bool Matches(Account account, string password) =>
+        FormThatFits(account.PasswordHash!, password) is not null;
 
     /// <summary>The letters of which the hash was made: as they are written, or as an earlier version took them from the keyboard. Null: another password.</summary>
-    public static string? FormThatFits(string hash, string password) => OneTimePasswords.IsHash(hash)
-        ? OneTimePasswords.Matches(hash, password) ? password : null
-        : new[] { Credentials.Normalized(password), password }.Distinct(StringComparer.Ordinal).FirstOrDefault(form => Hasher.VerifyHashedPassword("", hash, form) != PasswordVerificationResult.Failed);
+    public static string? FormThatFits(string hash, string password) =>
+        OneTimePasswords.IsHash(hash)
+            ? OneTimePasswords.Matches(hash, password)
+                ? password
+                : null
+            : new[] { Credentials.Normalized(password), password }
+                .Distinct(StringComparer.Ordinal)
+                .FirstOrDefault(form =>
+                    Hasher.VerifyHashedPassword("", hash, form) != PasswordVerificationResult.Failed
+                );
 
     /// <summary>Does the work of a check and no more, so that the time of an answer does not tell whether an account exists.</summary>
     public static void CheckAgainstNobody(string password) => FormThatFits(NobodysHash, password);

@@ -6,7 +6,8 @@ namespace Procedures.Api.Application.Access;
 /// <summary>Which passwords are good enough.</summary>
 internal static class Passwords
 {
-    public const int Shortest = 12, Longest = 200;
+    public const int Shortest = 12,
+        Longest = 200;
 
     private static readonly FrozenSet<string> Known = Read();
 
@@ -14,17 +15,45 @@ internal static class Passwords
     public static Text? FaultOf(string password, string userName, string name)
     {
         password = Credentials.Normalized(password);
-        if (password.Length < Shortest) return new($"Mật khẩu cần ít nhất {Shortest} ký tự: càng dài càng khó đoán. Một câu ngắn dễ nhớ là tốt.", $"A password has at least {Shortest} characters: the longer, the harder to guess. A short sentence is good.");
-        if (password.Length > Longest) return new($"Mật khẩu dài nhất {Longest} ký tự.", $"A password has at most {Longest} characters.");
-        if (password.Distinct().Count() < 5) return new("Mật khẩu lặp lại vài ký tự nên dễ đoán.", "The password repeats a few characters and is easy to guess.");
+        if (password.Length < Shortest)
+            return new(
+                $"Mật khẩu cần ít nhất {Shortest} ký tự: càng dài càng khó đoán. Một câu ngắn dễ nhớ là tốt.",
+                $"A password has at least {Shortest} characters: the longer, the harder to guess. A short sentence is good."
+            );
+        if (password.Length > Longest)
+            return new($"Mật khẩu dài nhất {Longest} ký tự.", $"A password has at most {Longest} characters.");
+        if (password.Distinct().Count() < 5)
+            return new(
+                "Mật khẩu lặp lại vài ký tự nên dễ đoán.",
+                "The password repeats a few characters and is easy to guess."
+            );
         var core = string.Concat(Folded.Of(password).Where(char.IsAsciiLetter));
         // what is left of a known word with figures and signs around it
-        if (Known.Contains(core) || Known.Any(word => core.Length > 0 && core.Replace(word, "", StringComparison.Ordinal).Length == 0))
-            return new("Mật khẩu là một từ hay dùng, thêm số hoặc ký hiệu vẫn dễ đoán.", "The password is a common word; figures and signs around it do not help.");
-        if (core.Length < 3 && IsRow(password)) return new("Mật khẩu là một dãy số liền nhau nên dễ đoán.", "The password is a row of figures and easy to guess.");
-        var own = new[] { string.Concat(Folded.Of(userName).Where(char.IsAsciiLetter)), string.Concat(Folded.Of(name).Where(char.IsAsciiLetter)) };
-        return own.Any(word => word.Length > 3 && core.Replace(word, "", StringComparison.Ordinal).Length < 3 && core.Contains(word, StringComparison.Ordinal))
-            ? new("Mật khẩu không được là tên của đồng chí.", "The password must not be your name.") : null;
+        if (
+            Known.Contains(core)
+            || Known.Any(word => core.Length > 0 && core.Replace(word, "", StringComparison.Ordinal).Length == 0)
+        )
+            return new(
+                "Mật khẩu là một từ hay dùng, thêm số hoặc ký hiệu vẫn dễ đoán.",
+                "The password is a common word; figures and signs around it do not help."
+            );
+        if (core.Length < 3 && IsRow(password))
+            return new(
+                "Mật khẩu là một dãy số liền nhau nên dễ đoán.",
+                "The password is a row of figures and easy to guess."
+            );
+        var own = new[]
+        {
+            string.Concat(Folded.Of(userName).Where(char.IsAsciiLetter)),
+            string.Concat(Folded.Of(name).Where(char.IsAsciiLetter)),
+        };
+        return own.Any(word =>
+            word.Length > 3
+            && core.Replace(word, "", StringComparison.Ordinal).Length < 3
+            && core.Contains(word, StringComparison.Ordinal)
+        )
+            ? new("Mật khẩu không được là tên của đồng chí.", "The password must not be your name.")
+            : null;
     }
 
     /// <summary>123456789012, 987654321098.</summary>
@@ -39,34 +68,50 @@ internal static class Passwords
     {
         using var stream = typeof(Passwords).Assembly.GetManifestResourceStream("known-passwords")!;
         using var reader = new StreamReader(stream);
-        return reader.ReadToEnd().Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).ToFrozenSet();
+        return reader
+            .ReadToEnd()
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .ToFrozenSet();
     }
 }
 
 /// <summary>Names to sign in with: nguyen van an → annv.</summary>
 public static class UserNames
 {
-    public const int Shortest = 3, Longest = 50;
+    public const int Shortest = 3,
+        Longest = 50;
 
-    public static bool IsGood(string userName) => userName.Length is >= Shortest and <= Longest && char.IsAsciiLetterLower(userName[0])
-        && userName.All(letter => char.IsAsciiLetterLower(letter) || char.IsAsciiDigit(letter) || letter is '.' or '-' or '_');
+    public static bool IsGood(string userName) =>
+        userName.Length is >= Shortest and <= Longest
+        && char.IsAsciiLetterLower(userName[0])
+        && userName.All(letter =>
+            char.IsAsciiLetterLower(letter) || char.IsAsciiDigit(letter) || letter is '.' or '-' or '_'
+        );
 
     /// <summary>The name, with a number behind it when it is taken. It is taken then.</summary>
     public static string Free(string wanted, ISet<string> taken)
     {
         var free = wanted;
-        for (var n = 2; !taken.Add(free); n++) free = wanted + n.ToString(System.Globalization.CultureInfo.InvariantCulture);
+        for (var n = 2; !taken.Add(free); n++)
+            free = wanted + n.ToString(System.Globalization.CultureInfo.InvariantCulture);
         return free;
     }
 
     /// <summary>The given name and the first letters of the others, as offices do.</summary>
     public static string Suggest(string name)
     {
-        var words = Folded.Of(name).Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(word => string.Concat(word.Where(char.IsAsciiLetterOrDigit))).Where(word => word.Length > 0).ToArray();
-        if (words.Length == 0) return "nguoidung";
+        var words = Folded
+            .Of(name)
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Select(word => string.Concat(word.Where(char.IsAsciiLetterOrDigit)))
+            .Where(word => word.Length > 0)
+            .ToArray();
+        if (words.Length == 0)
+            return "nguoidung";
         var (given, rest) = (words[^1], string.Concat(words[..^1].Select(word => word[0])));
         var made = char.IsAsciiLetter(given[0]) ? given + rest : rest + given;
-        if (made.Length == 0 || !char.IsAsciiLetter(made[0])) made = "nd" + made;
+        if (made.Length == 0 || !char.IsAsciiLetter(made[0]))
+            made = "nd" + made;
         return made.Length < Shortest ? made.PadRight(Shortest, 'x') : made[..Math.Min(made.Length, Longest - 3)];
     }
 }

@@ -12,7 +12,18 @@ namespace Procedures.Api.Application.Access;
 /// <param name="Offered">the members' file names him; he gets the post with his account</param>
 /// <param name="Account">none, one-time (has not chosen a password yet), enabled, disabled or paper</param>
 public sealed record PostRowView(
-    OrganisationReference Organisation, string OrganisationWords, OrganisationReference Committee, string Role, string RoleName, int? Person, string? Name, bool Offered, string? UserName, string Account, string AccountWords);
+    OrganisationReference Organisation,
+    string OrganisationWords,
+    OrganisationReference Committee,
+    string Role,
+    string RoleName,
+    int? Person,
+    string? Name,
+    bool Offered,
+    string? UserName,
+    string Account,
+    string AccountWords
+);
 
 /// <param name="State">open (nobody yet, or no account), one-time (not signed in yet); without: all</param>
 public sealed record PostQuery(int? Organisation = null, string? State = null, string? Cursor = null);
@@ -24,25 +35,56 @@ public sealed record PostQuery(int? Organisation = null, string? State = null, s
 /// <param name="CellsWithoutSecretary">their work goes to the organisation officer</param>
 /// <param name="Ways">how accounts can be handed out here</param>
 public sealed record PostPageView(
-    IReadOnlyList<PostRowView> Items, string? Next, int Total, int People, int Open, int Waiting, int All, int CellsWithoutSecretary, IReadOnlyList<string> Ways);
+    IReadOnlyList<PostRowView> Items,
+    string? Next,
+    int Total,
+    int People,
+    int Open,
+    int Waiting,
+    int All,
+    int CellsWithoutSecretary,
+    IReadOnlyList<string> Ways
+);
 
 /// <summary>Posts with their holders and accounts, for administrators.</summary>
 public sealed class PostQueries(AccountStore accounts, AccountsInBulk bulk, ImportStore imports, Views views)
 {
-    public const string Open = "open", Waiting = "one-time";
+    public const string Open = "open",
+        Waiting = "one-time";
     private const int PageSize = 100;
 
     /// <summary>Without these a cell or a committee cannot work; the others are shown where somebody holds them.</summary>
-    private static readonly string[] Needed = [Roles.CellSecretary, Roles.CommitteeSecretary, Roles.OrganisationOfficer, Roles.ProvincialOrganisationOfficer];
+    private static readonly string[] Needed =
+    [
+        Roles.CellSecretary,
+        Roles.CommitteeSecretary,
+        Roles.OrganisationOfficer,
+        Roles.ProvincialOrganisationOfficer,
+    ];
 
     public async Task<PostPageView> ListAsync(Viewer viewer, PostQuery query, Language language)
     {
         var context = views.Context(viewer, language);
         var all = await RowsAsync(query.Organisation, context);
         var rows = Narrow(all, query.State).ToArray();
-        var following = (TreePlace.Read(query.Cursor) is { } last ? rows.SkipWhile(row => !PlaceOf(row, context).IsAfter(last)) : rows).Take(PageSize + 1).ToArray();
-        return new PostPageView([.. following.Take(PageSize)], following.Length > PageSize ? TreePlace.Write(PlaceOf(following[PageSize - 1], context)) : null, rows.Length, Wanting(rows).Select(row => row.Person).Distinct().Count(),
-            Narrow(all, Open).Count(), Narrow(all, Waiting).Select(row => row.Person).Distinct().Count(), all.Count, all.Count(row => row is { Role: Roles.CellSecretary, Person: null }), bulk.WaysHere);
+        var following = (
+            TreePlace.Read(query.Cursor) is { } last
+                ? rows.SkipWhile(row => !PlaceOf(row, context).IsAfter(last))
+                : rows
+        )
+            .Take(PageSize + 1)
+            .ToArray();
+        return new PostPageView(
+            [.. following.Take(PageSize)],
+            following.Length > PageSize ? TreePlace.Write(PlaceOf(following[PageSize - 1], context)) : null,
+            rows.Length,
+            Wanting(rows).Select(row => row.Person).Distinct().Count(),
+            Narrow(all, Open).Count(),
+            Narrow(all, Waiting).Select(row => row.Person).Distinct().Count(),
+            all.Count,
+            all.Count(row => row is { Role: Roles.CellSecretary, Person: null }),
+            bulk.WaysHere
+        );
     }
 
     /// <summary>Posts stand before the organisations below, hence the negative number. A post that somebody was given meanwhile stands where it was empty.</summary>
@@ -50,64 +92,126 @@ public sealed class PostQueries(AccountStore accounts, AccountsInBulk bulk, Impo
     {
         var (directory, at) = (context.Organisations, new OrganisationId(row.Organisation.Id));
         var posts = directory.Roles.At(directory.TypeAt(at, context.Today), retired: true);
-        return [.. TreePlace.Of(at, directory, context.Today), posts.IndexOf(row.Role) - posts.Length, row.Person ?? int.MaxValue];
+        return
+        [
+            .. TreePlace.Of(at, directory, context.Today),
+            posts.IndexOf(row.Role) - posts.Length,
+            row.Person ?? int.MaxValue,
+        ];
     }
 
     /// <summary>Everybody of a filter to whom an account can be handed out.</summary>
     public async Task<IReadOnlyList<PostHolder>> HoldersAsync(Viewer viewer, PostQuery query) =>
-        [.. Wanting(Narrow(await RowsAsync(query.Organisation, views.Context(viewer, Language.Vietnamese)), query.State)).Select(row => new PostHolder(new(row.Person!.Value), row.Role, new(row.Organisation.Id)))];
+        [
+            .. Wanting(
+                    Narrow(await RowsAsync(query.Organisation, views.Context(viewer, Language.Vietnamese)), query.State)
+                )
+                .Select(row => new PostHolder(new(row.Person!.Value), row.Role, new(row.Organisation.Id))),
+        ];
 
-    public static bool IsWanting(PostRowView row) => row.Person is not null && (row.Offered || row.Account is "none" or "one-time" or "paper");
+    public static bool IsWanting(PostRowView row) =>
+        row.Person is not null && (row.Offered || row.Account is "none" or "one-time" or "paper");
 
     private static IEnumerable<PostRowView> Wanting(IEnumerable<PostRowView> rows) => rows.Where(IsWanting);
 
-    private static IEnumerable<PostRowView> Narrow(IEnumerable<PostRowView> rows, string? state) => state switch
-    {
-        Open => rows.Where(row => row.Person is null || row.Offered || row.Account == "none"),
-        Waiting => rows.Where(row => row is { Account: "one-time", Offered: false }),
-        _ => rows,
-    };
+    private static IEnumerable<PostRowView> Narrow(IEnumerable<PostRowView> rows, string? state) =>
+        state switch
+        {
+            Open => rows.Where(row => row.Person is null || row.Offered || row.Account == "none"),
+            Waiting => rows.Where(row => row is { Account: "one-time", Offered: false }),
+            _ => rows,
+        };
 
     private async Task<List<PostRowView>> RowsAsync(int? within, ViewContext context)
     {
         var (directory, today) = (context.Organisations, context.Today);
-        var byPerson = (await accounts.AllAsync()).DistinctBy(account => account.Person).ToDictionary(account => account.Person);
+        var byPerson = (await accounts.AllAsync())
+            .DistinctBy(account => account.Person)
+            .ToDictionary(account => account.Person);
         // of several lists the latest speaks; whoever held the post and gave it up is not offered it again
-        var offered = (await imports.OfferedPostsAsync()).GroupBy(offer => offer.Person).Select(lists => lists.Last())
-            .Where(offer => offer is { Role: not null, At: not null } && !directory.AllPostsOf(offer.Person).Any(post => post.Role == offer.Role && post.Organisation == offer.At)).ToLookup(offer => offer.At!.Value);
+        var offered = (await imports.OfferedPostsAsync())
+            .GroupBy(offer => offer.Person)
+            .Select(lists => lists.Last())
+            .Where(offer =>
+                offer is { Role: not null, At: not null }
+                && !directory
+                    .AllPostsOf(offer.Person)
+                    .Any(post => post.Role == offer.Role && post.Organisation == offer.At)
+            )
+            .ToLookup(offer => offer.At!.Value);
         var start = within is { } id && directory.Find(new(id)) is not null ? new OrganisationId(id) : directory.Root;
         var rows = new List<PostRowView>();
         foreach (var place in directory.WithinAt(start, today).Where(one => directory.Get(one).Exists(today)))
         {
-            var committee = context.Organisation(directory.AncestorsAt(place, today) is { Count: > 1 } above ? above[^2] : place);
-            foreach (var role in directory.Roles.At(directory.TypeAt(place, today), retired: true).Where(role => role != Roles.Administrator))
+            var committee = context.Organisation(
+                directory.AncestorsAt(place, today) is { Count: > 1 } above ? above[^2] : place
+            );
+            foreach (
+                var role in directory
+                    .Roles.At(directory.TypeAt(place, today), retired: true)
+                    .Where(role => role != Roles.Administrator)
+            )
             {
                 var held = directory.PostAt(place, role, today).ToArray();
-                var more = offered[place].Where(offer => offer.Role == role && held.All(post => post.Person != offer.Person)).ToArray();
-                rows.AddRange(held.Select(post => Row(post.Person, post.Name, post.OnPaper, isOffer: false)).Concat(more.Select(offer => Row(offer.Person, offer.Name, onPaper: false, isOffer: true))).OrderBy(row => row.Person));
-                if (held.Length + more.Length == 0 && IsNeeded(role, place)) rows.Add(Row(null, null, false, false));
+                var more = offered[place]
+                    .Where(offer => offer.Role == role && held.All(post => post.Person != offer.Person))
+                    .ToArray();
+                rows.AddRange(
+                    held.Select(post => Row(post.Person, post.Name, post.OnPaper, isOffer: false))
+                        .Concat(more.Select(offer => Row(offer.Person, offer.Name, onPaper: false, isOffer: true)))
+                        .OrderBy(row => row.Person)
+                );
+                if (held.Length + more.Length == 0 && IsNeeded(role, place))
+                    rows.Add(Row(null, null, false, false));
 
                 PostRowView Row(PersonId? person, string? name, bool onPaper, bool isOffer)
                 {
                     var account = person is { } known ? byPerson.GetValueOrDefault(known) : null;
-                    var state = onPaper ? "paper" : account switch { null => "none", { Enabled: false } => "disabled", { OneTime: true } => "one-time", _ => "enabled" };
-                    return new(context.Organisation(place), context.OrganisationWords(place), committee, role, context.Role(role), person?.Value, name, isOffer, account?.UserName, state, person is null ? "" : AccountWords(state, context));
+                    var state = onPaper
+                        ? "paper"
+                        : account switch
+                        {
+                            null => "none",
+                            { Enabled: false } => "disabled",
+                            { OneTime: true } => "one-time",
+                            _ => "enabled",
+                        };
+                    return new(
+                        context.Organisation(place),
+                        context.OrganisationWords(place),
+                        committee,
+                        role,
+                        context.Role(role),
+                        person?.Value,
+                        name,
+                        isOffer,
+                        account?.UserName,
+                        state,
+                        person is null ? "" : AccountWords(state, context)
+                    );
                 }
             }
         }
         return rows;
 
         // a sectional committee appraises; its organisation work is done by the grassroots committee above
-        bool IsNeeded(string role, OrganisationId place) => Needed.Contains(role)
-            && (role != Roles.OrganisationOfficer || OrganisationTypes.IsGrassroots(directory.TypeAt(place, today)) && !OrganisationTypes.IsCell(directory.TypeAt(place, today)) || directory.TypeAt(place, today) == OrganisationTypes.DirectSuperior);
+        bool IsNeeded(string role, OrganisationId place) =>
+            Needed.Contains(role)
+            && (
+                role != Roles.OrganisationOfficer
+                || OrganisationTypes.IsGrassroots(directory.TypeAt(place, today))
+                    && !OrganisationTypes.IsCell(directory.TypeAt(place, today))
+                || directory.TypeAt(place, today) == OrganisationTypes.DirectSuperior
+            );
     }
 
-    private static string AccountWords(string state, ViewContext context) => state switch
-    {
-        "none" => context.Say("Chưa có tài khoản", "No account"),
-        "paper" => context.Say("Không dùng máy", "On paper"),
-        "disabled" => context.Say("Đã khóa", "Disabled"),
-        "one-time" => context.Say("Chưa đặt mật khẩu", "Password not chosen yet"),
-        _ => context.Say("Đang dùng", "Enabled"),
-    };
+    private static string AccountWords(string state, ViewContext context) =>
+        state switch
+        {
+            "none" => context.Say("Chưa có tài khoản", "No account"),
+            "paper" => context.Say("Không dùng máy", "On paper"),
+            "disabled" => context.Say("Đã khóa", "Disabled"),
+            "one-time" => context.Say("Chưa đặt mật khẩu", "Password not chosen yet"),
+            _ => context.Say("Đang dùng", "Enabled"),
+        };
 }

@@ -7,18 +7,46 @@ namespace Procedures.Api.Application.Access;
 internal static class PostRules
 {
     /// <summary>Why a person cannot get a post from a day on; null when he can.</summary>
-    public static Refusal? FaultOf(OrganisationDirectory directory, PostHolder post, string name, string state, DateOnly from)
+    public static Refusal? FaultOf(
+        OrganisationDirectory directory,
+        PostHolder post,
+        string name,
+        string state,
+        DateOnly from
+    )
     {
-        if (!directory.Roles.IsKnown(post.Role) || directory.Roles.IsCasePerson(post.Role)) return At("role", "Đề nghị chọn chức danh.", "Choose the post.");
-        if (directory.Find(post.Organisation) is not { } organisation) return At("organisation", "Đề nghị chọn tổ chức.", "Choose the organisation.");
-        if (from == default) return At("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.");
-        if (!organisation.Exists(from)) return At("from", $"{organisation.Name} không hoạt động vào ngày này.", $"{organisation.NameEn} does not exist on that day.");
+        if (!directory.Roles.IsKnown(post.Role) || directory.Roles.IsCasePerson(post.Role))
+            return At("role", "Đề nghị chọn chức danh.", "Choose the post.");
+        if (directory.Find(post.Organisation) is not { } organisation)
+            return At("organisation", "Đề nghị chọn tổ chức.", "Choose the organisation.");
+        if (from == default)
+            return At("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.");
+        if (!organisation.Exists(from))
+            return At(
+                "from",
+                $"{organisation.Name} không hoạt động vào ngày này.",
+                $"{organisation.NameEn} does not exist on that day."
+            );
         var type = directory.TypeAt(post.Organisation, from);
-        if (!directory.Roles.At(type).Contains(post.Role)) return At("role", $"{OrganisationTypes.NameOf(type)} không có chức danh {directory.Roles.NameOf(post.Role).ToLowerInvariant()}.", $"There is no {directory.Roles.NameOf(post.Role, true).ToLowerInvariant()} at a {OrganisationTypes.NameOf(type, true).ToLowerInvariant()}.");
+        if (!directory.Roles.At(type).Contains(post.Role))
+            return At(
+                "role",
+                $"{OrganisationTypes.NameOf(type)} không có chức danh {directory.Roles.NameOf(post.Role).ToLowerInvariant()}.",
+                $"There is no {directory.Roles.NameOf(post.Role, true).ToLowerInvariant()} at a {OrganisationTypes.NameOf(type, true).ToLowerInvariant()}."
+            );
         if (MemberStates.HasEnded(state) && MemberStates.ToldAs(state, SanctionsTold.Nothing) is var told)
-            return new("not-a-member", $"{MemberStates.NameOf(told)}: không giao chức danh được.", $"{MemberStates.NameOf(told, true)}: no post can be given.");
-        return directory.AllPostsOf(post.Person).Any(held => held.Role == post.Role && held.Organisation == post.Organisation && (held.To is null || held.To >= from))
-            ? At("role", $"Đồng chí {name} đã giữ chức danh này.", $"{name} holds this post already.") : null;
+            return new(
+                "not-a-member",
+                $"{MemberStates.NameOf(told)}: không giao chức danh được.",
+                $"{MemberStates.NameOf(told, true)}: no post can be given."
+            );
+        return directory
+            .AllPostsOf(post.Person)
+            .Any(held =>
+                held.Role == post.Role && held.Organisation == post.Organisation && (held.To is null || held.To >= from)
+            )
+            ? At("role", $"Đồng chí {name} đã giữ chức danh này.", $"{name} holds this post already.")
+            : null;
     }
 
     private static Refusal At(string path, string vi, string en) => Refusal.At(path, "invalid", new(vi, en));

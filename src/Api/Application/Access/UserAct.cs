@@ -5,9 +5,16 @@ namespace Procedures.Api.Application.Access;
 /// <summary>Something that is done to somebody's account, posts or absences. Each decides for itself whether it may be, and leaves an entry in the protocol.</summary>
 public abstract record UserAct(PersonId Person)
 {
-    private protected static readonly Refusal NoAccount = new("no-account", "Đồng chí này chưa có tài khoản.", "This person has no account.");
-    private protected static readonly Refusal LastAdministrator = new("last-administrator",
-        "Đây là người quản trị cuối cùng. Đề nghị giao chức danh quản trị cho người khác trước.", "This is the last administrator. Give the post to somebody else first.");
+    private protected static readonly Refusal NoAccount = new(
+        "no-account",
+        "Đồng chí này chưa có tài khoản.",
+        "This person has no account."
+    );
+    private protected static readonly Refusal LastAdministrator = new(
+        "last-administrator",
+        "Đây là người quản trị cuối cùng. Đề nghị giao chức danh quản trị cho người khác trước.",
+        "This is the last administrator. Give the post to somebody else first."
+    );
 
     /// <summary>As the protocol names it, for good.</summary>
     public abstract string Name { get; }
@@ -22,7 +29,10 @@ public abstract record UserAct(PersonId Person)
     internal abstract ValueTask<Refusal?> DecideAsync(UserDesk desk);
 
     private protected static Refusal At(string path, string vi, string en) => Refusal.At(path, "invalid", new(vi, en));
-    private protected static Refusal NoReason => Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
+
+    private protected static Refusal NoReason =>
+        Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
+
     private protected static string Written(DateOnly day) => Procedures.Api.Application.Shared.Written.Date(day);
 }
 
@@ -41,7 +51,13 @@ internal sealed record NewPassword(string Hash, string? Shown)
 /// <param name="OneTimePassword">to be shown once; nobody can read it again</param>
 /// <param name="Account">as it stands after the act</param>
 /// <param name="Repeated">the same request was answered before; nothing was done again</param>
-public sealed record UserActResult(Refusal? Refusal, IReadOnlyList<Text> Warnings, string? OneTimePassword = null, Procedures.Api.Storage.Access.Account? Account = null, bool Repeated = false)
+public sealed record UserActResult(
+    Refusal? Refusal,
+    IReadOnlyList<Text> Warnings,
+    string? OneTimePassword = null,
+    Procedures.Api.Storage.Access.Account? Account = null,
+    bool Repeated = false
+)
 {
     public static UserActResult No(Refusal refusal) => new(refusal, []);
 }

@@ -15,7 +15,14 @@ public sealed record ActingUser(PersonId? Person, string Name, bool Administrato
 }
 
 /// <summary>Acts on accounts, posts and absences. The act, its entry in the protocol and the note that open work has to follow are one commit; then the work follows.</summary>
-public sealed class UserCommands(UserTransactions users, AccountStore accounts, ReferenceDataCache register, CaseClock clock, Rerouting rerouting, CaseRunner runner)
+public sealed class UserCommands(
+    UserTransactions users,
+    AccountStore accounts,
+    ReferenceDataCache register,
+    CaseClock clock,
+    Rerouting rerouting,
+    CaseRunner runner
+)
 {
     /// <summary>What would come of an act: the refusal, or what to know before. Changes nothing.</summary>
     public Task<UserActResult> LookAsync(ActingUser by, UserAct act) => RunAsync(by, act, null, write: false);
@@ -39,61 +46,133 @@ public sealed class UserCommands(UserTransactions users, AccountStore accounts, 
     public async Task<UserActResult> CreateFirstAdministratorAsync(string userName, string name)
     {
         var wanted = AccountStore.Key(userName);
-        if (!UserNames.IsGood(wanted)) return UserActResult.No(CreateAccount.BadUserName);
+        if (!UserNames.IsGood(wanted))
+            return UserActResult.No(CreateAccount.BadUserName);
         var password = NewPassword.OneTime();
         var result = await users.RunAsync(async changes =>
         {
             var directory = changes.Directory;
-            foreach (var post in directory.AllPosts.Where(post => post.Role == Roles.Administrator && (post.To is null || post.To >= clock.Today)))
+            foreach (
+                var post in directory.AllPosts.Where(post =>
+                    post.Role == Roles.Administrator && (post.To is null || post.To >= clock.Today)
+                )
+            )
                 if (await changes.AccountAsync(post.Person) is { Enabled: true })
-                    return UserActResult.No(new("administrator-exists",
-                        "Đã có người quản trị; người quản trị tạo tài khoản cho người khác ở mục Người dùng. Không đăng nhập được nữa thì chạy reset-administrator.",
-                        "There is an administrator already, who creates further accounts on the page Users. If he cannot sign in any more, run reset-administrator."));
-            if (await changes.AccountAsync(wanted) is not null) return UserActResult.No(Refusal.At("userName", "invalid", new($"Tên đăng nhập {wanted} đã có người dùng. Đề nghị chọn tên khác.", $"The user name {wanted} is taken. Choose another.")));
+                    return UserActResult.No(
+                        new(
+                            "administrator-exists",
+                            "Đã có người quản trị; người quản trị tạo tài khoản cho người khác ở mục Người dùng. Không đăng nhập được nữa thì chạy reset-administrator.",
+                            "There is an administrator already, who creates further accounts on the page Users. If he cannot sign in any more, run reset-administrator."
+                        )
+                    );
+            if (await changes.AccountAsync(wanted) is not null)
+                return UserActResult.No(
+                    Refusal.At(
+                        "userName",
+                        "invalid",
+                        new(
+                            $"Tên đăng nhập {wanted} đã có người dùng. Đề nghị chọn tên khác.",
+                            $"The user name {wanted} is taken. Choose another."
+                        )
+                    )
+                );
             await changes.FoundProvinceAsync();
             var person = await changes.AddPersonAsync(name, directory.Root);
-            var made = new Account(wanted, null, person, true, name).WithOneTime(password.Hash, OneTimePasswords.EndOf(register, clock));
+            var made = new Account(wanted, null, person, true, name).WithOneTime(
+                password.Hash,
+                OneTimePasswords.EndOf(register, clock)
+            );
             changes.Put(made);
             changes.Set(SetupQueries.Setting, SetupQueries.Open);
             await changes.GiveAsync(person, name, Roles.Administrator, directory.Root, clock.Today);
-            changes.Tell("administrator-created", new(person, name, wanted, Roles.Administrator, directory.Root, clock.Today));
+            changes.Tell(
+                "administrator-created",
+                new(person, name, wanted, Roles.Administrator, directory.Root, clock.Today)
+            );
             await changes.CommitAsync(null, "");
             return new UserActResult(null, [], password.Shown, made);
         });
-        if (result.Refusal is null) await register.RefreshAsync();
+        if (result.Refusal is null)
+            await register.RefreshAsync();
         return result;
     }
 
     /// <summary>From the command line of the server: a new one-time password for an administrator whose own was lost. Without a name, for the only one there is.</summary>
     public async Task<UserActResult> ResetAdministratorAsync(string? userName)
     {
-        var people = (await register.RefreshAsync()).Directory.AllPosts.Where(post => post.Role == Roles.Administrator && post.Covers(clock.Today)).Select(post => post.Person).ToHashSet();
-        var all = (await accounts.AllAsync()).Where(account => account.Enabled && people.Contains(account.Person)).ToArray();
-        if (all.Where(account => userName is null || account.UserName == AccountStore.Key(userName)).ToArray() is [var only]) return await DoAsync(new ActingUser(null, "", true), new GiveOneTimePassword(only.Person));
+        var people = (await register.RefreshAsync())
+            .Directory.AllPosts.Where(post => post.Role == Roles.Administrator && post.Covers(clock.Today))
+            .Select(post => post.Person)
+            .ToHashSet();
+        var all = (await accounts.AllAsync())
+            .Where(account => account.Enabled && people.Contains(account.Person))
+            .ToArray();
+        if (
+            all.Where(account => userName is null || account.UserName == AccountStore.Key(userName)).ToArray()
+            is [var only]
+        )
+            return await DoAsync(new ActingUser(null, "", true), new GiveOneTimePassword(only.Person));
         var names = string.Join(", ", all.Select(account => account.UserName).Order(StringComparer.Ordinal));
-        return UserActResult.No(names.Length == 0
-            ? new("no-administrator", "Chưa có người quản trị. Đề nghị chạy create-administrator.", "There is no administrator yet. Run create-administrator.")
-            : new("which-administrator", $"Đề nghị nêu người quản trị bằng --user-name: {names}.", $"Name the administrator with --user-name: {names}."));
+        return UserActResult.No(
+            names.Length == 0
+                ? new(
+                    "no-administrator",
+                    "Chưa có người quản trị. Đề nghị chạy create-administrator.",
+                    "There is no administrator yet. Run create-administrator."
+                )
+                : new(
+                    "which-administrator",
+                    $"Đề nghị nêu người quản trị bằng --user-name: {names}.",
+                    $"Name the administrator with --user-name: {names}."
+                )
+        );
     }
 
     private async Task<UserActResult> RunAsync(ActingUser by, UserAct act, Idempotency? idempotency, bool write)
     {
-        if (!by.Administrator && !(act.IsOwn && by.Person == act.Person)) return UserActResult.No(Refusal.NotAllowed);
+        if (!by.Administrator && !(act.IsOwn && by.Person == act.Person))
+            return UserActResult.No(Refusal.NotAllowed);
         var password = act.MakePassword();
         var result = await users.RunAsync(async changes =>
         {
             var account = await changes.AccountAsync(act.Person);
-            if (await changes.RepeatsAsync(idempotency) is { } same) return same ? new UserActResult(null, [], Account: account, Repeated: true) : UserActResult.No(Idempotency.KeyReused);
-            if (await changes.PersonAsync(act.Person) is not { } person) return UserActResult.No(Refusals.NotFound);
-            var desk = new UserDesk(by, act.Person, person.Name, person.State, account, clock.Today, password?.Hash, OneTimePasswords.EndOf(register, clock), changes);
-            if (await act.DecideAsync(desk) is { } refusal) return UserActResult.No(refusal);
-            if (act is GivePost given && await changes.IsBarredAsync(given.Person, given.From, register.Current)) return UserActResult.No(Refusal.SpeakFirst);
-            if (!write) return new UserActResult(null, desk.Warnings, Account: desk.Account);
-            changes.Tell(act.Name, desk.Entry with { Person = act.Person, PersonName = person.Name, UserName = desk.Account?.UserName });
+            if (await changes.RepeatsAsync(idempotency) is { } same)
+                return same
+                    ? new UserActResult(null, [], Account: account, Repeated: true)
+                    : UserActResult.No(Idempotency.KeyReused);
+            if (await changes.PersonAsync(act.Person) is not { } person)
+                return UserActResult.No(Refusals.NotFound);
+            var desk = new UserDesk(
+                by,
+                act.Person,
+                person.Name,
+                person.State,
+                account,
+                clock.Today,
+                password?.Hash,
+                OneTimePasswords.EndOf(register, clock),
+                changes
+            );
+            if (await act.DecideAsync(desk) is { } refusal)
+                return UserActResult.No(refusal);
+            if (act is GivePost given && await changes.IsBarredAsync(given.Person, given.From, register.Current))
+                return UserActResult.No(Refusal.SpeakFirst);
+            if (!write)
+                return new UserActResult(null, desk.Warnings, Account: desk.Account);
+            changes.Tell(
+                act.Name,
+                desk.Entry with
+                {
+                    Person = act.Person,
+                    PersonName = person.Name,
+                    UserName = desk.Account?.UserName,
+                }
+            );
             await changes.CommitAsync(by.Person, by.Name, idempotency);
             return new UserActResult(null, desk.Warnings, password?.Shown, desk.Account);
         });
-        if (result.Refusal == Refusal.SpeakFirst) await runner.TellOfAttemptAsync(act.Person);
+        if (result.Refusal == Refusal.SpeakFirst)
+            await runner.TellOfAttemptAsync(act.Person);
         return result;
     }
 }

@@ -10,7 +10,17 @@ namespace Procedures.Api.Application.Access;
 /// <param name="state">his membership</param>
 /// <param name="hash">of the password that the act sets</param>
 /// <param name="oneTimeEnd">from when on a one-time password given out now is good for nothing</param>
-internal sealed class UserDesk(ActingUser by, PersonId person, string name, string state, Account? account, DateOnly today, string? hash, Instant oneTimeEnd, UserChanges changes)
+internal sealed class UserDesk(
+    ActingUser by,
+    PersonId person,
+    string name,
+    string state,
+    Account? account,
+    DateOnly today,
+    string? hash,
+    Instant oneTimeEnd,
+    UserChanges changes
+)
 {
     public ActingUser By => by;
     public string Name => name;
@@ -19,9 +29,11 @@ internal sealed class UserDesk(ActingUser by, PersonId person, string name, stri
     public string? Hash => hash;
     public UserChanges Changes => changes;
     public OrganisationDirectory Directory => changes.Directory;
+
     /// <summary>As it stands with what was changed.</summary>
     public Account? Account { get; private set; } = account;
     public List<Text> Warnings { get; } = [];
+
     /// <summary>What the protocol tells beside who it was about.</summary>
     public AuditLogEntry Entry { get; set; } = new();
 
@@ -29,9 +41,13 @@ internal sealed class UserDesk(ActingUser by, PersonId person, string name, stri
 
     public void WarnOfPast(DateOnly from)
     {
-        if (from >= today) return;
+        if (from >= today)
+            return;
         var day = Written.Date(from);
-        Warn($"Ngày {day} đã qua. Việc đã làm từ ngày đó giữ nguyên; việc đang mở theo người mới từ hôm nay.", $"{day} is past. What was done since stays as it is; open work follows from today on.");
+        Warn(
+            $"Ngày {day} đã qua. Việc đã làm từ ngày đó giữ nguyên; việc đang mở theo người mới từ hôm nay.",
+            $"{day} is past. What was done since stays as it is; open work follows from today on."
+        );
     }
 
     /// <summary>Cases that name the person look again who does their work.</summary>
@@ -51,9 +67,19 @@ internal sealed class UserDesk(ActingUser by, PersonId person, string name, stri
     /// <param name="exceptPost">the one that ends; 0: the person himself does not count</param>
     public async Task<bool> AnotherAdministratorAsync(DateOnly from, int exceptPost = 0)
     {
-        var others = Directory.AllPosts.Where(post => post.Role == Roles.Administrator && post.To is null && post.From <= from && post.Id != exceptPost && (exceptPost != 0 || post.Person != person)).Select(post => post.Person).Distinct();
+        var others = Directory
+            .AllPosts.Where(post =>
+                post.Role == Roles.Administrator
+                && post.To is null
+                && post.From <= from
+                && post.Id != exceptPost
+                && (exceptPost != 0 || post.Person != person)
+            )
+            .Select(post => post.Person)
+            .Distinct();
         foreach (var other in others)
-            if (await changes.AccountAsync(other) is { Enabled: true }) return true;
+            if (await changes.AccountAsync(other) is { Enabled: true })
+                return true;
         return false;
     }
 }

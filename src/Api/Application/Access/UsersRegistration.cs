@@ -13,12 +13,22 @@ internal static class UsersRegistration
     public static IServiceCollection AddUsers(this IServiceCollection services, IConfiguration configuration)
     {
         services.AddSingleton<Logins>().AddSingleton<DemoChoices>();
-        services.AddSingleton<UserQueries>().AddSingleton<ITakenList, AccountList>().AddSingleton<ITakenList, AuditLogList>().AddSingleton<ITakenList, PostList>();
+        services
+            .AddSingleton<UserQueries>()
+            .AddSingleton<ITakenList, AccountList>()
+            .AddSingleton<ITakenList, AuditLogList>()
+            .AddSingleton<ITakenList, PostList>();
         services.AddSingleton<UserCommands>();
         services.AddSingleton<AccessMails>();
         services.AddSingleton(it => new AccountsInBulk(
-            it.GetRequiredService<UserTransactions>(), it.GetRequiredService<ReferenceDataCache>(), it.GetRequiredService<CaseClock>(), it.GetRequiredService<Rerouting>(),
-            it.GetRequiredService<IMailTransport>(), it.GetRequiredService<AccessMails>(), configuration.NamesIdentityProvider()));
+            it.GetRequiredService<UserTransactions>(),
+            it.GetRequiredService<ReferenceDataCache>(),
+            it.GetRequiredService<CaseClock>(),
+            it.GetRequiredService<Rerouting>(),
+            it.GetRequiredService<IMailTransport>(),
+            it.GetRequiredService<AccessMails>(),
+            configuration.NamesIdentityProvider()
+        ));
         services.AddSingleton<PostQueries>();
         return services;
     }

@@ -12,7 +12,15 @@ public sealed record ViewerPost(string Role, OrganisationId Organisation, string
 }
 
 /// <summary>Somebody who looks or acts: a person with the posts of the day. Rights follow posts and the tree: your organisation and below.</summary>
-public sealed record Viewer(string Account, PersonId Person, string UserName, string Name, ImmutableArray<ViewerPost> Posts, bool Administrator, DateOnly Today)
+public sealed record Viewer(
+    string Account,
+    PersonId Person,
+    string UserName,
+    string Name,
+    ImmutableArray<ViewerPost> Posts,
+    bool Administrator,
+    DateOnly Today
+)
 {
     /// <summary>Came in with a one-time password: all he can do is choose his own.</summary>
     public bool OneTime { get; init; }
@@ -27,10 +35,34 @@ public sealed record Viewer(string Account, PersonId Person, string UserName, st
     public bool IsOpenOnly { get; init; }
 
     /// <summary>The viewer with the posts that the directory knows on a day.</summary>
-    public static Viewer Of(string account, PersonId person, string userName, string name, OrganisationDirectory directory, DateOnly today)
+    public static Viewer Of(
+        string account,
+        PersonId person,
+        string userName,
+        string name,
+        OrganisationDirectory directory,
+        DateOnly today
+    )
     {
-        var posts = directory.PostsOf(person, today).Select(post => new ViewerPost(post.Role, post.Organisation, directory.ReachAt(post.Organisation, today)) { May = directory.Roles.Find(post.Role)?.May ?? [] }).ToImmutableArray();
-        return new Viewer(account, person, userName, name, posts, posts.Any(post => post.Role == Roles.Administrator), today) { Lost = ReadScope.LostBy(person, directory, today) };
+        var posts = directory
+            .PostsOf(person, today)
+            .Select(post => new ViewerPost(post.Role, post.Organisation, directory.ReachAt(post.Organisation, today))
+            {
+                May = directory.Roles.Find(post.Role)?.May ?? [],
+            })
+            .ToImmutableArray();
+        return new Viewer(
+            account,
+            person,
+            userName,
+            name,
+            posts,
+            posts.Any(post => post.Role == Roles.Administrator),
+            today
+        )
+        {
+            Lost = ReadScope.LostBy(person, directory, today),
+        };
     }
 
     /// <summary>The ways of the organisations whose work he sees, without those that lie within another.</summary>
@@ -39,14 +71,22 @@ public sealed record Viewer(string Account, PersonId Person, string UserName, st
         get
         {
             var paths = Posts.Select(post => post.Path).Distinct().ToArray();
-            return [.. paths.Where(path => !paths.Any(other => other != path && path.StartsWith(other, StringComparison.Ordinal))).Order(StringComparer.Ordinal)];
+            return
+            [
+                .. paths
+                    .Where(path =>
+                        !paths.Any(other => other != path && path.StartsWith(other, StringComparison.Ordinal))
+                    )
+                    .Order(StringComparer.Ordinal),
+            ];
         }
     }
 
     public bool Sees(string path) => Posts.Any(post => path.StartsWith(post.Path, StringComparison.Ordinal));
 
     /// <summary>Holds one of the roles at the organisation itself.</summary>
-    public bool Holds(string role, OrganisationId organisation) => Posts.Any(post => post.Role == role && post.Organisation == organisation);
+    public bool Holds(string role, OrganisationId organisation) =>
+        Posts.Any(post => post.Role == role && post.Organisation == organisation);
 
     public bool HoldsAny(IEnumerable<string> roles) => Posts.Any(post => roles.Contains(post.Role));
 
@@ -57,8 +97,18 @@ public sealed record Viewer(string Account, PersonId Person, string UserName, st
 /// <summary>The viewer as storage's gate asks for him.</summary>
 public static class ViewerForReads
 {
-    public static ReadScope ForReads(this Viewer viewer) => new(viewer.Person, viewer.Paths, viewer.Administrator)
-    {
-        IsOpenOnly = viewer.IsOpenOnly, Lost = viewer.Lost, Now = viewer.Now == default ? ReadScope.EndOf(viewer.Today) : viewer.Now, Inspects = [.. viewer.Posts.Where(post => post.May.Contains(PostRight.Inspect)).Select(post => post.Organisation).Distinct()],
-    };
+    public static ReadScope ForReads(this Viewer viewer) =>
+        new(viewer.Person, viewer.Paths, viewer.Administrator)
+        {
+            IsOpenOnly = viewer.IsOpenOnly,
+            Lost = viewer.Lost,
+            Now = viewer.Now == default ? ReadScope.EndOf(viewer.Today) : viewer.Now,
+            Inspects =
+            [
+                .. viewer
+                    .Posts.Where(post => post.May.Contains(PostRight.Inspect))
+                    .Select(post => post.Organisation)
+                    .Distinct(),
+            ],
+        };
 }

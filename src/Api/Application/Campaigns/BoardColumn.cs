@@ -12,17 +12,38 @@ public sealed record BoardColumn(string Name, DateOnly? Due, string? Show, Func<
     public static IReadOnlyList<BoardColumn> Of(BoardView board, Language language)
     {
         // "Hoàn thành" is a grade too
-        var name = new Text("Hoàn thành", "Done").In(language) is var usual && board.Results.All(result => result.Name != usual) ? usual : new Text("Đã xong", "Finished").In(language);
-        BoardColumn[] done = [new(name, null, SubCaseFilter.Done, counts => counts.Done), new(new Text("Tỷ lệ", "Share").In(language), null, null, counts => counts.Done)];
+        var name =
+            new Text("Hoàn thành", "Done").In(language) is var usual
+            && board.Results.All(result => result.Name != usual)
+                ? usual
+                : new Text("Đã xong", "Finished").In(language);
+        BoardColumn[] done =
+        [
+            new(name, null, SubCaseFilter.Done, counts => counts.Done),
+            new(new Text("Tỷ lệ", "Share").In(language), null, null, counts => counts.Done),
+        ];
         var columns = new List<BoardColumn>();
         foreach (var (at, milestone) in board.Milestones.Index())
         {
-            if (milestone.IsDone) columns.AddRange(done);
+            if (milestone.IsDone)
+                columns.AddRange(done);
             // several limits of one step are one column: what was reached is the same
-            else if (milestone is { SameAs: null, IsOfSome: false }) columns.Add(new(milestone.Name, milestone.Due, $"{SubCaseFilter.Reached}.{milestone.Id}", counts => counts.Reached[at]));
+            else if (milestone is { SameAs: null, IsOfSome: false })
+                columns.Add(
+                    new(milestone.Name, milestone.Due, $"{SubCaseFilter.Reached}.{milestone.Id}", counts =>
+                        counts.Reached[at]
+                    )
+                );
         }
-        if (board.Milestones.All(milestone => !milestone.IsDone)) columns.AddRange(done);
-        foreach (var (at, result) in board.Results.Index()) columns.Add(new(result.Name, null, $"{SubCaseFilter.Result}.{result.Id}", counts => counts.Results[at]) { Most = board.Total.Most.ElementAtOrDefault(at) is null ? null : counts => counts.Most[at] });
+        if (board.Milestones.All(milestone => !milestone.IsDone))
+            columns.AddRange(done);
+        foreach (var (at, result) in board.Results.Index())
+            columns.Add(
+                new(result.Name, null, $"{SubCaseFilter.Result}.{result.Id}", counts => counts.Results[at])
+                {
+                    Most = board.Total.Most.ElementAtOrDefault(at) is null ? null : counts => counts.Most[at],
+                }
+            );
         return columns;
     }
 }

@@ -9,48 +9,105 @@ namespace Procedures.Api.Application.Campaigns;
 public sealed class BoardList(CampaignQueries campaigns, CampaignCaseList cases) : ITakenList
 {
     public const string Campaign = "campaign";
-    private const double Wide = 36, Narrow = 14;
+    private const double Wide = 36,
+        Narrow = 14;
 
     public string Id => Campaign;
     public Text Lines { get; } = new("đơn vị", "units");
     public Text Name { get; } = new("bảng theo dõi đợt công tác", "board of a campaign");
 
-    public async ValueTask<TakenList?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel)
+    public async ValueTask<TakenList?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
     {
-        if (await BoardAsync(campaigns, viewer, filter, null, language, cancel) is not { } board) return null;
-        if (board.Units.Count == 0 && !board.OfPeople) return await cases.OpenAsync(viewer, filter, language, cancel);
+        if (await BoardAsync(campaigns, viewer, filter, null, language, cancel) is not { } board)
+            return null;
+        if (board.Units.Count == 0 && !board.OfPeople)
+            return await cases.OpenAsync(viewer, filter, language, cancel);
         string Say(string vi, string en) => language == Language.English ? en : vi;
         var columns = BoardColumn.Of(board, language);
-        return new(new(board.Unit.Name),
+        return new(
+            new(board.Unit.Name),
             [
-                new(Say("Đơn vị", "Unit"), Wide), new(Say("Phạm vi", "Scope"), Narrow), .. columns.Select(column => new SheetColumn(column.Show is null ? $"{column.Name} (%)" : column.Name, Narrow)), new(Say("Quá hạn", "Late"), Narrow),
-                .. board.Structure.Select(column => new SheetColumn(column.IsOfPeople ? $"{column.Name} ({Say("người", "people")})" : column.Name, Narrow)),
-            ], UnitsAsync())
+                new(Say("Đơn vị", "Unit"), Wide),
+                new(Say("Phạm vi", "Scope"), Narrow),
+                .. columns.Select(column => new SheetColumn(
+                    column.Show is null ? $"{column.Name} (%)" : column.Name,
+                    Narrow
+                )),
+                new(Say("Quá hạn", "Late"), Narrow),
+                .. board.Structure.Select(column => new SheetColumn(
+                    column.IsOfPeople ? $"{column.Name} ({Say("người", "people")})" : column.Name,
+                    Narrow
+                )),
+            ],
+            UnitsAsync()
+        )
         {
-            Title = new(board.Name), Headline = board.Headline, Narrowed = [.. Chosen(board, filter)],
+            Title = new(board.Name),
+            Headline = board.Headline,
+            Narrowed = [.. Chosen(board, filter)],
         };
 
         async IAsyncEnumerable<SheetValue[]> UnitsAsync()
         {
             yield return Row(board.Unit.Name, board.Total);
-            for (var page = board; page is not null; page = page.Next is null ? null : await BoardAsync(campaigns, viewer, filter, page.Next, language, cancel))
-                foreach (var one in page.Units) yield return Row(one.Unit.Name, one.Counts);
+            for (
+                var page = board;
+                page is not null;
+                page = page.Next is null
+                        ? null
+                        : await BoardAsync(campaigns, viewer, filter, page.Next, language, cancel)
+            )
+                foreach (var one in page.Units)
+                    yield return Row(one.Unit.Name, one.Counts);
         }
 
         SheetValue[] Row(string name, CountsView counts) =>
-        [
-            name, counts.Scope, .. columns.Select(column => column.Show is null ? SheetValue.Share(counts.Done, counts.Scope) : (SheetValue)column.Count(counts)), counts.Late, .. counts.Structure.Select(count => (SheetValue)count),
-        ];
+            [
+                name,
+                counts.Scope,
+                .. columns.Select(column =>
+                    column.Show is null ? SheetValue.Share(counts.Done, counts.Scope) : (SheetValue)column.Count(counts)
+                ),
+                counts.Late,
+                .. counts.Structure.Select(count => (SheetValue)count),
+            ];
     }
 
     /// <summary>By the names of the page's address; "campaign" is the case that launched it.</summary>
-    internal static async Task<BoardView?> BoardAsync(CampaignQueries campaigns, Viewer viewer, ListFilter filter, string? cursor, Language language, CancellationToken cancel) =>
-        Guid.TryParse(filter[Campaign], out var id) ? await campaigns.BoardAsync(viewer, new CaseId(id), filter["step"], filter.Number("unit"), cursor, language, UnitsOf(filter), cancel) : null;
+    internal static async Task<BoardView?> BoardAsync(
+        CampaignQueries campaigns,
+        Viewer viewer,
+        ListFilter filter,
+        string? cursor,
+        Language language,
+        CancellationToken cancel
+    ) =>
+        Guid.TryParse(filter[Campaign], out var id)
+            ? await campaigns.BoardAsync(
+                viewer,
+                new CaseId(id),
+                filter["step"],
+                filter.Number("unit"),
+                cursor,
+                language,
+                UnitsOf(filter),
+                cancel
+            )
+            : null;
 
-    internal static UnitFilter UnitsOf(ListFilter filter) => new(filter["kind"], filter["area"], filter["mark"]) { Only = filter["only"], Procedure = filter["procedure"] };
+    internal static UnitFilter UnitsOf(ListFilter filter) =>
+        new(filter["kind"], filter["area"], filter["mark"]) { Only = filter["only"], Procedure = filter["procedure"] };
 
     /// <summary>The words of what the board is narrowed to.</summary>
     internal static IEnumerable<Text> Chosen(BoardView board, ListFilter filter) =>
-        board.Choices.Select(choice => choice.Options.FirstOrDefault(option => option.Id == filter[choice.Name])).Select(option => option is null ? null : new Text(option.Label)).OfType<Text>()
+        board
+            .Choices.Select(choice => choice.Options.FirstOrDefault(option => option.Id == filter[choice.Name]))
+            .Select(option => option is null ? null : new Text(option.Label))
+            .OfType<Text>()
             .Concat(board.Procedures.Where(one => one.Shown).Select(one => new Text(one.Name)));
 }

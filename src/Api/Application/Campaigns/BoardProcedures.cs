@@ -17,14 +17,45 @@ internal static class BoardProcedures
 {
     /// <summary>Which of them a board counts; null: there is only one.</summary>
     public static int? Shown(Campaign drawn, UnitFilter? filter) =>
-        drawn.Opens.Length < 2 ? null : Math.Max(0, drawn.Opens.Index().FirstOrDefault(opens => opens.Item.Procedure == filter?.Procedure, (Index: 0, Item: drawn.Opens[0])).Index);
+        drawn.Opens.Length < 2
+            ? null
+            : Math.Max(
+                0,
+                drawn
+                    .Opens.Index()
+                    .FirstOrDefault(
+                        opens => opens.Item.Procedure == filter?.Procedure,
+                        (Index: 0, Item: drawn.Opens[0])
+                    )
+                    .Index
+            );
 
-    public static IReadOnlyList<BoardProcedureView> Of(Campaign drawn, int? shown, DefinitionBook definitions, ViewContext context) =>
-        shown is null ? [] : [.. drawn.Opens.Index().Select(opens => new BoardProcedureView(opens.Item.Procedure, definitions.Latest(opens.Item.Procedure) is { } definition ? context.Say(definition.Name) : opens.Item.Procedure, opens.Index == shown))];
+    public static IReadOnlyList<BoardProcedureView> Of(
+        Campaign drawn,
+        int? shown,
+        DefinitionBook definitions,
+        ViewContext context
+    ) =>
+        shown is null
+            ? []
+            :
+            [
+                .. drawn
+                    .Opens.Index()
+                    .Select(opens => new BoardProcedureView(
+                        opens.Item.Procedure,
+                        definitions.Latest(opens.Item.Procedure) is { } definition
+                            ? context.Say(definition.Name)
+                            : opens.Item.Procedure,
+                        opens.Index == shown
+                    )),
+            ];
 
     /// <summary>Whose cases end with a rating of a year, notes in the same records who has none.</summary>
-    public static int? RatingYearOf(SeenCampaign seen) => seen.Drawn.Noted?.Record == "rating" ? seen.Stored.Launch.Period?.End.Year : null;
+    public static int? RatingYearOf(SeenCampaign seen) =>
+        seen.Drawn.Noted?.Record == "rating" ? seen.Stored.Launch.Period?.End.Year : null;
 
     /// <summary>Whether a milestone or a result stands on the board of that procedure.</summary>
-    public static bool Has(Campaign drawn, int? shown, string? of) => shown is not { } at || Campaign.IsOf(of, drawn.Opens[at].Procedure);
+    public static bool Has(Campaign drawn, int? shown, string? of) =>
+        shown is not { } at || Campaign.IsOf(of, drawn.Opens[at].Procedure);
 }

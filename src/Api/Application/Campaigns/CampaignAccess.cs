@@ -20,26 +20,45 @@ public sealed record SeenCampaign(StoredCampaign Stored, Campaign Drawn, bool Kn
 public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, ReferenceDataCache register)
 {
     /// <param name="step">null: the only step that was launched, or the first</param>
-    public async Task<SeenCampaign?> FindAsync(Viewer viewer, CaseId id, string? step = null, CancellationToken cancel = default) =>
-        (await campaigns.OfAsync(id, cancel)).FirstOrDefault(one => step is null || one.Step == step) is { } stored ? await SeenAsync(viewer, stored, cancel) : null;
+    public async Task<SeenCampaign?> FindAsync(
+        Viewer viewer,
+        CaseId id,
+        string? step = null,
+        CancellationToken cancel = default
+    ) =>
+        (await campaigns.OfAsync(id, cancel)).FirstOrDefault(one => step is null || one.Step == step) is { } stored
+            ? await SeenAsync(viewer, stored, cancel)
+            : null;
 
     /// <summary>Null when it does not exist for him.</summary>
     public async Task<SeenCampaign?> SeenAsync(Viewer viewer, StoredCampaign stored, CancellationToken cancel = default)
     {
-        if (register.Current.Definitions.Find(stored.Version)?.Nodes.GetValueOrDefault(stored.Step)?.Campaign is not { } drawn || viewer.IsOpenOnly && stored.Class.IsNeedToKnow()) return null;
+        if (
+            register.Current.Definitions.Find(stored.Version)?.Nodes.GetValueOrDefault(stored.Step)?.Campaign
+                is not { } drawn
+            || viewer.IsOpenOnly && stored.Class.IsNeedToKnow()
+        )
+            return null;
         var found = await cases.FindAsync(viewer.ForReads(), stored.Id, cancel);
         var knows = stored.Class.IsNeedToKnow() && found?.Drawings.Whole == true;
-        if (stored.Class.IsNeedToKnow() && !knows) return null;
-        if (found is null && (await campaigns.WithRowsInAsync(viewer.Paths, [stored.Id], cancel)).Count == 0) return null;
+        if (stored.Class.IsNeedToKnow() && !knows)
+            return null;
+        if (found is null && (await campaigns.WithRowsInAsync(viewer.Paths, [stored.Id], cancel)).Count == 0)
+            return null;
         var keeps = await campaigns.IsKeeperAsync(stored, viewer.Person, cancel);
         return new SeenCampaign(stored, drawn, knows, found is not null, keeps);
     }
 
     /// <summary>Those of a list that exist for him, in its order: as many commands for a page as for one. Whether the launching step is his work is not asked.</summary>
-    public async Task<IReadOnlyList<SeenCampaign>> SeenAsync(Viewer viewer, IReadOnlyCollection<StoredCampaign> list, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<SeenCampaign>> SeenAsync(
+        Viewer viewer,
+        IReadOnlyCollection<StoredCampaign> list,
+        CancellationToken cancel = default
+    )
     {
         var found = new List<SeenCampaign>(list.Count);
-        if (list.Count == 0) return found;
+        if (list.Count == 0)
+            return found;
         CaseId[] ids = [.. list.Select(one => one.Id).Distinct()];
         var (visible, known) = await cases.SeenAsync(viewer.ForReads(), ids, cancel);
         var launching = visible.ToHashSet();
@@ -48,7 +67,11 @@ public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, Ref
         {
             var knows = stored.Class.IsNeedToKnow() && launching.Contains(stored.Id) && known.Contains(stored.Id);
             if (stored.Class.IsNeedToKnow() ? knows : launching.Contains(stored.Id) || own.Contains(stored.Id))
-                if (register.Current.Definitions.Find(stored.Version)?.Nodes.GetValueOrDefault(stored.Step)?.Campaign is { } drawn) found.Add(new(stored, drawn, knows, launching.Contains(stored.Id), Keeps: false));
+                if (
+                    register.Current.Definitions.Find(stored.Version)?.Nodes.GetValueOrDefault(stored.Step)?.Campaign is
+                    { } drawn
+                )
+                    found.Add(new(stored, drawn, knows, launching.Contains(stored.Id), Keeps: false));
         }
         return found;
     }

@@ -14,21 +14,59 @@ public sealed class CampaignCaseList(CampaignQueries campaigns) : ITakenList
     public Text Lines { get; } = new("trường hợp", "cases");
     public Text Name { get; } = new("danh sách trong đợt công tác", "list of a campaign");
 
-    public async ValueTask<TakenList?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel)
+    public async ValueTask<TakenList?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
     {
-        if (await BoardList.BoardAsync(campaigns, viewer, filter, null, language, cancel) is not { } board) return null;
+        if (await BoardList.BoardAsync(campaigns, viewer, filter, null, language, cancel) is not { } board)
+            return null;
         string Say(string vi, string en) => language == Language.English ? en : vi;
         var (show, id) = (filter["show"] ?? SubCaseFilter.All, new CaseId(Guid.Parse(board.Id)));
-        return new(new(board.Unit.Name),
+        return new(
+            new(board.Unit.Name),
             [
-                new(board.OfPeople ? Say("Họ và tên", "Name") : Say("Đơn vị", "Unit"), Wide), .. board.OfPeople ? [new SheetColumn(Say("Chi bộ", "Cell"), Wide)] : Array.Empty<SheetColumn>(),
-                .. board.Table.Select(column => new SheetColumn(column.Name)), new(Say("Đang ở bước", "Step"), Wide), new(Say("Người giữ", "With"), 28), new(Say("Tình trạng", "State"), Wide), new(Say("Số hồ sơ", "Case"), 16),
-            ], Paged.AllAsync(cursor => campaigns.SubCasesAsync(viewer, id, board.Step, board.Unit.Id, new SubCaseFilter(show, cursor, BoardList.UnitsOf(filter)), language, cancel), cancel).Select<SubCaseView, SheetValue[]>(one =>
-            [
-                one.Name, .. board.OfPeople ? [one.Organisation.Name] : Array.Empty<SheetValue>(), .. board.Table.Select((_, at) => (SheetValue)one.Shown.ElementAtOrDefault(at)), one.Waits, one.Holder, one.Words, one.Number,
-            ]))
+                new(board.OfPeople ? Say("Họ và tên", "Name") : Say("Đơn vị", "Unit"), Wide),
+                .. board.OfPeople ? [new SheetColumn(Say("Chi bộ", "Cell"), Wide)] : Array.Empty<SheetColumn>(),
+                .. board.Table.Select(column => new SheetColumn(column.Name)),
+                new(Say("Đang ở bước", "Step"), Wide),
+                new(Say("Người giữ", "With"), 28),
+                new(Say("Tình trạng", "State"), Wide),
+                new(Say("Số hồ sơ", "Case"), 16),
+            ],
+            Paged
+                .AllAsync(
+                    cursor =>
+                        campaigns.SubCasesAsync(
+                            viewer,
+                            id,
+                            board.Step,
+                            board.Unit.Id,
+                            new SubCaseFilter(show, cursor, BoardList.UnitsOf(filter)),
+                            language,
+                            cancel
+                        ),
+                    cancel
+                )
+                .Select<SubCaseView, SheetValue[]>(one =>
+                    [
+                        one.Name,
+                        .. board.OfPeople ? [one.Organisation.Name] : Array.Empty<SheetValue>(),
+                        .. board.Table.Select((_, at) => (SheetValue)one.Shown.ElementAtOrDefault(at)),
+                        one.Waits,
+                        one.Holder,
+                        one.Words,
+                        one.Number,
+                    ]
+                )
+        )
         {
-            Title = new(board.Name), Headline = board.Headline, Narrowed = [new(ShownSubCases.NameOf(show, board, language)), .. BoardList.Chosen(board, filter)], IsOfPeople = board.OfPeople,
+            Title = new(board.Name),
+            Headline = board.Headline,
+            Narrowed = [new(ShownSubCases.NameOf(show, board, language)), .. BoardList.Chosen(board, filter)],
+            IsOfPeople = board.OfPeople,
         };
     }
 }

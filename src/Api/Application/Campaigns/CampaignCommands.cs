@@ -8,35 +8,88 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>What somebody does to a campaign beside its work: opens its case, stops and resumes the opening of its cases.</summary>
-public sealed class CampaignCommands(CampaignStore campaigns, CampaignAccess access, CaseCommands cases, CaseQueries reads, CaseRunner runner)
+public sealed class CampaignCommands(
+    CampaignStore campaigns,
+    CampaignAccess access,
+    CaseCommands cases,
+    CaseQueries reads,
+    CaseRunner runner
+)
 {
     /// <summary>Opens the launching case. While one of the same procedure runs there, units are added to that one.</summary>
-    public async Task<ActResult> OpenAsync(Viewer viewer, OpenCaseRequest request, Idempotency? idempotency, CancellationToken cancel = default)
+    public async Task<ActResult> OpenAsync(
+        Viewer viewer,
+        OpenCaseRequest request,
+        Idempotency? idempotency,
+        CancellationToken cancel = default
+    )
     {
         var result = await cases.OpenAsync(viewer, request, idempotency);
-        if (result.Other is not { } other) return result;
+        if (result.Other is not { } other)
+            return result;
         var running = (await campaigns.OfAsync(other, cancel)).FirstOrDefault();
-        return running is null || await reads.CaseAsync(viewer, other, Language.Vietnamese) is null ? result : result with { Refusal = CampaignRefusals.LaunchedTwice(running.Name, running.LaunchedAt.Day) };
+        return running is null || await reads.CaseAsync(viewer, other, Language.Vietnamese) is null
+            ? result
+            : result with
+            {
+                Refusal = CampaignRefusals.LaunchedTwice(running.Name, running.LaunchedAt.Day),
+            };
     }
 
     /// <summary>Gives a milestone another day. The cases learn of it a moment later, and who has not reached it gets a mail.</summary>
     /// <returns>why not; null: done</returns>
-    public async Task<Refusal?> MoveAsync(Viewer viewer, CaseId id, string? step, string? milestone, DateOnly? to, string? reason, CancellationToken cancel = default)
+    public async Task<Refusal?> MoveAsync(
+        Viewer viewer,
+        CaseId id,
+        string? step,
+        string? milestone,
+        DateOnly? to,
+        string? reason,
+        CancellationToken cancel = default
+    )
     {
-        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen) return Refusals.NotFound;
-        if (!seen.Keeps) return Refusal.NotAllowed;
-        if (to is not { } day) return Refusal.At("to", "invalid", new("Đề nghị nhập ngày mới.", "Enter the new day."));
-        var by = new Actor(viewer.Person, viewer.Name, viewer.Posts.FirstOrDefault()?.Role, viewer.Posts.FirstOrDefault()?.Organisation, viewer.Administrator);
-        return (await runner.HandleAsync(id, new MoveMilestone(seen.Stored.Step, milestone ?? "", day, reason ?? "") { By = by }, cancel: cancel) as RunResult.Refused)?.Refusal;
+        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen)
+            return Refusals.NotFound;
+        if (!seen.Keeps)
+            return Refusal.NotAllowed;
+        if (to is not { } day)
+            return Refusal.At("to", "invalid", new("Đề nghị nhập ngày mới.", "Enter the new day."));
+        var by = new Actor(
+            viewer.Person,
+            viewer.Name,
+            viewer.Posts.FirstOrDefault()?.Role,
+            viewer.Posts.FirstOrDefault()?.Organisation,
+            viewer.Administrator
+        );
+        return (
+            await runner.HandleAsync(
+                id,
+                new MoveMilestone(seen.Stored.Step, milestone ?? "", day, reason ?? "") { By = by },
+                cancel: cancel
+            ) as RunResult.Refused
+        )?.Refusal;
     }
 
     /// <summary>Whoever has launched may stop the opening of cases, and go on with it.</summary>
     /// <returns>why not; null: done, also when it was so already</returns>
-    public async Task<Refusal?> StopAsync(Viewer viewer, CaseId id, string? step, bool stop, CancellationToken cancel = default)
+    public async Task<Refusal?> StopAsync(
+        Viewer viewer,
+        CaseId id,
+        string? step,
+        bool stop,
+        CancellationToken cancel = default
+    )
     {
-        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen) return Refusals.NotFound;
-        if (!seen.Keeps) return Refusal.NotAllowed;
-        await campaigns.MoveAsync(seen.Stored, stop ? CampaignStates.Opening : CampaignStates.Stopped, stop ? CampaignStates.Stopped : CampaignStates.Opening, cancel);
+        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen)
+            return Refusals.NotFound;
+        if (!seen.Keeps)
+            return Refusal.NotAllowed;
+        await campaigns.MoveAsync(
+            seen.Stored,
+            stop ? CampaignStates.Opening : CampaignStates.Stopped,
+            stop ? CampaignStates.Stopped : CampaignStates.Opening,
+            cancel
+        );
         return null;
     }
 }

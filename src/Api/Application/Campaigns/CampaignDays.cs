@@ -4,21 +4,28 @@ using Procedures.Api.Storage.Campaigns;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>The days of campaigns on a clock that is moved: what was launched is opened, what is enough ends, and mails leave in the morning of their own day.</summary>
-internal sealed class CampaignDays(CampaignStore campaigns, Launching launching, CampaignKeeper keeper, CampaignReminders reminders) : IPassingDays
+internal sealed class CampaignDays(
+    CampaignStore campaigns,
+    Launching launching,
+    CampaignKeeper keeper,
+    CampaignReminders reminders
+) : IPassingDays
 {
     /// <summary>When reminders and weekly mails leave.</summary>
     public static readonly TimeSpan Morning = TimeSpan.FromHours(7.5);
 
     public async Task<Instant?> NextAsync(Instant after, CancellationToken cancel = default)
     {
-        if (!await campaigns.IsAnyAsync(cancel)) return null;
+        if (!await campaigns.IsAnyAsync(cancel))
+            return null;
         var today = Instant.StartOf(after.Day) + Morning;
         return today > after ? today : Instant.StartOf(after.Day.AddDays(1)) + Morning;
     }
 
     public async Task RunDueAsync(Instant now, CancellationToken cancel = default)
     {
-        if (!await campaigns.IsAnyAsync(cancel)) return;
+        if (!await campaigns.IsAnyAsync(cancel))
+            return;
         await launching.RunAsync(cancel);
         await keeper.RunAsync(cancel);
         await reminders.RunDueAsync(now, cancel);

@@ -8,7 +8,12 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>Counts what running campaigns have come to, and tells the case that waits for it when that may be enough: the case decides.</summary>
-public sealed class CampaignKeeper(CampaignStore campaigns, CaseRunner runner, ReferenceDataCache registers, CaseClock clock)
+public sealed class CampaignKeeper(
+    CampaignStore campaigns,
+    CaseRunner runner,
+    ReferenceDataCache registers,
+    CaseClock clock
+)
 {
     private const int AtOnce = 500;
 
@@ -23,14 +28,38 @@ public sealed class CampaignKeeper(CampaignStore campaigns, CaseRunner runner, R
         foreach (var campaign in await campaigns.RunningAsync(cancel))
         {
             var today = clock.Today;
-            var drawn = registers.Current.Definitions.Find(campaign.Version)?.Nodes.GetValueOrDefault(campaign.Step)?.Campaign;
-            if (drawn is null) continue;
+            var drawn = registers
+                .Current.Definitions.Find(campaign.Version)
+                ?.Nodes.GetValueOrDefault(campaign.Step)
+                ?.Campaign;
+            if (drawn is null)
+                continue;
             var open = drawn.Waits == Campaign.None ? -1 : await campaigns.OpenAsync(campaign, cancel);
-            if (drawn.Waits == Campaign.All && open > 0) open = -1;
-            if (asked.TryGetValue((campaign.Id, campaign.Step), out var last) && last == (today, open)) continue;
-            var counts = Sum.Of(await campaigns.TalliesAsync(campaign, today, cancel: cancel), drawn, registers.Current.Directory, ScopeFinder.TopOf(drawn, campaign.Organisation, registers.Current.Directory, today), today);
-            if (!drawn.Told.IsEmpty) counts = GivenAnswer.Add(counts, await campaigns.AnswersAsync(campaign, registers.Current.Directory, cancel));
-            if (await runner.HandleAsync(campaign.Id, new EndCampaign(campaign.Step, counts) { By = Actor.Clock }, cancel: cancel) is RunResult.Done { Wrote: true }) ended++;
+            if (drawn.Waits == Campaign.All && open > 0)
+                open = -1;
+            if (asked.TryGetValue((campaign.Id, campaign.Step), out var last) && last == (today, open))
+                continue;
+            var counts = Sum.Of(
+                await campaigns.TalliesAsync(campaign, today, cancel: cancel),
+                drawn,
+                registers.Current.Directory,
+                ScopeFinder.TopOf(drawn, campaign.Organisation, registers.Current.Directory, today),
+                today
+            );
+            if (!drawn.Told.IsEmpty)
+                counts = GivenAnswer.Add(
+                    counts,
+                    await campaigns.AnswersAsync(campaign, registers.Current.Directory, cancel)
+                );
+            if (
+                await runner.HandleAsync(
+                    campaign.Id,
+                    new EndCampaign(campaign.Step, counts) { By = Actor.Clock },
+                    cancel: cancel
+                )
+                is RunResult.Done { Wrote: true }
+            )
+                ended++;
             asked[(campaign.Id, campaign.Step)] = (today, open);
         }
         return ended;

@@ -13,13 +13,17 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
     public sealed record Line(int At, Milestone Milestone, int Count, DateOnly? Due)
     {
         /// <summary>"hồ sơ: chưa có lịch"; before the day what is still to be reached.</summary>
-        public Text Words(bool ahead) => ahead ? new($"hồ sơ chưa đạt mốc “{Milestone.Label.Vi}”", $"cases have not reached “{Milestone.Label.En}”") : new($"hồ sơ: {Within(Milestone.LateWords.Vi)}", $"cases: {Milestone.LateWords.En}");
+        public Text Words(bool ahead) =>
+            ahead
+                ? new($"hồ sơ chưa đạt mốc “{Milestone.Label.Vi}”", $"cases have not reached “{Milestone.Label.En}”")
+                : new($"hồ sơ: {Within(Milestone.LateWords.Vi)}", $"cases: {Milestone.LateWords.En}");
 
         private static string Within(string words) => char.ToLowerInvariant(words[0]) + words[1..];
     }
 
     /// <summary>Who answers for a unit in a campaign.</summary>
-    public static string RoleAt(OrganisationId unit, OrganisationDirectory directory, DateOnly today) => OrganisationTypes.IsCell(directory.TypeAt(unit, today)) ? Roles.CellSecretary : Roles.OrganisationOfficer;
+    public static string RoleAt(OrganisationId unit, OrganisationDirectory directory, DateOnly today) =>
+        OrganisationTypes.IsCell(directory.TypeAt(unit, today)) ? Roles.CellSecretary : Roles.OrganisationOfficer;
 
     /// <summary>One letter for each receiver, one line in it for each milestone and day, whatever is added and in which order.</summary>
     public sealed class Pile(ReferenceData register, DateOnly today)
@@ -32,25 +36,58 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
         /// <param name="organisation">of the cases</param>
         public void Add(IEnumerable<string> to, Line line, OrganisationId organisation)
         {
-            foreach (var holder in to.SelectMany(one => ReceiversOf(one, line.Milestone, organisation)).DistinctBy(one => (one.Person, one.Organisation)))
+            foreach (
+                var holder in to.SelectMany(one => ReceiversOf(one, line.Milestone, organisation))
+                    .DistinctBy(one => (one.Person, one.Organisation))
+            )
             {
                 var key = (holder.Person, holder.Organisation);
                 var lines = letters.TryGetValue(key, out var known) ? known.Lines : [];
                 var same = lines.FirstOrDefault(one => (one.At, one.Due) == (line.At, line.Due));
-                letters[key] = new(holder.Organisation, known?.To ?? holder, same is null ? lines.Add(line) : lines.Replace(same, same with { Count = same.Count + line.Count }));
+                letters[key] = new(
+                    holder.Organisation,
+                    known?.To ?? holder,
+                    same is null ? lines.Add(line) : lines.Replace(same, same with { Count = same.Count + line.Count })
+                );
             }
         }
 
         private ImmutableArray<Holder> ReceiversOf(string to, Milestone milestone, OrganisationId organisation)
         {
             var directory = register.Directory;
-            var handlers = milestone.Who.IsEmpty ? directory.Holders(RoleAt(organisation, directory, today), organisation, today)
-                : [.. milestone.Who.Where(who => who.Role is not null).SelectMany(who => directory.Place(who.Of ?? Places.Cell, organisation, today) is { } place ? directory.Holders(who.Role!, place, today) : [])];
+            var handlers = milestone.Who.IsEmpty
+                ? directory.Holders(RoleAt(organisation, directory, today), organisation, today)
+                :
+                [
+                    .. milestone
+                        .Who.Where(who => who.Role is not null)
+                        .SelectMany(who =>
+                            directory.Place(who.Of ?? Places.Cell, organisation, today) is { } place
+                                ? directory.Holders(who.Role!, place, today)
+                                : []
+                        ),
+                ];
             return to switch
             {
                 "handler" => handlers,
-                "head" => [.. handlers.Select(one => one.Organisation).Distinct().SelectMany(place => directory.Holders(OrganisationTypes.IsCell(directory.TypeAt(place, today)) ? Roles.CellSecretary : Roles.CommitteeSecretary, place, today))],
-                _ when to.Split('@') is [var role, var of] => directory.Place(of, organisation, today) is { } place ? directory.Holders(role, place, today) : [],
+                "head" =>
+                [
+                    .. handlers
+                        .Select(one => one.Organisation)
+                        .Distinct()
+                        .SelectMany(place =>
+                            directory.Holders(
+                                OrganisationTypes.IsCell(directory.TypeAt(place, today))
+                                    ? Roles.CellSecretary
+                                    : Roles.CommitteeSecretary,
+                                place,
+                                today
+                            )
+                        ),
+                ],
+                _ when to.Split('@') is [var role, var of] => directory.Place(of, organisation, today) is { } place
+                    ? directory.Holders(role, place, today)
+                    : [],
                 _ => [],
             };
         }

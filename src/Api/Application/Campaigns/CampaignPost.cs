@@ -11,7 +11,12 @@ namespace Procedures.Api.Application.Campaigns;
 public sealed class CampaignPost(Outbox outbox, ReferenceDataCache registers, CaseClock clock)
 {
     /// <summary>Whether he was written to today or on the last working day.</summary>
-    public Task<bool> IsWrittenAsync(StoredCampaign campaign, CampaignLetter letter, DateOnly today, CancellationToken cancel)
+    public Task<bool> IsWrittenAsync(
+        StoredCampaign campaign,
+        CampaignLetter letter,
+        DateOnly today,
+        CancellationToken cancel
+    )
     {
         var before = registers.Current.CalendarOf(letter.Unit, today).LastWorkingDayOnOrBefore(today.AddDays(-1));
         return outbox.HasEitherAsync(KeyOf(campaign, letter, today), KeyOf(campaign, letter, before), cancel);
@@ -20,14 +25,47 @@ public sealed class CampaignPost(Outbox outbox, ReferenceDataCache registers, Ca
     /// <param name="ahead">nothing in it is late yet</param>
     /// <param name="about">what it is written about beside the day's reminder, which it does not take the place of</param>
     /// <returns>false when it was there already</returns>
-    public Task<bool> QueueAsync(StoredCampaign campaign, CampaignLetter letter, DateOnly today, string? note, bool ahead, CancellationToken cancel, string about = "")
+    public Task<bool> QueueAsync(
+        StoredCampaign campaign,
+        CampaignLetter letter,
+        DateOnly today,
+        string? note,
+        bool ahead,
+        CancellationToken cancel,
+        string about = ""
+    )
     {
         // of what only a circle may know a mail says how much there is and nothing else
-        var (kind, model) = campaign.Class.IsNeedToKnow() ? (MailKinds.Restricted, (MailModel)new RestrictedMail(today, letter.Lines.Sum(line => line.Count)))
-            : (MailKinds.Campaign, new CampaignMail(campaign.Id, campaign.Name, letter.Unit, registers.Current.Directory.NameOf(letter.Unit),
-                [.. letter.Lines.Select(line => new CampaignMailLine(line.Words(ahead), line.Count, line.Due))], string.IsNullOrWhiteSpace(note) ? null : note.Trim(), ahead));
-        return outbox.QueueAsync(KeyOf(campaign, letter, today) + about, kind, null, campaign.Class, letter.To.Person, letter.To.Name, MailJson.Write(model), clock.Now, cancel);
+        var (kind, model) = campaign.Class.IsNeedToKnow()
+            ? (MailKinds.Restricted, (MailModel)new RestrictedMail(today, letter.Lines.Sum(line => line.Count)))
+            : (
+                MailKinds.Campaign,
+                new CampaignMail(
+                    campaign.Id,
+                    campaign.Name,
+                    letter.Unit,
+                    registers.Current.Directory.NameOf(letter.Unit),
+                    [.. letter.Lines.Select(line => new CampaignMailLine(line.Words(ahead), line.Count, line.Due))],
+                    string.IsNullOrWhiteSpace(note) ? null : note.Trim(),
+                    ahead
+                )
+            );
+        return outbox.QueueAsync(
+            KeyOf(campaign, letter, today) + about,
+            kind,
+            null,
+            campaign.Class,
+            letter.To.Person,
+            letter.To.Name,
+            MailJson.Write(model),
+            clock.Now,
+            cancel
+        );
     }
 
-    private static string KeyOf(StoredCampaign campaign, CampaignLetter letter, DateOnly day) => string.Create(CultureInfo.InvariantCulture, $"campaign/{campaign.Id}/{campaign.Step}/{letter.Unit}/{day:yyyyMMdd}/{letter.To.Person}");
+    private static string KeyOf(StoredCampaign campaign, CampaignLetter letter, DateOnly day) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"campaign/{campaign.Id}/{campaign.Step}/{letter.Unit}/{day:yyyyMMdd}/{letter.To.Person}"
+        );
 }

@@ -20,7 +20,14 @@ namespace Procedures.Api.Application.Campaigns;
 /// <param name="Unattended">units where nobody holds the post that the first step goes to: somebody above would enter it for them</param>
 /// <param name="OpenAlready">who has such a case open</param>
 public sealed record LaunchPreviewView(
-    int ToOpen, DateOnly On, string? Trouble, IReadOnlyList<PreviewUnitView> Units, IReadOnlyList<ReasonView> Excluded, PreviewListView Unattended, PreviewListView OpenAlready);
+    int ToOpen,
+    DateOnly On,
+    string? Trouble,
+    IReadOnlyList<PreviewUnitView> Units,
+    IReadOnlyList<ReasonView> Excluded,
+    PreviewListView Unattended,
+    PreviewListView OpenAlready
+);
 
 public sealed record PreviewUnitView(OrganisationReference Unit, int Count);
 
@@ -28,69 +35,168 @@ public sealed record PreviewUnitView(OrganisationReference Unit, int Count);
 public sealed record PreviewListView(int Count, IReadOnlyList<string> First);
 
 /// <summary>Looks at the scope before anybody launches; changes nothing.</summary>
-public sealed class CampaignPreview(OpenCaseStore openCases, CaseStore cases, CaseDryRun looks, ScopeFinder scopes, ReferenceDataCache registers, Views views)
+public sealed class CampaignPreview(
+    OpenCaseStore openCases,
+    CaseStore cases,
+    CaseDryRun looks,
+    ScopeFinder scopes,
+    ReferenceDataCache registers,
+    Views views
+)
 {
     private const int Shown = 20;
 
     /// <summary>Null when there is nothing to launch at this work item, or it is not there for the viewer.</summary>
-    public async Task<LaunchPreviewView?> OfAsync(Viewer viewer, WorkItemKey key, Language language, CancellationToken cancel = default)
+    public async Task<LaunchPreviewView?> OfAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
-        if (await cases.FindAsync(viewer.ForReads(), key.Case, cancel) is not { } found || found.State.WorkItems.GetValueOrDefault(key.Item) is not { } item || found.Drawing.Nodes.GetValueOrDefault(item.Step)?.Campaign is not { } campaign) return null;
+        if (
+            await cases.FindAsync(viewer.ForReads(), key.Case, cancel) is not { } found
+            || found.State.WorkItems.GetValueOrDefault(key.Item) is not { } item
+            || found.Drawing.Nodes.GetValueOrDefault(item.Step)?.Campaign is not { } campaign
+        )
+            return null;
         var context = views.Context(viewer, language);
-        var launch = new CompleteWorkItem(item.Id, null, null, CaseJson.Empty, ImmutableSortedDictionary<string, DossierTick>.Empty, null, null) { By = CaseCommands.Actor(viewer, found.State.Organisation, context) };
+        var launch = new CompleteWorkItem(
+            item.Id,
+            null,
+            null,
+            CaseJson.Empty,
+            ImmutableSortedDictionary<string, DossierTick>.Empty,
+            null,
+            null
+        )
+        {
+            By = CaseCommands.Actor(viewer, found.State.Organisation, context),
+        };
         return await looks.TryAsync(found.State, launch, cancel) switch
         {
-            Refused refused => new(0, context.Today, context.Say(refused.Refusal.Sentence), [], [], new(0, []), new(0, [])),
-            Accepted accepted when accepted.Events.OfType<CampaignLaunched>().FirstOrDefault() is { } launched => await CountAsync(campaign, launched, found.State.Organisation, context, cancel),
+            Refused refused => new(
+                0,
+                context.Today,
+                context.Say(refused.Refusal.Sentence),
+                [],
+                [],
+                new(0, []),
+                new(0, [])
+            ),
+            Accepted accepted when accepted.Events.OfType<CampaignLaunched>().FirstOrDefault() is { } launched =>
+                await CountAsync(campaign, launched, found.State.Organisation, context, cancel),
             _ => null,
         };
     }
 
-    private async Task<LaunchPreviewView> CountAsync(Campaign campaign, CampaignLaunched launched, OrganisationId organisation, ViewContext context, CancellationToken cancel)
+    private async Task<LaunchPreviewView> CountAsync(
+        Campaign campaign,
+        CampaignLaunched launched,
+        OrganisationId organisation,
+        ViewContext context,
+        CancellationToken cancel
+    )
     {
         var register = registers.Current;
         var top = ScopeFinder.TopOf(campaign, organisation, register.Directory, context.Today);
-        var (units, reasons, places) = (new Dictionary<OrganisationId, int>(), new Dictionary<string, int>(), new HashSet<OrganisationId>());
+        var (units, reasons, places) = (
+            new Dictionary<OrganisationId, int>(),
+            new Dictionary<string, int>(),
+            new HashSet<OrganisationId>()
+        );
         var (already, open, unattended) = (new List<string>(), await OpenAsync(campaign, cancel), new List<string>());
         var toOpen = 0;
         await foreach (var one in scopes.FindAsync(campaign, launched, organisation, register, cancel))
         {
-            if (one.Excluded is { } reason) reasons[reason] = reasons.GetValueOrDefault(reason) + 1;
-            else if (open.TryGetValue((one.Key.Opens, one.Person, one.Organisation), out var number)) already.Add($"{one.Name}: {number}");
+            if (one.Excluded is { } reason)
+                reasons[reason] = reasons.GetValueOrDefault(reason) + 1;
+            else if (open.TryGetValue((one.Key.Opens, one.Person, one.Organisation), out var number))
+                already.Add($"{one.Name}: {number}");
             else
             {
                 toOpen++;
                 units[one.Organisation] = units.GetValueOrDefault(one.Organisation) + 1;
-                if (places.Add(one.Organisation) && IsUnattended(campaign.Opens[one.Key.Opens], one.Organisation, register, context.Today)) unattended.Add(context.OrganisationWords(one.Organisation));
+                if (
+                    places.Add(one.Organisation)
+                    && IsUnattended(campaign.Opens[one.Key.Opens], one.Organisation, register, context.Today)
+                )
+                    unattended.Add(context.OrganisationWords(one.Organisation));
             }
         }
-        return new(toOpen, launched.On, null, [.. Below(top, units, context).Select(unit => new PreviewUnitView(context.Organisation(unit.Unit), unit.Count))],
-            [.. campaign.Excluded.Where(one => reasons.ContainsKey(one.Id)).Select(one => new ReasonView(one.Id, CampaignWords.ReasonOf(one, context), reasons[one.Id]))],
-            new(unattended.Count, [.. unattended.Take(Shown)]), new(already.Count, [.. already.Take(Shown)]));
+        return new(
+            toOpen,
+            launched.On,
+            null,
+            [
+                .. Below(top, units, context)
+                    .Select(unit => new PreviewUnitView(context.Organisation(unit.Unit), unit.Count)),
+            ],
+            [
+                .. campaign
+                    .Excluded.Where(one => reasons.ContainsKey(one.Id))
+                    .Select(one => new ReasonView(one.Id, CampaignWords.ReasonOf(one, context), reasons[one.Id])),
+            ],
+            new(unattended.Count, [.. unattended.Take(Shown)]),
+            new(already.Count, [.. already.Take(Shown)])
+        );
     }
 
     /// <summary>The numbers of open cases, by whom they are about.</summary>
-    private async Task<Dictionary<(int, PersonId?, OrganisationId), string>> OpenAsync(Campaign campaign, CancellationToken cancel)
+    private async Task<Dictionary<(int, PersonId?, OrganisationId), string>> OpenAsync(
+        Campaign campaign,
+        CancellationToken cancel
+    )
     {
         var open = new Dictionary<(int, PersonId?, OrganisationId), string>();
         foreach (var (index, opens) in campaign.Opens.Index())
-            foreach (var found in await openCases.OfProcedureAsync(opens.Procedure, cancel)) open.TryAdd((index, found.Person, found.Organisation), found.Number);
+        foreach (var found in await openCases.OfProcedureAsync(opens.Procedure, cancel))
+            open.TryAdd((index, found.Person, found.Organisation), found.Number);
         return open;
     }
 
-    private static bool IsUnattended(Opens opens, OrganisationId organisation, ReferenceData register, DateOnly today) =>
-        register.Definitions.Latest(opens.Procedure) is { } definition && First(definition) is { Who: { IsEmpty: false } who } && !who.Any(one => one.Role is { } role && (one.Of is null ? organisation : register.Directory.Place(one.Of, organisation, today)) is { } place
-            && register.Directory.Holders(role, place, today).Any(holder => holder.How != Holder.OnBehalf));
+    private static bool IsUnattended(
+        Opens opens,
+        OrganisationId organisation,
+        ReferenceData register,
+        DateOnly today
+    ) =>
+        register.Definitions.Latest(opens.Procedure) is { } definition
+        && First(definition) is { Who: { IsEmpty: false } who }
+        && !who.Any(one =>
+            one.Role is { } role
+            && (one.Of is null ? organisation : register.Directory.Place(one.Of, organisation, today)) is { } place
+            && register.Directory.Holders(role, place, today).Any(holder => holder.How != Holder.OnBehalf)
+        );
 
     /// <summary>The step to which a new case goes first.</summary>
     private static HumanStep? First(Definition definition)
     {
         var node = definition[definition.First];
-        for (var steps = 0; node is not HumanStep && definition.Map.Onward(node.Id).FirstOrDefault() is { } next && steps < definition.Nodes.Count; steps++) node = definition[next];
+        for (
+            var steps = 0;
+            node is not HumanStep
+                && definition.Map.Onward(node.Id).FirstOrDefault() is { } next
+                && steps < definition.Nodes.Count;
+            steps++
+        )
+            node = definition[next];
         return node as HumanStep;
     }
 
-    private static IEnumerable<(OrganisationId Unit, int Count)> Below(OrganisationId top, Dictionary<OrganisationId, int> counts, ViewContext context) =>
-        counts.GroupBy(pair => context.Organisations.AncestorsAt(pair.Key, context.Today).Prepend(pair.Key).TakeWhile(one => one != top).LastOrDefault(pair.Key))
-            .OrderBy(group => group.Key, TreePlace.OrderIn(context.Organisations, context.Today)).Select(group => (group.Key, group.Sum(pair => pair.Value)));
+    private static IEnumerable<(OrganisationId Unit, int Count)> Below(
+        OrganisationId top,
+        Dictionary<OrganisationId, int> counts,
+        ViewContext context
+    ) =>
+        counts
+            .GroupBy(pair =>
+                context
+                    .Organisations.AncestorsAt(pair.Key, context.Today)
+                    .Prepend(pair.Key)
+                    .TakeWhile(one => one != top)
+                    .LastOrDefault(pair.Key)
+            )
+            .OrderBy(group => group.Key, TreePlace.OrderIn(context.Organisations, context.Today))
+            .Select(group => (group.Key, group.Sum(pair => pair.Value)));
 }

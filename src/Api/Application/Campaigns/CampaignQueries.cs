@@ -11,155 +11,455 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>Boards and their lists for one viewer: sums of short rows, never a case's state.</summary>
-public sealed class CampaignQueries(CampaignStore campaigns, CampaignAccess access, SubCaseStore subCases, UnitTableQueries tables, PlanQueries plans, ReferenceDataCache register, Views views)
+public sealed class CampaignQueries(
+    CampaignStore campaigns,
+    CampaignAccess access,
+    SubCaseStore subCases,
+    UnitTableQueries tables,
+    PlanQueries plans,
+    ReferenceDataCache register,
+    Views views
+)
 {
     private const int UnitsOnPage = 50;
 
     /// <summary>Those in which the viewer has something to see, the latest first.</summary>
-    public async Task<Page<CampaignListView>> ListAsync(Viewer viewer, string? cursor, Language language, CancellationToken cancel = default)
+    public async Task<Page<CampaignListView>> ListAsync(
+        Viewer viewer,
+        string? cursor,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
         var context = views.Context(viewer, language);
-        var (launched, after) = Cursor.Read(cursor, 2) is [var at, var id] && long.TryParse(at, out var moment) && Guid.TryParse(id, out var guid) ? (new Instant(moment), new CaseId(guid)) : (new Instant(long.MaxValue), new CaseId(Guid.Empty));
+        var (launched, after) =
+            Cursor.Read(cursor, 2) is [var at, var id]
+            && long.TryParse(at, out var moment)
+            && Guid.TryParse(id, out var guid)
+                ? (new Instant(moment), new CaseId(guid))
+                : (new Instant(long.MaxValue), new CaseId(Guid.Empty));
         var page = await campaigns.BeforeAsync(launched, after, cancel);
         var seen = await access.SeenAsync(viewer, [.. page.Take(SubCaseStore.Size)], cancel);
-        var tallies = await campaigns.TalliesAsync(seen.Select(one => (one.Stored, BoardProcedures.Shown(one.Drawn, null))), context.Today, cancel);
+        var tallies = await campaigns.TalliesAsync(
+            seen.Select(one => (one.Stored, BoardProcedures.Shown(one.Drawn, null))),
+            context.Today,
+            cancel
+        );
         var parts = new Dictionary<string, ILookup<(CaseId, string), (string Counted, int N)>>();
         var items = new List<CampaignListView>(seen.Count);
         foreach (var (stored, drawn, knows, _, _) in seen)
         {
-            var total = Sum.Of((await OwnAsync(tallies[(stored.Id, stored.Step)], knows, viewer, context, path => PartAsync(stored, BoardProcedures.Shown(drawn, null), path))).Values, context.Today);
-            items.Add(new(stored.Id.ToString(), stored.Step, stored.Name, stored.LaunchedAt.Day, stored.State, CampaignWords.State(stored.State, context), total.Scope, total.Done, total.Share.Percent, total.Late));
+            var total = Sum.Of(
+                (
+                    await OwnAsync(tallies[(stored.Id, stored.Step)], knows, viewer, context, path =>
+                        PartAsync(stored, BoardProcedures.Shown(drawn, null), path)
+                    )
+                ).Values,
+                context.Today
+            );
+            items.Add(
+                new(
+                    stored.Id.ToString(),
+                    stored.Step,
+                    stored.Name,
+                    stored.LaunchedAt.Day,
+                    stored.State,
+                    CampaignWords.State(stored.State, context),
+                    total.Scope,
+                    total.Done,
+                    total.Share.Percent,
+                    total.Late
+                )
+            );
         }
 
         // whoever asks for a part of a unit asks for all campaigns of the page
         async Task<Tally> PartAsync(StoredCampaign stored, int? opens, string path)
         {
-            if (!parts.TryGetValue(path, out var counts)) parts.Add(path, counts = await subCases.CountsAsync(seen.Select(one => one.Stored.Id), path, cancel));
+            if (!parts.TryGetValue(path, out var counts))
+                parts.Add(path, counts = await subCases.CountsAsync(seen.Select(one => one.Stored.Id), path, cancel));
             var tally = new Tally(context.Today, opens);
-            foreach (var (counted, n) in counts[(stored.Id, stored.Step)]) tally.Add(counted, n);
+            foreach (var (counted, n) in counts[(stored.Id, stored.Step)])
+                tally.Add(counted, n);
             return tally;
         }
 
-        return new(items, page.Length > SubCaseStore.Size ? Cursor.Write(page[SubCaseStore.Size - 1].LaunchedAt.Milliseconds, page[SubCaseStore.Size - 1].Id) : null);
+        return new(
+            items,
+            page.Length > SubCaseStore.Size
+                ? Cursor.Write(page[SubCaseStore.Size - 1].LaunchedAt.Milliseconds, page[SubCaseStore.Size - 1].Id)
+                : null
+        );
     }
 
     /// <param name="unit">where to look; null: as high as the viewer sees</param>
     /// <returns>null when there is no such campaign, or none for this viewer</returns>
-    public async Task<BoardView?> BoardAsync(Viewer viewer, CaseId id, string? step, int? unit, string? cursor, Language language, UnitFilter? filter = null, CancellationToken cancel = default)
+    public async Task<BoardView?> BoardAsync(
+        Viewer viewer,
+        CaseId id,
+        string? step,
+        int? unit,
+        string? cursor,
+        Language language,
+        UnitFilter? filter = null,
+        CancellationToken cancel = default
+    )
     {
-        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen) return null;
+        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen)
+            return null;
         var context = views.Context(viewer, language);
         var top = TopFor(viewer, seen, context);
         var shown = unit is { } asked ? new OrganisationId(asked) : top;
-        if (context.Organisations.Find(shown) is null || unit is not null && shown != top && !viewer.Sees(context.Organisations.PathAt(shown, context.Today))) return null;
+        if (
+            context.Organisations.Find(shown) is null
+            || unit is not null && shown != top && !viewer.Sees(context.Organisations.PathAt(shown, context.Today))
+        )
+            return null;
         var opens = BoardProcedures.Shown(seen.Drawn, filter);
-        var all = (await OwnAsync(seen, viewer, context, opens, cancel)).Where(pair => context.Organisations.IsWithin(pair.Key, shown, context.Today)).ToDictionary();
+        var all = (await OwnAsync(seen, viewer, context, opens, cancel))
+            .Where(pair => context.Organisations.IsWithin(pair.Key, shown, context.Today))
+            .ToDictionary();
         var choices = UnitChoices.Of(all.Keys, seen.Drawn, context);
         var some = filter?.MilestoneIn(seen.Drawn);
-        var counted = some is { } milestone ? await OfMilestoneAsync(seen, milestone, shown, opens, viewer, context, cancel) : all;
-        var within = filter is null || filter == UnitFilter.None ? counted : counted.Where(pair => filter.Holds(pair.Key, context.Organisations, context.Today)).ToDictionary();
+        var counted = some is { } milestone
+            ? await OfMilestoneAsync(seen, milestone, shown, opens, viewer, context, cancel)
+            : all;
+        var within =
+            filter is null || filter == UnitFilter.None
+                ? counted
+                : counted.Where(pair => filter.Holds(pair.Key, context.Organisations, context.Today)).ToDictionary();
         var units = Sum.Below(shown, within, context.Organisations, context.Today);
         // below the grassroots nothing is summed up beforehand: a unit there has a handful of rows
-        var total = some is not null || all.Count > within.Count || within.Count > 0 && viewer.Paths.Any(path => context.Organisations.PathAt(shown, context.Today).StartsWith(path, StringComparison.Ordinal)) || units.Count > 0 ? Sum.Of(within.Values, context.Today)
-            : await subCases.TallyAsync(seen.Stored, context.Organisations.PathAt(shown, context.Today), context.Today, cancel, opens);
+        var total =
+            some is not null
+            || all.Count > within.Count
+            || within.Count > 0
+                && viewer.Paths.Any(path =>
+                    context.Organisations.PathAt(shown, context.Today).StartsWith(path, StringComparison.Ordinal)
+                )
+            || units.Count > 0
+                ? Sum.Of(within.Values, context.Today)
+                : await subCases.TallyAsync(
+                    seen.Stored,
+                    context.Organisations.PathAt(shown, context.Today),
+                    context.Today,
+                    cancel,
+                    opens
+                );
         var path = context.Organisations.ReachAt(shown, context.Today);
         var view = View(seen, opens, total, units, shown, cursor, viewer, context) with
         {
-            Choices = choices, Procedures = BoardProcedures.Of(seen.Drawn, opens, register.Current.Definitions, context), RatingYear = BoardProcedures.RatingYearOf(seen),
-            Plan = opens is null && units.Count > 0 && within.Count == all.Count && some is null && cursor is null && (seen.Knows || viewer.Sees(path)) ? await plans.OfAsync(seen.Stored, seen.Drawn, path, context, cancel) : null,
+            Choices = choices,
+            Procedures = BoardProcedures.Of(seen.Drawn, opens, register.Current.Definitions, context),
+            RatingYear = BoardProcedures.RatingYearOf(seen),
+            Plan =
+                opens is null
+                && units.Count > 0
+                && within.Count == all.Count
+                && some is null
+                && cursor is null
+                && (seen.Knows || viewer.Sees(path))
+                    ? await plans.OfAsync(seen.Stored, seen.Drawn, path, context, cancel)
+                    : null,
         };
-        return opens is null || view.Units.Count == 0 ? view : view with { Units = await BesideAsync(seen, opens.Value, view.Units, shown, filter, viewer, context, cancel) };
+        return opens is null || view.Units.Count == 0
+            ? view
+            : view with
+            {
+                Units = await BesideAsync(seen, opens.Value, view.Units, shown, filter, viewer, context, cancel),
+            };
     }
 
     /// <summary>The same units with how far the campaign's other procedures are in each.</summary>
-    private async Task<IReadOnlyList<CampaignUnitView>> BesideAsync(SeenCampaign seen, int shown, IReadOnlyList<CampaignUnitView> units, OrganisationId top, UnitFilter? filter, Viewer viewer, ViewContext context, CancellationToken cancel)
+    private async Task<IReadOnlyList<CampaignUnitView>> BesideAsync(
+        SeenCampaign seen,
+        int shown,
+        IReadOnlyList<CampaignUnitView> units,
+        OrganisationId top,
+        UnitFilter? filter,
+        Viewer viewer,
+        ViewContext context,
+        CancellationToken cancel
+    )
     {
         var beside = units.ToDictionary(unit => unit.Unit.Id, _ => new List<BesideView>());
         foreach (var (index, opens) in seen.Drawn.Opens.Index().Where(opens => opens.Index != shown))
         {
-            var all = (await OwnAsync(seen, viewer, context, index, cancel)).Where(pair => context.Organisations.IsWithin(pair.Key, top, context.Today) && filter?.Holds(pair.Key, context.Organisations, context.Today) != false).ToDictionary();
-            foreach (var (unit, tally) in Sum.Below(top, all, context.Organisations, context.Today)) beside.GetValueOrDefault(unit.Value)?.Add(new(opens.Procedure, tally.Done, tally.Scope));
+            var all = (await OwnAsync(seen, viewer, context, index, cancel))
+                .Where(pair =>
+                    context.Organisations.IsWithin(pair.Key, top, context.Today)
+                    && filter?.Holds(pair.Key, context.Organisations, context.Today) != false
+                )
+                .ToDictionary();
+            foreach (var (unit, tally) in Sum.Below(top, all, context.Organisations, context.Today))
+                beside.GetValueOrDefault(unit.Value)?.Add(new(opens.Procedure, tally.Done, tally.Scope));
         }
         return [.. units.Select(unit => unit with { Beside = beside[unit.Unit.Id] })];
     }
 
     /// <summary>What is counted in a unit of those alone who have a milestone of their own, as far as the viewer sees it.</summary>
-    private async Task<Dictionary<OrganisationId, Tally>> OfMilestoneAsync(SeenCampaign seen, int milestone, OrganisationId shown, int? opens, Viewer viewer, ViewContext context, CancellationToken cancel)
+    private async Task<Dictionary<OrganisationId, Tally>> OfMilestoneAsync(
+        SeenCampaign seen,
+        int milestone,
+        OrganisationId shown,
+        int? opens,
+        Viewer viewer,
+        ViewContext context,
+        CancellationToken cancel
+    )
     {
         var path = context.Organisations.ReachAt(shown, context.Today);
         var found = new Dictionary<OrganisationId, Tally>();
-        foreach (var part in seen.Knows || viewer.Sees(path) ? [path] : viewer.Paths.Where(own => own.StartsWith(path, StringComparison.Ordinal)))
-            foreach (var (organisation, tally) in await campaigns.TalliesAsync(seen.Stored, milestone, part, context.Today, opens, cancel))
-                if (!found.TryAdd(organisation, tally)) found[organisation].Add(tally);
+        foreach (
+            var part in seen.Knows || viewer.Sees(path)
+                ? [path]
+                : viewer.Paths.Where(own => own.StartsWith(path, StringComparison.Ordinal))
+        )
+        foreach (
+            var (organisation, tally) in await campaigns.TalliesAsync(
+                seen.Stored,
+                milestone,
+                part,
+                context.Today,
+                opens,
+                cancel
+            )
+        )
+            if (!found.TryAdd(organisation, tally))
+                found[organisation].Add(tally);
         return found;
     }
 
     /// <summary>The sub-cases behind a number of the board.</summary>
-    public async Task<Page<SubCaseView>?> SubCasesAsync(Viewer viewer, CaseId id, string? step, int? unit, SubCaseFilter filter, Language language, CancellationToken cancel = default)
+    public async Task<Page<SubCaseView>?> SubCasesAsync(
+        Viewer viewer,
+        CaseId id,
+        string? step,
+        int? unit,
+        SubCaseFilter filter,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
-        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen) return null;
+        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen)
+            return null;
         var context = views.Context(viewer, language);
         var shown = unit is { } asked ? new OrganisationId(asked) : TopFor(viewer, seen, context);
-        if (context.Organisations.Find(shown) is null) return null;
+        if (context.Organisations.Find(shown) is null)
+            return null;
         var path = context.Organisations.ReachAt(shown, context.Today);
         // who sees only a part of the unit reads that part
-        var paths = viewer.Sees(path) ? [path] : viewer.Paths.Where(own => own.StartsWith(path, StringComparison.Ordinal)).Take(1).ToArray();
-        if (paths is not [var within]) return null;
-        var ofOneUnit = OrganisationTypes.IsGrassroots(context.Organisations.TypeAt(shown, context.Today)) || !context.Organisations.ChildrenAt(shown, context.Today).Any();
-        var (items, next) = await subCases.ReadAsync(seen.Stored, seen.Drawn, within, filter with { Opens = BoardProcedures.Shown(seen.Drawn, filter.Units) }, byDue: ofOneUnit, seen.Knows, context.Today, cancel);
-        var work = await subCases.WorkAsync([.. items.Select(item => item.Row.CaseId).OfType<CaseId>()], viewer.IsOpenOnly ? default : viewer.Person, cancel);
+        var paths = viewer.Sees(path)
+            ? [path]
+            : viewer.Paths.Where(own => own.StartsWith(path, StringComparison.Ordinal)).Take(1).ToArray();
+        if (paths is not [var within])
+            return null;
+        var ofOneUnit =
+            OrganisationTypes.IsGrassroots(context.Organisations.TypeAt(shown, context.Today))
+            || !context.Organisations.ChildrenAt(shown, context.Today).Any();
+        var (items, next) = await subCases.ReadAsync(
+            seen.Stored,
+            seen.Drawn,
+            within,
+            filter with
+            {
+                Opens = BoardProcedures.Shown(seen.Drawn, filter.Units),
+            },
+            byDue: ofOneUnit,
+            seen.Knows,
+            context.Today,
+            cancel
+        );
+        var work = await subCases.WorkAsync(
+            [.. items.Select(item => item.Row.CaseId).OfType<CaseId>()],
+            viewer.IsOpenOnly ? default : viewer.Person,
+            cancel
+        );
         var drawings = seen.Drawn.Opens.Select(opens => register.Current.Definitions.Latest(opens.Procedure)).ToArray();
-        var shownOf = ofOneUnit ? await tables.ReadAsync(seen.Drawn, [.. items.Select(item => item.Row)], within, context, cancel) : null;
-        return new([.. items.Select((item, at) => CampaignWords.Of(item, seen.Drawn, work, drawings, context) with { Shown = shownOf?[at] ?? [] })], next);
+        var shownOf = ofOneUnit
+            ? await tables.ReadAsync(seen.Drawn, [.. items.Select(item => item.Row)], within, context, cancel)
+            : null;
+        return new(
+            [
+                .. items.Select(
+                    (item, at) =>
+                        CampaignWords.Of(item, seen.Drawn, work, drawings, context) with
+                        {
+                            Shown = shownOf?[at] ?? [],
+                        }
+                ),
+            ],
+            next
+        );
     }
 
-    private BoardView View(SeenCampaign seen, int? opens, Tally total, IReadOnlyList<(OrganisationId Unit, Tally Tally)> units, OrganisationId shown, string? cursor, Viewer viewer, ViewContext context)
+    private BoardView View(
+        SeenCampaign seen,
+        int? opens,
+        Tally total,
+        IReadOnlyList<(OrganisationId Unit, Tally Tally)> units,
+        OrganisationId shown,
+        string? cursor,
+        Viewer viewer,
+        ViewContext context
+    )
     {
         var (stored, drawn) = (seen.Stored, seen.Drawn);
-        var results = CampaignWords.Results(drawn, total, register.Current.Definitions, context).Where(result => BoardProcedures.Has(drawn, opens, drawn.Results.FirstOrDefault(one => one.Id == result.Id)?.Of)).ToArray();
+        var results = CampaignWords
+            .Results(drawn, total, register.Current.Definitions, context)
+            .Where(result =>
+                BoardProcedures.Has(drawn, opens, drawn.Results.FirstOrDefault(one => one.Id == result.Id)?.Of)
+            )
+            .ToArray();
         var columns = CampaignWords.Milestones(drawn, stored, context);
-        int[] milestones = [.. drawn.Milestones.Index().Where(one => BoardProcedures.Has(drawn, opens, one.Item.Of)).Select(one => one.Index)];
-        CountsView Counts(Tally tally) => new(tally.Scope, tally.ScopeAtLaunch, tally.Added, tally.Removed, tally.Excluded, tally.Planned + tally.Open, tally.Done, tally.Share.Percent, tally.Late,
-            [.. milestones.Select(at => tally.Reached[at])], [.. milestones.Select(at => tally.LateAt[at])], [.. milestones.Select(at => tally.Missed[at])], [.. results.Select(result => tally.Results.GetValueOrDefault(result.Id))])
-        {
-            Most = [.. results.Select(result => tally.Allowed.TryGetValue(result.Id, out var most) ? most : (int?)null)],
-            Structure = tally.StructureOf(drawn),
-        };
-        var ordered = units.OrderByDescending(unit => unit.Tally.Late).ThenBy(unit => unit.Unit, TreePlace.OrderIn(context.Organisations, context.Today)).ToArray();
+        int[] milestones =
+        [
+            .. drawn
+                .Milestones.Index()
+                .Where(one => BoardProcedures.Has(drawn, opens, one.Item.Of))
+                .Select(one => one.Index),
+        ];
+        CountsView Counts(Tally tally) =>
+            new(
+                tally.Scope,
+                tally.ScopeAtLaunch,
+                tally.Added,
+                tally.Removed,
+                tally.Excluded,
+                tally.Planned + tally.Open,
+                tally.Done,
+                tally.Share.Percent,
+                tally.Late,
+                [.. milestones.Select(at => tally.Reached[at])],
+                [.. milestones.Select(at => tally.LateAt[at])],
+                [.. milestones.Select(at => tally.Missed[at])],
+                [.. results.Select(result => tally.Results.GetValueOrDefault(result.Id))]
+            )
+            {
+                Most =
+                [
+                    .. results.Select(result => tally.Allowed.TryGetValue(result.Id, out var most) ? most : (int?)null),
+                ],
+                Structure = tally.StructureOf(drawn),
+            };
+        var ordered = units
+            .OrderByDescending(unit => unit.Tally.Late)
+            .ThenBy(unit => unit.Unit, TreePlace.OrderIn(context.Organisations, context.Today))
+            .ToArray();
         if (Cursor.ReadPlace(cursor) is var (late, place) && TreePlace.Read(place) is { } last)
-            ordered = [.. ordered.Where(unit => unit.Tally.Late < late || unit.Tally.Late == late && TreePlace.Of(unit.Unit, context.Organisations, context.Today).IsAfter(last))];
+            ordered =
+            [
+                .. ordered.Where(unit =>
+                    unit.Tally.Late < late
+                    || unit.Tally.Late == late
+                        && TreePlace.Of(unit.Unit, context.Organisations, context.Today).IsAfter(last)
+                ),
+            ];
         var page = ordered.Take(UnitsOnPage).ToArray();
-        var next = ordered.Length > UnitsOnPage ? Cursor.Write(page[^1].Tally.Late, TreePlace.Write(TreePlace.Of(page[^1].Unit, context.Organisations, context.Today))) : null;
-        return new(stored.Id.ToString(), stored.Step, stored.Name, stored.State, CampaignWords.State(stored.State, context), stored.Total - total.Planned, stored.Total, context.Now.InVietnam, CampaignWords.DueOf(drawn.Until, stored), context.Organisation(shown),
-            seen.Keeps, CampaignReminders.MayRemindBelow(viewer, seen, shown, context), seen.SeesCase, CampaignWords.Headline(drawn, total, context), CampaignWords.Scope(total, context), Counts(total), [.. milestones.Select(at => columns[at])], results,
-            CampaignWords.Reasons(drawn, total, context), [.. page.Select(unit => new CampaignUnitView(context.Organisation(unit.Unit), Counts(unit.Tally)))], next)
+        var next =
+            ordered.Length > UnitsOnPage
+                ? Cursor.Write(
+                    page[^1].Tally.Late,
+                    TreePlace.Write(TreePlace.Of(page[^1].Unit, context.Organisations, context.Today))
+                )
+                : null;
+        return new(
+            stored.Id.ToString(),
+            stored.Step,
+            stored.Name,
+            stored.State,
+            CampaignWords.State(stored.State, context),
+            stored.Total - total.Planned,
+            stored.Total,
+            context.Now.InVietnam,
+            CampaignWords.DueOf(drawn.Until, stored),
+            context.Organisation(shown),
+            seen.Keeps,
+            CampaignReminders.MayRemindBelow(viewer, seen, shown, context),
+            seen.SeesCase,
+            CampaignWords.Headline(drawn, total, context),
+            CampaignWords.Scope(total, context),
+            Counts(total),
+            [.. milestones.Select(at => columns[at])],
+            results,
+            CampaignWords.Reasons(drawn, total, context),
+            [.. page.Select(unit => new CampaignUnitView(context.Organisation(unit.Unit), Counts(unit.Tally)))],
+            next
+        )
         {
-            Counted = CampaignWords.Counted(drawn, context), Structure = [.. drawn.Structure.Select(one => new ColumnView(one.Id, context.Say(one.Label)) { IsOfPeople = one.People is not null })],
+            Counted = CampaignWords.Counted(drawn, context),
+            Structure =
+            [
+                .. drawn.Structure.Select(one => new ColumnView(one.Id, context.Say(one.Label))
+                {
+                    IsOfPeople = one.People is not null,
+                }),
+            ],
             Undone = CampaignWords.Undone(drawn, total, register.Current.Definitions, context),
-            Table = [.. (drawn.Table?.Columns ?? []).Select(column => new ColumnView(column.Id, context.Say(column.Label)) { Typed = column.IsOfRegister ? null : column.Typed })], Save = drawn.Table?.Save is { } save ? context.Say(save) : null,
+            Table =
+            [
+                .. (drawn.Table?.Columns ?? []).Select(column => new ColumnView(column.Id, context.Say(column.Label))
+                {
+                    Typed = column.IsOfRegister ? null : column.Typed,
+                }),
+            ],
+            Save = drawn.Table?.Save is { } save ? context.Say(save) : null,
             OfPeople = drawn.Opens.Any(opens => opens.For is not OrganisationsIn),
         };
     }
 
     /// <summary>What is counted in the grassroots organisations that the viewer sees.</summary>
     /// <param name="opens">of one of the procedures that are opened; null: of all</param>
-    private async Task<Dictionary<OrganisationId, Tally>> OwnAsync(SeenCampaign seen, Viewer viewer, ViewContext context, int? opens, CancellationToken cancel)
+    private async Task<Dictionary<OrganisationId, Tally>> OwnAsync(
+        SeenCampaign seen,
+        Viewer viewer,
+        ViewContext context,
+        int? opens,
+        CancellationToken cancel
+    )
     {
         var all = await campaigns.TalliesAsync(seen.Stored, context.Today, opens, cancel);
         if (seen.Drawn.Results.Any(result => result.Most is not null))
-            foreach (var tally in all.Values) tally.Allow(seen.Drawn, rule => context.Rules.At(rule, seen.Stored.Launch.Period?.End ?? context.Today));
-        return await OwnAsync(all, seen.Knows, viewer, context, path => subCases.TallyAsync(seen.Stored, path, context.Today, cancel, opens));
+            foreach (var tally in all.Values)
+                tally.Allow(seen.Drawn, rule =>
+                    context.Rules.At(rule, seen.Stored.Launch.Period?.End ?? context.Today)
+                );
+        return await OwnAsync(all, seen.Knows, viewer, context, path =>
+            subCases.TallyAsync(seen.Stored, path, context.Today, cancel, opens)
+        );
     }
 
     /// <param name="all">by grassroots organisation</param>
     /// <param name="part">counts a unit below one</param>
-    private static async Task<Dictionary<OrganisationId, Tally>> OwnAsync(Dictionary<OrganisationId, Tally> all, bool knows, Viewer viewer, ViewContext context, Func<string, Task<Tally>> part)
+    private static async Task<Dictionary<OrganisationId, Tally>> OwnAsync(
+        Dictionary<OrganisationId, Tally> all,
+        bool knows,
+        Viewer viewer,
+        ViewContext context,
+        Func<string, Task<Tally>> part
+    )
     {
-        if (knows || viewer.Paths.Contains(OrganisationDirectory.Everywhere)) return all;
-        var own = all.Where(pair => context.Organisations.Find(pair.Key) is not null && viewer.Sees(context.Organisations.PathAt(pair.Key, context.Today))).ToDictionary();
+        if (knows || viewer.Paths.Contains(OrganisationDirectory.Everywhere))
+            return all;
+        var own = all.Where(pair =>
+                context.Organisations.Find(pair.Key) is not null
+                && viewer.Sees(context.Organisations.PathAt(pair.Key, context.Today))
+            )
+            .ToDictionary();
         // who sees a part of a grassroots organisation is told of that part
-        foreach (var path in viewer.Paths.Where(path => !own.Keys.Any(key => path.StartsWith(context.Organisations.PathAt(key, context.Today), StringComparison.Ordinal))))
-            if (UnitOf(path) is { } unit && own.Keys.All(key => !context.Organisations.IsWithin(key, unit, context.Today)) && await part(path) is { Scope: > 0 } tally) own[unit] = tally;
+        foreach (
+            var path in viewer.Paths.Where(path =>
+                !own.Keys.Any(key =>
+                    path.StartsWith(context.Organisations.PathAt(key, context.Today), StringComparison.Ordinal)
+                )
+            )
+        )
+            if (
+                UnitOf(path) is { } unit
+                && own.Keys.All(key => !context.Organisations.IsWithin(key, unit, context.Today))
+                && await part(path) is { Scope: > 0 } tally
+            )
+                own[unit] = tally;
         return own;
     }
 
@@ -168,8 +468,17 @@ public sealed class CampaignQueries(CampaignStore campaigns, CampaignAccess acce
     {
         var top = ScopeFinder.TopOf(seen.Drawn, seen.Stored.Organisation, context.Organisations, context.Today);
         var path = context.Organisations.PathAt(top, context.Today);
-        return viewer.Sees(path) || viewer.Paths is not [var only] || !only.StartsWith(path, StringComparison.Ordinal) && path != OrganisationDirectory.Everywhere || UnitOf(only) is not { } own ? top : own;
+        return
+            viewer.Sees(path)
+            || viewer.Paths is not [var only]
+            || !only.StartsWith(path, StringComparison.Ordinal) && path != OrganisationDirectory.Everywhere
+            || UnitOf(only) is not { } own
+            ? top
+            : own;
     }
 
-    private static OrganisationId? UnitOf(string path) => path.Split('/', StringSplitOptions.RemoveEmptyEntries) is [.., var last] && int.TryParse(last, out var id) ? new OrganisationId(id) : null;
+    private static OrganisationId? UnitOf(string path) =>
+        path.Split('/', StringSplitOptions.RemoveEmptyEntries) is [.., var last] && int.TryParse(last, out var id)
+            ? new OrganisationId(id)
+            : null;
 }

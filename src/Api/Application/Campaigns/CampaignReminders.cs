@@ -15,34 +15,77 @@ namespace Procedures.Api.Application.Campaigns;
 /// <summary>A letter to one unit.</summary>
 /// <param name="Lines">"17 chưa có lịch, hạn 15/03/2027"</param>
 /// <param name="Written">he was written to today or on the last working day, and is not again</param>
-public sealed record CampaignReminderView(OrganisationReference Unit, string To, string Post, IReadOnlyList<string> Lines, bool Written);
+public sealed record CampaignReminderView(
+    OrganisationReference Unit,
+    string To,
+    string Post,
+    IReadOnlyList<string> Lines,
+    bool Written
+);
 
 /// <summary>
 /// Reminds units of what they have not reached: when somebody asks for it, after he has seen the letters; and by themselves on the days that a milestone's ladder says.
 /// One mail a unit and day, however many of its cases are behind.
 /// </summary>
-public sealed class CampaignReminders(CampaignStore campaigns, CampaignAccess access, SubCaseStore subCases, CampaignPost post, ReferenceDataCache registers, Views views, CaseClock clock, CampaignWeeks weeks)
+public sealed class CampaignReminders(
+    CampaignStore campaigns,
+    CampaignAccess access,
+    SubCaseStore subCases,
+    CampaignPost post,
+    ReferenceDataCache registers,
+    Views views,
+    CaseClock clock,
+    CampaignWeeks weeks
+)
 {
     private readonly ConcurrentDictionary<(CaseId, string), DateOnly> reminded = [];
 
     /// <summary>The letters to these units as they would go out now; null when the campaign is not there for the viewer. Units in which nothing is late get none.</summary>
-    public async Task<IReadOnlyList<CampaignReminderView>?> PreviewAsync(Viewer viewer, CaseId id, string? step, IReadOnlyCollection<int> units, Language language, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<CampaignReminderView>?> PreviewAsync(
+        Viewer viewer,
+        CaseId id,
+        string? step,
+        IReadOnlyCollection<int> units,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
-        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen) return null;
+        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen)
+            return null;
         var context = views.Context(viewer, language);
         var letters = new List<CampaignReminderView>();
         foreach (var letter in await LettersAsync(seen, viewer, units, context.Today, cancel))
-            letters.Add(new(context.Organisation(letter.Unit), letter.To.Name, context.Role(letter.To.Role), [.. letter.Lines.Select(line => Words(line, context))], await post.IsWrittenAsync(seen.Stored, letter, context.Today, cancel)));
+            letters.Add(
+                new(
+                    context.Organisation(letter.Unit),
+                    letter.To.Name,
+                    context.Role(letter.To.Role),
+                    [.. letter.Lines.Select(line => Words(line, context))],
+                    await post.IsWrittenAsync(seen.Stored, letter, context.Today, cancel)
+                )
+            );
         return letters;
     }
 
     /// <summary>Sends them; answers how many went out.</summary>
-    public async Task<(int Sent, Refusal? Refusal)> SendAsync(Viewer viewer, CaseId id, string? step, IReadOnlyCollection<int> units, string? note, CancellationToken cancel = default)
+    public async Task<(int Sent, Refusal? Refusal)> SendAsync(
+        Viewer viewer,
+        CaseId id,
+        string? step,
+        IReadOnlyCollection<int> units,
+        string? note,
+        CancellationToken cancel = default
+    )
     {
-        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen) return (0, Refusals.NotFound);
+        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen)
+            return (0, Refusals.NotFound);
         var (today, sent) = (clock.Today, 0);
         foreach (var letter in await LettersAsync(seen, viewer, units, today, cancel))
-            if (!await post.IsWrittenAsync(seen.Stored, letter, today, cancel) && await post.QueueAsync(seen.Stored, letter, today, note, ahead: false, cancel)) sent++;
+            if (
+                !await post.IsWrittenAsync(seen.Stored, letter, today, cancel)
+                && await post.QueueAsync(seen.Stored, letter, today, note, ahead: false, cancel)
+            )
+                sent++;
         return (sent, null);
     }
 
@@ -50,60 +93,135 @@ public sealed class CampaignReminders(CampaignStore campaigns, CampaignAccess ac
     public async Task<int> RunDueAsync(Instant now, CancellationToken cancel = default)
     {
         var queued = 0;
-        if (now < Instant.StartOf(now.Day) + CampaignDays.Morning) return 0;
+        if (now < Instant.StartOf(now.Day) + CampaignDays.Morning)
+            return 0;
         foreach (var campaign in await campaigns.RunningAsync(cancel))
         {
-            if (reminded.GetValueOrDefault((campaign.Id, campaign.Step)) == now.Day) continue;
-            if (registers.Current.Definitions.Find(campaign.Version)?.Nodes.GetValueOrDefault(campaign.Step)?.Campaign is { } drawn)
-                queued += await ClimbAsync(campaign, drawn, now.Day, cancel) + await weeks.TellAsync(campaign, drawn, cancel);
+            if (reminded.GetValueOrDefault((campaign.Id, campaign.Step)) == now.Day)
+                continue;
+            if (
+                registers
+                    .Current.Definitions.Find(campaign.Version)
+                    ?.Nodes.GetValueOrDefault(campaign.Step)
+                    ?.Campaign is
+                { } drawn
+            )
+                queued +=
+                    await ClimbAsync(campaign, drawn, now.Day, cancel) + await weeks.TellAsync(campaign, drawn, cancel);
             reminded[(campaign.Id, campaign.Step)] = now.Day;
         }
         return queued;
     }
 
-    private async Task<int> ClimbAsync(StoredCampaign campaign, Campaign drawn, DateOnly today, CancellationToken cancel)
+    private async Task<int> ClimbAsync(
+        StoredCampaign campaign,
+        Campaign drawn,
+        DateOnly today,
+        CancellationToken cancel
+    )
     {
         var (register, queued) = (registers.Current, 0);
         var pile = new CampaignLetter.Pile(register, today);
         foreach (var (at, milestone) in drawn.Milestones.Index())
         {
-            if (milestone.Ladder is not { } ladder) continue;
+            if (milestone.Ladder is not { } ladder)
+                continue;
             foreach (var (due, organisation, count) in await campaigns.WaitingAsync(campaign, at, cancel))
             {
-                if (register.Directory.Find(organisation) is null) continue;
-                var rungs = register.Rules.At(ladder, today, register.Province).Ladder.Reminders(due, register.CalendarOf(organisation, today)).Where(rung => rung.On == today);
-                pile.Add(rungs.SelectMany(rung => rung.Rung.To).Distinct(), new(at, milestone, count, due), organisation);
+                if (register.Directory.Find(organisation) is null)
+                    continue;
+                var rungs = register
+                    .Rules.At(ladder, today, register.Province)
+                    .Ladder.Reminders(due, register.CalendarOf(organisation, today))
+                    .Where(rung => rung.On == today);
+                pile.Add(
+                    rungs.SelectMany(rung => rung.Rung.To).Distinct(),
+                    new(at, milestone, count, due),
+                    organisation
+                );
             }
         }
         foreach (var letter in pile.Letters)
-            if (await post.QueueAsync(campaign, letter, today, null, letter.Lines.All(line => line.Due >= today), cancel)) queued++;
+            if (
+                await post.QueueAsync(
+                    campaign,
+                    letter,
+                    today,
+                    null,
+                    letter.Lines.All(line => line.Due >= today),
+                    cancel
+                )
+            )
+                queued++;
         return queued;
     }
 
-    private async Task<List<CampaignLetter>> LettersAsync(SeenCampaign seen, Viewer viewer, IReadOnlyCollection<int> units, DateOnly today, CancellationToken cancel)
+    private async Task<List<CampaignLetter>> LettersAsync(
+        SeenCampaign seen,
+        Viewer viewer,
+        IReadOnlyCollection<int> units,
+        DateOnly today,
+        CancellationToken cancel
+    )
     {
         var directory = registers.Current.Directory;
         var letters = new List<CampaignLetter>();
         // a cell is reminded of what is its own to do, and of nothing that lies with a committee
-        bool IsTold(Milestone milestone, OrganisationId unit) => milestone.IsOfCell || !OrganisationTypes.IsCell(directory.TypeAt(unit, today));
-        foreach (var unit in units.Distinct().Select(id => new OrganisationId(id)).Where(id => directory.Find(id) is not null && MayRemind(viewer, seen, directory.PathAt(id, today), id)))
+        bool IsTold(Milestone milestone, OrganisationId unit) =>
+            milestone.IsOfCell || !OrganisationTypes.IsCell(directory.TypeAt(unit, today));
+        foreach (
+            var unit in units
+                .Distinct()
+                .Select(id => new OrganisationId(id))
+                .Where(id => directory.Find(id) is not null && MayRemind(viewer, seen, directory.PathAt(id, today), id))
+        )
         {
             var tally = await subCases.TallyAsync(seen.Stored, directory.PathAt(unit, today), today, cancel);
-            ImmutableArray<CampaignLetter.Line> lines = [.. seen.Drawn.Milestones.Index().Where(one => tally.Missed[one.Index] > 0 && IsTold(one.Item, unit)).Select(one => new CampaignLetter.Line(one.Index, one.Item, tally.Missed[one.Index], CampaignWords.DueOf(one.Item.Due, seen.Stored)))];
-            if (!lines.IsEmpty) letters.AddRange(directory.Holders(CampaignLetter.RoleAt(unit, directory, today), unit, today).Take(1).Select(holder => new CampaignLetter(unit, holder, lines)));
+            ImmutableArray<CampaignLetter.Line> lines =
+            [
+                .. seen
+                    .Drawn.Milestones.Index()
+                    .Where(one => tally.Missed[one.Index] > 0 && IsTold(one.Item, unit))
+                    .Select(one => new CampaignLetter.Line(
+                        one.Index,
+                        one.Item,
+                        tally.Missed[one.Index],
+                        CampaignWords.DueOf(one.Item.Due, seen.Stored)
+                    )),
+            ];
+            if (!lines.IsEmpty)
+                letters.AddRange(
+                    directory
+                        .Holders(CampaignLetter.RoleAt(unit, directory, today), unit, today)
+                        .Take(1)
+                        .Select(holder => new CampaignLetter(unit, holder, lines))
+                );
         }
         return letters;
     }
 
     /// <summary>Whoever keeps the campaign, and who leads a committee above the unit.</summary>
     private static bool MayRemind(Viewer viewer, SeenCampaign seen, string path, OrganisationId unit) =>
-        seen.Keeps || viewer.Posts.Any(post => post.May.Contains(PostRight.Lead) && post.Organisation != unit && path.StartsWith(post.Path, StringComparison.Ordinal));
+        seen.Keeps
+        || viewer.Posts.Any(post =>
+            post.May.Contains(PostRight.Lead)
+            && post.Organisation != unit
+            && path.StartsWith(post.Path, StringComparison.Ordinal)
+        );
 
     /// <summary>Whether he may remind any unit on the board of this one; below a cell there is none but itself.</summary>
     internal static bool MayRemindBelow(Viewer viewer, SeenCampaign seen, OrganisationId unit, ViewContext context)
     {
-        var (path, isCell) = (context.Organisations.PathAt(unit, context.Today), OrganisationTypes.IsCell(context.Organisations.TypeAt(unit, context.Today)));
-        return isCell ? MayRemind(viewer, seen, path, unit) : seen.Keeps || viewer.Posts.Any(post => post.May.Contains(PostRight.Lead) && path.StartsWith(post.Path, StringComparison.Ordinal));
+        var (path, isCell) = (
+            context.Organisations.PathAt(unit, context.Today),
+            OrganisationTypes.IsCell(context.Organisations.TypeAt(unit, context.Today))
+        );
+        return isCell
+            ? MayRemind(viewer, seen, path, unit)
+            : seen.Keeps
+                || viewer.Posts.Any(post =>
+                    post.May.Contains(PostRight.Lead) && path.StartsWith(post.Path, StringComparison.Ordinal)
+                );
     }
 
     private static string Words(CampaignLetter.Line line, ViewContext context) =>

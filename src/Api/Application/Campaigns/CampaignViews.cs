@@ -3,19 +3,39 @@ using Procedures.Api.Application.Cases;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>A campaign in the list.</summary>
-public sealed record CampaignListView(string Id, string Step, string Name, DateOnly LaunchedOn, string State, string StateWords, int Scope, int Done, string Share, int Late);
+public sealed record CampaignListView(
+    string Id,
+    string Step,
+    string Name,
+    DateOnly LaunchedOn,
+    string State,
+    string StateWords,
+    int Scope,
+    int Done,
+    string Share,
+    int Late
+);
 
 /// <summary>A column of the board: a milestone or a result.</summary>
 /// <param name="LateName">what the milestone is called while it is missed; null for what is only counted</param>
 /// <param name="SameAs">the milestone before it that is reached by the same step: their numbers are one</param>
-public sealed record ColumnView(string Id, string Name, string? LateName = null, DateOnly? Due = null, string? SameAs = null)
+public sealed record ColumnView(
+    string Id,
+    string Name,
+    string? LateName = null,
+    DateOnly? Due = null,
+    string? SameAs = null
+)
 {
     /// <summary>Only some sub-cases have this milestone.</summary>
     public bool IsOfSome { get; init; }
+
     /// <summary>Whoever reaches it is done.</summary>
     public bool IsDone { get; init; }
+
     /// <summary>Of a column of the structure: people are counted, not cases.</summary>
     public bool IsOfPeople { get; init; }
+
     /// <summary>Of a column of the table: the field of the sub-case ("step.field") that is typed there.</summary>
     public string? Typed { get; init; }
 }
@@ -27,10 +47,24 @@ public sealed record ColumnView(string Id, string Name, string? LateName = null,
 /// <param name="Missed">the same: past their day and not reached</param>
 /// <param name="Results">by the board's results</param>
 public sealed record CountsView(
-    int Scope, int ScopeAtLaunch, int Added, int Removed, int Excluded, int Open, int Done, string Share, int Late, IReadOnlyList<int> Reached, IReadOnlyList<int> LateAt, IReadOnlyList<int> Missed, IReadOnlyList<int> Results)
+    int Scope,
+    int ScopeAtLaunch,
+    int Added,
+    int Removed,
+    int Excluded,
+    int Open,
+    int Done,
+    string Share,
+    int Late,
+    IReadOnlyList<int> Reached,
+    IReadOnlyList<int> LateAt,
+    IReadOnlyList<int> Missed,
+    IReadOnlyList<int> Results
+)
 {
     /// <summary>By the board's results: how many there may be; null where nothing bounds them.</summary>
     public IReadOnlyList<int?> Most { get; init; } = [];
+
     /// <summary>Of the done ones, by the board's structure.</summary>
     public IReadOnlyList<int> Structure { get; init; } = [];
 }
@@ -53,27 +87,56 @@ public sealed record ReasonView(string Id, string Words, int Count);
 /// <param name="ScopeWords">"Phạm vi lúc phát động 3.494, thêm 1, bớt 2, nay 3.493"; null while nothing has changed</param>
 /// <param name="Units">the latest first; empty where the unit has none below it: then its sub-cases are listed</param>
 public sealed record BoardView(
-    string Id, string Step, string Name, string State, string StateWords, int Opened, int ToOpen, DateTimeOffset At, DateOnly? Until, OrganisationReference Unit, bool MayKeep, bool MayRemind, bool SeesCase, string Headline, string? ScopeWords,
-    CountsView Total, IReadOnlyList<ColumnView> Milestones, IReadOnlyList<ColumnView> Results, IReadOnlyList<ReasonView> Reasons, IReadOnlyList<CampaignUnitView> Units, string? Next)
+    string Id,
+    string Step,
+    string Name,
+    string State,
+    string StateWords,
+    int Opened,
+    int ToOpen,
+    DateTimeOffset At,
+    DateOnly? Until,
+    OrganisationReference Unit,
+    bool MayKeep,
+    bool MayRemind,
+    bool SeesCase,
+    string Headline,
+    string? ScopeWords,
+    CountsView Total,
+    IReadOnlyList<ColumnView> Milestones,
+    IReadOnlyList<ColumnView> Results,
+    IReadOnlyList<ReasonView> Reasons,
+    IReadOnlyList<CampaignUnitView> Units,
+    string? Next
+)
 {
     /// <summary>What is done, and up to when: "chi bộ hoàn thành đại hội đến 17 giờ ngày 15/04/2027".</summary>
     public string Counted { get; init; } = "";
+
     /// <summary>Where the campaign opens several procedures: each has its board.</summary>
     public IReadOnlyList<BoardProcedureView> Procedures { get; init; } = [];
+
     /// <summary>The year whose ratings it brings; null: it brings none.</summary>
     public int? RatingYear { get; init; }
+
     /// <summary>By what the units can be told apart.</summary>
     public IReadOnlyList<ChoiceView> Choices { get; init; } = [];
+
     /// <summary>What the done ones are like.</summary>
     public IReadOnlyList<ColumnView> Structure { get; init; } = [];
+
     /// <summary>How many were done and are so no more, by the step after which.</summary>
     public IReadOnlyList<ReasonView> Undone { get; init; } = [];
+
     /// <summary>What stands beside each sub-case where a unit sees its own.</summary>
     public IReadOnlyList<ColumnView> Table { get; init; } = [];
+
     /// <summary>On the button that completes what was typed in that table.</summary>
     public string? Save { get; init; }
+
     /// <summary>Its cases are about people, not organisations.</summary>
     public bool OfPeople { get; init; }
+
     /// <summary>The plan and what was reached; null: nothing is compared here.</summary>
     public PlanView? Plan { get; init; }
 }
@@ -91,15 +154,29 @@ public sealed record PlanPointView(DateOnly On, int Planned, int Reached);
 /// <param name="Words">how it stands: "Chưa có lịch, quá hạn 4 ngày"</param>
 /// <param name="Waits">the step at which it is</param>
 /// <param name="Holder">who has it</param>
-public sealed record SubCaseView(string? Case, string? Number, string Name, OrganisationReference Organisation, string State, string Words, string Tone, string? Waits, string? Holder, IReadOnlyList<MilestoneStateView> Milestones)
+public sealed record SubCaseView(
+    string? Case,
+    string? Number,
+    string Name,
+    OrganisationReference Organisation,
+    string State,
+    string Words,
+    string Tone,
+    string? Waits,
+    string? Holder,
+    IReadOnlyList<MilestoneStateView> Milestones
+)
 {
     /// <summary>By the columns of the board's table; only where a unit sees its own.</summary>
     public IReadOnlyList<string> Shown { get; init; } = [];
+
     /// <summary>The viewer's open work in it, and the shared sheet on which that stands.</summary>
     public string? Work { get; init; }
     public string? Sheet { get; init; }
+
     /// <summary>Its organisation has not come to something whose day has passed, and can be reminded of it.</summary>
     public bool IsBehind { get; init; }
+
     /// <summary>Working days until something is late; null: it is, or nothing is due.</summary>
     public int? DaysLeft { get; init; }
 }

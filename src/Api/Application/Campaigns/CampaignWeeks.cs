@@ -18,39 +18,103 @@ public sealed class CampaignWeeks(CampaignStore campaigns, Outbox outbox, Refere
     public static bool IsFirstWorkingDay(DateOnly today, WorkingCalendar calendar)
     {
         var monday = today.AddDays(-(((int)today.DayOfWeek + 6) % 7));
-        return calendar.LastWorkingDayOnOrBefore(today) == today && calendar.LastWorkingDayOnOrBefore(today.AddDays(-1)) < monday;
+        return calendar.LastWorkingDayOnOrBefore(today) == today
+            && calendar.LastWorkingDayOnOrBefore(today.AddDays(-1)) < monday;
     }
 
     /// <summary>How many mails were queued.</summary>
     public async Task<int> TellAsync(StoredCampaign campaign, Campaign drawn, CancellationToken cancel)
     {
         var (today, register) = (clock.Today, registers.Current);
-        if (campaign.Class.IsNeedToKnow() || !IsFirstWorkingDay(today, register.CalendarOf(campaign.Organisation, today))) return 0;
+        if (
+            campaign.Class.IsNeedToKnow()
+            || !IsFirstWorkingDay(today, register.CalendarOf(campaign.Organisation, today))
+        )
+            return 0;
         var keepers = await campaigns.KeepersAsync(campaign, cancel);
-        if (keepers.Count == 0) return 0;
+        if (keepers.Count == 0)
+            return 0;
         var tallies = await campaigns.TalliesAsync(campaign, today, cancel: cancel);
         var total = Sum.Of(tallies.Values, today);
-        ImmutableArray<CampaignWeekUnit> units = [.. Sum.Below(ScopeFinder.TopOf(drawn, campaign.Organisation, register.Directory, today), tallies, register.Directory, today).Select(unit => new CampaignWeekUnit(unit.Unit, register.Directory.NameOf(unit.Unit), unit.Tally.Scope, unit.Tally.Done, unit.Tally.Late))];
+        ImmutableArray<CampaignWeekUnit> units =
+        [
+            .. Sum.Below(
+                    ScopeFinder.TopOf(drawn, campaign.Organisation, register.Directory, today),
+                    tallies,
+                    register.Directory,
+                    today
+                )
+                .Select(unit => new CampaignWeekUnit(
+                    unit.Unit,
+                    register.Directory.NameOf(unit.Unit),
+                    unit.Tally.Scope,
+                    unit.Tally.Done,
+                    unit.Tally.Late
+                )),
+        ];
         var queued = 0;
         foreach (var (person, name) in keepers)
         {
             var before = await BeforeAsync(campaign, person, today, cancel);
-            ImmutableArray<CampaignWeekUnit> changed = [.. units.Where(unit => before.GetValueOrDefault(unit.Unit) is var last && (last?.Done ?? 0, last?.Late ?? 0) != (unit.Done, unit.Late))];
-            if (changed.IsEmpty) continue;
-            var mail = new CampaignWeekMail(campaign.Id, campaign.Name, today, total.Share.Fraction, total.Share.Percent, drawn.Counted ?? new Text("hồ sơ hoàn thành", "cases are done"), units, [.. changed.Select(unit => unit.Unit)]);
-            if (await outbox.QueueAsync(KeyOf(campaign, person, today), MailKinds.CampaignWeek, null, campaign.Class, person, name, MailJson.Write(mail), clock.Now, cancel)) queued++;
+            ImmutableArray<CampaignWeekUnit> changed =
+            [
+                .. units.Where(unit =>
+                    before.GetValueOrDefault(unit.Unit) is var last
+                    && (last?.Done ?? 0, last?.Late ?? 0) != (unit.Done, unit.Late)
+                ),
+            ];
+            if (changed.IsEmpty)
+                continue;
+            var mail = new CampaignWeekMail(
+                campaign.Id,
+                campaign.Name,
+                today,
+                total.Share.Fraction,
+                total.Share.Percent,
+                drawn.Counted ?? new Text("hồ sơ hoàn thành", "cases are done"),
+                units,
+                [.. changed.Select(unit => unit.Unit)]
+            );
+            if (
+                await outbox.QueueAsync(
+                    KeyOf(campaign, person, today),
+                    MailKinds.CampaignWeek,
+                    null,
+                    campaign.Class,
+                    person,
+                    name,
+                    MailJson.Write(mail),
+                    clock.Now,
+                    cancel
+                )
+            )
+                queued++;
         }
         return queued;
     }
 
     /// <summary>How the units stood in his last mail.</summary>
-    private async Task<IReadOnlyDictionary<OrganisationId, CampaignWeekUnit>> BeforeAsync(StoredCampaign campaign, PersonId person, DateOnly today, CancellationToken cancel)
+    private async Task<IReadOnlyDictionary<OrganisationId, CampaignWeekUnit>> BeforeAsync(
+        StoredCampaign campaign,
+        PersonId person,
+        DateOnly today,
+        CancellationToken cancel
+    )
     {
         CampaignWeekMail? last = null;
-        for (var day = today.AddDays(-1); last is null && day > today.AddDays(-7 * WeeksBack) && day >= campaign.LaunchedAt.Day; day = day.AddDays(-1))
-            if (await outbox.ModelAsync(KeyOf(campaign, person, day), cancel) is { } model) last = MailJson.Read(MailKinds.CampaignWeek, model) as CampaignWeekMail;
+        for (
+            var day = today.AddDays(-1);
+            last is null && day > today.AddDays(-7 * WeeksBack) && day >= campaign.LaunchedAt.Day;
+            day = day.AddDays(-1)
+        )
+            if (await outbox.ModelAsync(KeyOf(campaign, person, day), cancel) is { } model)
+                last = MailJson.Read(MailKinds.CampaignWeek, model) as CampaignWeekMail;
         return last?.Units.ToDictionary(unit => unit.Unit) ?? [];
     }
 
-    private static string KeyOf(StoredCampaign campaign, PersonId person, DateOnly day) => string.Create(CultureInfo.InvariantCulture, $"campaign/{campaign.Id}/{campaign.Step}/week/{day:yyyyMMdd}/{person}");
+    private static string KeyOf(StoredCampaign campaign, PersonId person, DateOnly day) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"campaign/{campaign.Id}/{campaign.Step}/week/{day:yyyyMMdd}/{person}"
+        );
 }

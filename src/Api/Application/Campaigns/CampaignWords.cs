@@ -13,20 +13,24 @@ namespace Procedures.Api.Application.Campaigns;
 /// <summary>What boards and their lists say.</summary>
 internal static class CampaignWords
 {
-    public static string State(string state, ViewContext context) => state switch
-    {
-        CampaignStates.Preparing => context.Say("Đang lập danh sách", "Laying down the scope"),
-        CampaignStates.Opening => context.Say("Đang mở hồ sơ", "Opening the cases"),
-        CampaignStates.Stopped => context.Say("Đã dừng mở hồ sơ", "Opening was stopped"),
-        CampaignStates.Running => context.Say("Đang thực hiện", "Running"),
-        _ => context.Say("Đã kết thúc", "Ended"),
-    };
+    public static string State(string state, ViewContext context) =>
+        state switch
+        {
+            CampaignStates.Preparing => context.Say("Đang lập danh sách", "Laying down the scope"),
+            CampaignStates.Opening => context.Say("Đang mở hồ sơ", "Opening the cases"),
+            CampaignStates.Stopped => context.Say("Đã dừng mở hồ sơ", "Opening was stopped"),
+            CampaignStates.Running => context.Say("Đang thực hiện", "Running"),
+            _ => context.Say("Đã kết thúc", "Ended"),
+        };
 
     /// <summary>"Đến 17 giờ ngày 15/04/2027: 20/3.494 chi bộ hoàn thành đại hội, đạt 0,57 %"; between the hours "17 giờ 05".</summary>
     public static string Headline(Campaign drawn, Tally total, ViewContext context)
     {
         var (counted, moment) = (Counted(drawn), MomentOf(context));
-        return context.Say($"Đến {moment.Vi}: {total.Share.Fraction} {counted.Vi}, đạt {total.Share.Percent}", $"By {moment.En}: {total.Share.Fraction} {counted.En}, {total.Share.Percent}");
+        return context.Say(
+            $"Đến {moment.Vi}: {total.Share.Fraction} {counted.Vi}, đạt {total.Share.Percent}",
+            $"By {moment.En}: {total.Share.Fraction} {counted.En}, {total.Share.Percent}"
+        );
     }
 
     /// <summary>The same beside its figure: "chi bộ hoàn thành đại hội đến 17 giờ ngày 15/04/2027".</summary>
@@ -42,105 +46,284 @@ internal static class CampaignWords
     {
         var at = context.Now.InVietnam;
         var day = context.Day(at.Day());
-        return new(string.Create(CultureInfo.InvariantCulture, $"{at.Hour} giờ{(at.Minute == 0 ? "" : $" {at:mm}")} ngày {day}"), $"{at:HH:mm} on {day}");
+        return new(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{at.Hour} giờ{(at.Minute == 0 ? "" : $" {at:mm}")} ngày {day}"
+            ),
+            $"{at:HH:mm} on {day}"
+        );
     }
 
     private static DateOnly Day(this DateTimeOffset at) => DateOnly.FromDateTime(at.DateTime);
 
     public static string? Scope(Tally total, ViewContext context)
     {
-        if (total.Added == 0 && total.Removed == 0) return null;
+        if (total.Added == 0 && total.Removed == 0)
+            return null;
         var (launched, now) = (Number(total.ScopeAtLaunch), Number(total.Scope));
-        string[] vi = [.. new[] { total.Added > 0 ? $"thêm {Number(total.Added)}" : "", total.Removed > 0 ? $"bớt {Number(total.Removed)}" : "" }.Where(part => part.Length > 0)];
-        string[] en = [.. new[] { total.Added > 0 ? $"{Number(total.Added)} added" : "", total.Removed > 0 ? $"{Number(total.Removed)} removed" : "" }.Where(part => part.Length > 0)];
-        return context.Say($"Phạm vi lúc phát động {launched}, {string.Join(", ", vi)}, nay {now}", $"Scope at the launch {launched}, {string.Join(", ", en)}, now {now}");
+        string[] vi =
+        [
+            .. new[]
+            {
+                total.Added > 0 ? $"thêm {Number(total.Added)}" : "",
+                total.Removed > 0 ? $"bớt {Number(total.Removed)}" : "",
+            }.Where(part => part.Length > 0),
+        ];
+        string[] en =
+        [
+            .. new[]
+            {
+                total.Added > 0 ? $"{Number(total.Added)} added" : "",
+                total.Removed > 0 ? $"{Number(total.Removed)} removed" : "",
+            }.Where(part => part.Length > 0),
+        ];
+        return context.Say(
+            $"Phạm vi lúc phát động {launched}, {string.Join(", ", vi)}, nay {now}",
+            $"Scope at the launch {launched}, {string.Join(", ", en)}, now {now}"
+        );
     }
 
     /// <summary>Days that are the same for all sub-cases stand in the head of their column.</summary>
     public static IReadOnlyList<ColumnView> Milestones(Campaign drawn, StoredCampaign stored, ViewContext context) =>
-        [.. drawn.Milestones.Select(milestone => new ColumnView(milestone.Id, context.Say(milestone.Label), milestone.Due is null ? null : context.Say(milestone.LateWords), DueOf(milestone.Due, stored),
-            drawn.Milestones.TakeWhile(other => other != milestone).FirstOrDefault(other => other.When is null && milestone.When is null && other.Of == milestone.Of && other.Reached.SequenceEqual(milestone.Reached))?.Id)
-            { IsOfSome = milestone.When is not null, IsDone = milestone == DoneAt(drawn) })];
+        [
+            .. drawn.Milestones.Select(milestone => new ColumnView(
+                milestone.Id,
+                context.Say(milestone.Label),
+                milestone.Due is null ? null : context.Say(milestone.LateWords),
+                DueOf(milestone.Due, stored),
+                drawn
+                    .Milestones.TakeWhile(other => other != milestone)
+                    .FirstOrDefault(other =>
+                        other.When is null
+                        && milestone.When is null
+                        && other.Of == milestone.Of
+                        && other.Reached.SequenceEqual(milestone.Reached)
+                    )
+                    ?.Id
+            )
+            {
+                IsOfSome = milestone.When is not null,
+                IsDone = milestone == DoneAt(drawn),
+            }),
+        ];
 
     /// <summary>The milestone reached by the step on which "done" hangs: where it stands, the done ones are counted.</summary>
     private static Milestone? DoneAt(Campaign drawn)
     {
-        string[] steps = [.. (drawn.Done?.References ?? []).Where(reference => reference.Name.StartsWith("visits.", StringComparison.Ordinal)).Select(reference => reference.Name["visits.".Length..])];
-        return drawn.Milestones.FirstOrDefault(milestone => milestone.When is null && milestone.Reached.Any(steps.Contains));
+        string[] steps =
+        [
+            .. (drawn.Done?.References ?? [])
+                .Where(reference => reference.Name.StartsWith("visits.", StringComparison.Ordinal))
+                .Select(reference => reference.Name["visits.".Length..]),
+        ];
+        return drawn.Milestones.FirstOrDefault(milestone =>
+            milestone.When is null && milestone.Reached.Any(steps.Contains)
+        );
     }
 
     /// <summary>Why fewer are done than were: the step after which they were so no more.</summary>
-    public static IReadOnlyList<ReasonView> Undone(Campaign drawn, Tally total, DefinitionBook definitions, ViewContext context) =>
-    [
-        .. total.Undone.Where(one => one.Value > 0).Select(one => new ReasonView(one.Key,
-            context.Say(drawn.Opens.Select(opens => definitions.Latest(opens.Procedure)?.Nodes.GetValueOrDefault(one.Key)?.Label).FirstOrDefault(label => label is not null) ?? new Text(one.Key)), one.Value)),
-    ];
+    public static IReadOnlyList<ReasonView> Undone(
+        Campaign drawn,
+        Tally total,
+        DefinitionBook definitions,
+        ViewContext context
+    ) =>
+        [
+            .. total
+                .Undone.Where(one => one.Value > 0)
+                .Select(one => new ReasonView(
+                    one.Key,
+                    context.Say(
+                        drawn
+                            .Opens.Select(opens =>
+                                definitions.Latest(opens.Procedure)?.Nodes.GetValueOrDefault(one.Key)?.Label
+                            )
+                            .FirstOrDefault(label => label is not null)
+                            ?? new Text(one.Key)
+                    ),
+                    one.Value
+                )),
+        ];
 
     /// <summary>A day that the launching case alone gives.</summary>
     public static DateOnly? DueOf(Term? due, StoredCampaign stored) =>
         stored.Launch.PathOf(due) is { } path ? Value.From(stored.Launch.Given[path]).Day : null;
 
     /// <summary>The results that are drawn; where none are, those with which cases have ended, as their procedure names them.</summary>
-    public static IReadOnlyList<ColumnView> Results(Campaign drawn, Tally total, DefinitionBook definitions, ViewContext context)
+    public static IReadOnlyList<ColumnView> Results(
+        Campaign drawn,
+        Tally total,
+        DefinitionBook definitions,
+        ViewContext context
+    )
     {
-        if (!drawn.Results.IsEmpty) return [.. drawn.Results.Select(result => new ColumnView(result.Id, context.Say(result.Label)))];
-        var ends = drawn.Opens.SelectMany(opens => definitions.Latest(opens.Procedure)?.Nodes.Values.OfType<FinishNode>() ?? []).DistinctBy(finish => finish.Result).ToDictionary(finish => finish.Result, finish => finish.Label);
-        return ends.Count <= 1 ? [] : [.. total.Results.Keys.Select(result => new ColumnView(result, ends.TryGetValue(result, out var label) ? context.Say(label) : result))];
+        if (!drawn.Results.IsEmpty)
+            return [.. drawn.Results.Select(result => new ColumnView(result.Id, context.Say(result.Label)))];
+        var ends = drawn
+            .Opens.SelectMany(opens => definitions.Latest(opens.Procedure)?.Nodes.Values.OfType<FinishNode>() ?? [])
+            .DistinctBy(finish => finish.Result)
+            .ToDictionary(finish => finish.Result, finish => finish.Label);
+        return ends.Count <= 1
+            ? []
+            :
+            [
+                .. total.Results.Keys.Select(result => new ColumnView(
+                    result,
+                    ends.TryGetValue(result, out var label) ? context.Say(label) : result
+                )),
+            ];
     }
 
     /// <summary>Why somebody has no case, with the values of today's rules that it names.</summary>
     public static string ReasonOf(Named excluded, ViewContext context) =>
-        context.Say(Merge.FillRules(excluded.Label, id => context.Rules.TryAt(id, context.Today, out var rule) ? rule.Short ?? new(rule.Vi, rule.En) : new("")));
+        context.Say(
+            Merge.FillRules(excluded.Label, id =>
+                context.Rules.TryAt(id, context.Today, out var rule) ? rule.Short ?? new(rule.Vi, rule.En) : new("")
+            )
+        );
 
     /// <summary>Why there are rows without a case, the most frequent reason first. What differs from one to the next is told of each in the list.</summary>
     public static IReadOnlyList<ReasonView> Reasons(Campaign drawn, Tally total, ViewContext context)
     {
-        var known = drawn.Excluded.Where(one => total.Reasons.GetValueOrDefault(one.Id) > 0).Select(one => new ReasonView(one.Id, ReasonOf(one, context), total.Reasons[one.Id])).ToList();
+        var known = drawn
+            .Excluded.Where(one => total.Reasons.GetValueOrDefault(one.Id) > 0)
+            .Select(one => new ReasonView(one.Id, ReasonOf(one, context), total.Reasons[one.Id]))
+            .ToList();
         var others = total.Excluded - known.Sum(reason => reason.Count);
-        if (others > 0) known.Add(new("", context.Say("Không mở được hồ sơ", "No case could be opened"), others));
+        if (others > 0)
+            known.Add(new("", context.Say("Không mở được hồ sơ", "No case could be opened"), others));
         return [.. known.OrderByDescending(reason => reason.Count)];
     }
 
-    public static SubCaseView Of(ListedSubCase item, Campaign drawn, IReadOnlyDictionary<CaseId, OpenWork> work, IReadOnlyList<Definition?> drawings, ViewContext context)
+    public static SubCaseView Of(
+        ListedSubCase item,
+        Campaign drawn,
+        IReadOnlyDictionary<CaseId, OpenWork> work,
+        IReadOnlyList<Definition?> drawings,
+        ViewContext context
+    )
     {
         var row = item.Row;
         var open = row.CaseId is { } id ? work.GetValueOrDefault(id) : null;
         var definition = drawings.ElementAtOrDefault(ScopeKey.Of(row.Row).Opens);
         var (words, tone) = Standing(row, drawn, context);
-        return new(row.CaseId?.ToString(), item.Number, item.Name ?? (row.Person is { } person ? context.NameOf(person) : context.Organisations.NameOf(row.Organisation, context.English)), context.Organisation(row.Organisation),
-            row.State, words, tone, open is null || definition is null ? null : StepOf(open, definition, context), open is { IsVeiled: false, Holder: { } holder } ? context.NameOf(holder) : null,
-            [.. drawn.Milestones.Select((milestone, at) => new MilestoneStateView(milestone.Id, row.Milestones[at].Due, row.Milestones[at].Reached))]) 
+        return new(
+            row.CaseId?.ToString(),
+            item.Number,
+            item.Name
+                ?? (
+                    row.Person is { } person
+                        ? context.NameOf(person)
+                        : context.Organisations.NameOf(row.Organisation, context.English)
+                ),
+            context.Organisation(row.Organisation),
+            row.State,
+            words,
+            tone,
+            open is null || definition is null ? null : StepOf(open, definition, context),
+            open is { IsVeiled: false, Holder: { } holder } ? context.NameOf(holder) : null,
+            [
+                .. drawn.Milestones.Select(
+                    (milestone, at) =>
+                        new MilestoneStateView(milestone.Id, row.Milestones[at].Due, row.Milestones[at].Reached)
+                ),
+            ]
+        )
         {
-            IsBehind = row.State is SubCaseRow.Open or SubCaseRow.Done or SubCaseRow.Ended && drawn.Milestones.Index().Any(one => row.Milestones[one.Index] is { Reached: null, Due: { } day } && day < context.Today && (one.Item.IsOfCell || !OrganisationTypes.IsCell(context.Organisation(row.Organisation).Type))),
-            Work = open is { IsOwn: true } ? open.Key.ToString() : null, Sheet = open is { IsOwn: true } ? open.Sheet : null,
-            DaysLeft = row.State == SubCaseRow.Open && row.NextDue is { } due && due >= context.Today ? context.CalendarOf(row.Organisation).WorkingDaysBetween(context.Today, due) : null,
+            IsBehind =
+                row.State is SubCaseRow.Open or SubCaseRow.Done or SubCaseRow.Ended
+                && drawn
+                    .Milestones.Index()
+                    .Any(one =>
+                        row.Milestones[one.Index] is { Reached: null, Due: { } day }
+                        && day < context.Today
+                        && (one.Item.IsOfCell || !OrganisationTypes.IsCell(context.Organisation(row.Organisation).Type))
+                    ),
+            Work = open is { IsOwn: true } ? open.Key.ToString() : null,
+            Sheet = open is { IsOwn: true } ? open.Sheet : null,
+            DaysLeft =
+                row.State == SubCaseRow.Open && row.NextDue is { } due && due >= context.Today
+                    ? context.CalendarOf(row.Organisation).WorkingDaysBetween(context.Today, due)
+                    : null,
         };
     }
 
     /// <summary>Where a case is; of a need-to-know step whoever does not know it reads its neutral name, where it has one.</summary>
     private static string? StepOf(OpenWork open, Definition definition, ViewContext context) =>
-        !open.IsVeiled ? Words.Step(open.Step, definition, context).Name : (definition.Nodes.GetValueOrDefault(open.Step) as HumanStep)?.Neutral is { } neutral ? context.Say(neutral) : null;
+        !open.IsVeiled ? Words.Step(open.Step, definition, context).Name
+        : (definition.Nodes.GetValueOrDefault(open.Step) as HumanStep)?.Neutral is { } neutral ? context.Say(neutral)
+        : null;
 
     /// <summary>One sentence: what is late and since when, else by when something is due, else what it came to.</summary>
     private static (string Words, string Tone) Standing(SubCaseRow row, Campaign drawn, ViewContext context)
     {
         switch (row.State)
         {
-            case SubCaseRow.Planned: return (context.Say("Chưa mở hồ sơ", "No case yet"), "");
-            case SubCaseRow.Removed: return (context.Say($"Đã đưa ra: {ScopeGrounds.NameOf(row.Reason ?? "").Vi.ToLowerInvariant()}", $"Removed: {ScopeGrounds.NameOf(row.Reason ?? "").En.ToLowerInvariant()}"), "paused");
-            case SubCaseRow.Excluded: return (drawn.Excluded.FirstOrDefault(one => one.Id == row.Reason) is { } reason ? ReasonOf(reason, context) : row.Reason ?? "", "paused");
+            case SubCaseRow.Planned:
+                return (context.Say("Chưa mở hồ sơ", "No case yet"), "");
+            case SubCaseRow.Removed:
+                return (
+                    context.Say(
+                        $"Đã đưa ra: {ScopeGrounds.NameOf(row.Reason ?? "").Vi.ToLowerInvariant()}",
+                        $"Removed: {ScopeGrounds.NameOf(row.Reason ?? "").En.ToLowerInvariant()}"
+                    ),
+                    "paused"
+                );
+            case SubCaseRow.Excluded:
+                return (
+                    drawn.Excluded.FirstOrDefault(one => one.Id == row.Reason) is { } reason
+                        ? ReasonOf(reason, context)
+                        : row.Reason ?? "",
+                    "paused"
+                );
         }
         var calendar = context.CalendarOf(row.Organisation);
         // what lies with the committee above is told there, not of the cell
-        var late = drawn.Milestones.Select((milestone, at) => (milestone, day: row.Milestones[at])).Where(one => !one.milestone.IsAbove && one.day is { Due: not null } && (one.day.Reached ?? context.Today) > one.day.Due)
-            .Select(one => (Words: context.Say(one.milestone.LateWords), Days: Math.Max(1, calendar.WorkingDaysBetween(one.day.Due!.Value, one.day.Reached ?? context.Today)), Open: one.day.Reached is null)).ToArray();
-        if (late.FirstOrDefault(one => one.Open) is { Words: not null } now) return (context.Say($"{now.Words}, quá hạn {now.Days} ngày", $"{now.Words}, {now.Days} days late"), "late");
-        if (row.State == SubCaseRow.Done) return (row.DoneOn is { } on ? context.Say($"Hoàn thành {on:dd/MM}", $"Done {on:dd/MM}") : context.Say("Hoàn thành", "Done"), "done");
-        if (late.Length > 0) return (late[^1].Words, "late");
-        if (row.State == SubCaseRow.Ended) return (drawn.Results.FirstOrDefault(one => one.Id == ResultKey.Read(row.Result ?? "").Result)?.Label is { } result ? context.Say(result) : context.Say("Đã kết thúc", "Ended"), "paused");
-        if (row.NextDue is not { } due) return (context.Say("Đang thực hiện", "Running"), "");
+        var late = drawn
+            .Milestones.Select((milestone, at) => (milestone, day: row.Milestones[at]))
+            .Where(one =>
+                !one.milestone.IsAbove
+                && one.day is { Due: not null }
+                && (one.day.Reached ?? context.Today) > one.day.Due
+            )
+            .Select(one =>
+                (
+                    Words: context.Say(one.milestone.LateWords),
+                    Days: Math.Max(
+                        1,
+                        calendar.WorkingDaysBetween(one.day.Due!.Value, one.day.Reached ?? context.Today)
+                    ),
+                    Open: one.day.Reached is null
+                )
+            )
+            .ToArray();
+        if (late.FirstOrDefault(one => one.Open) is { Words: not null } now)
+            return (context.Say($"{now.Words}, quá hạn {now.Days} ngày", $"{now.Words}, {now.Days} days late"), "late");
+        if (row.State == SubCaseRow.Done)
+            return (
+                row.DoneOn is { } on
+                    ? context.Say($"Hoàn thành {on:dd/MM}", $"Done {on:dd/MM}")
+                    : context.Say("Hoàn thành", "Done"),
+                "done"
+            );
+        if (late.Length > 0)
+            return (late[^1].Words, "late");
+        if (row.State == SubCaseRow.Ended)
+            return (
+                drawn.Results.FirstOrDefault(one => one.Id == ResultKey.Read(row.Result ?? "").Result)?.Label
+                    is { } result
+                    ? context.Say(result)
+                    : context.Say("Đã kết thúc", "Ended"),
+                "paused"
+            );
+        if (row.NextDue is not { } due)
+            return (context.Say("Đang thực hiện", "Running"), "");
         var left = calendar.WorkingDaysBetween(context.Today, due);
-        return (left == 0 ? context.Say("Hạn hôm nay", "Due today") : context.Say($"Còn {left} ngày", $"{left} days left"), left <= 2 ? "soon" : "");
+        return (
+            left == 0 ? context.Say("Hạn hôm nay", "Due today") : context.Say($"Còn {left} ngày", $"{left} days left"),
+            left <= 2 ? "soon" : ""
+        );
     }
 
     private static string Number(int number) => number.ToString("#,0", Vietnamese.Culture);

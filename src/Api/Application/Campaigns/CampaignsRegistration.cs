@@ -14,7 +14,10 @@ internal static class CampaignsRegistration
         services.AddSingleton<CampaignKeeper>();
         services.AddSingleton<CampaignAccess>();
         services.AddSingleton<CampaignQueries>().AddSingleton<UnitTableQueries>().AddSingleton<PlanQueries>();
-        services.AddSingleton<CampaignCaseList>().AddSingleton<ITakenList>(it => it.GetRequiredService<CampaignCaseList>()).AddSingleton<ITakenList, BoardList>();
+        services
+            .AddSingleton<CampaignCaseList>()
+            .AddSingleton<ITakenList>(it => it.GetRequiredService<CampaignCaseList>())
+            .AddSingleton<ITakenList, BoardList>();
         services.AddSingleton<ScopeProposals>();
         services.AddSingleton<CampaignPreview>();
         services.AddSingleton<CampaignCommands>();
@@ -26,5 +29,6 @@ internal static class CampaignsRegistration
     }
 
     /// <summary>Where a host serves: what was launched is carried out beside the requests.</summary>
-    public static IServiceCollection AddCampaignService(this IServiceCollection services) => services.AddHostedService<LaunchService>();
+    public static IServiceCollection AddCampaignService(this IServiceCollection services) =>
+        services.AddHostedService<LaunchService>();
 }

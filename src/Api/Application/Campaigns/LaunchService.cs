@@ -8,7 +8,14 @@ namespace Procedures.Api.Application.Campaigns;
 /// Looks every second whether something was launched, and goes on with what a host that died has left. On a clock that is moved the mails of campaigns are
 /// written day by day on its way, and while it is on its way everything else is too: see <see cref="CampaignDays"/>.
 /// </summary>
-internal sealed class LaunchService(Launching launching, CampaignKeeper keeper, CampaignReminders reminders, CaseClock clock, IClockAdvance advance, ILogger<LaunchService> log) : WorkBeside
+internal sealed class LaunchService(
+    Launching launching,
+    CampaignKeeper keeper,
+    CampaignReminders reminders,
+    CaseClock clock,
+    IClockAdvance advance,
+    ILogger<LaunchService> log
+) : WorkBeside
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
@@ -17,12 +24,14 @@ internal sealed class LaunchService(Launching launching, CampaignKeeper keeper, 
         using var timer = new PeriodicTimer(Pause);
         while (await timer.WaitForNextTickAsync(stopping))
         {
-            if (advance.IsMoving) continue;
+            if (advance.IsMoving)
+                continue;
             try
             {
                 await launching.RunAsync(stopping);
                 await keeper.RunAsync(stopping);
-                if (!clock.IsMovable) await reminders.RunDueAsync(clock.Now, stopping);
+                if (!clock.IsMovable)
+                    await reminders.RunDueAsync(clock.Now, stopping);
             }
 #pragma warning disable CA1031 // the database may be away for a while; what was launched waits in it
             catch (Exception e) when (e is not OperationCanceledException || !stopping.IsCancellationRequested)

@@ -8,36 +8,70 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>Tells the cases of a campaign that a milestone has another day, and writes to those who have not reached it.</summary>
-public sealed class MilestoneMoves(CampaignStore campaigns, CaseRunner runner, CampaignPost post, ReferenceDataCache registers, CaseClock clock)
+public sealed class MilestoneMoves(
+    CampaignStore campaigns,
+    CaseRunner runner,
+    CampaignPost post,
+    ReferenceDataCache registers,
+    CaseClock clock
+)
 {
     /// <summary>Begun anew as often as needed: a case that knows it already gets no entry, a unit that was written to no other mail.</summary>
     public async Task TellAsync(StoredCampaign campaign, Campaign drawn, int block, CancellationToken cancel)
     {
         var moves = await campaigns.MovesAsync(campaign, cancel);
-        var change = new ChangeCampaign(campaign.Name, GivenFor(campaign, drawn), moves.Count == 0 ? "" : moves[^1].Reason) { By = Actor.Clock };
+        var change = new ChangeCampaign(
+            campaign.Name,
+            GivenFor(campaign, drawn),
+            moves.Count == 0 ? "" : moves[^1].Reason
+        )
+        {
+            By = Actor.Clock,
+        };
         var after = -1L;
         while (await campaigns.OpenedAfterAsync(campaign, after, block, cancel) is { Count: > 0 } cases)
         {
             await runner.HandleManyAsync([.. cases.Select(one => (one.Case, (Command)change))], cancel);
             after = cases[^1].Row;
         }
-        foreach (var (number, move) in moves.Index().Skip(campaign.Told)) await WriteAsync(campaign, drawn, move, number, cancel);
+        foreach (var (number, move) in moves.Index().Skip(campaign.Told))
+            await WriteAsync(campaign, drawn, move, number, cancel);
         await campaigns.ToldAsync(campaign, cancel);
     }
 
     /// <summary>Whoever answers for a unit that has not reached the milestone learns of its new day.</summary>
-    private async Task WriteAsync(StoredCampaign campaign, Campaign drawn, MilestoneMoved move, int number, CancellationToken cancel)
+    private async Task WriteAsync(
+        StoredCampaign campaign,
+        Campaign drawn,
+        MilestoneMoved move,
+        int number,
+        CancellationToken cancel
+    )
     {
         var (register, today) = (registers.Current, clock.Today);
         var pile = new CampaignLetter.Pile(register, today);
         foreach (var (at, milestone) in drawn.Milestones.Index().Where(one => one.Item.Id == move.Milestone))
-            foreach (var (due, organisation, count) in await campaigns.WaitingAsync(campaign, at, cancel))
-                if (register.Directory.Find(organisation) is not null) pile.Add(["handler"], new(at, milestone, count, due), organisation);
+        foreach (var (due, organisation, count) in await campaigns.WaitingAsync(campaign, at, cancel))
+            if (register.Directory.Find(organisation) is not null)
+                pile.Add(["handler"], new(at, milestone, count, due), organisation);
         foreach (var letter in pile.Letters)
-            await post.QueueAsync(campaign, letter, today, $"Hạn dời từ {move.From:dd/MM/yyyy} đến {move.To:dd/MM/yyyy}. Lý do: {move.Reason}", ahead: true, cancel, $"/moved-{number}");
+            await post.QueueAsync(
+                campaign,
+                letter,
+                today,
+                $"Hạn dời từ {move.From:dd/MM/yyyy} đến {move.To:dd/MM/yyyy}. Lý do: {move.Reason}",
+                ahead: true,
+                cancel,
+                $"/moved-{number}"
+            );
     }
 
     /// <summary>What milestones look at of all that the launching case has given.</summary>
-    public static ImmutableSortedDictionary<string, System.Text.Json.JsonElement> GivenFor(StoredCampaign campaign, Campaign drawn) =>
-        campaign.Launch.Given.Where(pair => drawn.Looks.Any(reference => reference.Name == pair.Key)).ToImmutableSortedDictionary();
+    public static ImmutableSortedDictionary<string, System.Text.Json.JsonElement> GivenFor(
+        StoredCampaign campaign,
+        Campaign drawn
+    ) =>
+        campaign
+            .Launch.Given.Where(pair => drawn.Looks.Any(reference => reference.Name == pair.Key))
+            .ToImmutableSortedDictionary();
 }

@@ -7,12 +7,19 @@ using Procedures.Rules;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>What the condition of a scope sees of an organisation: the register, before there is a case.</summary>
-internal sealed class OrganisationValues(Organisation organisation, OrganisationSnapshot facts, ReferenceData register, DateOnly today) : IValues
+internal sealed class OrganisationValues(
+    Organisation organisation,
+    OrganisationSnapshot facts,
+    ReferenceData register,
+    DateOnly today
+) : IValues
 {
     public Value At(string path)
     {
-        if (path == "today") return Value.Of(today);
-        if (!path.StartsWith("organisation.", StringComparison.Ordinal)) return Value.Empty;
+        if (path == "today")
+            return Value.Of(today);
+        if (!path.StartsWith("organisation.", StringComparison.Ordinal))
+            return Value.Empty;
         var name = path["organisation.".Length..];
         return name switch
         {
@@ -22,25 +29,30 @@ internal sealed class OrganisationValues(Organisation organisation, Organisation
             "kind" => Value.Of(organisation.Kind),
             "area" => Value.Of(organisation.Area),
             "founded" => Value.Of(organisation.Founded),
-            "termName" when facts.Noted(organisation.Id, name) is { IsEmpty: true } => Value.Of(organisation.Term?.Name),
+            "termName" when facts.Noted(organisation.Id, name) is { IsEmpty: true } => Value.Of(
+                organisation.Term?.Name
+            ),
             "officials" or "members" => Value.Of(facts.CountOf(organisation.Id, officials: name == "officials")),
             "hasCommittee" => Value.Of(!register.Directory.Body(organisation.Id, Bodies.FullCommittee, today).IsEmpty),
             _ => facts.Noted(organisation.Id, name),
         };
     }
 
-    public Value Rule(string id) => register.Rules.At(id, today, register.Province) switch
-    {
-        { Content: CountRule count } => Value.Of(count.Count),
-        { Content: DurationRule duration } => Value.Of(duration.Duration.Amount),
-        { Content: FlagRule flag } => Value.Of(flag.On),
-        { Content: ListRule list } => Value.Of([.. list.Items.Select(Value.Of)]),
-        var other => Value.Of(other.Vi),
-    };
+    public Value Rule(string id) =>
+        register.Rules.At(id, today, register.Province) switch
+        {
+            { Content: CountRule count } => Value.Of(count.Count),
+            { Content: DurationRule duration } => Value.Of(duration.Duration.Amount),
+            { Content: FlagRule flag } => Value.Of(flag.On),
+            { Content: ListRule list } => Value.Of([.. list.Items.Select(Value.Of)]),
+            var other => Value.Of(other.Vi),
+        };
 
-    public DateOnly AddWorkingDays(DateOnly from, int days) => register.CalendarOf(organisation.Id, today).AddWorkingDays(from, days);
+    public DateOnly AddWorkingDays(DateOnly from, int days) =>
+        register.CalendarOf(organisation.Id, today).AddWorkingDays(from, days);
 
-    public DateOnly LastWorkingDayOnOrBefore(DateOnly day) => register.CalendarOf(organisation.Id, today).LastWorkingDayOnOrBefore(day);
+    public DateOnly LastWorkingDayOnOrBefore(DateOnly day) =>
+        register.CalendarOf(organisation.Id, today).LastWorkingDayOnOrBefore(day);
 
     // there are no rows before there is a form
     public IValues InRow(ObjectValue row) => this;

@@ -12,17 +12,40 @@ public sealed class PlanQueries(SubCaseStore subCases)
 
     /// <param name="path">of the unit: "/1/12/"</param>
     /// <returns>null while nothing was to be reached, and where the drawing compares nothing</returns>
-    public async Task<PlanView?> OfAsync(StoredCampaign campaign, Campaign drawn, string path, ViewContext context, CancellationToken cancel)
+    public async Task<PlanView?> OfAsync(
+        StoredCampaign campaign,
+        Campaign drawn,
+        string path,
+        ViewContext context,
+        CancellationToken cancel
+    )
     {
-        if (drawn.Milestones.Index().FirstOrDefault(one => one.Item.Id == drawn.Plan) is not { Item: { } milestone, Index: var at }) return null;
+        if (
+            drawn.Milestones.Index().FirstOrDefault(one => one.Item.Id == drawn.Plan)
+            is not { Item: { } milestone, Index: var at }
+        )
+            return null;
         var monday = context.Today.AddDays(-(((int)context.Today.DayOfWeek + 6) % 7));
-        DateOnly[] days = [.. Enumerable.Range(0, Weeks).Select(week => monday.AddDays(7 * (week - Weeks + (monday < context.Today ? 1 : 0)))), context.Today];
+        DateOnly[] days =
+        [
+            .. Enumerable
+                .Range(0, Weeks)
+                .Select(week => monday.AddDays(7 * (week - Weeks + (monday < context.Today ? 1 : 0)))),
+            context.Today,
+        ];
         var counts = await subCases.PlanAsync(campaign, at, path, days, cancel);
         var points = days.Zip(counts, (day, count) => new PlanPointView(day, count.Planned, count.Reached)).ToList();
         // the weeks before it was launched say nothing; two points make a line
-        points.RemoveRange(0, Math.Clamp(points.FindIndex(point => point.On >= campaign.LaunchedAt.Day), 0, Math.Max(0, points.Count - 2)));
+        points.RemoveRange(
+            0,
+            Math.Clamp(points.FindIndex(point => point.On >= campaign.LaunchedAt.Day), 0, Math.Max(0, points.Count - 2))
+        );
         // what is reached is called by the milestone that all have
-        var reached = drawn.Milestones.First(other => other == milestone || other.When is null && other.Reached.SequenceEqual(milestone.Reached));
-        return points is [.., { Planned: > 0 } last] ? new PlanView(context.Say(reached.Label), last.Planned - last.Reached, points) : null;
+        var reached = drawn.Milestones.First(other =>
+            other == milestone || other.When is null && other.Reached.SequenceEqual(milestone.Reached)
+        );
+        return points is [.., { Planned: > 0 } last]
+            ? new PlanView(context.Say(reached.Label), last.Planned - last.Reached, points)
+            : null;
     }
 }

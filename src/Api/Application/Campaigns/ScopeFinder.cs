@@ -13,42 +13,92 @@ namespace Procedures.Api.Application.Campaigns;
 public sealed class ScopeFinder(ScopeStore scopes)
 {
     /// <summary>What the columns say: for these nobody's whole record is read.</summary>
-    private static bool IsPlain(Reference reference) => reference.IsRule || reference.Name is "subject.person" or "subject.name" or "subject.state" or "subject.cell" || !reference.Name.StartsWith("subject.", StringComparison.Ordinal);
+    private static bool IsPlain(Reference reference) =>
+        reference.IsRule
+        || reference.Name is "subject.person" or "subject.name" or "subject.state" or "subject.cell"
+        || !reference.Name.StartsWith("subject.", StringComparison.Ordinal);
 
     /// <summary>The organisation in which the whole scope lies: the highest place of all that is opened.</summary>
     /// <param name="organisation">of the launching case</param>
-    public static OrganisationId TopOf(Campaign campaign, OrganisationId organisation, OrganisationDirectory directory, DateOnly day) =>
-        campaign.Opens.Select(opens => opens.Under is { } under ? directory.Place(under, organisation, day) ?? organisation : organisation).DefaultIfEmpty(organisation).MinBy(place => directory.AncestorsAt(place, day).Count);
+    public static OrganisationId TopOf(
+        Campaign campaign,
+        OrganisationId organisation,
+        OrganisationDirectory directory,
+        DateOnly day
+    ) =>
+        campaign
+            .Opens.Select(opens =>
+                opens.Under is { } under ? directory.Place(under, organisation, day) ?? organisation : organisation
+            )
+            .DefaultIfEmpty(organisation)
+            .MinBy(place => directory.AncestorsAt(place, day).Count);
 
     /// <param name="organisation">of the launching case: the scope lies in it and below, where the drawing names no other place</param>
-    public async IAsyncEnumerable<InScope> FindAsync(Campaign campaign, CampaignLaunched launch, OrganisationId organisation, ReferenceData register, [EnumeratorCancellation] CancellationToken cancel = default)
+    public async IAsyncEnumerable<InScope> FindAsync(
+        Campaign campaign,
+        CampaignLaunched launch,
+        OrganisationId organisation,
+        ReferenceData register,
+        [EnumeratorCancellation] CancellationToken cancel = default
+    )
     {
         for (var index = 0; index < campaign.Opens.Length; index++)
         {
             var opens = campaign.Opens[index];
-            var top = opens.Under is { } under ? register.Directory.Place(under, organisation, launch.On) ?? organisation : organisation;
+            var top = opens.Under is { } under
+                ? register.Directory.Place(under, organisation, launch.On) ?? organisation
+                : organisation;
             var found = opens.For switch
             {
-                OrganisationsIn organisations => OrganisationsAsync(organisations.Condition, index, top, campaign, launch, register, cancel),
+                OrganisationsIn organisations => OrganisationsAsync(
+                    organisations.Condition,
+                    index,
+                    top,
+                    campaign,
+                    launch,
+                    register,
+                    cancel
+                ),
                 MembersIn members => MembersAsync(members.Condition, index, top, campaign, launch, register, cancel),
                 _ => RowsAsync(index, launch, register),
             };
-            await foreach (var one in found) yield return one;
+            await foreach (var one in found)
+                yield return one;
         }
     }
 
-    private async IAsyncEnumerable<InScope> OrganisationsAsync(Condition condition, int index, OrganisationId top, Campaign campaign, CampaignLaunched launch, ReferenceData register, [EnumeratorCancellation] CancellationToken cancel)
+    private async IAsyncEnumerable<InScope> OrganisationsAsync(
+        Condition condition,
+        int index,
+        OrganisationId top,
+        Campaign campaign,
+        CampaignLaunched launch,
+        ReferenceData register,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
-        var facts = await scopes.OrganisationsAsync( launch.On, cancel);
+        var facts = await scopes.OrganisationsAsync(launch.On, cancel);
         foreach (var id in register.Directory.WithinAt(top, launch.On).Order())
         {
             var organisation = register.Directory.Get(id);
-            var values = new GivenValues(new OrganisationValues(organisation, facts, register, launch.On), launch.Given);
-            if (condition.Holds(values)) yield return new(new(index, id.Value), id, null, organisation.Name, ExcludedBy(campaign, values));
+            var values = new GivenValues(
+                new OrganisationValues(organisation, facts, register, launch.On),
+                launch.Given
+            );
+            if (condition.Holds(values))
+                yield return new(new(index, id.Value), id, null, organisation.Name, ExcludedBy(campaign, values));
         }
     }
 
-    private async IAsyncEnumerable<InScope> MembersAsync(Condition condition, int index, OrganisationId top, Campaign campaign, CampaignLaunched launch, ReferenceData register, [EnumeratorCancellation] CancellationToken cancel)
+    private async IAsyncEnumerable<InScope> MembersAsync(
+        Condition condition,
+        int index,
+        OrganisationId top,
+        Campaign campaign,
+        CampaignLaunched launch,
+        ReferenceData register,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
         var path = register.Directory.ReachAt(top, launch.On);
         var plain = condition.References.Concat(campaign.Excluded.SelectMany(one => one.When.References)).All(IsPlain);
@@ -56,8 +106,18 @@ public sealed class ScopeFinder(ScopeStore scopes)
         {
             foreach (var member in page)
             {
-                var values = new GivenValues(new SubjectValues(SubjectValues.Of(member), register, launch.On) { Marks = member.Marks }, launch.Given);
-                if (register.Directory.Find(member.Cell) is not null && condition.Holds(values)) yield return new(new(index, member.Id.Value), member.Cell, member.Id, member.Name, ExcludedBy(campaign, values));
+                var values = new GivenValues(
+                    new SubjectValues(SubjectValues.Of(member), register, launch.On) { Marks = member.Marks },
+                    launch.Given
+                );
+                if (register.Directory.Find(member.Cell) is not null && condition.Holds(values))
+                    yield return new(
+                        new(index, member.Id.Value),
+                        member.Cell,
+                        member.Id,
+                        member.Name,
+                        ExcludedBy(campaign, values)
+                    );
             }
         }
     }
@@ -65,9 +125,21 @@ public sealed class ScopeFinder(ScopeStore scopes)
     private static async IAsyncEnumerable<InScope> RowsAsync(int index, CampaignLaunched launch, ReferenceData register)
     {
         await Task.CompletedTask;
-        foreach (var row in launch.Rows.Where(row => row.Opens == index && register.Directory.Find(row.Organisation) is not null))
-            yield return new(new(index, row.Row), row.Organisation, row.Person, row.Person is { } person ? register.Directory.NameOf(person) ?? "" : register.Directory.NameOf(row.Organisation));
+        foreach (
+            var row in launch.Rows.Where(row =>
+                row.Opens == index && register.Directory.Find(row.Organisation) is not null
+            )
+        )
+            yield return new(
+                new(index, row.Row),
+                row.Organisation,
+                row.Person,
+                row.Person is { } person
+                    ? register.Directory.NameOf(person) ?? ""
+                    : register.Directory.NameOf(row.Organisation)
+            );
     }
 
-    private static string? ExcludedBy(Campaign campaign, IValues values) => campaign.Excluded.FirstOrDefault(one => one.When.Holds(values))?.Id;
+    private static string? ExcludedBy(Campaign campaign, IValues values) =>
+        campaign.Excluded.FirstOrDefault(one => one.When.Holds(values))?.Id;
 }

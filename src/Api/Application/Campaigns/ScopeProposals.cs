@@ -8,40 +8,94 @@ using Procedures.Campaigns;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>What the register has changed since a launch: filled into the form of whoever adjusts the scope, never done by itself.</summary>
-public sealed class ScopeProposals(SubCaseStore subCases, CampaignStore campaigns, ScopeFinder scopes, ReferenceDataCache registers, CaseClock clock)
+public sealed class ScopeProposals(
+    SubCaseStore subCases,
+    CampaignStore campaigns,
+    ScopeFinder scopes,
+    ReferenceDataCache registers,
+    CaseClock clock
+)
 {
     private const int Most = 20;
 
     /// <summary>Rows of the adjusting form; null when nothing has changed. Asked for who may adjust.</summary>
     public async Task<JsonElement?> OfAsync(CaseId @case, string step, CancellationToken cancel = default)
     {
-        if ((await campaigns.OfAsync(@case, cancel)).FirstOrDefault(one => one.Step == step) is not { } campaign) return null;
+        if ((await campaigns.OfAsync(@case, cancel)).FirstOrDefault(one => one.Step == step) is not { } campaign)
+            return null;
         var (today, rows) = (clock.Today, new List<Dictionary<string, object>>());
         foreach (var gone in await subCases.GoneAsync(campaign, today, cancel))
         {
             var ground = gone.HasSuccessor ? "merged" : "dissolved";
-            rows.Add(Row(gone.Organisation, "remove", gone.Dissolved is null ? null : ground, gone.Dissolved?.AddDays(1) ?? today));
+            rows.Add(
+                Row(
+                    gone.Organisation,
+                    "remove",
+                    gone.Dissolved is null ? null : ground,
+                    gone.Dissolved?.AddDays(1) ?? today
+                )
+            );
         }
-        foreach (var founded in await FoundedAsync(campaign, today, cancel)) rows.Add(Row(founded, "add", "founded", registers.Current.Directory.Get(founded).Founded));
+        foreach (var founded in await FoundedAsync(campaign, today, cancel))
+            rows.Add(Row(founded, "add", "founded", registers.Current.Directory.Get(founded).Founded));
         return rows.Count == 0 ? null : JsonSerializer.SerializeToElement(rows.Take(Most));
     }
 
     /// <summary>Organisations that came about after the launch and would have been meant.</summary>
-    private async Task<List<OrganisationId>> FoundedAsync(StoredCampaign campaign, DateOnly today, CancellationToken cancel)
+    private async Task<List<OrganisationId>> FoundedAsync(
+        StoredCampaign campaign,
+        DateOnly today,
+        CancellationToken cancel
+    )
     {
         var (register, founded) = (registers.Current, new List<OrganisationId>());
-        if (register.Definitions.Find(campaign.Version)?.Nodes.GetValueOrDefault(campaign.Step)?.Campaign is not { } drawn || !drawn.Opens.Any(opens => opens.For is OrganisationsIn)
-            || !register.Directory.All.Any(one => one.Founded > campaign.Launch.On && one.Founded <= today)) return founded;
+        if (
+            register.Definitions.Find(campaign.Version)?.Nodes.GetValueOrDefault(campaign.Step)?.Campaign
+                is not { } drawn
+            || !drawn.Opens.Any(opens => opens.For is OrganisationsIn)
+            || !register.Directory.All.Any(one => one.Founded > campaign.Launch.On && one.Founded <= today)
+        )
+            return founded;
         var known = await subCases.RowsAsync(campaign, cancel);
-        await foreach (var one in scopes.FindAsync(drawn with { Opens = [.. drawn.Opens.Where(opens => opens.For is OrganisationsIn)] }, campaign.Launch with { On = today }, campaign.Organisation, register, cancel))
-            if (one.Excluded is null && register.Directory.Get(one.Organisation).Founded > campaign.Launch.On && !known.Contains(one.Key.Row)) founded.Add(one.Organisation);
+        await foreach (
+            var one in scopes.FindAsync(
+                drawn with
+                {
+                    Opens = [.. drawn.Opens.Where(opens => opens.For is OrganisationsIn)],
+                },
+                campaign.Launch with
+                {
+                    On = today,
+                },
+                campaign.Organisation,
+                register,
+                cancel
+            )
+        )
+            if (
+                one.Excluded is null
+                && register.Directory.Get(one.Organisation).Founded > campaign.Launch.On
+                && !known.Contains(one.Key.Row)
+            )
+                founded.Add(one.Organisation);
         return founded;
     }
 
-    private static Dictionary<string, object> Row(OrganisationId organisation, string change, string? ground, DateOnly on)
+    private static Dictionary<string, object> Row(
+        OrganisationId organisation,
+        string change,
+        string? ground,
+        DateOnly on
+    )
     {
-        var row = new Dictionary<string, object> { ["organisation"] = organisation.Value, ["change"] = change, ["on"] = on.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture) };
-        if (ground is not null) row["ground"] = ground;
+        var row = new Dictionary<string, object>
+        {
+            ["organisation"] = organisation.Value,
+            ["change"] = change,
+            ["on"] = on.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
+        };
+        if (ground is not null)
+            row["ground"] = ground;
         return row;
     }
 }

@@ -19,11 +19,16 @@ public static class ShownSubCases
             SubCaseFilter.Late => milestone?.LateName ?? Say("Chậm", "Late"),
             SubCaseFilter.Reached => milestone?.Name ?? Say("Đã đạt", "Reached"),
             SubCaseFilter.Result => board.Results.FirstOrDefault(one => one.Id == id)?.Name ?? Say("Kết quả", "Result"),
-            SubCaseFilter.Structure => board.Structure.FirstOrDefault(one => one.Id == id) is { } column ? column.IsOfPeople ? Say($"Nơi có: {column.Name}", $"Where there are: {column.Name}") : column.Name : Say("Cơ cấu", "Structure"),
+            SubCaseFilter.Structure => board.Structure.FirstOrDefault(one => one.Id == id) is { } column
+                ? column.IsOfPeople
+                    ? Say($"Nơi có: {column.Name}", $"Where there are: {column.Name}")
+                    : column.Name
+                : Say("Cơ cấu", "Structure"),
             SubCaseFilter.Undone => Say("Không còn tính là hoàn thành", "No longer done"),
             SubCaseFilter.Added => Say("Thêm sau khi phát động", "Added after the launch"),
             SubCaseFilter.Removed => Say("Đưa ra khỏi phạm vi", "Removed from the scope"),
-            SubCaseFilter.Excluded => board.Reasons.FirstOrDefault(one => one.Id == id)?.Words ?? Say("Không mở hồ sơ", "Without a case"),
+            SubCaseFilter.Excluded => board.Reasons.FirstOrDefault(one => one.Id == id)?.Words
+                ?? Say("Không mở hồ sơ", "Without a case"),
             _ => Say("Tất cả trong phạm vi", "All in the scope"),
         };
     }

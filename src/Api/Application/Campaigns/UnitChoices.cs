@@ -16,18 +16,40 @@ internal static class UnitChoices
     private static readonly string[] Marks = [OrganisationFlags.EthnicMinority, OrganisationFlags.Border];
 
     /// <summary>What these organisations and their sub-cases can be told apart by.</summary>
-    internal static IReadOnlyList<ChoiceView> Of(IReadOnlyCollection<OrganisationId> units, Campaign drawn, ViewContext context)
+    internal static IReadOnlyList<ChoiceView> Of(
+        IReadOnlyCollection<OrganisationId> units,
+        Campaign drawn,
+        ViewContext context
+    )
     {
         Organisation[] organisations = [.. units.Select(context.Organisations.Get)];
-        var kinds = OrganisationKinds.All.Where(kind => organisations.Any(one => one.Kind == kind.Id)).Select(kind => new OptionView(kind.Id, context.Say(kind.Name))).ToArray();
-        var areas = OrganisationAreas.All.Where(area => organisations.Any(one => one.Area == area.Id)).Select(area => new OptionView(area.Id, context.Say(area.Name))).ToArray();
-        var marks = Marks.Where(mark => units.Any(unit => UnitFilter.IsMarked(unit, mark, context.Organisations, context.Today))).Select(mark => new OptionView(mark, OrganisationFlags.NameOf(mark, context.English))).ToArray();
+        var kinds = OrganisationKinds
+            .All.Where(kind => organisations.Any(one => one.Kind == kind.Id))
+            .Select(kind => new OptionView(kind.Id, context.Say(kind.Name)))
+            .ToArray();
+        var areas = OrganisationAreas
+            .All.Where(area => organisations.Any(one => one.Area == area.Id))
+            .Select(area => new OptionView(area.Id, context.Say(area.Name)))
+            .ToArray();
+        var marks = Marks
+            .Where(mark => units.Any(unit => UnitFilter.IsMarked(unit, mark, context.Organisations, context.Today)))
+            .Select(mark => new OptionView(mark, OrganisationFlags.NameOf(mark, context.English)))
+            .ToArray();
         var choices = new List<ChoiceView>();
-        if (kinds.Length > 1) choices.Add(new("kind", context.Say("Loại hình", "Kind"), kinds));
-        if (areas.Length > 1) choices.Add(new("area", context.Say("Địa bàn", "Area"), areas));
-        if (marks.Length > 0) choices.Add(new("mark", context.Say("Vùng", "Region"), marks));
-        OptionView[] some = [.. drawn.Milestones.Where(milestone => milestone is { When: not null, Due: not null }).Select(milestone => new OptionView(milestone.Id, context.Say(milestone.Label)))];
-        if (some.Length > 0) choices.Add(new("only", context.Say("Chỉ xem", "Only"), some));
+        if (kinds.Length > 1)
+            choices.Add(new("kind", context.Say("Loại hình", "Kind"), kinds));
+        if (areas.Length > 1)
+            choices.Add(new("area", context.Say("Địa bàn", "Area"), areas));
+        if (marks.Length > 0)
+            choices.Add(new("mark", context.Say("Vùng", "Region"), marks));
+        OptionView[] some =
+        [
+            .. drawn
+                .Milestones.Where(milestone => milestone is { When: not null, Due: not null })
+                .Select(milestone => new OptionView(milestone.Id, context.Say(milestone.Label))),
+        ];
+        if (some.Length > 0)
+            choices.Add(new("only", context.Say("Chỉ xem", "Only"), some));
         return choices;
     }
 }

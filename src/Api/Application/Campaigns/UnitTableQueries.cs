@@ -16,23 +16,78 @@ public sealed class UnitTableQueries(ScopeStore scopes, PersonStore persons, Ref
 {
     /// <param name="path">of the unit: "/1/12/"</param>
     /// <returns>for each row the words of each column</returns>
-    public async Task<IReadOnlyList<IReadOnlyList<string>>> ReadAsync(Campaign drawn, IReadOnlyList<SubCaseRow> rows, string path, ViewContext context, CancellationToken cancel)
+    public async Task<IReadOnlyList<IReadOnlyList<string>>> ReadAsync(
+        Campaign drawn,
+        IReadOnlyList<SubCaseRow> rows,
+        string path,
+        ViewContext context,
+        CancellationToken cancel
+    )
     {
-        if (drawn.Table is not { Columns: { IsEmpty: false } columns } || rows.Count == 0) return [.. rows.Select(_ => Array.Empty<string>())];
+        if (drawn.Table is not { Columns: { IsEmpty: false } columns } || rows.Count == 0)
+            return [.. rows.Select(_ => Array.Empty<string>())];
         var register = registers.Current;
-        var facts = columns.Any(column => column.IsOfRegister) ? await scopes.OrganisationsAsync( context.Today, cancel, path) : null;
+        var facts = columns.Any(column => column.IsOfRegister)
+            ? await scopes.OrganisationsAsync(context.Today, cancel, path)
+            : null;
         var opened = drawn.Opens.Select(opens => register.Definitions.Latest(opens.Procedure)).ToArray();
-        Value[][] values = [.. rows.Select(row =>
-        {
-            var (shown, own) = (row.Shown is { } json ? JsonElement.Parse(json) : CaseJson.Empty, facts is null || register.Directory.Find(row.Organisation) is not { } organisation ? null : new OrganisationValues(organisation, facts, register, context.Today));
-            return columns.Select(column => column.IsOfRegister ? own?.At(column.Of) ?? Value.Empty : Value.At(shown, column.Id)).ToArray();
-        })];
-        bool IsMember(int row, UnitColumn column) => column.Typed.Split('.', 2) is [var step, var field] && opened.ElementAtOrDefault(ScopeKey.Of(rows[row].Row).Opens)?.Nodes.GetValueOrDefault(step) is HumanStep human && human.Field(field)?.Type == FieldType.Member;
+        Value[][] values =
+        [
+            .. rows.Select(row =>
+            {
+                var (shown, own) = (
+                    row.Shown is { } json ? JsonElement.Parse(json) : CaseJson.Empty,
+                    facts is null || register.Directory.Find(row.Organisation) is not { } organisation
+                        ? null
+                        : new OrganisationValues(organisation, facts, register, context.Today)
+                );
+                return columns
+                    .Select(column =>
+                        column.IsOfRegister ? own?.At(column.Of) ?? Value.Empty : Value.At(shown, column.Id)
+                    )
+                    .ToArray();
+            }),
+        ];
+        bool IsMember(int row, UnitColumn column) =>
+            column.Typed.Split('.', 2) is [var step, var field]
+            && opened.ElementAtOrDefault(ScopeKey.Of(rows[row].Row).Opens)?.Nodes.GetValueOrDefault(step)
+                is HumanStep human
+            && human.Field(field)?.Type == FieldType.Member;
 
-        PersonId[] people = [.. values.Index().SelectMany(row => row.Item.Zip(columns).Where(cell => IsMember(row.Index, cell.Second)).Select(cell => cell.First.Whole).OfType<int>()).Distinct().Select(id => new PersonId(id))];
+        PersonId[] people =
+        [
+            .. values
+                .Index()
+                .SelectMany(row =>
+                    row.Item.Zip(columns)
+                        .Where(cell => IsMember(row.Index, cell.Second))
+                        .Select(cell => cell.First.Whole)
+                        .OfType<int>()
+                )
+                .Distinct()
+                .Select(id => new PersonId(id)),
+        ];
         var names = people.Length == 0 ? [] : await persons.NamesAsync(people, cancel);
-        return [.. values.Index().Select(row => row.Item.Zip(columns, (value, column) => IsMember(row.Index, column) ? value.Whole is { } id ? names.GetValueOrDefault(new(id), "") : "" : Words(value, context)).ToArray())];
+        return
+        [
+            .. values
+                .Index()
+                .Select(row =>
+                    row.Item.Zip(columns, (value, column) => IsMember(row.Index, column)
+                                ? value.Whole is { } id
+                                    ? names.GetValueOrDefault(new(id), "")
+                                    : ""
+                                : Words(value, context))
+                        .ToArray()
+                ),
+        ];
     }
 
-    private static string Words(Value value, ViewContext context) => value.YesNo switch { true => context.Say("Có", "Yes"), false => "", null => value.Print() };
+    private static string Words(Value value, ViewContext context) =>
+        value.YesNo switch
+        {
+            true => context.Say("Có", "Yes"),
+            false => "",
+            null => value.Print(),
+        };
 }

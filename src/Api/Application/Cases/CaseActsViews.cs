@@ -16,9 +16,11 @@ internal static class CaseActsViews
 {
     /// <summary>Somebody with a part in the case: an administrator, who has work in it now, or who holds a post that may start such a case there or above.</summary>
     public static bool Steers(CaseState @case, Definition definition, ViewContext context) =>
-        @case.Subject.Person != context.Viewer.Person && (context.Viewer.Administrator || HasWork(@case, context) || Starters.Include(@case, definition, context));
+        @case.Subject.Person != context.Viewer.Person
+        && (context.Viewer.Administrator || HasWork(@case, context) || Starters.Include(@case, definition, context));
 
-    private static bool HasWork(CaseState @case, ViewContext context) => @case.WorkItems.Values.Any(item => item.Assignees.Any(one => one.Person == context.Viewer.Person));
+    private static bool HasWork(CaseState @case, ViewContext context) =>
+        @case.WorkItems.Values.Any(item => item.Assignees.Any(one => one.Person == context.Viewer.Person));
 
     public static CaseActsView Of(CaseState @case, Definition definition, ViewContext context)
     {
@@ -27,33 +29,80 @@ internal static class CaseActsViews
         var steers = Steers(@case, definition, context);
         var mine = HasWork(@case, context);
         var concerned = @case.Subject.Person == context.Viewer.Person;
-        var interrupts = running && steers ? definition.Interrupts.Where(each => each.Command == "event" && Fits(each, @case)).GroupBy(each => each.Id).Select(group => group.First()) : [];
+        var interrupts =
+            running && steers
+                ? definition
+                    .Interrupts.Where(each => each.Command == "event" && Fits(each, @case))
+                    .GroupBy(each => each.Id)
+                    .Select(group => group.First())
+                : [];
         return new CaseActsView(
-            Withdraw: open && steers && definition.Interrupts.Any(each => each.Command == "withdraw" && Fits(each, @case)), Suspend: running && steers, Resume: @case.Status == CaseStatus.Suspended && steers, Reassign: open && !concerned && (context.Viewer.Administrator || mine) && !@case.WorkItems.IsEmpty,
-            Comment: !concerned, Move: open && steers, TickDossier: open && !concerned && (steers || mine),
-            ExtendDeadline: running && @case.Deadlines.Values.Any(deadline => DeadlineViews.Of(deadline, @case, definition, context).MayExtend),
+            Withdraw: open
+                && steers
+                && definition.Interrupts.Any(each => each.Command == "withdraw" && Fits(each, @case)),
+            Suspend: running && steers,
+            Resume: @case.Status == CaseStatus.Suspended && steers,
+            Reassign: open && !concerned && (context.Viewer.Administrator || mine) && !@case.WorkItems.IsEmpty,
+            Comment: !concerned,
+            Move: open && steers,
+            TickDossier: open && !concerned && (steers || mine),
+            ExtendDeadline: running
+                && @case.Deadlines.Values.Any(deadline =>
+                    DeadlineViews.Of(deadline, @case, definition, context).MayExtend
+                ),
             Repair: context.Viewer.Administrator && !@case.Class.IsNeedToKnow() && @case.Faults.Any(),
-            TakeBack: running && @case.Last is { } last && last.By == context.Viewer.Person ? new WorkItemKey(@case.Id, last.WorkItem).ToString() : null,
-            Interrupts: [.. interrupts.Select(each => Interrupt(each, None, context))])
+            TakeBack: running && @case.Last is { } last && last.By == context.Viewer.Person
+                ? new WorkItemKey(@case.Id, last.WorkItem).ToString()
+                : null,
+            Interrupts: [.. interrupts.Select(each => Interrupt(each, None, context))]
+        )
         {
-            Withdrawal = running && steers && Fitting("withdraw").FirstOrDefault() is { } withdrawal ? Interrupt(withdrawal, None, context) : null,
+            Withdrawal =
+                running && steers && Fitting("withdraw").FirstOrDefault() is { } withdrawal
+                    ? Interrupt(withdrawal, None, context)
+                    : null,
             Reopen = @case.Missed is not null && steers,
-            Scan = !concerned && (steers || mine || @case.Visits.Values.Any(visit => visit.By == context.Viewer.Person)),
+            Scan =
+                !concerned && (steers || mine || @case.Visits.Values.Any(visit => visit.By == context.Viewer.Person)),
             AskRepair = JointRepairs.MayAsk(@case, context.Viewer) && @case.Faults.Any(),
             Moves = running && steers ? [.. Fitting("move").Select(each => Interrupt(each, None, context))] : [],
         };
 
-        IEnumerable<Interrupt> Fitting(string command) => definition.Interrupts.Where(each => each.Command == command && Fits(each, @case));
+        IEnumerable<Interrupt> Fitting(string command) =>
+            definition.Interrupts.Where(each => each.Command == command && Fits(each, @case));
     }
 
-    private static readonly ImmutableSortedDictionary<string, ImmutableArray<FieldOption>> None = ImmutableSortedDictionary<string, ImmutableArray<FieldOption>>.Empty;
+    private static readonly ImmutableSortedDictionary<string, ImmutableArray<FieldOption>> None =
+        ImmutableSortedDictionary<string, ImmutableArray<FieldOption>>.Empty;
 
     /// <param name="options">choices of fields whose options come from the register</param>
-    public static InterruptView Interrupt(Interrupt interrupt, ImmutableSortedDictionary<string, ImmutableArray<FieldOption>> options, ViewContext context) => new(
-        interrupt.Id, context.Say(interrupt.Name), interrupt.Consequence is { } consequence ? context.Say(consequence) : null,
-        FieldViews.Of(interrupt.Fields, FormSources.None with { OptionsOf = path => options.TryGetValue(path, out var found) ? [.. found.Select(option => new OptionView(option.Id, context.Say(option.Label)))] : [] }, context));
+    public static InterruptView Interrupt(
+        Interrupt interrupt,
+        ImmutableSortedDictionary<string, ImmutableArray<FieldOption>> options,
+        ViewContext context
+    ) =>
+        new(
+            interrupt.Id,
+            context.Say(interrupt.Name),
+            interrupt.Consequence is { } consequence ? context.Say(consequence) : null,
+            FieldViews.Of(
+                interrupt.Fields,
+                FormSources.None with
+                {
+                    OptionsOf = path =>
+                        options.TryGetValue(path, out var found)
+                            ? [.. found.Select(option => new OptionView(option.Id, context.Say(option.Label)))]
+                            : [],
+                },
+                context
+            )
+        );
 
-    private static bool Fits(Interrupt interrupt, CaseState @case) => (interrupt.At.IsEmpty || @case.Tokens.Values.Any(token => interrupt.At.Contains(token.Node))) && (interrupt.After is not { } after || Done(after, @case)) && (interrupt.Before is not { } before || !Done(before, @case));
+    private static bool Fits(Interrupt interrupt, CaseState @case) =>
+        (interrupt.At.IsEmpty || @case.Tokens.Values.Any(token => interrupt.At.Contains(token.Node)))
+        && (interrupt.After is not { } after || Done(after, @case))
+        && (interrupt.Before is not { } before || !Done(before, @case));
 
-    private static bool Done(string step, CaseState @case) => @case.Visits.TryGetValue(step, out var visit) && !visit.Lapsed;
+    private static bool Done(string step, CaseState @case) =>
+        @case.Visits.TryGetValue(step, out var visit) && !visit.Lapsed;
 }

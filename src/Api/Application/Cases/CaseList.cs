@@ -9,47 +9,115 @@ using Procedures.Api.Storage.WorkItems;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>Cases as a workbook, newest first: where each waits and with whom, or how it ended.</summary>
-internal sealed class CaseList(CaseStore cases, CaseQueries queries, InboxStore inbox, ReferenceDataCache register, Views views) : ITakenList
+internal sealed class CaseList(
+    CaseStore cases,
+    CaseQueries queries,
+    InboxStore inbox,
+    ReferenceDataCache register,
+    Views views
+) : ITakenList
 {
     private sealed record Line(CaseListRow Row, IEnumerable<InboxAssignee> Holders);
 
     public string Id => "cases";
     public Text Lines { get; } = new("hồ sơ", "cases");
 
-    public ValueTask<TakenList?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel)
+    public ValueTask<TakenList?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
     {
         var context = views.Context(viewer, language);
-        var query = new CaseQuery(filter["procedure"], filter.Number("organisation"), filter["state"], filter[ListFilter.Words], null, Paged.Size, filter.Flag("inTrouble"), filter.Number("subject"));
-        return new(new TakenList(ListWords.OfWhom(context, query.Organisation),
-            [
-                new(context.Say("Số", "Number"), 16), new(context.Say("Quy trình", "Procedure"), 30), new(context.Say("Đối tượng", "Subject"), 30), new(context.Say("Tổ chức", "Organisation"), 36), new(context.Say("Bước đang chờ", "Waits at"), 34),
-                new(context.Say("Người được giao", "With"), 36), new(context.Say("Mở ngày", "Opened"), 12), new(context.Say("Thời hạn", "Deadline"), 12), new(context.Say("Còn lại (ngày làm việc)", "Working days left"), 12),
-                new(context.Say("Kết quả", "Outcome"), 26), new(context.Say("Đóng ngày", "Closed"), 12),
-            ], Paged.AllAsync(cursor => PageAsync(viewer, query with { Cursor = cursor }, cancel), cancel).Select<Line, SheetValue[]>(line =>
-            {
-                var row = queries.Row(line.Row, context);
-                return
+        var query = new CaseQuery(
+            filter["procedure"],
+            filter.Number("organisation"),
+            filter["state"],
+            filter[ListFilter.Words],
+            null,
+            Paged.Size,
+            filter.Flag("inTrouble"),
+            filter.Number("subject")
+        );
+        return new(
+            new TakenList(
+                ListWords.OfWhom(context, query.Organisation),
                 [
-                    row.Number, row.Procedure.Name, row.Subject.Name, context.OrganisationWords(line.Row.Organisation), row.Waits,
-                    ListWords.Holders(line.Holders.Select(one => new AssigneeView(one.UserName, one.Name, context.Role(one.Role), "", one.How, one.Person.Value))),
-                    row.OpenedOn, row.Deadline?.Due, row.Deadline?.DaysLeft, row.Outcome ?? (row.State == "running" ? null : row.StateWords), line.Row.ClosedAt?.Day,
-                ];
-            }))
-        {
-            Narrowed =
-            [
-                .. query.Procedure is { } procedure ? [register.Current.Definitions.Latest(procedure)?.Name ?? new Text(procedure)] : Array.Empty<Text>(),
-                .. CaseQueries.Status(query.State) is { } status ? [context.Both(words => Words.State(status, words).ToLowerInvariant())] : Array.Empty<Text>(),
-                .. query.InTrouble ? [new Text("có lỗi", "in trouble")] : Array.Empty<Text>(), .. filter.Searched,
-            ],
-        });
+                    new(context.Say("Số", "Number"), 16),
+                    new(context.Say("Quy trình", "Procedure"), 30),
+                    new(context.Say("Đối tượng", "Subject"), 30),
+                    new(context.Say("Tổ chức", "Organisation"), 36),
+                    new(context.Say("Bước đang chờ", "Waits at"), 34),
+                    new(context.Say("Người được giao", "With"), 36),
+                    new(context.Say("Mở ngày", "Opened"), 12),
+                    new(context.Say("Thời hạn", "Deadline"), 12),
+                    new(context.Say("Còn lại (ngày làm việc)", "Working days left"), 12),
+                    new(context.Say("Kết quả", "Outcome"), 26),
+                    new(context.Say("Đóng ngày", "Closed"), 12),
+                ],
+                Paged
+                    .AllAsync(cursor => PageAsync(viewer, query with { Cursor = cursor }, cancel), cancel)
+                    .Select<Line, SheetValue[]>(line =>
+                    {
+                        var row = queries.Row(line.Row, context);
+                        return
+                        [
+                            row.Number,
+                            row.Procedure.Name,
+                            row.Subject.Name,
+                            context.OrganisationWords(line.Row.Organisation),
+                            row.Waits,
+                            ListWords.Holders(
+                                line.Holders.Select(one => new AssigneeView(
+                                    one.UserName,
+                                    one.Name,
+                                    context.Role(one.Role),
+                                    "",
+                                    one.How,
+                                    one.Person.Value
+                                ))
+                            ),
+                            row.OpenedOn,
+                            row.Deadline?.Due,
+                            row.Deadline?.DaysLeft,
+                            row.Outcome ?? (row.State == "running" ? null : row.StateWords),
+                            line.Row.ClosedAt?.Day,
+                        ];
+                    })
+            )
+            {
+                Narrowed =
+                [
+                    .. query.Procedure is { } procedure
+                        ? [register.Current.Definitions.Latest(procedure)?.Name ?? new Text(procedure)]
+                        : Array.Empty<Text>(),
+                    .. CaseQueries.Status(query.State) is { } status
+                        ? [context.Both(words => Words.State(status, words).ToLowerInvariant())]
+                        : Array.Empty<Text>(),
+                    .. query.InTrouble ? [new Text("có lỗi", "in trouble")] : Array.Empty<Text>(),
+                    .. filter.Searched,
+                ],
+            }
+        );
     }
 
     private async Task<Page<Line>?> PageAsync(Viewer viewer, CaseQuery query, CancellationToken cancel)
     {
         var page = await cases.ListAsync(viewer.ForReads(), CaseQueries.FilterOf(query), cancel);
         // who has a secret step is as secret as the step
-        var holders = await inbox.AssigneesAsync(page.Items.Where(row => row.Waits is { IsSecret: false }).Select(row => (row.Id, row.Waits!.Item)), cancel);
-        return new([.. page.Items.Select(row => new Line(row, row.Waits is { IsSecret: false } waits ? holders[(row.Id, waits.Item)] : []))], page.Next);
+        var holders = await inbox.AssigneesAsync(
+            page.Items.Where(row => row.Waits is { IsSecret: false }).Select(row => (row.Id, row.Waits!.Item)),
+            cancel
+        );
+        return new(
+            [
+                .. page.Items.Select(row => new Line(
+                    row,
+                    row.Waits is { IsSecret: false } waits ? holders[(row.Id, waits.Item)] : []
+                )),
+            ],
+            page.Next
+        );
     }
 }

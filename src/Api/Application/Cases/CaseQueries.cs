@@ -15,7 +15,16 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>What a list of cases is narrowed to. <c>State</c>: running, suspended, finished or withdrawn. <c>InTrouble</c>: with a parked token.</summary>
-public sealed record CaseQuery(string? Procedure = null, int? Organisation = null, string? State = null, string? Q = null, string? Cursor = null, int Size = 50, bool InTrouble = false, int? Subject = null);
+public sealed record CaseQuery(
+    string? Procedure = null,
+    int? Organisation = null,
+    string? State = null,
+    string? Q = null,
+    string? Cursor = null,
+    int Size = 50,
+    bool InTrouble = false,
+    int? Subject = null
+);
 
 /// <summary>What a list of deadlines is narrowed to. <c>State</c>: late or open.</summary>
 public sealed record DeadlineQuery(int? Organisation = null, string? State = null, string? Cursor = null, int Size = 50)
@@ -25,27 +34,48 @@ public sealed record DeadlineQuery(int? Organisation = null, string? State = nul
 }
 
 /// <summary>An accepted act as the API lists it: the raw history.</summary>
-public sealed record CaseEntryView(int Number, DateTimeOffset At, DateOnly On, string By, string? Role, int? Organisation, IReadOnlyList<HistoryLineView> Sentences, JsonElement Events);
+public sealed record CaseEntryView(
+    int Number,
+    DateTimeOffset At,
+    DateOnly On,
+    string By,
+    string? Role,
+    int? Organisation,
+    IReadOnlyList<HistoryLineView> Sentences,
+    JsonElement Events
+);
 
 /// <summary>Reads cases for one viewer. Every read goes through storage's gate; this turns what came through into views.</summary>
-public sealed class CaseQueries(CaseStore cases, DeadlineStore deadlines, Views views, DefinitionStore definitions, MemberStore members)
+public sealed class CaseQueries(
+    CaseStore cases,
+    DeadlineStore deadlines,
+    Views views,
+    DefinitionStore definitions,
+    MemberStore members
+)
 {
     public async Task<CaseView?> CaseAsync(Viewer viewer, CaseId id, Language language)
     {
-        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found) return null;
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return null;
         var view = CaseViews.Of(found, await views.ContextAsync(viewer, language, found.State));
         return view.Votes.Count == 0 ? view : view with { Votes = await ComparedAsync(view.Votes, found.State) };
     }
 
     /// <summary>Marks each vote of a cell whose base the register has changed since.</summary>
-    private async Task<IReadOnlyList<VoteResultView>> ComparedAsync(IReadOnlyList<VoteResultView> votes, CaseState @case)
+    private async Task<IReadOnlyList<VoteResultView>> ComparedAsync(
+        IReadOnlyList<VoteResultView> votes,
+        CaseState @case
+    )
     {
         var compared = votes.ToArray();
         foreach (var (index, vote) in votes.Index())
         {
-            if (vote.Lapsed) continue;
+            if (vote.Lapsed)
+                continue;
             var recorded = @case.Visits.GetValueOrDefault(vote.Step)?.Vote;
-            if (recorded is not { Body: VotingBody.CellMeeting, Organisation: { } cell }) continue;
+            if (recorded is not { Body: VotingBody.CellMeeting, Organisation: { } cell })
+                continue;
             var excluded = recorded.Excluded.Select(voter => voter.Person);
             var changed = await members.HasBaseChangedAsync(cell, vote.On, recorded.Counted, [.. excluded]);
             compared[index] = vote with { BaseChanged = changed };
@@ -55,33 +85,50 @@ public sealed class CaseQueries(CaseStore cases, DeadlineStore deadlines, Views 
 
     public async Task<HistoryView?> HistoryAsync(Viewer viewer, CaseId id, Language language)
     {
-        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found) return null;
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return null;
         var context = views.Context(viewer, language);
-        var effects = found.Entries.SelectMany(entry => entry.Events).OfType<RegisterChanged>().SelectMany(change => change.Effects);
+        var effects = found
+            .Entries.SelectMany(entry => entry.Events)
+            .OfType<RegisterChanged>()
+            .SelectMany(change => change.Effects);
         var people = effects.Select(effect => effect.Of).OfType<PersonId>().Distinct();
         var unnamed = people.Where(person => context.Organisations.NameOf(person) is null).ToArray();
-        if (unnamed.Length > 0) context = context with { Members = await members.NamesAsync(unnamed) };
+        if (unnamed.Length > 0)
+            context = context with { Members = await members.NamesAsync(unnamed) };
         return History.Of(found.Entries, found.Drawing, found.Drawings.Find, context);
     }
 
     public async Task<FlowchartView?> FlowchartAsync(Viewer viewer, CaseId id, Language language)
     {
-        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found) return null;
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return null;
         return Flowchart.Of(found.State, found.Entries, found.Drawing, views.Context(viewer, language));
     }
 
     public async Task<Page<CaseEntryView>?> EventsAsync(Viewer viewer, CaseId id, Language language)
     {
-        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found) return null;
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return null;
         var context = views.Context(viewer, language);
         var sentences = new HistorySentences(found.Drawing, found.Drawings.Find, context);
         return new Page<CaseEntryView>([.. found.Entries.Select(ViewOf)], null);
 
         CaseEntryView ViewOf(CaseEntry entry, int index)
         {
-            var visible = entry.Events.Select(@event => PrivateFields.Visible(@event, found.Drawing, viewer.Person, found.State));
-            return new CaseEntryView(Number: index + 1, At: entry.At.InVietnam, On: entry.On, By: entry.PersonName, Role: entry.Role, Organisation: entry.Organisation?.Value,
-                Sentences: [.. sentences.Tell(entry)], Events: JsonSerializer.SerializeToElement(visible.ToImmutableArray(), CaseJson.Options));
+            var visible = entry.Events.Select(@event =>
+                PrivateFields.Visible(@event, found.Drawing, viewer.Person, found.State)
+            );
+            return new CaseEntryView(
+                Number: index + 1,
+                At: entry.At.InVietnam,
+                On: entry.On,
+                By: entry.PersonName,
+                Role: entry.Role,
+                Organisation: entry.Organisation?.Value,
+                Sentences: [.. sentences.Tell(entry)],
+                Events: JsonSerializer.SerializeToElement(visible.ToImmutableArray(), CaseJson.Options)
+            );
         }
     }
 
@@ -97,30 +144,57 @@ public sealed class CaseQueries(CaseStore cases, DeadlineStore deadlines, Views 
         var page = await deadlines.ListAsync(viewer.ForReads(), FilterOf(query));
         var states = await cases.StatesAsync(viewer.ForReads(), [.. page.Items.Select(row => row.Case).Distinct()]);
         var context = await views.ContextAsync(viewer, language, states.Values);
-        return new Page<DeadlineRowView>([.. page.Items.Select(row => Row(row, states, context)).OfType<DeadlineRowView>()], page.Next);
+        return new Page<DeadlineRowView>(
+            [.. page.Items.Select(row => Row(row, states, context)).OfType<DeadlineRowView>()],
+            page.Next
+        );
     }
 
-    private DeadlineRowView? Row(DeadlineListRow row, IReadOnlyDictionary<CaseId, CaseState> states, ViewContext context)
+    private DeadlineRowView? Row(
+        DeadlineListRow row,
+        IReadOnlyDictionary<CaseId, CaseState> states,
+        ViewContext context
+    )
     {
-        if (!states.TryGetValue(row.Case, out var @case)) return null;
-        if (!@case.Deadlines.TryGetValue(row.Deadline, out var deadline) || deadline.Reminder is not null) return null;
+        if (!states.TryGetValue(row.Case, out var @case))
+            return null;
+        if (!@case.Deadlines.TryGetValue(row.Deadline, out var deadline) || deadline.Reminder is not null)
+            return null;
         var definition = views.Definition(@case);
         // a time that runs over several steps waits for whoever has the case now
-        var item = deadline.WorkItem is { } id ? @case.WorkItems.GetValueOrDefault(id) : @case.WorkItems.Values.FirstOrDefault();
-        return new DeadlineRowView(Case: CaseViews.Reference(@case, definition, context), Deadline: DeadlineViews.Of(deadline, @case, definition, context),
-            Step: item is null ? null : Words.Step(item.Step, definition, context), WorkItem: deadline.WorkItem is null || item is null ? null : new WorkItemKey(@case.Id, item.Id).ToString(),
-            Assignees: item is null ? [] : [.. item.Assignees.Select(context.Assignee)]);
+        var item = deadline.WorkItem is { } id
+            ? @case.WorkItems.GetValueOrDefault(id)
+            : @case.WorkItems.Values.FirstOrDefault();
+        return new DeadlineRowView(
+            Case: CaseViews.Reference(@case, definition, context),
+            Deadline: DeadlineViews.Of(deadline, @case, definition, context),
+            Step: item is null ? null : Words.Step(item.Step, definition, context),
+            WorkItem: deadline.WorkItem is null || item is null ? null : new WorkItemKey(@case.Id, item.Id).ToString(),
+            Assignees: item is null ? [] : [.. item.Assignees.Select(context.Assignee)]
+        );
     }
 
     internal CaseRowView Row(CaseListRow row, ViewContext context)
     {
         var definition = definitions.Get(row.Procedure, row.DefinitionVersion);
         var procedureName = context.Say(definition.Name);
-        return new CaseRowView(Id: row.Id.ToString(), Number: row.Number, Title: $"{procedureName} · {row.SubjectName}", Procedure: new ProcedureReference(definition.Id, definition.Version, procedureName),
-            Organisation: context.Organisation(row.Organisation), Subject: new SubjectView(definition.SubjectKind, row.SubjectPerson?.Value, row.SubjectName), State: Words.Id(row.Status), StateWords: Words.State(row.Status, context),
+        return new CaseRowView(
+            Id: row.Id.ToString(),
+            Number: row.Number,
+            Title: $"{procedureName} · {row.SubjectName}",
+            Procedure: new ProcedureReference(definition.Id, definition.Version, procedureName),
+            Organisation: context.Organisation(row.Organisation),
+            Subject: new SubjectView(definition.SubjectKind, row.SubjectPerson?.Value, row.SubjectName),
+            State: Words.Id(row.Status),
+            StateWords: Words.State(row.Status, context),
             Outcome: row.Outcome is { } result ? context.Say(NameOfResult(result, definition)) : null,
             Waits: NameOfWaitingStep(row, definition, context),
-            Deadline: row.Waits is { IsSecret: false } open ? DeadlineViews.OfRow(open.Due, open.Statutory, open.Step, row.Organisation, definition, context) : null, OpenedOn: row.OpenedAt.Day, Faults: row.Faults);
+            Deadline: row.Waits is { IsSecret: false } open
+                ? DeadlineViews.OfRow(open.Due, open.Statutory, open.Step, row.Organisation, definition, context)
+                : null,
+            OpenedOn: row.OpenedAt.Day,
+            Faults: row.Faults
+        );
     }
 
     private static Text NameOfResult(string result, Definition definition)
@@ -132,26 +206,52 @@ public sealed class CaseQueries(CaseStore cases, DeadlineStore deadlines, Views 
     /// <summary>A list shows a secret step by its neutral name.</summary>
     private static string? NameOfWaitingStep(CaseListRow row, Definition definition, ViewContext context)
     {
-        if (row.Waits is not { } waits) return null;
-        if (waits.IsSecret && definition.Nodes.GetValueOrDefault(waits.Step) is HumanStep secret) return context.Say(secret.NeutralName);
+        if (row.Waits is not { } waits)
+            return null;
+        if (waits.IsSecret && definition.Nodes.GetValueOrDefault(waits.Step) is HumanStep secret)
+            return context.Say(secret.NeutralName);
         return Words.Step(waits.Step, definition, context).Name;
     }
 
     private static DeadlineFilter FilterOf(DeadlineQuery query) =>
-        new(Organisation: query.Organisation is { } id ? new OrganisationId(id) : null, Late: query.State switch { "late" => true, "open" => false, _ => null }, Cursor: query.Cursor, Size: query.Size) { Itself = query.Itself };
+        new(
+            Organisation: query.Organisation is { } id ? new OrganisationId(id) : null,
+            Late: query.State switch
+            {
+                "late" => true,
+                "open" => false,
+                _ => null,
+            },
+            Cursor: query.Cursor,
+            Size: query.Size
+        )
+        {
+            Itself = query.Itself,
+        };
 
     internal static CaseFilter FilterOf(CaseQuery query) =>
-        new(Procedure: query.Procedure, Organisation: query.Organisation is { } id ? new OrganisationId(id) : null, Status: Status(query.State), Query: query.Q, Cursor: query.Cursor, Size: query.Size, InTrouble: query.InTrouble, Subject: query.Subject is { } about ? new PersonId(about) : null);
+        new(
+            Procedure: query.Procedure,
+            Organisation: query.Organisation is { } id ? new OrganisationId(id) : null,
+            Status: Status(query.State),
+            Query: query.Q,
+            Cursor: query.Cursor,
+            Size: query.Size,
+            InTrouble: query.InTrouble,
+            Subject: query.Subject is { } about ? new PersonId(about) : null
+        );
 
-    internal static CaseStatus? Status(string? state) => state switch
-    {
-        "running" => CaseStatus.Running,
-        "suspended" => CaseStatus.Suspended,
-        "finished" => CaseStatus.Finished,
-        "withdrawn" => CaseStatus.Withdrawn,
-        _ => null,
-    };
+    internal static CaseStatus? Status(string? state) =>
+        state switch
+        {
+            "running" => CaseStatus.Running,
+            "suspended" => CaseStatus.Suspended,
+            "finished" => CaseStatus.Finished,
+            "withdrawn" => CaseStatus.Withdrawn,
+            _ => null,
+        };
 
     /// <summary>Whether the hashes of the case's entries still form a chain; null when the viewer may not see the case.</summary>
-    public async Task<bool?> IsChainWholeAsync(Viewer viewer, CaseId id) => (await cases.VerifyChainAsync(viewer.ForReads(), id))?.Whole;
+    public async Task<bool?> IsChainWholeAsync(Viewer viewer, CaseId id) =>
+        (await cases.VerifyChainAsync(viewer.ForReads(), id))?.Whole;
 }

@@ -20,28 +20,80 @@ internal static class CaseViews
         var (@case, entries, definition) = (found.State, found.Entries, found.Drawing);
         var dossier = DossierViews.Of(@case, definition, context);
         var scans = ScannedPapers.In(entries);
-        var deadlines = @case.Deadlines.Values
-            .Where(deadline => deadline.Reminder is null)
-            .Select(deadline => DeadlineViews.Of(deadline, @case, definition, context)).OrderBy(deadline => deadline.Due).ThenBy(deadline => deadline.Id).ToArray();
+        var deadlines = @case
+            .Deadlines.Values.Where(deadline => deadline.Reminder is null)
+            .Select(deadline => DeadlineViews.Of(deadline, @case, definition, context))
+            .OrderBy(deadline => deadline.Due)
+            .ThenBy(deadline => deadline.Id)
+            .ToArray();
         return new CaseView
         {
-            Id = @case.Id.ToString(), Number = @case.Number, Version = entries.Length, Title = Title(@case, definition, context),
+            Id = @case.Id.ToString(),
+            Number = @case.Number,
+            Version = entries.Length,
+            Title = Title(@case, definition, context),
             Procedure = new ProcedureReference(definition.Id, definition.Version, context.Say(definition.Name)),
-            Organisation = context.Organisation(@case.Organisation), OrganisationWords = context.OrganisationWords(@case.Organisation),
+            Organisation = context.Organisation(@case.Organisation),
+            OrganisationWords = context.OrganisationWords(@case.Organisation),
             Subject = Subject(@case, context),
-            State = Words.Id(@case.Status), StateWords = Words.State(@case.Status, context),
-            Faults = [.. @case.Faults.Select(token => new FaultView(token.Id, Words.Step(token.Node, definition, context), token.Fault!))],
-            Outcome = @case.Outcome, OutcomeWords = Words.Outcome(@case, definition, context),
-            OpenedOn = @case.OpenedAt.Day, ClosedOn = @case.ClosedAt?.Day,
+            State = Words.Id(@case.Status),
+            StateWords = Words.State(@case.Status, context),
+            Faults =
+            [
+                .. @case.Faults.Select(token => new FaultView(
+                    token.Id,
+                    Words.Step(token.Node, definition, context),
+                    token.Fault!
+                )),
+            ],
+            Outcome = @case.Outcome,
+            OutcomeWords = Words.Outcome(@case, definition, context),
+            OpenedOn = @case.OpenedAt.Day,
+            ClosedOn = @case.ClosedAt?.Day,
             OpenWorkItems = [.. @case.WorkItems.Values.Select(item => OpenItem(item, @case, definition, context))],
             Meanwhile = found.Meanwhile is { } going ? context.Say(going) : null,
-            Dossier = [.. dossier.Lines.Select(line => line with { Scans = Some([.. line.Scans ?? [], .. scans.OnDossier(line.Code)]) })], DossierChecked = dossier.Checked, DossierRequired = dossier.Required,
-            Dates = Dates(@case, definition), Data = @case.Written.ToImmutableSortedDictionary(
-                visit => visit.Key, visit => PrivateFields.Visible(visit.Value.Data, PrivateFields.FieldsOf(visit.Key, definition), PrivateFields.MaySee(context.Viewer.Person, visit.Value.By, @case))),
+            Dossier =
+            [
+                .. dossier.Lines.Select(line =>
+                    line with
+                    {
+                        Scans = Some([.. line.Scans ?? [], .. scans.OnDossier(line.Code)]),
+                    }
+                ),
+            ],
+            DossierChecked = dossier.Checked,
+            DossierRequired = dossier.Required,
+            Dates = Dates(@case, definition),
+            Data = @case.Written.ToImmutableSortedDictionary(
+                visit => visit.Key,
+                visit =>
+                    PrivateFields.Visible(
+                        visit.Value.Data,
+                        PrivateFields.FieldsOf(visit.Key, definition),
+                        PrivateFields.MaySee(context.Viewer.Person, visit.Value.By, @case)
+                    )
+            ),
             RulesUsed = RulesUsed(@case, context),
-            Papers = [.. CasePapers.Of(entries, definition, context).Select(paper => Paper(paper, context) with { Scans = Some([.. scans.On(new(paper.Drawn.Code, paper.Id))]) })],
-            Deadlines = deadlines, Clock = DeadlineViews.Leading(deadlines),
-            Suspension = @case.Suspension is { } rest ? new SuspensionView(rest.On, rest.Reason, rest.By == default ? context.Say("Hệ thống", "System") : context.NameOf(rest.By)) : null,
+            Papers =
+            [
+                .. CasePapers
+                    .Of(entries, definition, context)
+                    .Select(paper =>
+                        Paper(paper, context) with
+                        {
+                            Scans = Some([.. scans.On(new(paper.Drawn.Code, paper.Id))]),
+                        }
+                    ),
+            ],
+            Deadlines = deadlines,
+            Clock = DeadlineViews.Leading(deadlines),
+            Suspension = @case.Suspension is { } rest
+                ? new SuspensionView(
+                    rest.On,
+                    rest.Reason,
+                    rest.By == default ? context.Say("Hệ thống", "System") : context.NameOf(rest.By)
+                )
+                : null,
             Progress = ProgressViews.Of(@case, entries, definition, context),
             Votes = Votes(@case, entries, definition, context),
             HasCircle = @case.Circle is not null && found.Drawings.Only is null,
@@ -51,44 +103,91 @@ internal static class CaseViews
 
     private static ScanView[]? Some(ScanView[] scans) => scans.Length == 0 ? null : scans;
 
-    public static string Title(CaseState @case, Definition definition, ViewContext context) => $"{context.Say(definition.Name)} · {NameOf(@case, context)}";
+    public static string Title(CaseState @case, Definition definition, ViewContext context) =>
+        $"{context.Say(definition.Name)} · {NameOf(@case, context)}";
 
-    public static SubjectView Subject(CaseState @case, ViewContext context) => new(@case.Subject.Kind, @case.Subject.Person?.Value ?? @case.Subject.Organisation?.Value, NameOf(@case, context))
-    {
-        About = @case.Title is null ? null : @case.Subject.Name,
-    };
+    public static SubjectView Subject(CaseState @case, ViewContext context) =>
+        new(
+            @case.Subject.Kind,
+            @case.Subject.Person?.Value ?? @case.Subject.Organisation?.Value,
+            NameOf(@case, context)
+        )
+        {
+            About = @case.Title is null ? null : @case.Subject.Name,
+        };
 
     /// <summary>Closed cases about organisations that were opened without a name are called by the organisation's.</summary>
     private static string NameOf(CaseState @case, ViewContext context) =>
-        @case.Name.Length > 0 || @case.Subject.Kind != Procedures.Running.Subject.OrganisationKind ? @case.Name : context.Organisations.NameOf(@case.Subject.Organisation ?? @case.Organisation);
+        @case.Name.Length > 0 || @case.Subject.Kind != Procedures.Running.Subject.OrganisationKind
+            ? @case.Name
+            : context.Organisations.NameOf(@case.Subject.Organisation ?? @case.Organisation);
 
-    public static CaseReference Reference(CaseState @case, Definition definition, ViewContext context) => new(
-        @case.Id.ToString(), @case.Number, Title(@case, definition, context), definition.Id, context.Say(definition.Name), Subject(@case, context), context.Organisation(@case.Organisation));
+    public static CaseReference Reference(CaseState @case, Definition definition, ViewContext context) =>
+        new(
+            @case.Id.ToString(),
+            @case.Number,
+            Title(@case, definition, context),
+            definition.Id,
+            context.Say(definition.Name),
+            Subject(@case, context),
+            context.Organisation(@case.Organisation)
+        );
 
-    private static OpenWorkItemView OpenItem(WorkItem item, CaseState @case, Definition definition, ViewContext context) => new(
-        new WorkItemKey(@case.Id, item.Id).ToString(), Words.Step(item.Step, definition, context), [.. item.Assignees.Select(context.Assignee)],
-        item.Deadline is { } id && @case.Deadlines.TryGetValue(id, out var deadline) ? DeadlineViews.Of(deadline, @case, definition, context) : null,
-        item.Assignees.Any(one => one.Person == context.Viewer.Person), Why.Of(item.Assignees, item.Pending is not null, context),
-        Claimed(item, context), Returned(item, definition, context), item.Pending is not null)
-    {
-        Part = Words.Part(item.Step, item.Part, definition, context),
-    };
+    private static OpenWorkItemView OpenItem(
+        WorkItem item,
+        CaseState @case,
+        Definition definition,
+        ViewContext context
+    ) =>
+        new(
+            new WorkItemKey(@case.Id, item.Id).ToString(),
+            Words.Step(item.Step, definition, context),
+            [.. item.Assignees.Select(context.Assignee)],
+            item.Deadline is { } id && @case.Deadlines.TryGetValue(id, out var deadline)
+                ? DeadlineViews.Of(deadline, @case, definition, context)
+                : null,
+            item.Assignees.Any(one => one.Person == context.Viewer.Person),
+            Why.Of(item.Assignees, item.Pending is not null, context),
+            Claimed(item, context),
+            Returned(item, definition, context),
+            item.Pending is not null
+        )
+        {
+            Part = Words.Part(item.Step, item.Part, definition, context),
+        };
 
     public static AssigneeView? Claimed(WorkItem item, ViewContext context) =>
-        item.ClaimedBy is { } by && item.Assignees.FirstOrDefault(one => one.Person == by) is { } who ? context.Assignee(who) : null;
+        item.ClaimedBy is { } by && item.Assignees.FirstOrDefault(one => one.Person == by) is { } who
+            ? context.Assignee(who)
+            : null;
 
     public static ReturnedView? Returned(WorkItem item, Definition definition, ViewContext context) =>
-        item.Returned is { } back ? new ReturnedView(Words.Step(back.From, definition, context).Name, back.By, back.Reason, back.At.Day) : null;
+        item.Returned is { } back
+            ? new ReturnedView(Words.Step(back.From, definition, context).Name, back.By, back.Reason, back.At.Day)
+            : null;
 
-    public static PaperView Paper(CasePaper paper, ViewContext context) => new(
-        paper.Id, paper.Drawn.Code, context.Say(paper.Drawn.Name), paper.Number, paper.Date, context.English ? context.Organisations.NameOf(paper.Issuer, true) : CommitteeNames.Of(context.Organisations.NameOf(paper.Issuer)), paper.Step, paper.LapsedOn is not null, paper.LapsedOn);
+    public static PaperView Paper(CasePaper paper, ViewContext context) =>
+        new(
+            paper.Id,
+            paper.Drawn.Code,
+            context.Say(paper.Drawn.Name),
+            paper.Number,
+            paper.Date,
+            context.English
+                ? context.Organisations.NameOf(paper.Issuer, true)
+                : CommitteeNames.Of(context.Organisations.NameOf(paper.Issuer)),
+            paper.Step,
+            paper.LapsedOn is not null,
+            paper.LapsedOn
+        );
 
     private static SortedDictionary<string, DateOnly> Dates(CaseState @case, Definition definition)
     {
         var dates = new SortedDictionary<string, DateOnly>(StringComparer.Ordinal);
         void Add(string name, DateOnly? day)
         {
-            if (day is { } d) dates[name] = d;
+            if (day is { } d)
+                dates[name] = d;
         }
         var facts = @case.Subject.Facts;
         Add("openedOn", @case.OpenedAt.Day);
@@ -99,44 +198,96 @@ internal static class CaseViews
         foreach (var (step, visit) in @case.Written)
         {
             Add(step, visit.EventDate);
-            if (definition.Nodes.GetValueOrDefault(step) is not HumanStep drawn || visit.Data.ValueKind != JsonValueKind.Object) continue;
+            if (
+                definition.Nodes.GetValueOrDefault(step) is not HumanStep drawn
+                || visit.Data.ValueKind != JsonValueKind.Object
+            )
+                continue;
             foreach (var field in drawn.Fields.Where(field => field.Type == FieldType.Date && !field.Private))
-                if (visit.Data.TryGetProperty(field.Id, out var value)) Add($"{step}.{field.Id}", Value.From(value).Day);
+                if (visit.Data.TryGetProperty(field.Id, out var value))
+                    Add($"{step}.{field.Id}", Value.From(value).Day);
         }
         return dates;
     }
 
-    private static RuleUsedView[] RulesUsed(CaseState @case, ViewContext context) => [.. @case.RulesUsed.Select(used => context.Rules.Find(used) is { } rule
-        ? new RuleUsedView(rule.Id, rule.Version, context.Say(rule.Vi, rule.En), rule.Basis?.Citation ?? context.Say("giả định, chờ xác nhận", "assumed, to be confirmed"), Confidence(rule.State))
-        : new RuleUsedView(used, "", used, "", "reported"))];
+    private static RuleUsedView[] RulesUsed(CaseState @case, ViewContext context) =>
+        [
+            .. @case.RulesUsed.Select(used =>
+                context.Rules.Find(used) is { } rule
+                    ? new RuleUsedView(
+                        rule.Id,
+                        rule.Version,
+                        context.Say(rule.Vi, rule.En),
+                        rule.Basis?.Citation ?? context.Say("giả định, chờ xác nhận", "assumed, to be confirmed"),
+                        Confidence(rule.State)
+                    )
+                    : new RuleUsedView(used, "", used, "", "reported")
+            ),
+        ];
 
-    private static string Confidence(Confidence state) => state switch
-    {
-        Procedures.Rules.Confidence.Confirmed => "confirmed",
-        Procedures.Rules.Confidence.Reported => "reported",
-        Procedures.Rules.Confidence.Assumed => "assumed",
-    };
+    private static string Confidence(Confidence state) =>
+        state switch
+        {
+            Procedures.Rules.Confidence.Confirmed => "confirmed",
+            Procedures.Rules.Confidence.Reported => "reported",
+            Procedures.Rules.Confidence.Assumed => "assumed",
+        };
 
     /// <summary>Every vote that was counted, the lapsed and repeated ones too, in the order in which they were entered.</summary>
-    private static VoteResultView[] Votes(CaseState @case, IReadOnlyList<CaseEntry> entries, Definition definition, ViewContext context)
+    private static VoteResultView[] Votes(
+        CaseState @case,
+        IReadOnlyList<CaseEntry> entries,
+        Definition definition,
+        ViewContext context
+    )
     {
-        var counted = entries.SelectMany(entry => entry.Events).OfType<WorkItemCompleted>().Select(done => (Done: done, Found: CountsOf(done))).Where(one => one.Found is not null).ToArray();
-        return [.. counted.Select((one, index) =>
-        {
-            var (done, (all, present, needed, @for)) = (one.Done, one.Found!.Value);
-            var replaced = counted.Skip(index + 1).Any(later => later.Done.Step == done.Step) || @case.Visits.GetValueOrDefault(done.Step) is { Lapsed: true };
-            var label = (definition.Nodes.GetValueOrDefault(done.Step) as HumanStep)?.Outcome(done.Outcome)?.Label ?? new Text(done.Outcome);
-            return new VoteResultView(done.Step, Words.Step(done.Step, definition, context).Name, done.On, context.Say(label), done.Explanation is { } words ? context.Say(words) : "",
-                all, present, needed, @for, replaced);
-        })];
+        var counted = entries
+            .SelectMany(entry => entry.Events)
+            .OfType<WorkItemCompleted>()
+            .Select(done => (Done: done, Found: CountsOf(done)))
+            .Where(one => one.Found is not null)
+            .ToArray();
+        return
+        [
+            .. counted.Select(
+                (one, index) =>
+                {
+                    var (done, (all, present, needed, @for)) = (one.Done, one.Found!.Value);
+                    var replaced =
+                        counted.Skip(index + 1).Any(later => later.Done.Step == done.Step)
+                        || @case.Visits.GetValueOrDefault(done.Step) is { Lapsed: true };
+                    var label = (definition.Nodes.GetValueOrDefault(done.Step) as HumanStep)
+                        ?.Outcome(done.Outcome)
+                        ?.Label
+                        ?? new Text(done.Outcome);
+                    return new VoteResultView(
+                        done.Step,
+                        Words.Step(done.Step, definition, context).Name,
+                        done.On,
+                        context.Say(label),
+                        done.Explanation is { } words ? context.Say(words) : "",
+                        all,
+                        present,
+                        needed,
+                        @for,
+                        replaced
+                    );
+                }
+            ),
+        ];
     }
 
     /// <summary>Who counts, how many must be present, how many votes are needed and what the result got; null: nobody voted.</summary>
     private static (int Base, int PresentNeeded, int Needed, int For)? CountsOf(WorkItemCompleted done)
     {
-        if (done.Vote is { } vote) return (vote.Base, vote.PresentNeeded, vote.Needed, vote.For);
+        if (done.Vote is { } vote)
+            return (vote.Base, vote.PresentNeeded, vote.Needed, vote.For);
         // a ballot with several grades
         int? Found(string number) => done.Record is { } record ? Value.At(record, number).Whole : null;
-        return (Found("base"), Found("presentNeeded"), Found("needed"), Found("sum")) is ({ } all, { } present, { } needed, { } sum) ? (all, present, needed, sum) : null;
+        return
+            (Found("base"), Found("presentNeeded"), Found("needed"), Found("sum"))
+                is ({ } all, { } present, { } needed, { } sum)
+            ? (all, present, needed, sum)
+            : null;
     }
 }

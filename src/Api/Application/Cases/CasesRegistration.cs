@@ -7,6 +7,14 @@ internal static class CasesRegistration
 {
     /// <summary>Queries and acts that pages and the API share.</summary>
     public static IServiceCollection AddCases(this IServiceCollection services) =>
-        services.AddSingleton<Views>().AddSingleton<CaseQueries>().AddSingleton<ContentQueries>().AddSingleton<CaseCommands>().AddSingleton<CircleQueries>().AddSingleton<JointRepairs>().AddSingleton<AnchorQueries>()
-            .AddSingleton<ITakenList, CaseList>().AddSingleton<ITakenList, DeadlineList>();
+        services
+            .AddSingleton<Views>()
+            .AddSingleton<CaseQueries>()
+            .AddSingleton<ContentQueries>()
+            .AddSingleton<CaseCommands>()
+            .AddSingleton<CircleQueries>()
+            .AddSingleton<JointRepairs>()
+            .AddSingleton<AnchorQueries>()
+            .AddSingleton<ITakenList, CaseList>()
+            .AddSingleton<ITakenList, DeadlineList>();
 }

@@ -11,59 +11,133 @@ namespace Procedures.Api.Application.Cases;
 /// The circle of a case: for those in it, and for who heads the body that handles the case. He also reads who has looked at it, and may ask to be let in, as may who can take the
 /// case over. For everybody else there is no such case.
 /// </summary>
-public sealed class CircleQueries(CaseStore cases, CircleStore circles, CaseDryRun looks, CaseRunner runner, Views views)
+public sealed class CircleQueries(
+    CaseStore cases,
+    CircleStore circles,
+    CaseDryRun looks,
+    CaseRunner runner,
+    Views views
+)
 {
     public async Task<CircleView?> FindAsync(Viewer viewer, CaseId id, string? cursor, Language language)
     {
         var scope = viewer.ForReads();
         var found = await cases.FindAsync(scope, id);
-        if (found is { State.Circle: null } or { Drawings.Only: not null }) return null;
+        if (found is { State.Circle: null } or { Drawings.Only: not null })
+            return null;
         var heads = await circles.IsHeadedByAsync(id, Posts(viewer), RolesOf(viewer), scope.Now);
-        if (found is null && !heads && !await MayStepInAsync(viewer, id)) return null;
+        if (found is null && !heads && !await MayStepInAsync(viewer, id))
+            return null;
         var state = found?.State ?? (await cases.FindAsync(ReadScope.ForSystem, id))!.State;
         var context = views.Context(viewer, language);
-        var mayAsk = found is null && (await looks.RefusalOfAsync(state, Asking(viewer, state, null, context)))?.Code == Refusal.ReasonMissing.Code;
+        var mayAsk =
+            found is null
+            && (await looks.RefusalOfAsync(state, Asking(viewer, state, null, context)))?.Code
+                == Refusal.ReasonMissing.Code;
         // he may not, or is himself involved
-        if (found is null && !mayAsk) return null;
-        if (found is null && !heads) return new(id.ToString(), state.Number, false, [], [], [], null, true);
+        if (found is null && !mayAsk)
+            return null;
+        if (found is null && !heads)
+            return new(id.ToString(), state.Number, false, [], [], [], null, true);
         var rows = await circles.PeopleAsync(id);
-        var (now, names) = (viewer.ForReads().Now, rows.Where(row => row.Person is not null).GroupBy(row => row.Person!.Value).ToDictionary(same => same.Key, same => same.First().Name));
+        var (now, names) = (
+            viewer.ForReads().Now,
+            rows.Where(row => row.Person is not null)
+                .GroupBy(row => row.Person!.Value)
+                .ToDictionary(same => same.Key, same => same.First().Name)
+        );
         var seen = heads ? await circles.LooksAsync(id, cursor) : null;
-        return new(id.ToString(), state.Number, found is not null,
-            [.. rows.Where(row => row.As != Knower.Involved && (row.Until is not { } end || end > now)).Select(row => Of(row, state, context))],
-            [.. rows.Where(row => row.As != Knower.Involved && row.Until <= now).Select(row => Of(row, state, context))],
+        return new(
+            id.ToString(),
+            state.Number,
+            found is not null,
+            [
+                .. rows.Where(row => row.As != Knower.Involved && (row.Until is not { } end || end > now))
+                    .Select(row => Of(row, state, context)),
+            ],
+            [
+                .. rows.Where(row => row.As != Knower.Involved && row.Until <= now)
+                    .Select(row => Of(row, state, context)),
+            ],
             [.. rows.Where(row => row.As == Knower.Involved && row.Until is null).Select(row => row.Name)],
-            seen is null ? null : new([.. seen.Items.Select(look => new AccessLogEntryView(names.GetValueOrDefault(look.Person) ?? context.NameOf(look.Person), look.First.InVietnam, look.Last.InVietnam, look.Times))], seen.Next), mayAsk);
+            seen is null
+                ? null
+                : new(
+                    [
+                        .. seen.Items.Select(look => new AccessLogEntryView(
+                            names.GetValueOrDefault(look.Person) ?? context.NameOf(look.Person),
+                            look.First.InVietnam,
+                            look.Last.InVietnam,
+                            look.Times
+                        )),
+                    ],
+                    seen.Next
+                ),
+            mayAsk
+        );
     }
 
     /// <summary>Lets who heads the handling body into the circle for a time. Whoever does not is answered as of a number that nobody has given.</summary>
     public async Task<ActResult> AskAsync(Viewer viewer, CaseId id, string? reason, Idempotency? idempotency = null)
     {
-        if ((!await circles.IsHeadedByAsync(id, Posts(viewer), RolesOf(viewer), viewer.ForReads().Now) && !await MayStepInAsync(viewer, id)) || await cases.FindAsync(ReadScope.ForSystem, id) is not { } found) return ActResult.No(Refusal.NoSuchCase);
-        return CaseCommands.Result(await runner.HandleAsync(id, Asking(viewer, found.State, reason, views.Context(viewer, Language.Vietnamese)), idempotency));
+        if (
+            (
+                !await circles.IsHeadedByAsync(id, Posts(viewer), RolesOf(viewer), viewer.ForReads().Now)
+                && !await MayStepInAsync(viewer, id)
+            ) || await cases.FindAsync(ReadScope.ForSystem, id) is not { } found
+        )
+            return ActResult.No(Refusal.NoSuchCase);
+        return CaseCommands.Result(
+            await runner.HandleAsync(
+                id,
+                Asking(viewer, found.State, reason, views.Context(viewer, Language.Vietnamese)),
+                idempotency
+            )
+        );
     }
 
-    private Task<bool> MayStepInAsync(Viewer viewer, CaseId id) => circles.IsBelowAsync(id, [.. viewer.Posts.Where(post => post.Role == Roles.InspectionHead).Select(post => post.Path)]);
+    private Task<bool> MayStepInAsync(Viewer viewer, CaseId id) =>
+        circles.IsBelowAsync(
+            id,
+            [.. viewer.Posts.Where(post => post.Role == Roles.InspectionHead).Select(post => post.Path)]
+        );
 
-    private static AskToKnow Asking(Viewer viewer, CaseState @case, string? reason, ViewContext context) => new(reason) { By = CaseCommands.Actor(viewer, @case.Organisation, context) };
+    private static AskToKnow Asking(Viewer viewer, CaseState @case, string? reason, ViewContext context) =>
+        new(reason) { By = CaseCommands.Actor(viewer, @case.Organisation, context) };
 
     private Roles RolesOf(Viewer viewer) => views.Context(viewer, Language.Vietnamese).Organisations.Roles;
 
-    private static (string Role, OrganisationId Organisation)[] Posts(Viewer viewer) => [.. viewer.Posts.Select(post => (post.Role, post.Organisation))];
+    private static (string Role, OrganisationId Organisation)[] Posts(Viewer viewer) =>
+        [.. viewer.Posts.Select(post => (post.Role, post.Organisation))];
 
-    private KnowerView Of(Knower row, CaseState @case, ViewContext context) => new(
-        row.Person is null ? context.Say("Ủy ban kiểm tra", "Inspection commission") : row.Name, row.Person is not null && context.Organisations.Roles.IsKnown(row.Role) ? $"{context.Role(row.Role)}, {context.Organisations.NameOf(row.Organisation, context.English)}" : row.Person is null ? context.Organisations.NameOf(row.Organisation, context.English) : null,
-        row.As, Words(row, @case, context), row.Since.InVietnam, row.Until?.InVietnam, row.Why, row.By);
+    private KnowerView Of(Knower row, CaseState @case, ViewContext context) =>
+        new(
+            row.Person is null ? context.Say("Ủy ban kiểm tra", "Inspection commission") : row.Name,
+            row.Person is not null && context.Organisations.Roles.IsKnown(row.Role)
+                    ? $"{context.Role(row.Role)}, {context.Organisations.NameOf(row.Organisation, context.English)}"
+                : row.Person is null ? context.Organisations.NameOf(row.Organisation, context.English)
+                : null,
+            row.As,
+            Words(row, @case, context),
+            row.Since.InVietnam,
+            row.Until?.InVietnam,
+            row.Why,
+            row.By
+        );
 
     private string Words(Knower row, CaseState @case, ViewContext context)
     {
-        var step = row.Step is { } id ? Procedures.Api.Application.Cases.Words.Step(id, views.Definition(@case), context).Name : null;
+        var step = row.Step is { } id
+            ? Procedures.Api.Application.Cases.Words.Step(id, views.Definition(@case), context).Name
+            : null;
         return row.As switch
         {
             Knower.Asked => context.Say("Người đứng đầu nơi xử lý", "Heads the body that handles it"),
             Knower.Inspects => context.Say("Xem hồ sơ đã kết thúc", "Reads the closed case"),
             Knower.Named => context.Say($"Tham gia bước “{step}”", $"Takes part in “{step}”"),
-            _ => step is null ? context.Say("Mở hồ sơ", "Opened the case") : context.Say($"Xử lý bước “{step}”", $"Handles “{step}”"),
+            _ => step is null
+                ? context.Say("Mở hồ sơ", "Opened the case")
+                : context.Say($"Xử lý bước “{step}”", $"Handles “{step}”"),
         };
     }
 }

@@ -1,4 +1,10 @@
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>A deadline in the list of deadlines: whose case, what, who has it.</summary>
-public sealed record DeadlineRowView(CaseReference Case, DeadlineView Deadline, StepReference? Step, string? WorkItem, IReadOnlyList<AssigneeView> Assignees);
+public sealed record DeadlineRowView(
+    CaseReference Case,
+    DeadlineView Deadline,
+    StepReference? Step,
+    string? WorkItem,
+    IReadOnlyList<AssigneeView> Assignees
+);

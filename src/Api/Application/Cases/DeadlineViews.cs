@@ -6,7 +6,12 @@ namespace Procedures.Api.Application.Cases;
 /// <summary>Shows a deadline: how much is left, in words.</summary>
 internal static class DeadlineViews
 {
-    public const string Running = "running", Soon = "soon", Late = "late", Paused = "paused", Waiting = "waiting", Reached = "reached";
+    public const string Running = "running",
+        Soon = "soon",
+        Late = "late",
+        Paused = "paused",
+        Waiting = "waiting",
+        Reached = "reached";
 
     /// <summary>From this many working days on a deadline is near.</summary>
     private const int NearFrom = 2;
@@ -17,51 +22,126 @@ internal static class DeadlineViews
         var name = span?.Name ?? definition.Nodes.GetValueOrDefault(deadline.Of)?.Label ?? new Text(deadline.Of);
         var calendar = context.CalendarOf(@case.Organisation);
         var paused = !deadline.IsWait && (deadline.RestingWith is not null || @case.Status == CaseStatus.Suspended);
-        var left = paused && deadline.Length is not null ? deadline.RestingWith ?? calendar.WorkingDaysBetween(@case.Suspension?.On ?? context.Today, deadline.Due) : calendar.WorkingDaysBetween(context.Today, deadline.Due);
+        var left =
+            paused && deadline.Length is not null
+                ? deadline.RestingWith
+                    ?? calendar.WorkingDaysBetween(@case.Suspension?.On ?? context.Today, deadline.Due)
+                : calendar.WorkingDaysBetween(context.Today, deadline.Due);
         var length = calendar.WorkingDaysBetween(deadline.Start, deadline.Due) - deadline.RestedFor;
         var (allowed, used) = (Math.Max(0, length), Math.Max(0, length - left));
-        var state = deadline.IsWait ? Waiting : paused ? Paused : context.Today > deadline.Due ? span is { ComesByItself: true } ? Reached : Late : left <= NearFrom ? Soon : Running;
+        var state =
+            deadline.IsWait ? Waiting
+            : paused ? Paused
+            : context.Today > deadline.Due
+                ? span is { ComesByItself: true } ? Reached
+                    : Late
+            : left <= NearFrom ? Soon
+            : Running;
         // late over a stretch of days off alone is still late: the day after the due day is the first late one
-        if (state == Late && left >= 0) left = -1;
-        var mayExtend = span is { Extension: not null } && deadline.Extensions == 0 && deadline.RestingWith is null && context.Today <= deadline.Due
-            && (span.ExtendedBy.IsEmpty || span.ExtendedBy.Any(who => who.Role is { } role && context.Viewer.HoldsAny([role])));
-        var words = state == Paused && deadline.Length is null ? context.Say($"Tạm dừng, vẫn là ngày {context.Day(deadline.Due)}", $"Paused, still on {context.Day(deadline.Due)}") : Words(state, left, deadline.Due, context);
-        return new DeadlineView(deadline.Id, deadline.Of, context.Say(name), deadline.Start, deadline.Due, context.Say(deadline.Explanation), deadline.Statutory, state, left, used, allowed,
-            deadline.Extensions, mayExtend, words);
+        if (state == Late && left >= 0)
+            left = -1;
+        var mayExtend =
+            span is { Extension: not null }
+            && deadline.Extensions == 0
+            && deadline.RestingWith is null
+            && context.Today <= deadline.Due
+            && (
+                span.ExtendedBy.IsEmpty
+                || span.ExtendedBy.Any(who => who.Role is { } role && context.Viewer.HoldsAny([role]))
+            );
+        var words =
+            state == Paused && deadline.Length is null
+                ? context.Say(
+                    $"Tạm dừng, vẫn là ngày {context.Day(deadline.Due)}",
+                    $"Paused, still on {context.Day(deadline.Due)}"
+                )
+                : Words(state, left, deadline.Due, context);
+        return new DeadlineView(
+            deadline.Id,
+            deadline.Of,
+            context.Say(name),
+            deadline.Start,
+            deadline.Due,
+            context.Say(deadline.Explanation),
+            deadline.Statutory,
+            state,
+            left,
+            used,
+            allowed,
+            deadline.Extensions,
+            mayExtend,
+            words
+        );
     }
 
     /// <summary>The deadline of a row of a list: its day and what is left in few words, without the how and why.</summary>
-    public static DeadlineView? OfRow(DateOnly? due, bool statutory, string step, OrganisationId organisation, Definition definition, ViewContext context)
+    public static DeadlineView? OfRow(
+        DateOnly? due,
+        bool statutory,
+        string step,
+        OrganisationId organisation,
+        Definition definition,
+        ViewContext context
+    )
     {
-        if (due is not { } day) return null;
+        if (due is not { } day)
+            return null;
         var left = context.CalendarOf(organisation).WorkingDaysBetween(context.Today, day);
-        var state = context.Today > day ? Late : left <= NearFrom ? Soon : Running;
-        if (state == Late && left >= 0) left = -1;
-        return new DeadlineView(0, step, Procedures.Api.Application.Cases.Words.Step(step, definition, context).Name, day, day, "", statutory, state, left, 0, 0, 0, false, Briefly(state, left, context));
+        var state =
+            context.Today > day ? Late
+            : left <= NearFrom ? Soon
+            : Running;
+        if (state == Late && left >= 0)
+            left = -1;
+        return new DeadlineView(
+            0,
+            step,
+            Procedures.Api.Application.Cases.Words.Step(step, definition, context).Name,
+            day,
+            day,
+            "",
+            statutory,
+            state,
+            left,
+            0,
+            0,
+            0,
+            false,
+            Briefly(state, left, context)
+        );
     }
 
-    private static string Briefly(string state, int left, ViewContext context) => state switch
-    {
-        Late => context.Say($"Quá hạn {-left} ngày", $"{Days(-left, "day")} late"),
-        _ when left == 0 => context.Say("Hôm nay", "Today"),
-        _ => context.Say($"Còn {left} ngày", $"{Days(left, "day")} left"),
-    };
+    private static string Briefly(string state, int left, ViewContext context) =>
+        state switch
+        {
+            Late => context.Say($"Quá hạn {-left} ngày", $"{Days(-left, "day")} late"),
+            _ when left == 0 => context.Say("Hôm nay", "Today"),
+            _ => context.Say($"Còn {left} ngày", $"{Days(left, "day")} left"),
+        };
 
     /// <summary>The deadline that a case's clock shows: a late one first, then the statutory one, then the nearest.</summary>
-    public static DeadlineView? Leading(IEnumerable<DeadlineView> deadlines) => deadlines
-        .Where(each => each.State is not (Waiting or Reached))
-        .OrderBy(each => each.State == Late ? 0 : 1).ThenBy(each => each.Statutory ? 0 : 1).ThenBy(each => each.Due).FirstOrDefault();
+    public static DeadlineView? Leading(IEnumerable<DeadlineView> deadlines) =>
+        deadlines
+            .Where(each => each.State is not (Waiting or Reached))
+            .OrderBy(each => each.State == Late ? 0 : 1)
+            .ThenBy(each => each.Statutory ? 0 : 1)
+            .ThenBy(each => each.Due)
+            .FirstOrDefault();
 
-    public static string Words(string state, int left, DateOnly due, ViewContext context) => state switch
-    {
-        Waiting => context.Say($"Chờ đến {context.Day(due)}", $"Waits until {context.Day(due)}"),
-        Reached => context.Say("Đã đến ngày", "The day has come"),
-        Paused when left < 0 => context.Say($"Tạm dừng, đã quá hạn {-left} ngày làm việc", $"Paused, {Days(-left)} late"),
-        Paused => context.Say($"Tạm dừng, còn {left} ngày làm việc", $"Paused, {Days(left)} left"),
-        Late => context.Say($"Quá hạn {-left} ngày làm việc", $"{Days(-left)} late"),
-        _ when left == 0 => context.Say("Hạn hôm nay", "Due today"),
-        _ => context.Say($"Còn {left} ngày làm việc", $"{Days(left)} left"),
-    };
+    public static string Words(string state, int left, DateOnly due, ViewContext context) =>
+        state switch
+        {
+            Waiting => context.Say($"Chờ đến {context.Day(due)}", $"Waits until {context.Day(due)}"),
+            Reached => context.Say("Đã đến ngày", "The day has come"),
+            Paused when left < 0 => context.Say(
+                $"Tạm dừng, đã quá hạn {-left} ngày làm việc",
+                $"Paused, {Days(-left)} late"
+            ),
+            Paused => context.Say($"Tạm dừng, còn {left} ngày làm việc", $"Paused, {Days(left)} left"),
+            Late => context.Say($"Quá hạn {-left} ngày làm việc", $"{Days(-left)} late"),
+            _ when left == 0 => context.Say("Hạn hôm nay", "Due today"),
+            _ => context.Say($"Còn {left} ngày làm việc", $"{Days(left)} left"),
+        };
 
     private static string Days(int days, string unit = "working day") => days == 1 ? $"1 {unit}" : $"{days} {unit}s";
 }

@@ -9,11 +9,29 @@ public sealed record EndedWorkView(string Step, IReadOnlyList<AssigneeView> Assi
 {
     /// <param name="before">the case as the viewer sees it; of what he may not know nothing is said</param>
     /// <param name="done">the work item that is completed; null when the act is one on the whole case</param>
-    internal static IReadOnlyList<EndedWorkView> Of(Decision decision, CaseState before, int? done, Definition definition, Viewer viewer, ViewContext context)
+    internal static IReadOnlyList<EndedWorkView> Of(
+        Decision decision,
+        CaseState before,
+        int? done,
+        Definition definition,
+        Viewer viewer,
+        ViewContext context
+    )
     {
-        if (decision is not Accepted accepted) return [];
-        return [.. accepted.Events.OfType<WorkItemClosed>().Where(closed => closed.WorkItem != done)
-            .Select(closed => before.WorkItems.GetValueOrDefault(closed.WorkItem)).OfType<WorkItem>().Where(item => item.Assignees.All(one => one.Person != viewer.Person))
-            .Select(item => new EndedWorkView(Words.Step(item.Step, definition, context).Name, [.. item.Assignees.Select(context.Assignee)]))];
+        if (decision is not Accepted accepted)
+            return [];
+        return
+        [
+            .. accepted
+                .Events.OfType<WorkItemClosed>()
+                .Where(closed => closed.WorkItem != done)
+                .Select(closed => before.WorkItems.GetValueOrDefault(closed.WorkItem))
+                .OfType<WorkItem>()
+                .Where(item => item.Assignees.All(one => one.Person != viewer.Person))
+                .Select(item => new EndedWorkView(
+                    Words.Step(item.Step, definition, context).Name,
+                    [.. item.Assignees.Select(context.Assignee)]
+                )),
+        ];
     }
 }

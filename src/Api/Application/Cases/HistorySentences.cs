@@ -12,6 +12,7 @@ namespace Procedures.Api.Application.Cases;
 internal sealed class HistorySentences(Definition latest, Func<string, Definition?> versions, ViewContext context)
 {
     private readonly Dictionary<int, string> stepOf = [];
+
     // what a step was called is said by the version on which the case ran then
     private Definition definition = latest;
 
@@ -21,9 +22,13 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
         var ticks = entry.Events.OfType<DossierTicked>().ToLookup(ticked => (ticked.Line.State, ticked.Line.PaperDate));
         foreach (var @event in entry.Events)
         {
-            if (@event is DossierTicked one && ticks[(one.Line.State, one.Line.PaperDate)].ToArray() is { Length: > 1 } together)
+            if (
+                @event is DossierTicked one
+                && ticks[(one.Line.State, one.Line.PaperDate)].ToArray() is { Length: > 1 } together
+            )
             {
-                if (together[0] == one) yield return Ticked(together);
+                if (together[0] == one)
+                    yield return Ticked(together);
             }
             else if (Tell(@event, entry) is { } line)
             {
@@ -34,65 +39,245 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
 
     private HistoryLineView? Tell(CaseEvent @event, CaseEntry entry)
     {
-        if (@event is WorkItemOpened { Item: var item }) stepOf[item.Id] = item.Step;
-        if (@event is WorkItemRedrawn { Item: var again }) stepOf[again.Id] = again.Step;
-        if (VersionIn(@event) is { } version) definition = versions(version) ?? definition;
+        if (@event is WorkItemOpened { Item: var item })
+            stepOf[item.Id] = item.Step;
+        if (@event is WorkItemRedrawn { Item: var again })
+            stepOf[again.Id] = again.Step;
+        if (VersionIn(@event) is { } version)
+            definition = versions(version) ?? definition;
         return @event switch
         {
-            CaseOpened opened => Line("case-opened", $"Mở hồ sơ {opened.Number}: {definition.Name.Vi}, {opened.Subject.Name}.", $"Opened case {opened.Number}: {definition.Name.En}, {opened.Subject.Name}."),
+            CaseOpened opened => Line(
+                "case-opened",
+                $"Mở hồ sơ {opened.Number}: {definition.Name.Vi}, {opened.Subject.Name}.",
+                $"Opened case {opened.Number}: {definition.Name.En}, {opened.Subject.Name}."
+            ),
             WorkItemOpened opened => Opened(opened.Item),
             WorkItemCompleted done => Completed(done),
-            WorkItemClosed closed => Line("work-item-closed", $"Việc “{Step(closed.Step)}” được đóng lại.", $"“{Step(closed.Step)}” was closed.", closed.Reason, closed.Step),
+            WorkItemClosed closed => Line(
+                "work-item-closed",
+                $"Việc “{Step(closed.Step)}” được đóng lại.",
+                $"“{Step(closed.Step)}” was closed.",
+                closed.Reason,
+                closed.Step
+            ),
             WorkItemAssigned assigned => Assigned(assigned, entry),
-            PartVoided voided => Line("part-voided", $"Hủy phần đã xong của “{Step(voided.Step)}” để làm lại: {PartName(voided).Vi}.", $"Voided a finished part of “{Step(voided.Step)}”, to be made anew: {PartName(voided).En}.", voided.Reason, voided.Step),
-            SheetEntered entered => Line("vote-entered", $"Đã nhập phiếu kiểm, chờ {People(entered.Second)} xác nhận.", $"Entered the count; {People(entered.Second)} has to confirm it.", null, stepOf.GetValueOrDefault(entered.WorkItem)),
-            SheetDisputed disputed => Line("vote-disputed", $"Người thứ hai không xác nhận phiếu kiểm, chuyển lại {People(disputed.First)}.", $"The second person disputed the count; it went back to {People(disputed.First)}.", disputed.Reason, stepOf.GetValueOrDefault(disputed.WorkItem)),
-            SheetRowMoved { Row.PutOff: { } day, Reason: { } why } moved => Line("work-item-put-off", $"Hoãn “{Step(moved.Step)}” đến ngày {context.Day(day)}.", $"Put “{Step(moved.Step)}” off to {context.Day(day)}.", why, moved.Step),
+            PartVoided voided => Line(
+                "part-voided",
+                $"Hủy phần đã xong của “{Step(voided.Step)}” để làm lại: {PartName(voided).Vi}.",
+                $"Voided a finished part of “{Step(voided.Step)}”, to be made anew: {PartName(voided).En}.",
+                voided.Reason,
+                voided.Step
+            ),
+            SheetEntered entered => Line(
+                "vote-entered",
+                $"Đã nhập phiếu kiểm, chờ {People(entered.Second)} xác nhận.",
+                $"Entered the count; {People(entered.Second)} has to confirm it.",
+                null,
+                stepOf.GetValueOrDefault(entered.WorkItem)
+            ),
+            SheetDisputed disputed => Line(
+                "vote-disputed",
+                $"Người thứ hai không xác nhận phiếu kiểm, chuyển lại {People(disputed.First)}.",
+                $"The second person disputed the count; it went back to {People(disputed.First)}.",
+                disputed.Reason,
+                stepOf.GetValueOrDefault(disputed.WorkItem)
+            ),
+            SheetRowMoved { Row.PutOff: { } day, Reason: { } why } moved => Line(
+                "work-item-put-off",
+                $"Hoãn “{Step(moved.Step)}” đến ngày {context.Day(day)}.",
+                $"Put “{Step(moved.Step)}” off to {context.Day(day)}.",
+                why,
+                moved.Step
+            ),
             DossierTicked ticked => Ticked(ticked),
-            Lapsed { Codes.IsEmpty: false } lapsed => Line("lapsed", $"Hết hiệu lực: {string.Join(", ", lapsed.Codes)}. Số đã cấp được giữ, không dùng lại.", $"Lapsed: {string.Join(", ", lapsed.Codes)}. Numbers already given are kept and never reused.", lapsed.Reason),
+            Lapsed { Codes.IsEmpty: false } lapsed => Line(
+                "lapsed",
+                $"Hết hiệu lực: {string.Join(", ", lapsed.Codes)}. Số đã cấp được giữ, không dùng lại.",
+                $"Lapsed: {string.Join(", ", lapsed.Codes)}. Numbers already given are kept and never reused.",
+                lapsed.Reason
+            ),
             PaperIssued issued => Issued(issued.Paper),
-            PaperScanned scanned => Line("paper-scanned", $"Thêm {scanned.Files.Length} ảnh, bản quét của {NameOf(scanned.Line).Vi}.", $"Added {scanned.Files.Length} photos or scans of {NameOf(scanned.Line).En}.", null, scanned.Line.Step),
-            ScanTakenOff taken => Line("scan-taken-off", $"Bỏ một ảnh, bản quét của {NameOf(taken.Line).Vi}.", $"Took a photo or scan of {NameOf(taken.Line).En} off.", taken.Reason, taken.Line.Step),
+            PaperScanned scanned => Line(
+                "paper-scanned",
+                $"Thêm {scanned.Files.Length} ảnh, bản quét của {NameOf(scanned.Line).Vi}.",
+                $"Added {scanned.Files.Length} photos or scans of {NameOf(scanned.Line).En}.",
+                null,
+                scanned.Line.Step
+            ),
+            ScanTakenOff taken => Line(
+                "scan-taken-off",
+                $"Bỏ một ảnh, bản quét của {NameOf(taken.Line).Vi}.",
+                $"Took a photo or scan of {NameOf(taken.Line).En} off.",
+                taken.Reason,
+                taken.Line.Step
+            ),
             DeadlineChanged changed => Changed(changed),
             DeadlineEnded ended => Ended(ended),
             Reminded reminded => Reminded(reminded),
-            NoticeSent sent => sent.To.IsEmpty ? null : Line("notice-sent", $"Gửi thông báo “{sent.Subject.Vi}” tới {Names(sent.To)}.", $"Sent the notice “{sent.Subject.En}” to {Names(sent.To)}.", null, sent.Step),
-            MeetingCalled called => Line("meeting-called", $"{called.Words.Vi}: báo {called.To.Length} đồng chí qua thư{(called.Changed is { } changed ? $" ({changed.Vi})" : "")}.", $"{called.Words.En}: told {called.To.Length} members by mail{(called.Changed is { } change ? $" ({change.En})" : "")}.", called.Reason, called.Step),
-            CaseNamed named => Line("case-named", $"Hồ sơ được gọi là “{named.Title}”.", $"The case is called “{named.Title}”."),
-            RegisterChanged register => register.Effects.IsEmpty ? null : Line("register-changed",
-                string.Join(" ", register.Effects.Select(effect => RegisterSentences.Of(effect, context).Vi)), string.Join(" ", register.Effects.Select(effect => RegisterSentences.Of(effect, context).En)), null, register.Step),
-            TokenFaulted => Line("token-faulted", "Hồ sơ gặp trục trặc ở một bước, đã chuyển quản trị xem xét. Các bước khác vẫn chạy.", "A step got into trouble and waits for an administrator; the others go on."),
-            TokenRepaired repaired => Line("token-repaired", repaired.Act switch
-            {
-                RepairAct.Retry => "Quản trị cho chạy lại bước gặp trục trặc.",
-                RepairAct.Skip => "Quản trị cho bỏ qua bước gặp trục trặc.",
-                RepairAct.Move => $"Quản trị chuyển hồ sơ sang bước “{Step(repaired.To)}”.",
-            }, repaired.Act switch
-            {
-                RepairAct.Retry => "An administrator ran the step in trouble again.",
-                RepairAct.Skip => "An administrator skipped the step in trouble.",
-                RepairAct.Move => $"An administrator moved the case to “{Step(repaired.To)}”.",
-            }, repaired.Reason),
-            Rerouted rerouted => Line("rerouted", $"Việc “{Step(rerouted.Step)}” chuyển sang “{Step(rerouted.To)}”.", $"“{Step(rerouted.Step)}” was routed to “{Step(rerouted.To)}”.", context.Say(rerouted.Reason), rerouted.Step),
-            InterruptRaised raised => Line("interrupt-raised", $"{raised.Name.Vi} ngày {context.Day(raised.On)}.", $"{raised.Name.En} on {context.Day(raised.On)}.", raised.Reason),
-            CaseMoved moved => Line("case-moved", $"Chuyển hồ sơ từ {Organisation(moved.From)} đến {Organisation(moved.To)} ngày {context.Day(moved.On)}.", $"Moved the case from {Organisation(moved.From)} to {Organisation(moved.To)} on {context.Day(moved.On)}.", moved.Reason),
-            CaseSuspended { Suspension: var suspension } => Line("case-suspended", $"Tạm dừng hồ sơ từ ngày {context.Day(suspension.On)}; thời hạn dừng theo.", $"Suspended the case from {context.Day(suspension.On)}; its deadlines rest.", suspension.Reason),
-            CaseResumed resumed => Line("case-resumed", $"Tiếp tục hồ sơ từ ngày {context.Day(resumed.On)}.", $"Resumed the case from {context.Day(resumed.On)}.", resumed.Reason),
+            NoticeSent sent => sent.To.IsEmpty
+                ? null
+                : Line(
+                    "notice-sent",
+                    $"Gửi thông báo “{sent.Subject.Vi}” tới {Names(sent.To)}.",
+                    $"Sent the notice “{sent.Subject.En}” to {Names(sent.To)}.",
+                    null,
+                    sent.Step
+                ),
+            MeetingCalled called => Line(
+                "meeting-called",
+                $"{called.Words.Vi}: báo {called.To.Length} đồng chí qua thư{(called.Changed is { } changed ? $" ({changed.Vi})" : "")}.",
+                $"{called.Words.En}: told {called.To.Length} members by mail{(called.Changed is { } change ? $" ({change.En})" : "")}.",
+                called.Reason,
+                called.Step
+            ),
+            CaseNamed named => Line(
+                "case-named",
+                $"Hồ sơ được gọi là “{named.Title}”.",
+                $"The case is called “{named.Title}”."
+            ),
+            RegisterChanged register => register.Effects.IsEmpty
+                ? null
+                : Line(
+                    "register-changed",
+                    string.Join(" ", register.Effects.Select(effect => RegisterSentences.Of(effect, context).Vi)),
+                    string.Join(" ", register.Effects.Select(effect => RegisterSentences.Of(effect, context).En)),
+                    null,
+                    register.Step
+                ),
+            TokenFaulted => Line(
+                "token-faulted",
+                "Hồ sơ gặp trục trặc ở một bước, đã chuyển quản trị xem xét. Các bước khác vẫn chạy.",
+                "A step got into trouble and waits for an administrator; the others go on."
+            ),
+            TokenRepaired repaired => Line(
+                "token-repaired",
+                repaired.Act switch
+                {
+                    RepairAct.Retry => "Quản trị cho chạy lại bước gặp trục trặc.",
+                    RepairAct.Skip => "Quản trị cho bỏ qua bước gặp trục trặc.",
+                    RepairAct.Move => $"Quản trị chuyển hồ sơ sang bước “{Step(repaired.To)}”.",
+                },
+                repaired.Act switch
+                {
+                    RepairAct.Retry => "An administrator ran the step in trouble again.",
+                    RepairAct.Skip => "An administrator skipped the step in trouble.",
+                    RepairAct.Move => $"An administrator moved the case to “{Step(repaired.To)}”.",
+                },
+                repaired.Reason
+            ),
+            Rerouted rerouted => Line(
+                "rerouted",
+                $"Việc “{Step(rerouted.Step)}” chuyển sang “{Step(rerouted.To)}”.",
+                $"“{Step(rerouted.Step)}” was routed to “{Step(rerouted.To)}”.",
+                context.Say(rerouted.Reason),
+                rerouted.Step
+            ),
+            InterruptRaised raised => Line(
+                "interrupt-raised",
+                $"{raised.Name.Vi} ngày {context.Day(raised.On)}.",
+                $"{raised.Name.En} on {context.Day(raised.On)}.",
+                raised.Reason
+            ),
+            CaseMoved moved => Line(
+                "case-moved",
+                $"Chuyển hồ sơ từ {Organisation(moved.From)} đến {Organisation(moved.To)} ngày {context.Day(moved.On)}.",
+                $"Moved the case from {Organisation(moved.From)} to {Organisation(moved.To)} on {context.Day(moved.On)}.",
+                moved.Reason
+            ),
+            CaseSuspended { Suspension: var suspension } => Line(
+                "case-suspended",
+                $"Tạm dừng hồ sơ từ ngày {context.Day(suspension.On)}; thời hạn dừng theo.",
+                $"Suspended the case from {context.Day(suspension.On)}; its deadlines rest.",
+                suspension.Reason
+            ),
+            CaseResumed resumed => Line(
+                "case-resumed",
+                $"Tiếp tục hồ sơ từ ngày {context.Day(resumed.On)}.",
+                $"Resumed the case from {context.Day(resumed.On)}.",
+                resumed.Reason
+            ),
             CaseFinished finished => Finished(finished),
-            CaseReopened => Line("case-reopened", "Mở lại hồ sơ để nhập sau thời hạn của kỳ.", "Opened the case again to enter it after its time."),
-            CircleChanged changed => changed.In.FirstOrDefault(row => row.As == Knower.Asked) is { Until: { } until } asked
-                ? Line("circle-changed", $"{asked.Name} được biết hồ sơ đến {context.Day(LastDay(until))}.", $"{asked.Name} may know the case until {context.Day(LastDay(until))}.", asked.Why) : null,
-            ClassEased => Line("class-eased", "Hồ sơ không còn hạn chế người biết.", "The case is no longer need-to-know."),
+            CaseReopened => Line(
+                "case-reopened",
+                "Mở lại hồ sơ để nhập sau thời hạn của kỳ.",
+                "Opened the case again to enter it after its time."
+            ),
+            CircleChanged changed => changed.In.FirstOrDefault(row => row.As == Knower.Asked)
+                is { Until: { } until } asked
+                ? Line(
+                    "circle-changed",
+                    $"{asked.Name} được biết hồ sơ đến {context.Day(LastDay(until))}.",
+                    $"{asked.Name} may know the case until {context.Day(LastDay(until))}.",
+                    asked.Why
+                )
+                : null,
+            ClassEased => Line(
+                "class-eased",
+                "Hồ sơ không còn hạn chế người biết.",
+                "The case is no longer need-to-know."
+            ),
             CommentAdded comment => Line("comment-added", "Ghi ý kiến vào hồ sơ.", "Left a remark.", comment.Text),
-            CaseMigrated migrated => Line("case-migrated", $"Chuyển hồ sơ sang phiên bản {migrated.ToVersion} của quy trình.{Replaced(migrated, english: false)}", $"Carried the case over to version {migrated.ToVersion} of the procedure.{Replaced(migrated, english: true)}", migrated.Reason),
-            MigrationUndone undone => Line("migration-undone", $"Đưa hồ sơ trở lại phiên bản {undone.ToVersion} của quy trình như trước khi chuyển.", $"Took the case back to version {undone.ToVersion} of the procedure, as it was before.", undone.Reason),
-            WorkItemRedrawn redrawn => redrawn.From == redrawn.Item.Step ? null : Line("work-item-redrawn", $"Việc đang làm nay thuộc bước “{Step(redrawn.Item.Step)}”, do {People(redrawn.Item.Assignees)} xử lý.", $"The work is now at “{Step(redrawn.Item.Step)}”, with {People(redrawn.Item.Assignees)}.", null, redrawn.Item.Step),
-            TakenBack taken => Line("taken-back", $"Lấy lại việc “{Step(taken.Step)}” vừa làm.", $"Took back “{Step(taken.Step)}”.", null, taken.Step),
-            ScopeAdjusted adjusted => Line("scope-adjusted", $"Phạm vi: {string.Join("; ", adjusted.Changes.Select(change => Of(change).Vi))}.", $"Scope: {string.Join("; ", adjusted.Changes.Select(change => Of(change).En))}.", null, adjusted.Step),
-            MilestoneMoved moved => Line("milestone-moved", $"Dời mốc “{moved.Label.Vi}” từ {context.Day(moved.From)} đến {context.Day(moved.To)}.", $"Moved “{moved.Label.En}” from {context.Day(moved.From)} to {context.Day(moved.To)}.", moved.Reason, moved.Step),
-            AskingEnded { Answered: false } ended => Line("asking-ended", "Không lấy ý kiến nữa; các hồ sơ đã mở kết thúc.", "Nobody is asked any more; the cases that were opened end.", null, ended.Step),
-            AnswersClosed closed => Line("answers-closed", $"Đã tổng hợp ngày {closed.On:dd/MM/yyyy}, không nhận thêm ý kiến.", $"Summed up on {closed.On:dd/MM/yyyy}; no more answers are taken."),
-            CampaignChanged changed => Line("campaign-changed", $"Đợt “{changed.Name}” đổi hạn các mốc.", $"The limits of “{changed.Name}” were moved.", changed.Reason),
+            CaseMigrated migrated => Line(
+                "case-migrated",
+                $"Chuyển hồ sơ sang phiên bản {migrated.ToVersion} của quy trình.{Replaced(migrated, english: false)}",
+                $"Carried the case over to version {migrated.ToVersion} of the procedure.{Replaced(migrated, english: true)}",
+                migrated.Reason
+            ),
+            MigrationUndone undone => Line(
+                "migration-undone",
+                $"Đưa hồ sơ trở lại phiên bản {undone.ToVersion} của quy trình như trước khi chuyển.",
+                $"Took the case back to version {undone.ToVersion} of the procedure, as it was before.",
+                undone.Reason
+            ),
+            WorkItemRedrawn redrawn => redrawn.From == redrawn.Item.Step
+                ? null
+                : Line(
+                    "work-item-redrawn",
+                    $"Việc đang làm nay thuộc bước “{Step(redrawn.Item.Step)}”, do {People(redrawn.Item.Assignees)} xử lý.",
+                    $"The work is now at “{Step(redrawn.Item.Step)}”, with {People(redrawn.Item.Assignees)}.",
+                    null,
+                    redrawn.Item.Step
+                ),
+            TakenBack taken => Line(
+                "taken-back",
+                $"Lấy lại việc “{Step(taken.Step)}” vừa làm.",
+                $"Took back “{Step(taken.Step)}”.",
+                null,
+                taken.Step
+            ),
+            ScopeAdjusted adjusted => Line(
+                "scope-adjusted",
+                $"Phạm vi: {string.Join("; ", adjusted.Changes.Select(change => Of(change).Vi))}.",
+                $"Scope: {string.Join("; ", adjusted.Changes.Select(change => Of(change).En))}.",
+                null,
+                adjusted.Step
+            ),
+            MilestoneMoved moved => Line(
+                "milestone-moved",
+                $"Dời mốc “{moved.Label.Vi}” từ {context.Day(moved.From)} đến {context.Day(moved.To)}.",
+                $"Moved “{moved.Label.En}” from {context.Day(moved.From)} to {context.Day(moved.To)}.",
+                moved.Reason,
+                moved.Step
+            ),
+            AskingEnded { Answered: false } ended => Line(
+                "asking-ended",
+                "Không lấy ý kiến nữa; các hồ sơ đã mở kết thúc.",
+                "Nobody is asked any more; the cases that were opened end.",
+                null,
+                ended.Step
+            ),
+            AnswersClosed closed => Line(
+                "answers-closed",
+                $"Đã tổng hợp ngày {closed.On:dd/MM/yyyy}, không nhận thêm ý kiến.",
+                $"Summed up on {closed.On:dd/MM/yyyy}; no more answers are taken."
+            ),
+            CampaignChanged changed => Line(
+                "campaign-changed",
+                $"Đợt “{changed.Name}” đổi hạn các mốc.",
+                $"The limits of “{changed.Name}” were moved.",
+                changed.Reason
+            ),
             _ => null,
         };
     }
@@ -103,47 +288,80 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
     /// <summary>Who came or left, why, since when and by which paper.</summary>
     private Text Of(ScopeChange change)
     {
-        var (ground, paper) = (ScopeGrounds.NameOf(change.Ground), change.DocumentNo is { } number ? $", {number}" : "");
-        return new($"{(change.Added ? "thêm" : "bớt")} {change.Name} ({ground.Vi.ToLowerInvariant()}, từ {context.Day(change.On)}{paper})", $"{change.Name} {(change.Added ? "added" : "removed")} ({ground.En.ToLowerInvariant()}, since {context.Day(change.On)}{paper})");
+        var (ground, paper) = (
+            ScopeGrounds.NameOf(change.Ground),
+            change.DocumentNo is { } number ? $", {number}" : ""
+        );
+        return new(
+            $"{(change.Added ? "thêm" : "bớt")} {change.Name} ({ground.Vi.ToLowerInvariant()}, từ {context.Day(change.On)}{paper})",
+            $"{change.Name} {(change.Added ? "added" : "removed")} ({ground.En.ToLowerInvariant()}, since {context.Day(change.On)}{paper})"
+        );
     }
 
     /// <summary>The version on which the case runs from here on; null: as before.</summary>
-    internal static string? VersionIn(CaseEvent @event) => @event switch
-    {
-        CaseOpened opened => opened.DefinitionVersion,
-        CaseMigrated migrated => migrated.To,
-        MigrationUndone undone => undone.To,
-        _ => null,
-    };
+    internal static string? VersionIn(CaseEvent @event) =>
+        @event switch
+        {
+            CaseOpened opened => opened.DefinitionVersion,
+            CaseMigrated migrated => migrated.To,
+            MigrationUndone undone => undone.To,
+            _ => null,
+        };
 
     private string Replaced(CaseMigrated migrated, bool english)
     {
-        if (migrated.Mapping.IsEmpty) return "";
+        if (migrated.Mapping.IsEmpty)
+            return "";
         var before = versions(migrated.From);
-        var pairs = string.Join(", ", migrated.Mapping.Select(pair => $"“{Name(before, pair.Key)}” → “{Name(definition, pair.Value)}”"));
+        var pairs = string.Join(
+            ", ",
+            migrated.Mapping.Select(pair => $"“{Name(before, pair.Key)}” → “{Name(definition, pair.Value)}”")
+        );
         return english ? $" Steps replaced: {pairs}." : $" Bước thay thế: {pairs}.";
 
-        string Name(Definition? of, string step) => of?.Nodes.GetValueOrDefault(step) is { } node ? node.Label.In(english ? Language.English : Language.Vietnamese) : step;
+        string Name(Definition? of, string step) =>
+            of?.Nodes.GetValueOrDefault(step) is { } node
+                ? node.Label.In(english ? Language.English : Language.Vietnamese)
+                : step;
     }
 
-    private HistoryLineView Line(string kind, string vi, string en, string? note = null, string? step = null) => new(kind, context.Say(vi, en), string.IsNullOrWhiteSpace(note) ? null : note, step);
+    private HistoryLineView Line(string kind, string vi, string en, string? note = null, string? step = null) =>
+        new(kind, context.Say(vi, en), string.IsNullOrWhiteSpace(note) ? null : note, step);
 
-    private HistoryLineView? Opened(WorkItem item) => item.Assignees.IsEmpty ? null
-        : Line("work-item-opened", $"Việc “{Step(item.Step)}” chuyển đến {People(item.Assignees)}.", $"“{Step(item.Step)}” went to {People(item.Assignees)}.", null, item.Step);
+    private HistoryLineView? Opened(WorkItem item) =>
+        item.Assignees.IsEmpty
+            ? null
+            : Line(
+                "work-item-opened",
+                $"Việc “{Step(item.Step)}” chuyển đến {People(item.Assignees)}.",
+                $"“{Step(item.Step)}” went to {People(item.Assignees)}.",
+                null,
+                item.Step
+            );
 
     private HistoryLineView Completed(WorkItemCompleted done)
     {
-        var outcome = (definition.Nodes.GetValueOrDefault(done.Step) as HumanStep)?.Outcome(done.Outcome)?.Label ?? new Text(done.Outcome);
+        var outcome = (definition.Nodes.GetValueOrDefault(done.Step) as HumanStep)?.Outcome(done.Outcome)?.Label
+            ?? new Text(done.Outcome);
         var vi = $"{Step(done.Step)}: {outcome.Vi}";
         var en = $"{Step(done.Step)}: {outcome.En}";
-        if (done.Explanation is { } words) (vi, en) = ($"{vi}. {words.Vi}", $"{en}. {words.En}");
-        if (done is { ReturnTo: { } to, Next: null }) (vi, en) = ($"{vi}, trở lại bước “{Step(to)}”", $"{en}, back to “{Step(to)}”");
-        if (done.How == Holder.OnBehalf) (vi, en) = ($"{vi} (nhập thay)", $"{en} (entered on behalf)");
-        if (done.OnSheet) (vi, en) = ($"{vi}, theo phiếu chung ngày {context.Day(done.On)}", $"{en}, on the shared sheet of {context.Day(done.On)}");
+        if (done.Explanation is { } words)
+            (vi, en) = ($"{vi}. {words.Vi}", $"{en}. {words.En}");
+        if (done is { ReturnTo: { } to, Next: null })
+            (vi, en) = ($"{vi}, trở lại bước “{Step(to)}”", $"{en}, back to “{Step(to)}”");
+        if (done.How == Holder.OnBehalf)
+            (vi, en) = ($"{vi} (nhập thay)", $"{en} (entered on behalf)");
+        if (done.OnSheet)
+            (vi, en) = (
+                $"{vi}, theo phiếu chung ngày {context.Day(done.On)}",
+                $"{en}, on the shared sheet of {context.Day(done.On)}"
+            );
         return Line("work-item-completed", vi + ".", en + ".", done.Comment, done.Step);
     }
 
-    private Text PartName(PartVoided voided) => (definition.Nodes.GetValueOrDefault(voided.Step) as HumanStep)?.Outcome(voided.Part)?.Label ?? new Text(voided.Part);
+    private Text PartName(PartVoided voided) =>
+        (definition.Nodes.GetValueOrDefault(voided.Step) as HumanStep)?.Outcome(voided.Part)?.Label
+        ?? new Text(voided.Part);
 
     private HistoryLineView Assigned(WorkItemAssigned assigned, CaseEntry entry)
     {
@@ -152,87 +370,184 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
         {
             "claimed" => ($"{entry.PersonName} nhận việc “{step}”.", $"{entry.PersonName} claimed “{step}”."),
             "released" => Released(assigned, step, entry),
-            "delegated" => ($"Giao việc “{step}” cho {People(assigned.Assignees)} làm giúp.", $"“{step}” was delegated to {People(assigned.Assignees)}."),
-            "reassigned" => ($"Giao lại việc “{step}” cho {People(assigned.Assignees)}.", $"“{step}” was reassigned to {People(assigned.Assignees)}."),
-            _ => ($"Việc “{step}” nay do {People(assigned.Assignees)} xử lý.", $"“{step}” is now with {People(assigned.Assignees)}."),
+            "delegated" => (
+                $"Giao việc “{step}” cho {People(assigned.Assignees)} làm giúp.",
+                $"“{step}” was delegated to {People(assigned.Assignees)}."
+            ),
+            "reassigned" => (
+                $"Giao lại việc “{step}” cho {People(assigned.Assignees)}.",
+                $"“{step}” was reassigned to {People(assigned.Assignees)}."
+            ),
+            _ => (
+                $"Việc “{step}” nay do {People(assigned.Assignees)} xử lý.",
+                $"“{step}” is now with {People(assigned.Assignees)}."
+            ),
         };
         return Line("work-item-assigned", vi, en, assigned.Reason, stepOf.GetValueOrDefault(assigned.WorkItem));
     }
 
     /// <summary>Back to all who may do it; what was lent goes back to who lent it, who may also fetch it himself.</summary>
     private static (string, string) Released(WorkItemAssigned released, string step, CaseEntry entry) =>
-        released.ClaimedBy is not { } holder ? ($"{entry.PersonName} trả việc “{step}” về hàng đợi.", $"{entry.PersonName} gave “{step}” back to the queue.")
-        : holder == entry.Person ? ($"{entry.PersonName} lấy lại việc “{step}”.", $"{entry.PersonName} took “{step}” back.")
-        : released.Assignees.FirstOrDefault(one => one.Person == holder) is { Name: var name } ? ($"{entry.PersonName} trả lại việc “{step}” cho {name}.", $"{entry.PersonName} gave “{step}” back to {name}.")
+        released.ClaimedBy is not { } holder
+            ? (
+                $"{entry.PersonName} trả việc “{step}” về hàng đợi.",
+                $"{entry.PersonName} gave “{step}” back to the queue."
+            )
+        : holder == entry.Person
+            ? ($"{entry.PersonName} lấy lại việc “{step}”.", $"{entry.PersonName} took “{step}” back.")
+        : released.Assignees.FirstOrDefault(one => one.Person == holder) is { Name: var name }
+            ? (
+                $"{entry.PersonName} trả lại việc “{step}” cho {name}.",
+                $"{entry.PersonName} gave “{step}” back to {name}."
+            )
         : ($"{entry.PersonName} trả lại việc “{step}”.", $"{entry.PersonName} gave “{step}” back.");
 
     private HistoryLineView Ticked(params DossierTicked[] ticked)
     {
         var codes = string.Join(", ", ticked.Select(one => one.Code));
-        var name = ticked.Length > 1 ? new Text($"{ticked.Length} giấy tờ", $"{ticked.Length} papers") : definition.DossierLine(codes)?.Name ?? new Text(codes);
+        var name =
+            ticked.Length > 1
+                ? new Text($"{ticked.Length} giấy tờ", $"{ticked.Length} papers")
+                : definition.DossierLine(codes)?.Name ?? new Text(codes);
         var state = Words.Dossier(ticked[0].Line.State, context);
-        var date = ticked[0].Line.PaperDate is { } day ? context.Say($", ngày {context.Day(day)}", $", dated {context.Day(day)}") : "";
+        var date = ticked[0].Line.PaperDate is { } day
+            ? context.Say($", ngày {context.Day(day)}", $", dated {context.Day(day)}")
+            : "";
         return Line("dossier-ticked", $"{name.Vi} ({codes}): {state}{date}.", $"{name.En} ({codes}): {state}{date}.");
     }
 
     private Text NameOf(PaperLine line) =>
-        (line.Paper is null ? definition.DossierLine(line.Code)?.Name : null) ?? definition.Papers.FirstOrDefault(paper => paper.Code == line.Code)?.Name ?? new Text(line.Code);
+        (line.Paper is null ? definition.DossierLine(line.Code)?.Name : null)
+        ?? definition.Papers.FirstOrDefault(paper => paper.Code == line.Code)?.Name
+        ?? new Text(line.Code);
 
     private HistoryLineView Issued(IssuedPaper paper)
     {
         var name = (definition.Nodes.GetValueOrDefault(paper.Step) as HumanStep)?.Issues?.Name ?? new Text(paper.Code);
-        return Line("paper-issued", $"Ban hành {name.Vi} số {paper.Number} ngày {context.Day(paper.Date)}.", $"Issued {name.En} no. {paper.Number} of {context.Day(paper.Date)}.", null, paper.Step);
+        return Line(
+            "paper-issued",
+            $"Ban hành {name.Vi} số {paper.Number} ngày {context.Day(paper.Date)}.",
+            $"Issued {name.En} no. {paper.Number} of {context.Day(paper.Date)}.",
+            null,
+            paper.Step
+        );
     }
 
     private HistoryLineView? Changed(DeadlineChanged changed)
     {
         var deadline = changed.Deadline;
         // a step that came back to itself, or went on with its next part, has the deadline it had
-        if (changed.Change == "kept") return null;
+        if (changed.Change == "kept")
+            return null;
         // a step's own deadline begins with the step; only the spans' beginnings are worth a line
-        if (changed.Change == "started" && !deadline.IsSpan && !deadline.Statutory) return deadline.IsWait ? Wait(deadline) : null;
+        if (changed.Change == "started" && !deadline.IsSpan && !deadline.Statutory)
+            return deadline.IsWait ? Wait(deadline) : null;
         var (vi, en) = changed.Change switch
         {
-            "started" => ($"Bắt đầu tính thời hạn “{Name(deadline)}”: hạn {context.Day(deadline.Due)} ({deadline.Explanation.Vi})", $"The deadline “{Name(deadline)}” began: due {context.Day(deadline.Due)} ({deadline.Explanation.En})"),
-            "restarted" => ($"Tính lại thời hạn “{Name(deadline)}” từ đầu: hạn {context.Day(deadline.Due)} ({deadline.Explanation.Vi})", $"The deadline “{Name(deadline)}” began anew: due {context.Day(deadline.Due)} ({deadline.Explanation.En})"),
-            "rested" when deadline.Length is null => ($"Thời hạn “{Name(deadline)}” tạm dừng, vẫn là ngày {context.Day(deadline.Due)}", $"The deadline “{Name(deadline)}” rests and stays {context.Day(deadline.Due)}"),
-            "rested" when deadline.RestingWith < 0 => ($"Thời hạn “{Name(deadline)}” tạm dừng, đã quá hạn {-deadline.RestingWith} ngày làm việc", $"The deadline “{Name(deadline)}” rests, {-deadline.RestingWith} working days late"),
-            "rested" => ($"Thời hạn “{Name(deadline)}” tạm dừng, còn {deadline.RestingWith} ngày làm việc", $"The deadline “{Name(deadline)}” rests with {deadline.RestingWith} working days left"),
-            "resumed" => ($"Thời hạn “{Name(deadline)}” chạy tiếp: hạn {context.Day(deadline.Due)}", $"The deadline “{Name(deadline)}” goes on: due {context.Day(deadline.Due)}"),
-            "extended" => ($"Gia hạn “{Name(deadline)}” đến {context.Day(deadline.Due)}", $"“{Name(deadline)}” was extended to {context.Day(deadline.Due)}"),
-            _ => ($"Hạn của “{Name(deadline)}” nay là {context.Day(deadline.Due)} ({deadline.Explanation.Vi})", $"“{Name(deadline)}” is now due {context.Day(deadline.Due)} ({deadline.Explanation.En})"),
+            "started" => (
+                $"Bắt đầu tính thời hạn “{Name(deadline)}”: hạn {context.Day(deadline.Due)} ({deadline.Explanation.Vi})",
+                $"The deadline “{Name(deadline)}” began: due {context.Day(deadline.Due)} ({deadline.Explanation.En})"
+            ),
+            "restarted" => (
+                $"Tính lại thời hạn “{Name(deadline)}” từ đầu: hạn {context.Day(deadline.Due)} ({deadline.Explanation.Vi})",
+                $"The deadline “{Name(deadline)}” began anew: due {context.Day(deadline.Due)} ({deadline.Explanation.En})"
+            ),
+            "rested" when deadline.Length is null => (
+                $"Thời hạn “{Name(deadline)}” tạm dừng, vẫn là ngày {context.Day(deadline.Due)}",
+                $"The deadline “{Name(deadline)}” rests and stays {context.Day(deadline.Due)}"
+            ),
+            "rested" when deadline.RestingWith < 0 => (
+                $"Thời hạn “{Name(deadline)}” tạm dừng, đã quá hạn {-deadline.RestingWith} ngày làm việc",
+                $"The deadline “{Name(deadline)}” rests, {-deadline.RestingWith} working days late"
+            ),
+            "rested" => (
+                $"Thời hạn “{Name(deadline)}” tạm dừng, còn {deadline.RestingWith} ngày làm việc",
+                $"The deadline “{Name(deadline)}” rests with {deadline.RestingWith} working days left"
+            ),
+            "resumed" => (
+                $"Thời hạn “{Name(deadline)}” chạy tiếp: hạn {context.Day(deadline.Due)}",
+                $"The deadline “{Name(deadline)}” goes on: due {context.Day(deadline.Due)}"
+            ),
+            "extended" => (
+                $"Gia hạn “{Name(deadline)}” đến {context.Day(deadline.Due)}",
+                $"“{Name(deadline)}” was extended to {context.Day(deadline.Due)}"
+            ),
+            _ => (
+                $"Hạn của “{Name(deadline)}” nay là {context.Day(deadline.Due)} ({deadline.Explanation.Vi})",
+                $"“{Name(deadline)}” is now due {context.Day(deadline.Due)} ({deadline.Explanation.En})"
+            ),
         };
         return Line("deadline-changed", vi + ".", en + ".", changed.Reason);
     }
 
-    private HistoryLineView Wait(Deadline deadline) => Line("deadline-changed", $"{Name(deadline)}: chờ đến {context.Day(deadline.Due)}.", $"{Name(deadline)}: waits until {context.Day(deadline.Due)}.");
+    private HistoryLineView Wait(Deadline deadline) =>
+        Line(
+            "deadline-changed",
+            $"{Name(deadline)}: chờ đến {context.Day(deadline.Due)}.",
+            $"{Name(deadline)}: waits until {context.Day(deadline.Due)}."
+        );
 
     private HistoryLineView? Ended(DeadlineEnded ended)
     {
         var name = Name(ended.Of);
-        if (ended.LateDays > 0) return Line("deadline-ended", $"“{name}” xong sau hạn {ended.LateDays} ngày làm việc.", $"“{name}” was {ended.LateDays} working days late.", ended.BreachReason);
-        return ended.On is { } on && definition.Spans.Any(span => span.Id == ended.Of) ? Line("deadline-ended", $"“{name}” xong đúng hạn ngày {context.Day(on)}.", $"“{name}” was kept on {context.Day(on)}.") : null;
+        if (ended.LateDays > 0)
+            return Line(
+                "deadline-ended",
+                $"“{name}” xong sau hạn {ended.LateDays} ngày làm việc.",
+                $"“{name}” was {ended.LateDays} working days late.",
+                ended.BreachReason
+            );
+        return ended.On is { } on && definition.Spans.Any(span => span.Id == ended.Of)
+            ? Line(
+                "deadline-ended",
+                $"“{name}” xong đúng hạn ngày {context.Day(on)}.",
+                $"“{name}” was kept on {context.Day(on)}."
+            )
+            : null;
     }
 
     private HistoryLineView? Reminded(Reminded reminded)
     {
-        if (reminded.To.IsEmpty) return null;
+        if (reminded.To.IsEmpty)
+            return null;
         var name = Name(reminded.Of);
         return reminded.DaysLeft < 0
-            ? Line("reminded", $"Nhắc việc quá hạn “{name}” tới {Names(reminded.To)}.", $"Reminded {Names(reminded.To)} that “{name}” is late.")
-            : Line("reminded", $"Nhắc hạn “{name}” ({context.Day(reminded.Due)}) tới {Names(reminded.To)}.", $"Reminded {Names(reminded.To)} of “{name}”, due {context.Day(reminded.Due)}.");
+            ? Line(
+                "reminded",
+                $"Nhắc việc quá hạn “{name}” tới {Names(reminded.To)}.",
+                $"Reminded {Names(reminded.To)} that “{name}” is late."
+            )
+            : Line(
+                "reminded",
+                $"Nhắc hạn “{name}” ({context.Day(reminded.Due)}) tới {Names(reminded.To)}.",
+                $"Reminded {Names(reminded.To)} of “{name}”, due {context.Day(reminded.Due)}."
+            );
     }
 
     private HistoryLineView Finished(CaseFinished finished)
     {
-        var label = definition.Nodes.Values.OfType<FinishNode>().FirstOrDefault(node => node.Result == finished.Outcome)?.Label ?? PeriodEnds.NameOf(finished.Outcome) ?? new Text(finished.Withdrawn ? "đã rút" : finished.Outcome);
+        var label = definition
+            .Nodes.Values.OfType<FinishNode>()
+            .FirstOrDefault(node => node.Result == finished.Outcome)
+            ?.Label
+            ?? PeriodEnds.NameOf(finished.Outcome)
+            ?? new Text(finished.Withdrawn ? "đã rút" : finished.Outcome);
         return Line("case-finished", $"Kết thúc hồ sơ: {label.Vi}.", $"Case closed: {label.En}.");
     }
 
-    private string Step(string? step) => step is not null && definition.Nodes.GetValueOrDefault(step) is { } node ? context.Say(node.Label) : step ?? "";
+    private string Step(string? step) =>
+        step is not null && definition.Nodes.GetValueOrDefault(step) is { } node ? context.Say(node.Label) : step ?? "";
+
     private string Name(Deadline deadline) => Name(deadline.Of);
-    private string Name(string of) => definition.Spans.FirstOrDefault(span => span.Id == of) is { } span ? context.Say(span.Name) : Step(of);
+
+    private string Name(string of) =>
+        definition.Spans.FirstOrDefault(span => span.Id == of) is { } span ? context.Say(span.Name) : Step(of);
+
     private string Organisation(OrganisationId id) => context.Organisations.NameOf(id, context.English);
-    private string People(ImmutableArray<Assignee> people) => string.Join(", ", people.Select(one => $"{one.Name} ({context.RoleWithin(one.Role)})"));
-    private static string Names(ImmutableArray<Recipient> people) => string.Join(", ", people.Select(one => one.Name).Distinct());
+
+    private string People(ImmutableArray<Assignee> people) =>
+        string.Join(", ", people.Select(one => $"{one.Name} ({context.RoleWithin(one.Role)})"));
+
+    private static string Names(ImmutableArray<Recipient> people) =>
+        string.Join(", ", people.Select(one => one.Name).Distinct());
 }

@@ -7,7 +7,15 @@ public sealed record HistoryView(IReadOnlyList<HistoryEntryView> Entries);
 /// <param name="By">the person, or "Hệ thống"</param>
 /// <param name="Post">the post through which he acted; null for the clock</param>
 /// <param name="Lines">what happened, the main thing first</param>
-public sealed record HistoryEntryView(int Number, DateTimeOffset At, DateOnly On, bool EnteredLater, string By, string? Post, IReadOnlyList<HistoryLineView> Lines);
+public sealed record HistoryEntryView(
+    int Number,
+    DateTimeOffset At,
+    DateOnly On,
+    bool EnteredLater,
+    string By,
+    string? Post,
+    IReadOnlyList<HistoryLineView> Lines
+);
 
 /// <param name="Kind">the event's kind on disk ("work-item-completed"), for a mark beside the sentence</param>
 /// <param name="Note">a reason or remark in the person's own words</param>

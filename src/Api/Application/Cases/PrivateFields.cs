@@ -11,45 +11,85 @@ namespace Procedures.Api.Application.Cases;
 internal static class PrivateFields
 {
     public static bool MaySee(PersonId viewer, PersonId? recordedBy, CaseState @case) =>
-        recordedBy == viewer || @case.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == viewer));
+        recordedBy == viewer
+        || @case.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == viewer));
 
     public static ImmutableArray<Field> Visible(ImmutableArray<Field> fields, bool seesPrivate) =>
-        seesPrivate || !HasAny(fields) ? fields : [.. fields.Where(field => !field.Private).Select(field => field with { Fields = Visible(field.Fields, seesPrivate) })];
+        seesPrivate || !HasAny(fields)
+            ? fields
+            :
+            [
+                .. fields
+                    .Where(field => !field.Private)
+                    .Select(field => field with { Fields = Visible(field.Fields, seesPrivate) }),
+            ];
 
     /// <summary>What was recorded, without its private values.</summary>
     public static JsonElement Visible(JsonElement data, ImmutableArray<Field> fields, bool seesPrivate) =>
-        seesPrivate || data.ValueKind != JsonValueKind.Object || !HasAny(fields) ? data : JsonSerializer.SerializeToElement(Without(data, fields));
+        seesPrivate || data.ValueKind != JsonValueKind.Object || !HasAny(fields)
+            ? data
+            : JsonSerializer.SerializeToElement(Without(data, fields));
 
     /// <summary>An event without private values, wherever it holds them: what was sent, what a form began with, and the case before something was taken back.</summary>
-    public static CaseEvent Visible(CaseEvent @event, Definition definition, PersonId viewer, CaseState @case) => @event switch
-    {
-        WorkItemCompleted done => done with { Data = Visible(done.Data, FieldsOf(done.Step, definition), MaySee(viewer, done.By, @case)) },
-        WorkItemOpened { Item: { Prefill: { } given } item } => new WorkItemOpened(item with { Prefill = Visible(given, FieldsOf(item.Step, definition), MaySee(viewer, null, @case)) }),
-        TakenBack taken => taken with
+    public static CaseEvent Visible(CaseEvent @event, Definition definition, PersonId viewer, CaseState @case) =>
+        @event switch
         {
-            Before = taken.Before with
+            WorkItemCompleted done => done with
             {
-                Visits = taken.Before.Visits.SetItems(taken.Before.Visits.Select(visit =>
-                    KeyValuePair.Create(visit.Key, visit.Value with { Data = Visible(visit.Value.Data, FieldsOf(visit.Key, definition), MaySee(viewer, visit.Value.By, @case)) }))),
+                Data = Visible(done.Data, FieldsOf(done.Step, definition), MaySee(viewer, done.By, @case)),
             },
-        },
-        _ => @event,
-    };
+            WorkItemOpened { Item: { Prefill: { } given } item } => new WorkItemOpened(
+                item with
+                {
+                    Prefill = Visible(given, FieldsOf(item.Step, definition), MaySee(viewer, null, @case)),
+                }
+            ),
+            TakenBack taken => taken with
+            {
+                Before = taken.Before with
+                {
+                    Visits = taken.Before.Visits.SetItems(
+                        taken.Before.Visits.Select(visit =>
+                            KeyValuePair.Create(
+                                visit.Key,
+                                visit.Value with
+                                {
+                                    Data = Visible(
+                                        visit.Value.Data,
+                                        FieldsOf(visit.Key, definition),
+                                        MaySee(viewer, visit.Value.By, @case)
+                                    ),
+                                }
+                            )
+                        )
+                    ),
+                },
+            },
+            _ => @event,
+        };
 
-    public static ImmutableArray<Field> FieldsOf(string step, Definition definition) => definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields : [];
+    public static ImmutableArray<Field> FieldsOf(string step, Definition definition) =>
+        definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields : [];
 
-    private static bool HasAny(ImmutableArray<Field> fields) => fields.Any(field => field.Private || HasAny(field.Fields));
+    private static bool HasAny(ImmutableArray<Field> fields) =>
+        fields.Any(field => field.Private || HasAny(field.Fields));
 
     private static JsonNode? Without(JsonElement data, ImmutableArray<Field> fields)
     {
-        if (data.ValueKind == JsonValueKind.Array) return new JsonArray([.. data.EnumerateArray().Select(row => Without(row, fields))]);
-        if (data.ValueKind != JsonValueKind.Object) return JsonNode.Parse(data.GetRawText());
+        if (data.ValueKind == JsonValueKind.Array)
+            return new JsonArray([.. data.EnumerateArray().Select(row => Without(row, fields))]);
+        if (data.ValueKind != JsonValueKind.Object)
+            return JsonNode.Parse(data.GetRawText());
         var visible = new JsonObject();
         foreach (var property in data.EnumerateObject())
         {
             var field = fields.FirstOrDefault(drawn => drawn.Id == property.Name);
-            if (field is { Private: true }) continue;
-            visible[property.Name] = field is null || field.Fields.IsEmpty ? JsonNode.Parse(property.Value.GetRawText()) : Without(property.Value, field.Fields);
+            if (field is { Private: true })
+                continue;
+            visible[property.Name] =
+                field is null || field.Fields.IsEmpty
+                    ? JsonNode.Parse(property.Value.GetRawText())
+                    : Without(property.Value, field.Fields);
         }
         return visible;
     }

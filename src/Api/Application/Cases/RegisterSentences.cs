@@ -5,26 +5,43 @@ namespace Procedures.Api.Application.Cases;
 /// <summary>What a change of the register says to a reader of the history.</summary>
 internal static class RegisterSentences
 {
-    public static Text Of(RegisterEffect effect, ViewContext context) => effect switch
-    {
-        // of somebody else than the case's subject it is said of whom
-        MemberEffect { Of: { } person } => Of(effect, context, $"{context.NameOf(person)}: "),
-        TreeEffect tree => Of(tree, context),
-        RecordEffect record => Of(record, context),
-        _ => Of(effect, context, ""),
-    };
+    public static Text Of(RegisterEffect effect, ViewContext context) =>
+        effect switch
+        {
+            // of somebody else than the case's subject it is said of whom
+            MemberEffect { Of: { } person } => Of(effect, context, $"{context.NameOf(person)}: "),
+            TreeEffect tree => Of(tree, context),
+            RecordEffect record => Of(record, context),
+            _ => Of(effect, context, ""),
+        };
 
     private static Text Of(TreeEffect effect, ViewContext context)
     {
         var (at, from) = (context.Organisations.NameOf(effect.Organisation ?? default), context.Day(effect.From));
-        string Post(string? role, string? body) => role is not null ? context.Organisations.Roles.NameOf(role, context.English).ToLowerInvariant() : body is not null ? context.Organisations.Bodies.NameOf(body, context.English).ToLowerInvariant() : context.Say("mọi chức danh", "all posts");
-        static string Names(SeatsSet seats, string nobody) => seats.Rows.IsDefaultOrEmpty ? nobody : string.Join(", ", seats.Rows.Select(seat => seat.Name));
+        string Post(string? role, string? body) =>
+            role is not null ? context.Organisations.Roles.NameOf(role, context.English).ToLowerInvariant()
+            : body is not null ? context.Organisations.Bodies.NameOf(body, context.English).ToLowerInvariant()
+            : context.Say("mọi chức danh", "all posts");
+        static string Names(SeatsSet seats, string nobody) =>
+            seats.Rows.IsDefaultOrEmpty ? nobody : string.Join(", ", seats.Rows.Select(seat => seat.Name));
         return effect switch
         {
-            PostGiven e => new($"{e.PersonName} giữ {Post(e.Role, e.Body)} của {at} từ {from}.", $"{e.PersonName}: {Post(e.Role, e.Body)} of {at} from {from}."),
-            PostEnded { Everywhere: true } e => new($"{(e.Of is { } person ? context.NameOf(person) : "")} thôi {Post(e.Role, e.Body)} trong Đảng từ {from}.", $"{(e.Of is { } who ? context.NameOf(who) : "")} leaves {Post(e.Role, e.Body)} in the Party on {from}."),
-            PostEnded e => new($"{(e.Of is { } person ? context.NameOf(person) : "Người đang giữ")} thôi {Post(e.Role, e.Body)} của {at} từ {from}.", $"{(e.Of is { } who ? context.NameOf(who) : "The holder")} leaves {Post(e.Role, e.Body)} of {at} on {from}."),
-            SeatsSet e => new($"{context.Organisations.Bodies.NameOf(e.Body)} {at} từ {from}: {Names(e, "không còn ai")}.", $"{context.Organisations.Bodies.NameOf(e.Body, true)} of {at} from {from}: {Names(e, "nobody any more")}."),
+            PostGiven e => new(
+                $"{e.PersonName} giữ {Post(e.Role, e.Body)} của {at} từ {from}.",
+                $"{e.PersonName}: {Post(e.Role, e.Body)} of {at} from {from}."
+            ),
+            PostEnded { Everywhere: true } e => new(
+                $"{(e.Of is { } person ? context.NameOf(person) : "")} thôi {Post(e.Role, e.Body)} trong Đảng từ {from}.",
+                $"{(e.Of is { } who ? context.NameOf(who) : "")} leaves {Post(e.Role, e.Body)} in the Party on {from}."
+            ),
+            PostEnded e => new(
+                $"{(e.Of is { } person ? context.NameOf(person) : "Người đang giữ")} thôi {Post(e.Role, e.Body)} của {at} từ {from}.",
+                $"{(e.Of is { } who ? context.NameOf(who) : "The holder")} leaves {Post(e.Role, e.Body)} of {at} on {from}."
+            ),
+            SeatsSet e => new(
+                $"{context.Organisations.Bodies.NameOf(e.Body)} {at} từ {from}: {Names(e, "không còn ai")}.",
+                $"{context.Organisations.Bodies.NameOf(e.Body, true)} of {at} from {from}: {Names(e, "nobody any more")}."
+            ),
             OrganisationFounded e => new($"Thành lập {e.Name} từ {from}.", $"{e.Name} is founded on {from}."),
             OrganisationDissolved => new($"{at} kết thúc hoạt động từ {from}.", $"{at} ends on {from}."),
             _ => new($"{at} thay đổi từ {from}.", $"{at} changes on {from}."),
@@ -34,10 +51,16 @@ internal static class RegisterSentences
     private static Text Of(RecordEffect effect, ViewContext context)
     {
         var name = RecordKinds.Find(effect.Row.Kind)?.Name ?? new Text(effect.Row.Kind);
-        var of = effect.Organisation is { } at ? context.Organisations.NameOf(at) : effect.Of is { } person ? context.NameOf(person) : "";
+        var of =
+            effect.Organisation is { } at ? context.Organisations.NameOf(at)
+            : effect.Of is { } person ? context.NameOf(person)
+            : "";
         return effect.Row.State == RegisterRecord.Annulled
             ? new($"Hủy ghi nhận “{name.Vi}” của {of}.", $"“{name.En}” of {of} is annulled.")
-            : new($"Ghi “{name.Vi}” của {of} từ {context.Day(effect.From)}.", $"“{name.En}” of {of} is noted from {context.Day(effect.From)}.");
+            : new(
+                $"Ghi “{name.Vi}” của {of} từ {context.Day(effect.From)}.",
+                $"“{name.En}” of {of} is noted from {context.Day(effect.From)}."
+            );
     }
 
     private static Text Of(RegisterEffect effect, ViewContext context, string who)
@@ -52,22 +75,70 @@ internal static class RegisterSentences
         string Cell(OrganisationId cell) => context.Organisations.NameOf(cell, context.English);
         return effect switch
         {
-            PersonBecameApplicant e => new($"Danh sách: người xin vào Đảng của {Cell(e.Cell)} từ {Day(e.From)}.", $"Register: applicant of {Cell(e.Cell)} from {Day(e.From)}."),
-            ReturnedToSympathiser e => new($"Danh sách: trở lại cảm tình Đảng từ {Day(e.From)}.", $"Register: sympathiser again from {Day(e.From)}."),
-            AdmissionDecided e => new($"Danh sách: quyết định kết nạp {e.DecisionNo} ngày {Day(e.DecisionDate)}.", $"Register: admission decision {e.DecisionNo} of {Day(e.DecisionDate)}."),
-            AdmissionDecisionLapsed e => new($"Danh sách: quyết định kết nạp hết hiệu lực từ {Day(e.From)}.", $"Register: the admission decision lapsed on {Day(e.From)}."),
-            BecameProbationary e => new($"Danh sách: đảng viên dự bị của {Cell(e.Cell)} từ {Day(e.JoinDate)}, hết dự bị {Day(e.ProbationEnd)}.", $"Register: probationary member of {Cell(e.Cell)} from {Day(e.JoinDate)}, probation ends {Day(e.ProbationEnd)}."),
-            MemberRecordMade e => new($"Danh sách: số lý lịch đảng viên {e.MemberNumber}.", $"Register: member number {e.MemberNumber}."),
-            BecameOfficial e => new($"Danh sách: đảng viên chính thức từ {Day(e.OfficialDate)}, có quyền biểu quyết từ {Day(e.VotingFrom)}.", $"Register: official member from {Day(e.OfficialDate)}, votes from {Day(e.VotingFrom)}."),
-            StruckOffProbationary e => new($"Danh sách: xóa tên đảng viên dự bị theo {e.DecisionNo} từ {Day(e.From)}.", $"Register: struck off as probationer by {e.DecisionNo} from {Day(e.From)}."),
-            HelperAssigned e => new($"Danh sách: người giúp đỡ là {context.NameOf(e.Helper)} từ {Day(e.From)}.", $"Register: helped by {context.NameOf(e.Helper)} from {Day(e.From)}."),
-            MovedToCell e => new($"Danh sách: chuyển đến {Cell(e.Cell)} từ {Day(e.From)}.", $"Register: moved to {Cell(e.Cell)} from {Day(e.From)}."),
-            MembershipEnded e => new($"Danh sách: {MemberStates.NameOf(e.State)} từ {Day(e.From)}.", $"Register: {MemberStates.NameOf(e.State, english: true)} from {Day(e.From)}."),
-            Marked e => new($"Danh sách: {MemberMark.Find(e.Mark)?.Name.Vi.ToLowerInvariant()} từ {Day(e.From)}{(e.Until is { } last ? $" đến {Day(last)}" : "")}.", $"Register: {MemberMark.Find(e.Mark)?.Name.En.ToLowerInvariant()} from {Day(e.From)}{(e.Until is { } end ? $" to {Day(end)}" : "")}."),
-            Unmarked e => new($"Danh sách: hết {MemberMark.Find(e.Mark)?.Name.Vi.ToLowerInvariant()} từ {Day(e.From)}.", $"Register: no longer {MemberMark.Find(e.Mark)?.Name.En.ToLowerInvariant()} from {Day(e.From)}."),
-            MovedOut e => new($"Danh sách: chuyển đi nơi khác từ {Day(e.From)}.", $"Register: moved out on {Day(e.From)}."),
-            MovedIn e => new($"Danh sách: về sinh hoạt tại {Cell(e.Cell)} từ {Day(e.From)}.", $"Register: back in {Cell(e.Cell)} from {Day(e.From)}."),
-            MembershipRestored e => new($"Danh sách: khôi phục đảng tịch từ {Day(e.From)}.", $"Register: membership restored from {Day(e.From)}."),
+            PersonBecameApplicant e => new(
+                $"Danh sách: người xin vào Đảng của {Cell(e.Cell)} từ {Day(e.From)}.",
+                $"Register: applicant of {Cell(e.Cell)} from {Day(e.From)}."
+            ),
+            ReturnedToSympathiser e => new(
+                $"Danh sách: trở lại cảm tình Đảng từ {Day(e.From)}.",
+                $"Register: sympathiser again from {Day(e.From)}."
+            ),
+            AdmissionDecided e => new(
+                $"Danh sách: quyết định kết nạp {e.DecisionNo} ngày {Day(e.DecisionDate)}.",
+                $"Register: admission decision {e.DecisionNo} of {Day(e.DecisionDate)}."
+            ),
+            AdmissionDecisionLapsed e => new(
+                $"Danh sách: quyết định kết nạp hết hiệu lực từ {Day(e.From)}.",
+                $"Register: the admission decision lapsed on {Day(e.From)}."
+            ),
+            BecameProbationary e => new(
+                $"Danh sách: đảng viên dự bị của {Cell(e.Cell)} từ {Day(e.JoinDate)}, hết dự bị {Day(e.ProbationEnd)}.",
+                $"Register: probationary member of {Cell(e.Cell)} from {Day(e.JoinDate)}, probation ends {Day(e.ProbationEnd)}."
+            ),
+            MemberRecordMade e => new(
+                $"Danh sách: số lý lịch đảng viên {e.MemberNumber}.",
+                $"Register: member number {e.MemberNumber}."
+            ),
+            BecameOfficial e => new(
+                $"Danh sách: đảng viên chính thức từ {Day(e.OfficialDate)}, có quyền biểu quyết từ {Day(e.VotingFrom)}.",
+                $"Register: official member from {Day(e.OfficialDate)}, votes from {Day(e.VotingFrom)}."
+            ),
+            StruckOffProbationary e => new(
+                $"Danh sách: xóa tên đảng viên dự bị theo {e.DecisionNo} từ {Day(e.From)}.",
+                $"Register: struck off as probationer by {e.DecisionNo} from {Day(e.From)}."
+            ),
+            HelperAssigned e => new(
+                $"Danh sách: người giúp đỡ là {context.NameOf(e.Helper)} từ {Day(e.From)}.",
+                $"Register: helped by {context.NameOf(e.Helper)} from {Day(e.From)}."
+            ),
+            MovedToCell e => new(
+                $"Danh sách: chuyển đến {Cell(e.Cell)} từ {Day(e.From)}.",
+                $"Register: moved to {Cell(e.Cell)} from {Day(e.From)}."
+            ),
+            MembershipEnded e => new(
+                $"Danh sách: {MemberStates.NameOf(e.State)} từ {Day(e.From)}.",
+                $"Register: {MemberStates.NameOf(e.State, english: true)} from {Day(e.From)}."
+            ),
+            Marked e => new(
+                $"Danh sách: {MemberMark.Find(e.Mark)?.Name.Vi.ToLowerInvariant()} từ {Day(e.From)}{(e.Until is { } last ? $" đến {Day(last)}" : "")}.",
+                $"Register: {MemberMark.Find(e.Mark)?.Name.En.ToLowerInvariant()} from {Day(e.From)}{(e.Until is { } end ? $" to {Day(end)}" : "")}."
+            ),
+            Unmarked e => new(
+                $"Danh sách: hết {MemberMark.Find(e.Mark)?.Name.Vi.ToLowerInvariant()} từ {Day(e.From)}.",
+                $"Register: no longer {MemberMark.Find(e.Mark)?.Name.En.ToLowerInvariant()} from {Day(e.From)}."
+            ),
+            MovedOut e => new(
+                $"Danh sách: chuyển đi nơi khác từ {Day(e.From)}.",
+                $"Register: moved out on {Day(e.From)}."
+            ),
+            MovedIn e => new(
+                $"Danh sách: về sinh hoạt tại {Cell(e.Cell)} từ {Day(e.From)}.",
+                $"Register: back in {Cell(e.Cell)} from {Day(e.From)}."
+            ),
+            MembershipRestored e => new(
+                $"Danh sách: khôi phục đảng tịch từ {Day(e.From)}.",
+                $"Register: membership restored from {Day(e.From)}."
+            ),
             _ => new($"Danh sách thay đổi từ {Day(effect.From)}.", $"The register changed from {Day(effect.From)}."),
         };
     }

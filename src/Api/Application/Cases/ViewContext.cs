@@ -12,7 +12,15 @@ namespace Procedures.Api.Application.Cases;
 /// <summary>What a view is made with beside the case: who looks, in which language, on which day, and what is held in memory.</summary>
 /// <param name="UserNames">sign-in names of the persons that the view names</param>
 public sealed record ViewContext(
-    Viewer Viewer, Language Language, Instant Now, OrganisationDirectory Organisations, CompetenceTable Competence, RuleBook Rules, Calendars Calendars, IReadOnlyDictionary<PersonId, string> UserNames)
+    Viewer Viewer,
+    Language Language,
+    Instant Now,
+    OrganisationDirectory Organisations,
+    CompetenceTable Competence,
+    RuleBook Rules,
+    Calendars Calendars,
+    IReadOnlyDictionary<PersonId, string> UserNames
+)
 {
     /// <summary>Names of members who hold no post, as far as what is shown speaks of them.</summary>
     public IReadOnlyDictionary<PersonId, string> Members { get; init; } = FrozenDictionary<PersonId, string>.Empty;
@@ -21,17 +29,21 @@ public sealed record ViewContext(
     public bool English => Language == Language.English;
 
     public string Say(Text text) => text.In(Language);
+
     public string Say(string vi, string en) => English ? en : vi;
+
     public string Day(DateOnly day) => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
 
-    public OrganisationReference Organisation(OrganisationId id) => Organisations.Find(id) is null
-        ? new(id.Value, Organisations.NameOf(id, English), OrganisationTypes.Cell)
-        : new(id.Value, Organisations.NameOf(id, English), Organisations.TypeAt(id, Today));
+    public OrganisationReference Organisation(OrganisationId id) =>
+        Organisations.Find(id) is null
+            ? new(id.Value, Organisations.NameOf(id, English), OrganisationTypes.Cell)
+            : new(id.Value, Organisations.NameOf(id, English), Organisations.TypeAt(id, Today));
 
     /// <summary>"Chi bộ thôn 3, Đảng bộ xã A": the organisation and the next one above it, the province left out.</summary>
     public string OrganisationWords(OrganisationId id)
     {
-        if (Organisations.Find(id) is null) return Organisations.NameOf(id, English);
+        if (Organisations.Find(id) is null)
+            return Organisations.NameOf(id, English);
         var above = Organisations.AncestorsAt(id, Today).Where(up => up != Organisations.Root).Take(1);
         return string.Join(", ", above.Prepend(id).Select(each => Organisations.NameOf(each, English)));
     }
@@ -42,10 +54,19 @@ public sealed record ViewContext(
     public string Role(string role) => Organisations.Roles.NameOfHolder(role, English);
 
     /// <summary>The role inside a sentence: "bí thư chi bộ".</summary>
-    public string RoleWithin(string role) => Role(role) is { Length: > 0 } name ? char.ToLower(name[0], CultureInfo.InvariantCulture) + name[1..] : "";
+    public string RoleWithin(string role) =>
+        Role(role) is { Length: > 0 } name ? char.ToLower(name[0], CultureInfo.InvariantCulture) + name[1..] : "";
 
-    public AssigneeView Assignee(Assignee assignee) => new(
-        UserNames.GetValueOrDefault(assignee.Person), assignee.Name, Role(assignee.Role), Organisations.NameOf(assignee.Organisation, English), assignee.How, assignee.Person.Value);
+    public AssigneeView Assignee(Assignee assignee) =>
+        new(
+            UserNames.GetValueOrDefault(assignee.Person),
+            assignee.Name,
+            Role(assignee.Role),
+            Organisations.NameOf(assignee.Organisation, English),
+            assignee.How,
+            assignee.Person.Value
+        );
 
-    public string NameOf(PersonId person) => Organisations.NameOf(person) ?? Members.GetValueOrDefault(person) ?? "#" + person;
+    public string NameOf(PersonId person) =>
+        Organisations.NameOf(person) ?? Members.GetValueOrDefault(person) ?? "#" + person;
 }

@@ -9,7 +9,14 @@ namespace Procedures.Api.Application.Designing;
 /// <param name="Path">the JSON path inside it, so that a click leads to the field</param>
 public sealed record CheckView(string? Check, string Severity, string? Node, string Path, TextView Text)
 {
-    public static CheckView Of(DefinitionProblem problem) => new(problem.Check, problem.Severity == Procedures.Definitions.Severity.Error ? "error" : "warning", problem.Node, problem.Path, TextView.Of(problem.Sentence));
+    public static CheckView Of(DefinitionProblem problem) =>
+        new(
+            problem.Check,
+            problem.Severity == Procedures.Definitions.Severity.Error ? "error" : "warning",
+            problem.Node,
+            problem.Path,
+            TextView.Of(problem.Sentence)
+        );
 }
 
 /// <summary>A text in both languages.</summary>

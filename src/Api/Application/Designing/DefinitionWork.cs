@@ -24,54 +24,114 @@ public sealed record DefinitionResult(StoredDefinition? Stored, Refusal? Refusal
 public sealed class DefinitionWork(DefinitionVersionStore versions, ReferenceDataCache register, Retiring retiring)
 {
     /// <summary>The version an editor asks for by Elsa's words: Latest, Published, Draft, LatestOrPublished or a number.</summary>
-    public async Task<StoredDefinition?> FindAsync(string procedure, VersionOptions options, CancellationToken cancel = default) =>
-        await WithJsonAsync(options.Of(await versions.OfAsync(procedure, cancel)).FirstOrDefault(), cancel);
+    public async Task<StoredDefinition?> FindAsync(
+        string procedure,
+        VersionOptions options,
+        CancellationToken cancel = default
+    ) => await WithJsonAsync(options.Of(await versions.OfAsync(procedure, cancel)).FirstOrDefault(), cancel);
 
     public async Task<StoredDefinition?> ByIdAsync(string versionId, CancellationToken cancel = default) =>
-        await WithJsonAsync((await versions.AllAsync(cancel)).FirstOrDefault(version => version.Id == versionId), cancel);
+        await WithJsonAsync(
+            (await versions.AllAsync(cancel)).FirstOrDefault(version => version.Id == versionId),
+            cancel
+        );
 
     /// <summary>Saves the drawing as the procedure's draft.</summary>
     /// <param name="revision">what the editor has seen; null: the version id inside the drawing says it</param>
     /// <param name="over">an import that was confirmed goes over whatever is there</param>
     /// <param name="asDraft">a draft is wanted even where the latest version, published once, says the same</param>
-    public async Task<DefinitionResult> SaveAsync(IncomingDefinition incoming, int? revision, Viewer viewer, bool over = false, bool asDraft = false, CancellationToken cancel = default)
+    public async Task<DefinitionResult> SaveAsync(
+        IncomingDefinition incoming,
+        int? revision,
+        Viewer viewer,
+        bool over = false,
+        bool asDraft = false,
+        CancellationToken cancel = default
+    )
     {
         var procedure = incoming.DefinitionId is { Length: > 0 } given ? given : await FreeIdAsync(incoming, cancel);
-        if (!ForeignIds.IsOurs(procedure)) return DefinitionRefusals.BadId(procedure);
+        if (!ForeignIds.IsOurs(procedure))
+            return DefinitionRefusals.BadId(procedure);
         // who names the revision has seen what is there, whatever version his page was opened with
         var onTop = revision is null ? incoming.VersionId : null;
-        if (await versions.OfAsync(procedure, cancel) is [var latest, ..] && await versions.JsonAsync(latest.Id, cancel) is { } stored)
+        if (
+            await versions.OfAsync(procedure, cancel) is [var latest, ..]
+            && await versions.JsonAsync(latest.Id, cancel) is { } stored
+        )
         {
-            if (over) (onTop, revision) = (latest.Id, latest.Revision);
+            if (over)
+                (onTop, revision) = (latest.Id, latest.Revision);
             // The same drawing again: it was saved before, and only the answer was lost.
-            if ((latest.IsDraft || !asDraft) && IncomingDefinition.AreSame(stored, incoming.Write(procedure, latest.Id, latest.Version))) return new(new(latest, stored), null, Already: true);
+            if (
+                (latest.IsDraft || !asDraft)
+                && IncomingDefinition.AreSame(stored, incoming.Write(procedure, latest.Id, latest.Version))
+            )
+                return new(new(latest, stored), null, Already: true);
         }
-        var saving = new DefinitionSaving(procedure, onTop, revision, incoming.Name, (id, version) => incoming.Write(procedure, id, version), viewer.Person, viewer.Name);
-        return await versions.SaveAsync(saving, cancel) is { } saved ? new DefinitionResult(await WithJsonAsync(saved, cancel), null) : DefinitionRefusals.StaleDraft;
+        var saving = new DefinitionSaving(
+            procedure,
+            onTop,
+            revision,
+            incoming.Name,
+            (id, version) => incoming.Write(procedure, id, version),
+            viewer.Person,
+            viewer.Name
+        );
+        return await versions.SaveAsync(saving, cancel) is { } saved
+            ? new DefinitionResult(await WithJsonAsync(saved, cancel), null)
+            : DefinitionRefusals.StaleDraft;
     }
 
     /// <summary>Takes a file in as the draft. One that is there already stays unless the import over it was confirmed.</summary>
-    public async Task<DefinitionResult> ImportAsync(IncomingDefinition incoming, int? revision, bool overwrite, Viewer viewer, CancellationToken cancel = default)
+    public async Task<DefinitionResult> ImportAsync(
+        IncomingDefinition incoming,
+        int? revision,
+        bool overwrite,
+        Viewer viewer,
+        CancellationToken cancel = default
+    )
     {
-        if (incoming.DefinitionId is { Length: > 0 } foreign && !ForeignIds.IsOurs(foreign)) incoming.TakeId(await IdForAsync(incoming.Name, foreign, cancel));
-        var latest = incoming.DefinitionId is { Length: > 0 } procedure ? (await versions.OfAsync(procedure, cancel)).FirstOrDefault() : null;
-        if (revision is not null && latest?.Revision != revision) return DefinitionRefusals.StaleDraft;
-        if (latest is { IsDraft: true } && !overwrite && revision is null && await versions.JsonAsync(latest.Id, cancel) is { } json && !IncomingDefinition.AreSame(json, incoming.Write(latest.Procedure, latest.Id, latest.Version)))
+        if (incoming.DefinitionId is { Length: > 0 } foreign && !ForeignIds.IsOurs(foreign))
+            incoming.TakeId(await IdForAsync(incoming.Name, foreign, cancel));
+        var latest = incoming.DefinitionId is { Length: > 0 } procedure
+            ? (await versions.OfAsync(procedure, cancel)).FirstOrDefault()
+            : null;
+        if (revision is not null && latest?.Revision != revision)
+            return DefinitionRefusals.StaleDraft;
+        if (
+            latest is { IsDraft: true }
+            && !overwrite
+            && revision is null
+            && await versions.JsonAsync(latest.Id, cancel) is { } json
+            && !IncomingDefinition.AreSame(json, incoming.Write(latest.Procedure, latest.Id, latest.Version))
+        )
             return DefinitionRefusals.AlreadyThere;
         return await SaveAsync(incoming, null, viewer, over: true, cancel: cancel);
     }
 
     /// <summary>Publishes a procedure's draft; one that is in force already stays so.</summary>
-    public async Task<DefinitionResult> PublishAsync(string procedure, string reason, Viewer viewer, CancellationToken cancel = default)
+    public async Task<DefinitionResult> PublishAsync(
+        string procedure,
+        string reason,
+        Viewer viewer,
+        CancellationToken cancel = default
+    )
     {
-        if (await FindAsync(procedure, VersionOptions.Latest, cancel) is not { } latest) return DefinitionRefusals.NoSuchDefinition;
+        if (await FindAsync(procedure, VersionOptions.Latest, cancel) is not { } latest)
+            return DefinitionRefusals.NoSuchDefinition;
         if (!latest.Version.IsDraft)
         {
-            if (!latest.Version.Published && await retiring.UseAgainAsync(procedure, ActingUser.Of(viewer), reason) is { } refusal) return refusal;
+            if (
+                !latest.Version.Published
+                && await retiring.UseAgainAsync(procedure, ActingUser.Of(viewer), reason) is { } refusal
+            )
+                return refusal;
             return new(await ByIdAsync(latest.Version.Id, cancel), null, Already: latest.Version.Published);
         }
-        if (Errors(latest.Json) is { IsEmpty: false } errors) return DefinitionRefusals.Of(errors);
-        if (!await versions.PublishAsync(latest.Version, latest.Json, reason, viewer.Person, viewer.Name, cancel)) return DefinitionRefusals.StaleDraft;
+        if (Errors(latest.Json) is { IsEmpty: false } errors)
+            return DefinitionRefusals.Of(errors);
+        if (!await versions.PublishAsync(latest.Version, latest.Json, reason, viewer.Person, viewer.Name, cancel))
+            return DefinitionRefusals.StaleDraft;
         return new(await ByIdAsync(latest.Version.Id, cancel), null);
     }
 
@@ -79,29 +139,55 @@ public sealed class DefinitionWork(DefinitionVersionStore versions, ReferenceDat
     public ImmutableArray<DefinitionProblem> Errors(string json) => Errors(json, register);
 
     internal static ImmutableArray<DefinitionProblem> Errors(string json, ReferenceDataCache register) =>
-        [.. DefinitionChecks.Run(WorkflowDocument.Parse(json), register.CheckFacts()).Where(problem => problem.Severity == Severity.Error)];
+        [
+            .. DefinitionChecks
+                .Run(WorkflowDocument.Parse(json), register.CheckFacts())
+                .Where(problem => problem.Severity == Severity.Error),
+        ];
 
     /// <summary>Nobody begins by the procedure any more; one that is not in use stays so.</summary>
     /// <param name="reason">Studio asks for none: from where it was done</param>
-    public async Task<DefinitionResult> RetractAsync(string procedure, string reason, Viewer viewer, CancellationToken cancel = default)
+    public async Task<DefinitionResult> RetractAsync(
+        string procedure,
+        string reason,
+        Viewer viewer,
+        CancellationToken cancel = default
+    )
     {
         var refusal = await retiring.StopAsync(procedure, reason, ActingUser.Of(viewer));
-        return refusal is null || refusal == Retiring.NotInUse ? new DefinitionResult(await FindAsync(procedure, VersionOptions.Latest, cancel), null, Already: refusal is not null) : refusal;
+        return refusal is null || refusal == Retiring.NotInUse
+            ? new DefinitionResult(
+                await FindAsync(procedure, VersionOptions.Latest, cancel),
+                null,
+                Already: refusal is not null
+            )
+            : refusal;
     }
 
     /// <summary>Makes the drawing of an earlier version the draft.</summary>
-    public async Task<DefinitionResult> RevertAsync(string procedure, Func<DefinitionVersion, bool> which, Viewer viewer, CancellationToken cancel = default)
+    public async Task<DefinitionResult> RevertAsync(
+        string procedure,
+        Func<DefinitionVersion, bool> which,
+        Viewer viewer,
+        CancellationToken cancel = default
+    )
     {
         var all = await versions.OfAsync(procedure, cancel);
-        if (all.FirstOrDefault(which) is not { } earlier || await versions.JsonAsync(earlier.Id, cancel) is not { } json) return DefinitionRefusals.NoSuchDefinition;
-        if (!IncomingDefinition.TryRead(json, imported: false, out var drawing, out var refusal)) return refusal;
+        if (
+            all.FirstOrDefault(which) is not { } earlier
+            || await versions.JsonAsync(earlier.Id, cancel) is not { } json
+        )
+            return DefinitionRefusals.NoSuchDefinition;
+        if (!IncomingDefinition.TryRead(json, imported: false, out var drawing, out var refusal))
+            return refusal;
         return await SaveAsync(drawing, null, viewer, over: true, asDraft: true, cancel);
     }
 
     /// <summary>Deletes one version; refused while it is in force or cases use it.</summary>
     public async Task<Refusal?> DeleteVersionAsync(string versionId, CancellationToken cancel = default)
     {
-        if ((await versions.AllAsync(cancel)).All(version => version.Id != versionId)) return null;
+        if ((await versions.AllAsync(cancel)).All(version => version.Id != versionId))
+            return null;
         return await versions.DeleteAsync(versionId, cancel) ? null : DefinitionRefusals.InUse;
     }
 
@@ -110,10 +196,13 @@ public sealed class DefinitionWork(DefinitionVersionStore versions, ReferenceDat
     {
         var all = await versions.OfAsync(procedure, cancel);
         foreach (var version in all)
-            if (await versions.HasCasesAsync(version.Id, cancel)) return DefinitionRefusals.InUse;
-        if (all.Any(version => version.Published)) await retiring.StopAsync(procedure, "Xóa quy trình", ActingUser.Of(viewer));
+            if (await versions.HasCasesAsync(version.Id, cancel))
+                return DefinitionRefusals.InUse;
+        if (all.Any(version => version.Published))
+            await retiring.StopAsync(procedure, "Xóa quy trình", ActingUser.Of(viewer));
         var kept = false;
-        foreach (var version in all) kept |= !await versions.DeleteAsync(version.Id, cancel);
+        foreach (var version in all)
+            kept |= !await versions.DeleteAsync(version.Id, cancel);
         return kept ? DefinitionRefusals.InUse : null;
     }
 
@@ -125,8 +214,14 @@ public sealed class DefinitionWork(DefinitionVersionStore versions, ReferenceDat
         for (var i = 1; ; i++)
         {
             var candidate = i == 1 ? id : $"{id}-{i}";
-            if (all.FirstOrDefault(version => version.Procedure == candidate) is not { } there) return candidate;
-            if (there is { IsDraft: true, Version: 1 } && await versions.JsonAsync(there.Id, cancel) is { } json && IncomingDefinition.AreSame(json, incoming.Write(candidate, there.Id, 1))) return candidate;
+            if (all.FirstOrDefault(version => version.Procedure == candidate) is not { } there)
+                return candidate;
+            if (
+                there is { IsDraft: true, Version: 1 }
+                && await versions.JsonAsync(there.Id, cancel) is { } json
+                && IncomingDefinition.AreSame(json, incoming.Write(candidate, there.Id, 1))
+            )
+                return candidate;
         }
     }
 
@@ -137,19 +232,33 @@ public sealed class DefinitionWork(DefinitionVersionStore versions, ReferenceDat
         for (var i = 1; ; i++)
         {
             var candidate = i == 1 ? made : $"{made}-{i}";
-            if (await versions.OfAsync(candidate, cancel) is not [var latest, ..]) return candidate;
-            if (await versions.JsonAsync(latest.Id, cancel) is { } json && ForeignIds.IsOf(WorkflowDocument.Parse(json).Json, foreign)) return candidate;
+            if (await versions.OfAsync(candidate, cancel) is not [var latest, ..])
+                return candidate;
+            if (
+                await versions.JsonAsync(latest.Id, cancel) is { } json
+                && ForeignIds.IsOf(WorkflowDocument.Parse(json).Json, foreign)
+            )
+                return candidate;
         }
     }
 
     /// <summary>The versions that fit, with their drawings.</summary>
-    public async Task<IReadOnlyList<StoredDefinition>> ManyAsync(Func<DefinitionVersion, bool> which, CancellationToken cancel = default) =>
-        await WithJsonAsync([.. (await versions.AllAsync(cancel)).Where(which).Take(1000)], cancel);
+    public async Task<IReadOnlyList<StoredDefinition>> ManyAsync(
+        Func<DefinitionVersion, bool> which,
+        CancellationToken cancel = default
+    ) => await WithJsonAsync([.. (await versions.AllAsync(cancel)).Where(which).Take(1000)], cancel);
 
-    public async Task<IReadOnlyList<StoredDefinition>> WithJsonAsync(IReadOnlyList<DefinitionVersion> some, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<StoredDefinition>> WithJsonAsync(
+        IReadOnlyList<DefinitionVersion> some,
+        CancellationToken cancel = default
+    )
     {
         var drawings = await versions.JsonAsync(some.Select(version => version.Id), cancel);
-        return [.. some.Where(version => drawings.ContainsKey(version.Id)).Select(version => new StoredDefinition(version, drawings[version.Id]))];
+        return
+        [
+            .. some.Where(version => drawings.ContainsKey(version.Id))
+                .Select(version => new StoredDefinition(version, drawings[version.Id])),
+        ];
     }
 
     private async Task<StoredDefinition?> WithJsonAsync(DefinitionVersion? version, CancellationToken cancel) =>
@@ -164,14 +273,15 @@ public readonly record struct VersionOptions(string Word)
     public static VersionOptions Parse(string? word) => new(string.IsNullOrWhiteSpace(word) ? "" : word.Trim());
 
     /// <param name="all">of one procedure, the latest first</param>
-    public IEnumerable<DefinitionVersion> Of(ImmutableArray<DefinitionVersion> all) => Word.ToUpperInvariant() switch
-    {
-        "LATEST" => all.Take(1),
-        "PUBLISHED" => all.Where(version => version.Published),
-        "DRAFT" => all.Where(version => version.IsDraft),
-        "LATESTORPUBLISHED" => all.Where(version => version.Published || version.IsLatest),
-        "LATESTANDPUBLISHED" => all.Where(version => version.Published && version.IsLatest),
-        _ when int.TryParse(Word, out var number) => all.Where(version => version.Version == number),
-        _ => all,
-    };
+    public IEnumerable<DefinitionVersion> Of(ImmutableArray<DefinitionVersion> all) =>
+        Word.ToUpperInvariant() switch
+        {
+            "LATEST" => all.Take(1),
+            "PUBLISHED" => all.Where(version => version.Published),
+            "DRAFT" => all.Where(version => version.IsDraft),
+            "LATESTORPUBLISHED" => all.Where(version => version.Published || version.IsLatest),
+            "LATESTANDPUBLISHED" => all.Where(version => version.Published && version.IsLatest),
+            _ when int.TryParse(Word, out var number) => all.Where(version => version.Version == number),
+            _ => all,
+        };
 }

@@ -5,11 +5,12 @@ namespace Procedures.Api.Application.Designing;
 public static class DesigningRegistration
 {
     /// <summary>Procedures: drawing, trying and publishing them.</summary>
-    public static IServiceCollection AddDesigning(this IServiceCollection services) => services
-        .AddSingleton<ProcedureQueries>()
-        .AddSingleton<Retiring>()
-        .AddSingleton<DefinitionWork>()
-        .AddSingleton<PublishingWork>()
-        .AddSingleton<Patterns>()
-        .AddSingleton<Simulations>();
+    public static IServiceCollection AddDesigning(this IServiceCollection services) =>
+        services
+            .AddSingleton<ProcedureQueries>()
+            .AddSingleton<Retiring>()
+            .AddSingleton<DefinitionWork>()
+            .AddSingleton<PublishingWork>()
+            .AddSingleton<Patterns>()
+            .AddSingleton<Simulations>();
 }

@@ -33,7 +33,10 @@ internal static class EffectWords
         ["organisation-founded"] = new("Thành lập tổ chức", "An organisation is founded"),
         ["organisation-changed"] = new("Thay đổi tổ chức", "An organisation changes"),
         ["organisation-dissolved"] = new("Kết thúc hoạt động tổ chức", "An organisation ends"),
-        ["recorded"] = new("Ghi thêm một dòng (đại hội, xếp loại, vắng họp …)", "Something is noted (congress, rating, absence …)"),
+        ["recorded"] = new(
+            "Ghi thêm một dòng (đại hội, xếp loại, vắng họp …)",
+            "Something is noted (congress, rating, absence …)"
+        ),
         ["record-changed"] = new("Sửa hoặc hủy dòng đã ghi", "What was noted changes"),
     };
 
@@ -81,20 +84,39 @@ internal static class EffectWords
 
     public static readonly ImmutableArray<EffectView> All =
     [
-        .. typeof(RegisterEffect).GetCustomAttributes<JsonDerivedTypeAttribute>().Select(derived => new EffectView(
-            (string)derived.TypeDiscriminator!, Kinds.GetValueOrDefault((string)derived.TypeDiscriminator!) ?? new Text((string)derived.TypeDiscriminator!),
-            [.. derived.DerivedType.GetConstructors()[0].GetParameters().Select(ValueOf), .. Beside(derived.DerivedType)])),
+        .. typeof(RegisterEffect)
+            .GetCustomAttributes<JsonDerivedTypeAttribute>()
+            .Select(derived => new EffectView(
+                (string)derived.TypeDiscriminator!,
+                Kinds.GetValueOrDefault((string)derived.TypeDiscriminator!)
+                    ?? new Text((string)derived.TypeDiscriminator!),
+                [
+                    .. derived.DerivedType.GetConstructors()[0].GetParameters().Select(ValueOf),
+                    .. Beside(derived.DerivedType),
+                ]
+            )),
     ];
 
     /// <summary>Where, when that is not the case's organisation.</summary>
-    private static IEnumerable<EffectValueView> Beside(Type kind) => typeof(MemberEffect).IsAssignableFrom(kind) ? [] : [new EffectValueView("organisation", "organisation", Values["organisation"], false)];
+    private static IEnumerable<EffectValueView> Beside(Type kind) =>
+        typeof(MemberEffect).IsAssignableFrom(kind)
+            ? []
+            : [new EffectValueView("organisation", "organisation", Values["organisation"], false)];
 
     private static EffectValueView ValueOf(ParameterInfo parameter)
     {
         var name = JsonNamingPolicy.CamelCase.ConvertName(parameter.Name!);
         var type = Nullable.GetUnderlyingType(parameter.ParameterType) ?? parameter.ParameterType;
-        return new EffectValueView(name, type == typeof(DateOnly) ? "date" : type == typeof(OrganisationId) ? "organisation" : type == typeof(PersonId) ? "member" : type == typeof(System.Text.Json.JsonElement) ? "record" : "text",
-            Values.GetValueOrDefault(name) ?? new Text(name), !parameter.HasDefaultValue);
+        return new EffectValueView(
+            name,
+            type == typeof(DateOnly) ? "date"
+                : type == typeof(OrganisationId) ? "organisation"
+                : type == typeof(PersonId) ? "member"
+                : type == typeof(System.Text.Json.JsonElement) ? "record"
+                : "text",
+            Values.GetValueOrDefault(name) ?? new Text(name),
+            !parameter.HasDefaultValue
+        );
     }
 }
 

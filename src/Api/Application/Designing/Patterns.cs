@@ -11,12 +11,19 @@ public sealed record PatternView(string Id, JsonElement Definition);
 public sealed class Patterns(ShippedFiles files)
 {
     private readonly Lazy<ImmutableArray<PatternView>> all = new(() =>
-    [
-        // an older folder may have none
-        .. Directory.Exists(Path.Combine(files.Folder, "patterns")) ? Directory.EnumerateFiles(Path.Combine(files.Folder, "patterns"), "*.json").Order(StringComparer.Ordinal).Select(Read) : [],
-    ]);
+        [
+            // an older folder may have none
+            .. Directory.Exists(Path.Combine(files.Folder, "patterns"))
+                ? Directory
+                    .EnumerateFiles(Path.Combine(files.Folder, "patterns"), "*.json")
+                    .Order(StringComparer.Ordinal)
+                    .Select(Read)
+                : [],
+        ]
+    );
 
     public ImmutableArray<PatternView> All => all.Value;
 
-    private static PatternView Read(string file) => new(Path.GetFileNameWithoutExtension(file), JsonElement.Parse(File.ReadAllText(file)));
+    private static PatternView Read(string file) =>
+        new(Path.GetFileNameWithoutExtension(file), JsonElement.Parse(File.ReadAllText(file)));
 }

@@ -18,41 +18,114 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun loo
     public IReadOnlyList<ProcedureRowView> List(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
-        return [.. definitions.Published.Select(each => new ProcedureRowView(each.Id, each.Version, context.Say(each.Name), Starters.PlacesOf(each, context).Any(), each.SubjectKind))];
+        return
+        [
+            .. definitions.Published.Select(each => new ProcedureRowView(
+                each.Id,
+                each.Version,
+                context.Say(each.Name),
+                Starters.PlacesOf(each, context).Any(),
+                each.SubjectKind
+            )),
+        ];
     }
 
     /// <summary>The procedure with its start form; null when there is none. <paramref name="organisation"/>: where the case would be opened, else the first place where the viewer may.</summary>
     public async Task<ProcedureView?> OneAsync(Viewer viewer, string id, Language language, int? organisation = null)
     {
-        if (definitions.Latest(id) is not { } definition) return null;
+        if (definitions.Latest(id) is not { } definition)
+            return null;
         var context = views.Context(viewer, language);
         var places = Starters.PlacesOf(definition, context).Take(MostPlaces).ToList();
-        var at = organisation is { } asked && Starters.PlacesOf(definition, context).Contains(new OrganisationId(asked)) ? new OrganisationId(asked) : places.Count > 0 ? places[0] : (OrganisationId?)null;
-        var fields = at is { } place ? await FormAsync(definition, place, viewer, context) : FieldViews.Of(Intake(definition)?.Fields ?? [], FormSources.None, context);
+        var at =
+            organisation is { } asked && Starters.PlacesOf(definition, context).Contains(new OrganisationId(asked))
+                ? new OrganisationId(asked)
+            : places.Count > 0 ? places[0]
+            : (OrganisationId?)null;
+        var fields = at is { } place
+            ? await FormAsync(definition, place, viewer, context)
+            : FieldViews.Of(Intake(definition)?.Fields ?? [], FormSources.None, context);
         var roles = definition.Start.Who.Select(who => who.Role).OfType<string>().Distinct().ToArray();
-        var start = new StartView(roles, definition.SubjectKind, places.Count > 0, [.. places.Select(context.Organisation)], new FormView(fields));
+        var start = new StartView(
+            roles,
+            definition.SubjectKind,
+            places.Count > 0,
+            [.. places.Select(context.Organisation)],
+            new FormView(fields)
+        );
         var told = definition.ForOutsiders();
-        return new ProcedureView(definition.Id, definition.Version, context.Say(definition.Name), definition.Prefix, start,
-            [.. told.Nodes.Values.OfType<HumanStep>().Select(step => new ProcedureStepView(step.Id, step.Kind, context.Say(step.Label), Words.Basis(step.Basis, context.Today, context)))],
-            [.. told.Dossier.Select(line => new ProcedureDossierLineView(line.Code, context.Say(line.Name), line.Required, Words.Basis(line.Basis, context.Today, context)))]);
+        return new ProcedureView(
+            definition.Id,
+            definition.Version,
+            context.Say(definition.Name),
+            definition.Prefix,
+            start,
+            [
+                .. told
+                    .Nodes.Values.OfType<HumanStep>()
+                    .Select(step => new ProcedureStepView(
+                        step.Id,
+                        step.Kind,
+                        context.Say(step.Label),
+                        Words.Basis(step.Basis, context.Today, context)
+                    )),
+            ],
+            [
+                .. told.Dossier.Select(line => new ProcedureDossierLineView(
+                    line.Code,
+                    context.Say(line.Name),
+                    line.Required,
+                    Words.Basis(line.Basis, context.Today, context)
+                )),
+            ]
+        );
     }
 
     /// <summary>How its page asks for the name of somebody who is not in the register yet; null: as for an applicant.</summary>
-    public string? Asks(string id, Language language) => definitions.Latest(id)?.Start.Asks is { } words ? words.In(language) : null;
+    public string? Asks(string id, Language language) =>
+        definitions.Latest(id)?.Start.Asks is { } words ? words.In(language) : null;
 
     /// <summary>The drawing without a case, for a page about the procedure.</summary>
     public FlowchartView? Flowchart(Viewer viewer, string id, Language language) =>
-        definitions.Latest(id) is { } definition ? Procedures.Api.Application.Designing.Flowcharts.Flowchart.Of(definition.ForOutsiders(), views.Context(viewer, language)) : null;
+        definitions.Latest(id) is { } definition
+            ? Procedures.Api.Application.Designing.Flowcharts.Flowchart.Of(
+                definition.ForOutsiders(),
+                views.Context(viewer, language)
+            )
+            : null;
 
-    private async Task<IReadOnlyList<FieldView>> FormAsync(Definition definition, OrganisationId place, Viewer viewer, ViewContext context)
+    private async Task<IReadOnlyList<FieldView>> FormAsync(
+        Definition definition,
+        OrganisationId place,
+        Viewer viewer,
+        ViewContext context
+    )
     {
-        if (Intake(definition) is not { } intake) return [];
-        var subject = new Subject(definition.SubjectKind, null, definition.SubjectKind == Subject.OrganisationKind ? place : null, "");
+        if (Intake(definition) is not { } intake)
+            return [];
+        var subject = new Subject(
+            definition.SubjectKind,
+            null,
+            definition.SubjectKind == Subject.OrganisationKind ? place : null,
+            ""
+        );
         // a member's form depends on the member: until he is chosen the drawn fields are shown as they are
-        if (definition.SubjectKind == Subject.Member) return FieldViews.Of(intake.Fields, FormSources.None, context);
-        if (await looks.OfferAtStartAsync(definition.Id, place, subject, CaseCommands.Actor(viewer, place, context)) is not { } offer) return [];
-        var sources = new FormSources(offer.Prefill, demo.On ? offer.Examples : null,
-            path => offer.Options.TryGetValue(path, out var options) ? [.. options.Select(option => new OptionView(option.Id, context.Say(option.Label)))] : [], field => !offer.NotAsked.Contains(field.Id));
+        if (definition.SubjectKind == Subject.Member)
+            return FieldViews.Of(intake.Fields, FormSources.None, context);
+        if (
+            await looks.OfferAtStartAsync(definition.Id, place, subject, CaseCommands.Actor(viewer, place, context))
+            is not { } offer
+        )
+            return [];
+        var sources = new FormSources(
+            offer.Prefill,
+            demo.On ? offer.Examples : null,
+            path =>
+                offer.Options.TryGetValue(path, out var options)
+                    ? [.. options.Select(option => new OptionView(option.Id, context.Say(option.Label)))]
+                    : [],
+            field => !offer.NotAsked.Contains(field.Id)
+        );
         return FieldViews.Of(intake.Fields, sources, context);
     }
 
@@ -63,9 +136,12 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun loo
         var open = new Queue<string>([definition.First]);
         while (open.TryDequeue(out var node))
         {
-            if (!seen.Add(node)) continue;
-            if (definition.Nodes.GetValueOrDefault(node) is HumanStep step) return step;
-            foreach (var line in definition.Lines.Where(line => line.From == node)) open.Enqueue(line.To);
+            if (!seen.Add(node))
+                continue;
+            if (definition.Nodes.GetValueOrDefault(node) is HumanStep step)
+                return step;
+            foreach (var line in definition.Lines.Where(line => line.From == node))
+                open.Enqueue(line.To);
         }
         return null;
     }

@@ -5,7 +5,14 @@ namespace Procedures.Api.Application.Designing;
 
 /// <summary>A procedure: the answer of GET /api/procedures/{id}, and what the page for starting a case shows.</summary>
 public sealed record ProcedureView(
-    string Id, int Version, string Name, string Prefix, StartView Start, IReadOnlyList<ProcedureStepView> Steps, IReadOnlyList<ProcedureDossierLineView> Dossier);
+    string Id,
+    int Version,
+    string Name,
+    string Prefix,
+    StartView Start,
+    IReadOnlyList<ProcedureStepView> Steps,
+    IReadOnlyList<ProcedureDossierLineView> Dossier
+);
 
 /// <param name="Roles">the posts that may open a case: "cell-secretary"</param>
 /// <param name="SubjectKind">applicant, member or organisation</param>
@@ -13,7 +20,12 @@ public sealed record ProcedureView(
 /// <param name="Organisations">where he may: the organisations of the tree at which one of the posts is his</param>
 /// <param name="Form">the intake's fields with examples</param>
 public sealed record StartView(
-    IReadOnlyList<string> Roles, string SubjectKind, bool MayStart, IReadOnlyList<OrganisationReference> Organisations, FormView Form);
+    IReadOnlyList<string> Roles,
+    string SubjectKind,
+    bool MayStart,
+    IReadOnlyList<OrganisationReference> Organisations,
+    FormView Form
+);
 
 public sealed record ProcedureStepView(string Id, string Kind, string Name, string? Basis);
 

@@ -19,76 +19,208 @@ public sealed record GroupStepView(string? Id, string Name);
 
 /// <param name="BecomeOverdue">how many have a deadline that the new version puts before today</param>
 /// <param name="Vanished">the step is not in the new version: it needs another in its place</param>
-public sealed record GroupView(string Version, int VersionNumber, GroupStepView Step, int Count, int BecomeOverdue, bool Vanished);
+public sealed record GroupView(
+    string Version,
+    int VersionNumber,
+    GroupStepView Step,
+    int Count,
+    int BecomeOverdue,
+    bool Vanished
+);
 
 /// <param name="Running">all open cases that the viewer may know of and that are on another version</param>
-public sealed record PreviewView(IReadOnlyList<ChangeView> Changes, IReadOnlyList<CheckView> Problems, IReadOnlyList<GroupView> Cases, int Running);
+public sealed record PreviewView(
+    IReadOnlyList<ChangeView> Changes,
+    IReadOnlyList<CheckView> Problems,
+    IReadOnlyList<GroupView> Cases,
+    int Running
+);
 
 /// <param name="Total">how many cases were to move; those that the viewer may know of</param>
 /// <param name="UndoUntil">what ends the time for undoing it: the first act in one of its cases; null when it cannot be undone (any more)</param>
-public sealed record PublicationView(string Version, int VersionNumber, string? Previous, int Total, int Moved, IReadOnlyList<StayedCase> Failed, string? UndoUntil, bool Undone);
+public sealed record PublicationView(
+    string Version,
+    int VersionNumber,
+    string? Previous,
+    int Total,
+    int Moved,
+    IReadOnlyList<StayedCase> Failed,
+    string? UndoUntil,
+    bool Undone
+);
 
 /// <summary>
 /// Publishes a draft: says in words what changes and which running cases would be overdue, moves the groups that were chosen in blocks, and takes all of it back while
 /// nobody has acted. What it was asked is stored with the version, so that a move that was cut short goes on when the same request comes again.
 /// </summary>
-public sealed class PublishingWork(DefinitionWork work, DefinitionVersionStore versions, PublicationStore publications, ReferenceDataCache register, CaseRunner runner, CaseDryRun looks, CaseClock clock, CaseMarks marks)
+public sealed class PublishingWork(
+    DefinitionWork work,
+    DefinitionVersionStore versions,
+    PublicationStore publications,
+    ReferenceDataCache register,
+    CaseRunner runner,
+    CaseDryRun looks,
+    CaseClock clock,
+    CaseMarks marks
+)
 {
     private const int Block = 200;
     private const int AtOnce = 8;
     private const string FirstAct = "first-act";
 
-    private static readonly Refusal NothingToPublish = new("nothing-to-publish", "Quy trình không có bản nháp để công bố.", "There is no draft to publish.");
-    private static readonly Text Unsaid = new("Một hồ sơ hạn chế giữ phiên bản trước; người phụ trách hồ sơ xem được lý do.", "A restricted case keeps the version before; whoever handles it can see why.");
-    private static readonly Refusal NothingToUndo = new("nothing-to-undo", "Không có lần công bố nào để thu hồi.", "There is no publication to undo.");
+    private static readonly Refusal NothingToPublish = new(
+        "nothing-to-publish",
+        "Quy trình không có bản nháp để công bố.",
+        "There is no draft to publish."
+    );
+    private static readonly Text Unsaid = new(
+        "Một hồ sơ hạn chế giữ phiên bản trước; người phụ trách hồ sơ xem được lý do.",
+        "A restricted case keeps the version before; whoever handles it can see why."
+    );
+    private static readonly Refusal NothingToUndo = new(
+        "nothing-to-undo",
+        "Không có lần công bố nào để thu hồi.",
+        "There is no publication to undo."
+    );
 
     /// <summary>What publishing would do. Without a drawing it is the draft that is looked at.</summary>
-    public async Task<(PreviewView? View, Refusal? Refusal)> PreviewAsync(string procedure, string? drawing, ImmutableSortedDictionary<string, string> mapping, Viewer viewer, Language language, CancellationToken cancel)
+    public async Task<(PreviewView? View, Refusal? Refusal)> PreviewAsync(
+        string procedure,
+        string? drawing,
+        ImmutableSortedDictionary<string, string> mapping,
+        Viewer viewer,
+        Language language,
+        CancellationToken cancel
+    )
     {
         var current = await register.RefreshAsync(cancel);
         var latest = await work.FindAsync(procedure, VersionOptions.Latest, cancel);
-        if ((drawing ?? latest?.Json) is not { } json) return (null, DefinitionRefusals.NoSuchDefinition);
-        if (!IncomingDefinition.TryRead(json, imported: false, out _, out var unread)) return (null, unread);
+        if ((drawing ?? latest?.Json) is not { } json)
+            return (null, DefinitionRefusals.NoSuchDefinition);
+        if (!IncomingDefinition.TryRead(json, imported: false, out _, out var unread))
+            return (null, unread);
         var document = WorkflowDocument.Parse(json);
         var next = document.ToDefinition();
         // a drawing from the page may still bear the id of the version it was begun on
-        if (next.Id != procedure || current.Definitions.Find(next.VersionId) is not null) next = next with { Id = procedure, VersionId = "draft" };
+        if (next.Id != procedure || current.Definitions.Find(next.VersionId) is not null)
+            next = next with { Id = procedure, VersionId = "draft" };
         var groups = new Dictionary<CaseGroup, (GroupView View, int Count, int Overdue)>();
         var running = 0;
-        await foreach (var (state, shown) in OpenStatesAsync(procedure, latest is { Version.IsDraft: false } && drawing is null ? latest.Version.Id : null, viewer, cancel))
+        await foreach (
+            var (state, shown) in OpenStatesAsync(
+                procedure,
+                latest is { Version.IsDraft: false } && drawing is null ? latest.Version.Id : null,
+                viewer,
+                cancel
+            )
+        )
         {
-            if (!shown || current.Definitions.Find(state.DefinitionVersion) is not { } from) continue;
+            if (!shown || current.Definitions.Find(state.DefinitionVersion) is not { } from)
+                continue;
             running++;
             var group = GroupOf(state, from);
             var (view, count, overdue) = groups.GetValueOrDefault(group, (NewGroup(group, from, next, language), 0, 0));
-            groups[group] = (view, count + 1, overdue + (await BecomesOverdueAsync(state, from, next, mapping, viewer, current, cancel) ? 1 : 0));
+            groups[group] = (
+                view,
+                count + 1,
+                overdue + (await BecomesOverdueAsync(state, from, next, mapping, viewer, current, cancel) ? 1 : 0)
+            );
         }
         var published = current.Definitions.LatestDrawn(procedure);
         var before = published is null ? null : await versions.JsonAsync(published.VersionId, cancel);
-        return (new PreviewView(
-            before is null ? [new ChangeView(null, new TextView("Quy trình mới, chưa có phiên bản nào được công bố.", "A new procedure; no version of it was published."))]
-                : [.. DefinitionChanges.Between(WorkflowDocument.Parse(before), document, current.Rules, clock.Today, current.Province, current.Directory.Roles).Select(change => new ChangeView(change.Node, TextView.Of(change.Sentence)))],
-            [.. DefinitionChecks.Run(document, register.CheckFacts(clock.Today)).Select(CheckView.Of)],
-            [.. groups.Values.OrderByDescending(group => group.View.VersionNumber).ThenByDescending(group => group.Count).Select(group => group.View with { Count = group.Count, BecomeOverdue = group.Overdue })], running), null);
+        return (
+            new PreviewView(
+                before is null
+                    ?
+                    [
+                        new ChangeView(
+                            null,
+                            new TextView(
+                                "Quy trình mới, chưa có phiên bản nào được công bố.",
+                                "A new procedure; no version of it was published."
+                            )
+                        ),
+                    ]
+                    :
+                    [
+                        .. DefinitionChanges
+                            .Between(
+                                WorkflowDocument.Parse(before),
+                                document,
+                                current.Rules,
+                                clock.Today,
+                                current.Province,
+                                current.Directory.Roles
+                            )
+                            .Select(change => new ChangeView(change.Node, TextView.Of(change.Sentence))),
+                    ],
+                [.. DefinitionChecks.Run(document, register.CheckFacts(clock.Today)).Select(CheckView.Of)],
+                [
+                    .. groups
+                        .Values.OrderByDescending(group => group.View.VersionNumber)
+                        .ThenByDescending(group => group.Count)
+                        .Select(group => group.View with { Count = group.Count, BecomeOverdue = group.Overdue }),
+                ],
+                running
+            ),
+            null
+        );
     }
 
     /// <summary>Publishes the draft of this revision and moves the groups. Coming again it goes on where it was cut short.</summary>
-    public async Task<(PublicationView? View, Refusal? Refusal)> PublishAsync(string procedure, int? revision, string? reason, ImmutableArray<CaseGroup> move, ImmutableSortedDictionary<string, string> mapping, Viewer viewer, Language language)
+    public async Task<(PublicationView? View, Refusal? Refusal)> PublishAsync(
+        string procedure,
+        int? revision,
+        string? reason,
+        ImmutableArray<CaseGroup> move,
+        ImmutableSortedDictionary<string, string> mapping,
+        Viewer viewer,
+        Language language
+    )
     {
-        if (string.IsNullOrWhiteSpace(reason)) return (null, Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
-        if (await work.FindAsync(procedure, VersionOptions.Latest) is not { } latest) return (null, DefinitionRefusals.NoSuchDefinition);
-        if (revision != latest.Version.Revision) return (null, DefinitionRefusals.StaleDraft);
+        if (string.IsNullOrWhiteSpace(reason))
+            return (null, Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
+        if (await work.FindAsync(procedure, VersionOptions.Latest) is not { } latest)
+            return (null, DefinitionRefusals.NoSuchDefinition);
+        if (revision != latest.Version.Revision)
+            return (null, DefinitionRefusals.StaleDraft);
         if (latest.Version.IsDraft)
         {
-            if (work.Errors(latest.Json) is { IsEmpty: false } errors) return (null, DefinitionRefusals.Of(errors));
+            if (work.Errors(latest.Json) is { IsEmpty: false } errors)
+                return (null, DefinitionRefusals.Of(errors));
             var document = WorkflowDocument.Parse(latest.Json);
             var (total, vanished) = await LookAheadAsync(procedure, move, mapping, document.ToDefinition(), viewer);
-            if (vanished is not null) return (null, vanished);
+            if (vanished is not null)
+                return (null, vanished);
             var previous = register.Current.Definitions.LatestDrawn(procedure)?.VersionId;
-            var publication = new Publication(latest.Version.Id, procedure, previous, versions.Now, viewer.Person, new AskedMove(move, mapping, reason.Trim(), total), 0, [], null);
-            if (!await versions.PublishAsync(latest.Version, latest.Json, reason.Trim(), viewer.Person, viewer.Name, default, PublicationStore.Insert(publication))) return (null, DefinitionRefusals.StaleDraft);
+            var publication = new Publication(
+                latest.Version.Id,
+                procedure,
+                previous,
+                versions.Now,
+                viewer.Person,
+                new AskedMove(move, mapping, reason.Trim(), total),
+                0,
+                [],
+                null
+            );
+            if (
+                !await versions.PublishAsync(
+                    latest.Version,
+                    latest.Json,
+                    reason.Trim(),
+                    viewer.Person,
+                    viewer.Name,
+                    default,
+                    PublicationStore.Insert(publication)
+                )
+            )
+                return (null, DefinitionRefusals.StaleDraft);
         }
-        else if (await publications.LatestAsync(procedure) is not { UndoneAt: null } again || again.VersionId != latest.Version.Id)
+        else if (
+            await publications.LatestAsync(procedure) is not { UndoneAt: null } again
+            || again.VersionId != latest.Version.Id
+        )
         {
             return (null, NothingToPublish);
         }
@@ -99,24 +231,65 @@ public sealed class PublishingWork(DefinitionWork work, DefinitionVersionStore v
     /// <summary>The latest publication: how far its move has come, and whether it can be undone.</summary>
     public async Task<PublicationView?> LatestAsync(string procedure)
     {
-        if (await publications.LatestAsync(procedure) is not { } found) return null;
-        var canUndo = found is { UndoneAt: null, Previous: not null } && register.Current.Definitions.LatestDrawn(procedure)?.VersionId == found.VersionId && (await ActedAsync(found.VersionId)).Count == 0;
-        return new PublicationView(found.VersionId, register.Current.Definitions.Find(found.VersionId)?.Version ?? 0, found.Previous, found.Asked.Total, found.Moved, found.Failed, canUndo ? FirstAct : null, found.UndoneAt is not null);
+        if (await publications.LatestAsync(procedure) is not { } found)
+            return null;
+        var canUndo =
+            found is { UndoneAt: null, Previous: not null }
+            && register.Current.Definitions.LatestDrawn(procedure)?.VersionId == found.VersionId
+            && (await ActedAsync(found.VersionId)).Count == 0;
+        return new PublicationView(
+            found.VersionId,
+            register.Current.Definitions.Find(found.VersionId)?.Version ?? 0,
+            found.Previous,
+            found.Asked.Total,
+            found.Moved,
+            found.Failed,
+            canUndo ? FirstAct : null,
+            found.UndoneAt is not null
+        );
     }
 
     /// <summary>Puts the version before back into force and takes the cases back to it; the drawing becomes a draft again.</summary>
-    public async Task<(UndoneView? View, Refusal? Refusal)> UndoAsync(string procedure, Viewer viewer, Language language)
+    public async Task<(UndoneView? View, Refusal? Refusal)> UndoAsync(
+        string procedure,
+        Viewer viewer,
+        Language language
+    )
     {
-        if (await publications.LatestAsync(procedure) is not { UndoneAt: null, Previous: { } previous } found || register.Current.Definitions.LatestDrawn(procedure)?.VersionId != found.VersionId) return (null, NothingToUndo);
+        if (
+            await publications.LatestAsync(procedure) is not { UndoneAt: null, Previous: { } previous } found
+            || register.Current.Definitions.LatestDrawn(procedure)?.VersionId != found.VersionId
+        )
+            return (null, NothingToUndo);
         if (await ActedAsync(found.VersionId) is { Count: > 0 } acted)
-            return (null, (acted.Count(state => !state.Class.IsNeedToKnow()) is > 0 and var open)
-                ? new Refusal("acted-since", $"Không thu hồi được: {open} hồ sơ đã mở hoặc đã được xử lý theo phiên bản này.", $"It cannot be undone: {open} cases were opened or worked on under this version.")
-                : new Refusal("acted-since", "Không thu hồi được: đã có hồ sơ mở hoặc được xử lý theo phiên bản này.", "It cannot be undone: cases were opened or worked on under this version."));
-        await versions.PutBackAsync(previous, found.VersionId, default, PublicationStore.MarkUndone(found.VersionId, versions.Now));
+            return (
+                null,
+                (acted.Count(state => !state.Class.IsNeedToKnow()) is > 0 and var open)
+                    ? new Refusal(
+                        "acted-since",
+                        $"Không thu hồi được: {open} hồ sơ đã mở hoặc đã được xử lý theo phiên bản này.",
+                        $"It cannot be undone: {open} cases were opened or worked on under this version."
+                    )
+                    : new Refusal(
+                        "acted-since",
+                        "Không thu hồi được: đã có hồ sơ mở hoặc được xử lý theo phiên bản này.",
+                        "It cannot be undone: cases were opened or worked on under this version."
+                    )
+            );
+        await versions.PutBackAsync(
+            previous,
+            found.VersionId,
+            default,
+            PublicationStore.MarkUndone(found.VersionId, versions.Now)
+        );
         var (moved, stayed) = (0, ImmutableArray<StayedCase>.Empty);
         foreach (var block in (await publications.OfVersionAsync(found.VersionId)).Chunk(Block))
         {
-            var (back, left) = await EachAsync(await publications.StatesAsync(block), _ => new UndoMigration($"Thu hồi công bố: {found.Asked.Reason}") { By = ActorOf(viewer) }, language);
+            var (back, left) = await EachAsync(
+                await publications.StatesAsync(block),
+                _ => new UndoMigration($"Thu hồi công bố: {found.Asked.Reason}") { By = ActorOf(viewer) },
+                language
+            );
             (moved, stayed) = (moved + back, stayed.AddRange(left));
         }
         var draft = await work.RevertAsync(procedure, version => version.Id == found.VersionId, viewer);
@@ -131,14 +304,33 @@ public sealed class PublishingWork(DefinitionWork work, DefinitionVersionStore v
         var block = new List<CaseState>(Block);
         await foreach (var (state, _) in OpenStatesAsync(procedure, publication.VersionId, viewer, default))
         {
-            if (!stayed.Contains(NameOf(state)) && register.Current.Definitions.Find(state.DefinitionVersion) is { } from && publication.Asked.Move.Contains(GroupOf(state, from))) block.Add(state);
-            if (block.Count == Block) await FlushAsync();
+            if (
+                !stayed.Contains(NameOf(state))
+                && register.Current.Definitions.Find(state.DefinitionVersion) is { } from
+                && publication.Asked.Move.Contains(GroupOf(state, from))
+            )
+                block.Add(state);
+            if (block.Count == Block)
+                await FlushAsync();
         }
-        if (block.Count > 0) await FlushAsync();
+        if (block.Count > 0)
+            await FlushAsync();
 
         async Task FlushAsync()
         {
-            var (moved, more) = await EachAsync(block, state => new MigrateCase(register.Current.Definitions.Find(state.DefinitionVersion)!, publication.VersionId, publication.Asked.Mapping, publication.Asked.Reason) { By = ActorOf(viewer) }, language);
+            var (moved, more) = await EachAsync(
+                block,
+                state => new MigrateCase(
+                    register.Current.Definitions.Find(state.DefinitionVersion)!,
+                    publication.VersionId,
+                    publication.Asked.Mapping,
+                    publication.Asked.Reason
+                )
+                {
+                    By = ActorOf(viewer),
+                },
+                language
+            );
             failed = failed.AddRange(more);
             await publications.NoteAsync(publication.VersionId, moved, failed);
             block.Clear();
@@ -149,7 +341,11 @@ public sealed class PublishingWork(DefinitionWork work, DefinitionVersionStore v
     private string NameOf(CaseState state) => state.Class.IsNeedToKnow() ? marks.Of(state.Id) : state.Number;
 
     /// <summary>Gives a command to many cases, some at a time: what waits for the writer shares a commit. Need-to-know cases are in no number, and of one that stays it is not said why.</summary>
-    private async Task<(int Done, ImmutableArray<StayedCase> Stayed)> EachAsync(IReadOnlyCollection<CaseState> cases, Func<CaseState, Command> command, Language language)
+    private async Task<(int Done, ImmutableArray<StayedCase> Stayed)> EachAsync(
+        IReadOnlyCollection<CaseState> cases,
+        Func<CaseState, Command> command,
+        Language language
+    )
     {
         var done = 0;
         var stayed = new System.Collections.Concurrent.ConcurrentBag<StayedCase>();
@@ -157,38 +353,83 @@ public sealed class PublishingWork(DefinitionWork work, DefinitionVersionStore v
         {
             try
             {
-                if (await runner.HandleAsync(state.Id, command(state), cancel: default) is RunResult.Refused refused) Stay(state, refused.Refusal.Sentence);
-                else if (!state.Class.IsNeedToKnow()) Interlocked.Increment(ref done);
+                if (await runner.HandleAsync(state.Id, command(state), cancel: default) is RunResult.Refused refused)
+                    Stay(state, refused.Refusal.Sentence);
+                else if (!state.Class.IsNeedToKnow())
+                    Interlocked.Increment(ref done);
             }
             catch (UnknownRule unknown)
             {
-                Stay(state, new Text($"Quy định “{unknown.RuleId}” chưa có giá trị vào ngày {unknown.On:dd/MM/yyyy}.", $"The rule “{unknown.RuleId}” has no value on {unknown.On:dd/MM/yyyy}."));
+                Stay(
+                    state,
+                    new Text(
+                        $"Quy định “{unknown.RuleId}” chưa có giá trị vào ngày {unknown.On:dd/MM/yyyy}.",
+                        $"The rule “{unknown.RuleId}” has no value on {unknown.On:dd/MM/yyyy}."
+                    )
+                );
             }
         });
         return (done, [.. stayed.OrderBy(one => one.Case, StringComparer.Ordinal)]);
 
-        void Stay(CaseState state, Text why) => stayed.Add(new(NameOf(state), (state.Class.IsNeedToKnow() ? Unsaid : why).In(language)));
+        void Stay(CaseState state, Text why) =>
+            stayed.Add(new(NameOf(state), (state.Class.IsNeedToKnow() ? Unsaid : why).In(language)));
     }
 
     /// <summary>How many cases would move, and whether every step that vanished for them has another in its place.</summary>
-    private async Task<(int Total, Refusal? Refusal)> LookAheadAsync(string procedure, ImmutableArray<CaseGroup> move, ImmutableSortedDictionary<string, string> mapping, Definition next, Viewer viewer)
+    private async Task<(int Total, Refusal? Refusal)> LookAheadAsync(
+        string procedure,
+        ImmutableArray<CaseGroup> move,
+        ImmutableSortedDictionary<string, string> mapping,
+        Definition next,
+        Viewer viewer
+    )
     {
         var total = 0;
         var missing = new SortedDictionary<string, Text>(StringComparer.Ordinal);
         if (!move.IsEmpty)
             await foreach (var (state, shown) in OpenStatesAsync(procedure, null, viewer, default))
             {
-                if (register.Current.Definitions.Find(state.DefinitionVersion) is not { } from || !move.Contains(GroupOf(state, from))) continue;
-                if (shown) total++;
+                if (
+                    register.Current.Definitions.Find(state.DefinitionVersion) is not { } from
+                    || !move.Contains(GroupOf(state, from))
+                )
+                    continue;
+                if (shown)
+                    total++;
                 // a secret step is asked for whether or not a case is there: the question must not tell
                 var secret = from.SecretSteps();
-                foreach (var node in state.Tokens.Values.Select(token => token.Node).Where(node => !secret.Contains(node)).Concat(secret).Where(node => !next.Nodes.ContainsKey(mapping.GetValueOrDefault(node, node)))) missing[node] = from.Nodes.GetValueOrDefault(node)?.Label ?? new Text(node);
+                foreach (
+                    var node in state
+                        .Tokens.Values.Select(token => token.Node)
+                        .Where(node => !secret.Contains(node))
+                        .Concat(secret)
+                        .Where(node => !next.Nodes.ContainsKey(mapping.GetValueOrDefault(node, node)))
+                )
+                    missing[node] = from.Nodes.GetValueOrDefault(node)?.Label ?? new Text(node);
             }
-        if (missing.Count == 0) return (total, null);
-        return (total, new Refusal("step-vanished", "Có bước không còn trong phiên bản mới mà hồ sơ chuyển sang đang ở đó. Đề nghị chọn bước thay thế.", "Cases that are to move wait at steps that the new version no longer has. Choose the steps that take their place.") with
-        {
-            Errors = missing.ToImmutableSortedDictionary(pair => $"mapping.{pair.Key}", pair => ImmutableArray.Create(new Text($"Đề nghị chọn bước thay cho “{pair.Value.Vi}”.", $"Choose the step that takes the place of “{pair.Value.En}”.")), StringComparer.Ordinal),
-        });
+        if (missing.Count == 0)
+            return (total, null);
+        return (
+            total,
+            new Refusal(
+                "step-vanished",
+                "Có bước không còn trong phiên bản mới mà hồ sơ chuyển sang đang ở đó. Đề nghị chọn bước thay thế.",
+                "Cases that are to move wait at steps that the new version no longer has. Choose the steps that take their place."
+            ) with
+            {
+                Errors = missing.ToImmutableSortedDictionary(
+                    pair => $"mapping.{pair.Key}",
+                    pair =>
+                        ImmutableArray.Create(
+                            new Text(
+                                $"Đề nghị chọn bước thay cho “{pair.Value.Vi}”.",
+                                $"Choose the step that takes the place of “{pair.Value.En}”."
+                            )
+                        ),
+                    StringComparer.Ordinal
+                ),
+            }
+        );
     }
 
     /// <summary>The cases that cannot go back: opened under the version, or worked on since they were carried over.</summary>
@@ -200,12 +441,31 @@ public sealed class PublishingWork(DefinitionWork work, DefinitionVersionStore v
         return acted;
     }
 
-    private async Task<bool> BecomesOverdueAsync(CaseState state, Definition from, Definition next, ImmutableSortedDictionary<string, string> mapping, Viewer viewer, ReferenceData current, CancellationToken cancel)
+    private async Task<bool> BecomesOverdueAsync(
+        CaseState state,
+        Definition from,
+        Definition next,
+        ImmutableSortedDictionary<string, string> mapping,
+        Viewer viewer,
+        ReferenceData current,
+        CancellationToken cancel
+    )
     {
         try
         {
-            return await looks.TryAsync(state, new MigrateCase(from, next.VersionId, mapping, "preview") { By = ActorOf(viewer) }, current, next, cancel) is Accepted accepted
-                && accepted.State.Deadlines.Values.Any(deadline => IsOverdue(deadline) && !from.SecretSteps().Contains(deadline.Of) && !(state.Deadlines.GetValueOrDefault(deadline.Id) is { } before && IsOverdue(before)));
+            return await looks.TryAsync(
+                    state,
+                    new MigrateCase(from, next.VersionId, mapping, "preview") { By = ActorOf(viewer) },
+                    current,
+                    next,
+                    cancel
+                )
+                    is Accepted accepted
+                && accepted.State.Deadlines.Values.Any(deadline =>
+                    IsOverdue(deadline)
+                    && !from.SecretSteps().Contains(deadline.Of)
+                    && !(state.Deadlines.GetValueOrDefault(deadline.Id) is { } before && IsOverdue(before))
+                );
         }
         catch (Exception unreadable) when (unreadable is UnknownRule or InvalidCastException or KeyNotFoundException)
         {
@@ -214,15 +474,22 @@ public sealed class PublishingWork(DefinitionWork work, DefinitionVersionStore v
         }
     }
 
-    private bool IsOverdue(Deadline deadline) => deadline is { IsWait: false, Reminder: null, RestingWith: null } && deadline.Due < clock.Today;
+    private bool IsOverdue(Deadline deadline) =>
+        deadline is { IsWait: false, Reminder: null, RestingWith: null } && deadline.Due < clock.Today;
 
-    private async IAsyncEnumerable<(CaseState State, bool Shown)> OpenStatesAsync(string procedure, string? notOn, Viewer viewer, [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken cancel)
+    private async IAsyncEnumerable<(CaseState State, bool Shown)> OpenStatesAsync(
+        string procedure,
+        string? notOn,
+        Viewer viewer,
+        [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken cancel
+    )
     {
         foreach (var block in (await publications.OpenAsync(procedure, notOn, viewer.ForReads(), cancel)).Chunk(Block))
         {
             var shown = block.Where(row => row.Shown).Select(row => row.Id).ToHashSet();
             foreach (var state in await publications.StatesAsync(block.Select(row => row.Id), cancel))
-                if (!state.IsClosed && state.DefinitionVersion != notOn) yield return (state, shown.Contains(state.Id));
+                if (!state.IsClosed && state.DefinitionVersion != notOn)
+                    yield return (state, shown.Contains(state.Id));
         }
     }
 
@@ -230,12 +497,30 @@ public sealed class PublishingWork(DefinitionWork work, DefinitionVersionStore v
     private static CaseGroup GroupOf(CaseState state, Definition from)
     {
         var secret = from.SecretSteps();
-        return new CaseGroup(state.DefinitionVersion, state.Tokens.Values.Where(token => token.Host is null).OrderBy(token => secret.Contains(token.Node))
-            .Select(token => secret.Contains(token.Node) ? token.From : token.Node).FirstOrDefault(step => step is not null && !secret.Contains(step)));
+        return new CaseGroup(
+            state.DefinitionVersion,
+            state
+                .Tokens.Values.Where(token => token.Host is null)
+                .OrderBy(token => secret.Contains(token.Node))
+                .Select(token => secret.Contains(token.Node) ? token.From : token.Node)
+                .FirstOrDefault(step => step is not null && !secret.Contains(step))
+        );
     }
 
-    private static GroupView NewGroup(CaseGroup group, Definition from, Definition next, Language language) => new(group.Version, from.Version,
-        new GroupStepView(group.Step, group.Step is { } step ? from.Nodes.GetValueOrDefault(step)?.Label.In(language) ?? step : new Text("Bước khác", "Another step").In(language)), 0, 0, group.Step is { } at && !next.Nodes.ContainsKey(at));
+    private static GroupView NewGroup(CaseGroup group, Definition from, Definition next, Language language) =>
+        new(
+            group.Version,
+            from.Version,
+            new GroupStepView(
+                group.Step,
+                group.Step is { } step
+                    ? from.Nodes.GetValueOrDefault(step)?.Label.In(language) ?? step
+                    : new Text("Bước khác", "Another step").In(language)
+            ),
+            0,
+            0,
+            group.Step is { } at && !next.Nodes.ContainsKey(at)
+        );
 
     private static Actor ActorOf(Viewer viewer)
     {

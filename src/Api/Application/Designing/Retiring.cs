@@ -9,18 +9,42 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>Stops using a procedure, and takes it back into use; both stand in the protocol. Cases that run go on either way.</summary>
-public sealed class Retiring(IDatabase database, DefinitionVersionStore versions, ReferenceDataCache register, CaseClock clock)
+public sealed class Retiring(
+    IDatabase database,
+    DefinitionVersionStore versions,
+    ReferenceDataCache register,
+    CaseClock clock
+)
 {
     private const int Longest = 500;
-    public static readonly Refusal NotInUse = new("not-in-use", "Quy trình này không đang dùng.", "This procedure is not in use.");
-    private static readonly Refusal NeverUsed = new("never-used", "Quy trình này chưa từng được dùng; đồng chí công bố bản nháp.", "This procedure was never in use; publish its draft.");
+    public static readonly Refusal NotInUse = new(
+        "not-in-use",
+        "Quy trình này không đang dùng.",
+        "This procedure is not in use."
+    );
+    private static readonly Refusal NeverUsed = new(
+        "never-used",
+        "Quy trình này chưa từng được dùng; đồng chí công bố bản nháp.",
+        "This procedure was never in use; publish its draft."
+    );
 
     public async Task<Refusal?> StopAsync(string procedure, string? reason, ActingUser by)
     {
-        if (await versions.OfAsync(procedure) is not { IsEmpty: false } all) return DefinitionRefusals.NoSuchDefinition;
-        if (all.FirstOrDefault(version => version.Published) is not { } inForce) return NotInUse;
-        if (string.IsNullOrWhiteSpace(reason)) return Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
-        if (reason.Length > Longest) return Refusal.At("reason", "too-long", new($"Lý do dài quá {Longest} chữ cái. Đề nghị viết ngắn lại.", $"The reason is longer than {Longest} letters. Shorten it."));
+        if (await versions.OfAsync(procedure) is not { IsEmpty: false } all)
+            return DefinitionRefusals.NoSuchDefinition;
+        if (all.FirstOrDefault(version => version.Published) is not { } inForce)
+            return NotInUse;
+        if (string.IsNullOrWhiteSpace(reason))
+            return Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
+        if (reason.Length > Longest)
+            return Refusal.At(
+                "reason",
+                "too-long",
+                new(
+                    $"Lý do dài quá {Longest} chữ cái. Đề nghị viết ngắn lại.",
+                    $"The reason is longer than {Longest} letters. Shorten it."
+                )
+            );
         return await MoveAsync(inForce, false, by, "procedure-stopped", reason.Trim()) ? null : NotInUse;
     }
 
@@ -28,26 +52,54 @@ public sealed class Retiring(IDatabase database, DefinitionVersionStore versions
     /// <param name="reason">from where that was done, when it was not on the page of the procedures</param>
     public async Task<Refusal?> UseAgainAsync(string procedure, ActingUser by, string? reason = null)
     {
-        if (await versions.OfAsync(procedure) is not { IsEmpty: false } all) return DefinitionRefusals.NoSuchDefinition;
-        if (all.Any(version => version.Published)) return null;
-        if (all.FirstOrDefault(version => version.State == DefinitionVersion.Retired) is not { } last || await versions.JsonAsync(last.Id) is not { } json) return NeverUsed;
-        if (DefinitionWork.Errors(json, register) is { IsEmpty: false } errors) return DefinitionRefusals.Of(errors);
+        if (await versions.OfAsync(procedure) is not { IsEmpty: false } all)
+            return DefinitionRefusals.NoSuchDefinition;
+        if (all.Any(version => version.Published))
+            return null;
+        if (
+            all.FirstOrDefault(version => version.State == DefinitionVersion.Retired) is not { } last
+            || await versions.JsonAsync(last.Id) is not { } json
+        )
+            return NeverUsed;
+        if (DefinitionWork.Errors(json, register) is { IsEmpty: false } errors)
+            return DefinitionRefusals.Of(errors);
         await MoveAsync(last, true, by, "procedure-used-again", reason);
         return null;
     }
 
     /// <summary>False: somebody else has done it by now.</summary>
-    private async Task<bool> MoveAsync(DefinitionVersion version, bool inForce, ActingUser by, string act, string? reason)
+    private async Task<bool> MoveAsync(
+        DefinitionVersion version,
+        bool inForce,
+        ActingUser by,
+        string act,
+        string? reason
+    )
     {
-        var moved = await database.RunAsync(async session =>
-        {
-            var number = await AuditLog.NextAsync(session);
-            var stands = false;
-            await session.ReadAsync(DefinitionVersionStore.InForce(version.Id, found => stands = found));
-            if (stands == inForce) return false;
-            await session.CommitAsync([DefinitionVersionStore.Setting(version.Id, inForce), AuditLog.Adding(number, clock.Now, by.Person, by.Name, act, new(Other: version.Name, Reason: reason)), ReferenceDataCache.Invalidating()]);
-            return true;
-        }, alone: true);
+        var moved = await database.RunAsync(
+            async session =>
+            {
+                var number = await AuditLog.NextAsync(session);
+                var stands = false;
+                await session.ReadAsync(DefinitionVersionStore.InForce(version.Id, found => stands = found));
+                if (stands == inForce)
+                    return false;
+                await session.CommitAsync([
+                    DefinitionVersionStore.Setting(version.Id, inForce),
+                    AuditLog.Adding(
+                        number,
+                        clock.Now,
+                        by.Person,
+                        by.Name,
+                        act,
+                        new(Other: version.Name, Reason: reason)
+                    ),
+                    ReferenceDataCache.Invalidating(),
+                ]);
+                return true;
+            },
+            alone: true
+        );
         await register.RefreshAsync();
         return moved;
     }

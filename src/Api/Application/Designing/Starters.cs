@@ -13,30 +13,61 @@ internal static class Starters
     public static IEnumerable<OrganisationId> PlacesOf(Definition definition, ViewContext context)
     {
         var (directory, today) = (context.Organisations, context.Today);
-        return (from held in PostsOf(definition, context)
-                from id in held.Of == Places.Cell ? [held.At] : directory.WithinAt(held.At, today)
-                where definition.SubjectKind == Subject.OrganisationKind || OrganisationTypes.IsCell(directory.TypeAt(id, today))
-                where IsByTable(held.Of) ? RowsAt(id).Any(row => Named(row, held.Of) == held.At) : directory.Place(held.Of, id, today) == held.At
-                select id).Distinct();
+        return (
+            from held in PostsOf(definition, context)
+            from id in held.Of == Places.Cell ? [held.At] : directory.WithinAt(held.At, today)
+            where
+                definition.SubjectKind == Subject.OrganisationKind
+                || OrganisationTypes.IsCell(directory.TypeAt(id, today))
+            where
+                IsByTable(held.Of)
+                    ? RowsAt(id).Any(row => Named(row, held.Of) == held.At)
+                    : directory.Place(held.Of, id, today) == held.At
+            select id
+        ).Distinct();
 
         // whom the case will be about is not known yet, and for some another body is competent
-        IEnumerable<Competence?> RowsAt(OrganisationId id) => definition.SubjectKind == Subject.Member
-            ? CompetenceTargets.All.Select(target => context.Competence.Find(definition.Matter, id, today, directory, target.Equals))
-            : [context.Competence.Find(definition.Matter, id, today, directory)];
+        IEnumerable<Competence?> RowsAt(OrganisationId id) =>
+            definition.SubjectKind == Subject.Member
+                ? CompetenceTargets.All.Select(target =>
+                    context.Competence.Find(definition.Matter, id, today, directory, target.Equals)
+                )
+                : [context.Competence.Find(definition.Matter, id, today, directory)];
     }
 
     /// <summary>Whether he might have opened this very case.</summary>
-    public static bool Include(CaseState @case, Definition definition, ViewContext context) => PostsOf(definition, context).Any(held =>
-        held.At == (IsByTable(held.Of) ? Competent(held.Of, @case, definition, context) : context.Organisations.Place(held.Of, @case.Organisation, context.Today)));
+    public static bool Include(CaseState @case, Definition definition, ViewContext context) =>
+        PostsOf(definition, context)
+            .Any(held =>
+                held.At
+                == (
+                    IsByTable(held.Of)
+                        ? Competent(held.Of, @case, definition, context)
+                        : context.Organisations.Place(held.Of, @case.Organisation, context.Today)
+                )
+            );
 
     /// <summary>Who has last handled the case as its decider or proposer; before anybody has, the one for most people.</summary>
-    private static OrganisationId? Competent(string place, CaseState @case, Definition definition, ViewContext context) =>
-        @case.Visits.Where(visit => definition.IsHandledAt(visit.Key, place)).Select(visit => visit.Value).MaxBy(visit => visit.Number)?.Handler
-        ?? Named(context.Competence.Find(definition.Matter, @case.Organisation, context.Today, context.Organisations), place);
+    private static OrganisationId? Competent(
+        string place,
+        CaseState @case,
+        Definition definition,
+        ViewContext context
+    ) =>
+        @case
+            .Visits.Where(visit => definition.IsHandledAt(visit.Key, place))
+            .Select(visit => visit.Value)
+            .MaxBy(visit => visit.Number)
+            ?.Handler
+        ?? Named(
+            context.Competence.Find(definition.Matter, @case.Organisation, context.Today, context.Organisations),
+            place
+        );
 
     private static bool IsByTable(string place) => place is Places.Decider or Places.Proposer;
 
-    private static OrganisationId? Named(Competence? row, string place) => place == Places.Decider ? row?.Decider : row?.Proposer;
+    private static OrganisationId? Named(Competence? row, string place) =>
+        place == Places.Decider ? row?.Decider : row?.Proposer;
 
     /// <summary>His posts that start it, each with what its organisation has to be to the case.</summary>
     private static IEnumerable<(OrganisationId At, string Of)> PostsOf(Definition definition, ViewContext context) =>
@@ -47,6 +78,10 @@ internal static class Starters
 
     /// <summary>The province's own officers do not stand in for those of a grassroots organisation: it is none.</summary>
     private static bool StandsIn(ViewerPost post, string role, string? place, ViewContext context) =>
-        context.Organisations is var directory && (place != Places.Grassroots || post.Organisation != directory.Root) && directory.Roles.ChainOf(role).Contains(post.Role)
-        && directory.Holders(role, post.Organisation, context.Today).Any(holder => holder.Person == context.Viewer.Person);
+        context.Organisations is var directory
+        && (place != Places.Grassroots || post.Organisation != directory.Root)
+        && directory.Roles.ChainOf(role).Contains(post.Role)
+        && directory
+            .Holders(role, post.Organisation, context.Today)
+            .Any(holder => holder.Person == context.Viewer.Person);
 }

@@ -21,39 +21,105 @@ public sealed record RecordKindView(string Id, Text Label, ImmutableArray<Effect
 public sealed record RuleView(string Id, Text Label, string Kind, ImmutableArray<RuleValueView> Values);
 
 /// <param name="Short">what it holds in a few words: "60 ngày làm việc"; null when its sentence is all there is</param>
-public sealed record RuleValueView(Text Words, Text? Short, DateOnly From, DateOnly? To, string State, string? Basis, string Scope);
+public sealed record RuleValueView(
+    Text Words,
+    Text? Short,
+    DateOnly From,
+    DateOnly? To,
+    string State,
+    string? Basis,
+    string Scope
+);
 
 /// <summary>Everything that a designer may choose from: posts, places, classes, rule values with their source, effects, paths. The designer keeps it under its ETag.</summary>
 public sealed record Vocabulary(
-    ImmutableArray<WordView> Roles, ImmutableArray<WordView> Places, ImmutableArray<WordView> Bodies, ImmutableArray<WordView> Classes, ImmutableArray<WordView> Matters, ImmutableArray<WordView> Published, ImmutableArray<RuleView> Rules,
-    ImmutableArray<EffectView> Effects, ImmutableArray<RecordKindView> Records, ImmutableArray<SystemPath> Paths, ImmutableArray<WordView> FieldTypes, ImmutableArray<WordView> Operators, ImmutableArray<WordView> Templates, DateOnly Today)
+    ImmutableArray<WordView> Roles,
+    ImmutableArray<WordView> Places,
+    ImmutableArray<WordView> Bodies,
+    ImmutableArray<WordView> Classes,
+    ImmutableArray<WordView> Matters,
+    ImmutableArray<WordView> Published,
+    ImmutableArray<RuleView> Rules,
+    ImmutableArray<EffectView> Effects,
+    ImmutableArray<RecordKindView> Records,
+    ImmutableArray<SystemPath> Paths,
+    ImmutableArray<WordView> FieldTypes,
+    ImmutableArray<WordView> Operators,
+    ImmutableArray<WordView> Templates,
+    DateOnly Today
+)
 {
     /// <summary>The figures that a procedure may feed.</summary>
-    public ImmutableArray<WordView> Feeds { get; } = [.. Procedures.Figures.FigureFeed.All.Select(figure => new WordView(figure.Id, figure.Name))];
+    public ImmutableArray<WordView> Feeds { get; } =
+    [.. Procedures.Figures.FigureFeed.All.Select(figure => new WordView(figure.Id, figure.Name))];
 
     /// <summary>A text goes to the designer in both languages: <c>{vi, en}</c>.</summary>
     public static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
     {
-        Encoder = JavaScriptEncoder.Create(UnicodeRanges.All), TypeInfoResolver = new DefaultJsonTypeInfoResolver(), Converters = { new BothLanguages() },
+        Encoder = JavaScriptEncoder.Create(UnicodeRanges.All),
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver(),
+        Converters = { new BothLanguages() },
     };
 
     /// <param name="published">what a step may open for others</param>
     /// <param name="templates">by which papers may be printed</param>
-    public static Vocabulary Of(PostBook known, RuleBook rules, CompetenceTable competence, IEnumerable<Definition> published, IEnumerable<WordView> templates, DateOnly today) => new(
-        [.. known.Roles.Kinds.Where(post => !post.May.Contains(PostRight.Administer)).Select(post => Known(post.Id, post.Name, post.Retired))],
-        [.. Procedures.Organisations.Places.All.Select(place => new WordView(place.Id, place.Name))],
-        [
-            .. known.Bodies.Kinds.Where(body => body.Drawn).Select(body => Known(body.Id, body.Name, body.Retired)),
-            new(VotingBody.Proposer, new("Tập thể đề nghị theo bảng thẩm quyền", "The proposing body by the competence table")), new(VotingBody.Decider, new("Tập thể quyết định theo bảng thẩm quyền", "The deciding body by the competence table")),
-        ],
-        [new("A", new("Công khai", "Public")), new("B", new("Nội bộ", "Internal")), new("C", new("Cần biết mới được xem", "Need to know"))],
-        [.. competence.Matters.Select(matter => new WordView(matter.Id, new(matter.Vi, matter.En)))],
-        [.. published.Select(procedure => new WordView(procedure.Id, procedure.Name))],
-        [.. rules.All.GroupBy(value => value.Id).OrderBy(group => group.Key, StringComparer.Ordinal).Select(group => Rule([.. group.OrderByDescending(value => value.From)], today))],
-        EffectWords.All, [.. RecordKinds.All.Select(kind => new RecordKindView(kind.Id, kind.Name, [.. kind.Values.Select(value => new EffectValueView(value.Id, value.Type, value.Name, false))]))], SystemPaths.With(known.Roles), [.. Enum.GetValues<FieldType>().Select(type => new WordView(FieldViews.TypeName(type), NameOf(type)))], Comparisons, [.. templates], today);
+    public static Vocabulary Of(
+        PostBook known,
+        RuleBook rules,
+        CompetenceTable competence,
+        IEnumerable<Definition> published,
+        IEnumerable<WordView> templates,
+        DateOnly today
+    ) =>
+        new(
+            [
+                .. known
+                    .Roles.Kinds.Where(post => !post.May.Contains(PostRight.Administer))
+                    .Select(post => Known(post.Id, post.Name, post.Retired)),
+            ],
+            [.. Procedures.Organisations.Places.All.Select(place => new WordView(place.Id, place.Name))],
+            [
+                .. known.Bodies.Kinds.Where(body => body.Drawn).Select(body => Known(body.Id, body.Name, body.Retired)),
+                new(
+                    VotingBody.Proposer,
+                    new("Tập thể đề nghị theo bảng thẩm quyền", "The proposing body by the competence table")
+                ),
+                new(
+                    VotingBody.Decider,
+                    new("Tập thể quyết định theo bảng thẩm quyền", "The deciding body by the competence table")
+                ),
+            ],
+            [
+                new("A", new("Công khai", "Public")),
+                new("B", new("Nội bộ", "Internal")),
+                new("C", new("Cần biết mới được xem", "Need to know")),
+            ],
+            [.. competence.Matters.Select(matter => new WordView(matter.Id, new(matter.Vi, matter.En)))],
+            [.. published.Select(procedure => new WordView(procedure.Id, procedure.Name))],
+            [
+                .. rules
+                    .All.GroupBy(value => value.Id)
+                    .OrderBy(group => group.Key, StringComparer.Ordinal)
+                    .Select(group => Rule([.. group.OrderByDescending(value => value.From)], today)),
+            ],
+            EffectWords.All,
+            [
+                .. RecordKinds.All.Select(kind => new RecordKindView(
+                    kind.Id,
+                    kind.Name,
+                    [.. kind.Values.Select(value => new EffectValueView(value.Id, value.Type, value.Name, false))]
+                )),
+            ],
+            SystemPaths.With(known.Roles),
+            [.. Enum.GetValues<FieldType>().Select(type => new WordView(FieldViews.TypeName(type), NameOf(type)))],
+            Comparisons,
+            [.. templates],
+            today
+        );
 
     /// <summary>What is no longer given stays readable where it is drawn.</summary>
-    private static WordView Known(string id, Text name, bool retired) => new(id, retired ? new($"{name.Vi} (thôi dùng)", $"{name.En} (retired)") : name);
+    private static WordView Known(string id, Text name, bool retired) =>
+        new(id, retired ? new($"{name.Vi} (thôi dùng)", $"{name.En} (retired)") : name);
 
     /// <summary>The vocabulary as it is sent, with its ETag.</summary>
     public (byte[] Bytes, string ETag) Write()
@@ -65,56 +131,80 @@ public sealed record Vocabulary(
     private static RuleView Rule(ImmutableArray<RuleValue> newestFirst, DateOnly today)
     {
         var shown = newestFirst.FirstOrDefault(value => value.CoversDay(today)) ?? newestFirst[0];
-        return new RuleView(shown.Id, new(shown.Vi, shown.En), KindOf(shown.Content),
-            [.. newestFirst.Select(value => new RuleValueView(new(value.Vi, value.En), value.Short, value.From, value.To, JsonNamingPolicy.CamelCase.ConvertName(value.State.ToString()), value.Basis?.Citation, value.Scope))]);
+        return new RuleView(
+            shown.Id,
+            new(shown.Vi, shown.En),
+            KindOf(shown.Content),
+            [
+                .. newestFirst.Select(value => new RuleValueView(
+                    new(value.Vi, value.En),
+                    value.Short,
+                    value.From,
+                    value.To,
+                    JsonNamingPolicy.CamelCase.ConvertName(value.State.ToString()),
+                    value.Basis?.Citation,
+                    value.Scope
+                )),
+            ]
+        );
     }
 
-    private static string KindOf(RuleContent content) => content switch
-    {
-        ThresholdRule => "fraction",
-        DurationRule => "duration",
-        CountRule => "count",
-        FlagRule => "flag",
-        ListRule => "list",
-        DateRule => "date",
-        ExtensionRule => "extension",
-        LadderRule => "ladder",
-        CapRule => "cap",
-        GradesRule => "grades",
-        BandsRule => "bands",
-        GatesRule => "gates",
-        CriteriaRule => "criteria",
-        _ => throw new InvalidOperationException($"{content.GetType().Name} has no word."),
-    };
+    private static string KindOf(RuleContent content) =>
+        content switch
+        {
+            ThresholdRule => "fraction",
+            DurationRule => "duration",
+            CountRule => "count",
+            FlagRule => "flag",
+            ListRule => "list",
+            DateRule => "date",
+            ExtensionRule => "extension",
+            LadderRule => "ladder",
+            CapRule => "cap",
+            GradesRule => "grades",
+            BandsRule => "bands",
+            GatesRule => "gates",
+            CriteriaRule => "criteria",
+            _ => throw new InvalidOperationException($"{content.GetType().Name} has no word."),
+        };
 
-    private static Text NameOf(FieldType type) => type switch
-    {
-        FieldType.Text => new("Chữ (một dòng)", "Text"),
-        FieldType.LongText => new("Đoạn văn", "Long text"),
-        FieldType.Number => new("Số", "Number"),
-        FieldType.Date => new("Ngày", "Date"),
-        FieldType.Choice => new("Chọn một", "One of several"),
-        FieldType.MultiChoice => new("Chọn nhiều", "Several of several"),
-        FieldType.YesNo => new("Có hoặc không", "Yes or no"),
-        FieldType.Member => new("Đảng viên", "Member"),
-        FieldType.Organisation => new("Tổ chức", "Organisation"),
-        FieldType.File => new("Tệp đính kèm", "File"),
-        FieldType.Repeat => new("Nhóm lặp lại", "Repeated group"),
-        FieldType.Scores => new("Chấm điểm", "Points"),
-    };
+    private static Text NameOf(FieldType type) =>
+        type switch
+        {
+            FieldType.Text => new("Chữ (một dòng)", "Text"),
+            FieldType.LongText => new("Đoạn văn", "Long text"),
+            FieldType.Number => new("Số", "Number"),
+            FieldType.Date => new("Ngày", "Date"),
+            FieldType.Choice => new("Chọn một", "One of several"),
+            FieldType.MultiChoice => new("Chọn nhiều", "Several of several"),
+            FieldType.YesNo => new("Có hoặc không", "Yes or no"),
+            FieldType.Member => new("Đảng viên", "Member"),
+            FieldType.Organisation => new("Tổ chức", "Organisation"),
+            FieldType.File => new("Tệp đính kèm", "File"),
+            FieldType.Repeat => new("Nhóm lặp lại", "Repeated group"),
+            FieldType.Scores => new("Chấm điểm", "Points"),
+        };
 
     private static readonly ImmutableArray<WordView> Comparisons =
     [
-        new("is", new("là", "is")), new("is-not", new("không là", "is not")), new("at-least", new("từ … trở lên", "at least")), new("at-most", new("đến … trở xuống", "at most")),
-        new("more-than", new("lớn hơn", "more than")), new("less-than", new("nhỏ hơn", "less than")), new("in", new("thuộc", "is one of")), new("not-in", new("không thuộc", "is none of")),
-        new("is-empty", new("để trống", "is empty")), new("is-not-empty", new("có giá trị", "is filled")),
+        new("is", new("là", "is")),
+        new("is-not", new("không là", "is not")),
+        new("at-least", new("từ … trở lên", "at least")),
+        new("at-most", new("đến … trở xuống", "at most")),
+        new("more-than", new("lớn hơn", "more than")),
+        new("less-than", new("nhỏ hơn", "less than")),
+        new("in", new("thuộc", "is one of")),
+        new("not-in", new("không thuộc", "is none of")),
+        new("is-empty", new("để trống", "is empty")),
+        new("is-not-empty", new("có giá trị", "is filled")),
     ];
 }
 
 /// <summary>Writes a text as <c>{vi, en}</c>, the English falling back to the Vietnamese.</summary>
 internal sealed class BothLanguages : JsonConverter<Text>
 {
-    public override Text Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => throw new NotSupportedException("Texts are only written.");
+    public override Text Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        throw new NotSupportedException("Texts are only written.");
 
     public override void Write(Utf8JsonWriter writer, Text value, JsonSerializerOptions options)
     {

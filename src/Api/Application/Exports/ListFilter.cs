@@ -7,12 +7,18 @@ public sealed class ListFilter(IEnumerable<KeyValuePair<string, string?>> given)
 {
     public const string Words = "q";
 
-    private readonly Dictionary<string, string> given = given.Where(one => !string.IsNullOrWhiteSpace(one.Value)).GroupBy(one => one.Key, StringComparer.OrdinalIgnoreCase).ToDictionary(one => one.Key, one => one.First().Value!.Trim(), StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, string> given = given
+        .Where(one => !string.IsNullOrWhiteSpace(one.Value))
+        .GroupBy(one => one.Key, StringComparer.OrdinalIgnoreCase)
+        .ToDictionary(one => one.Key, one => one.First().Value!.Trim(), StringComparer.OrdinalIgnoreCase);
 
     public string? this[string name] => given.GetValueOrDefault(name);
 
     /// <summary>Null also for what is no number.</summary>
-    public int? Number(string name) => int.TryParse(this[name], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : null;
+    public int? Number(string name) =>
+        int.TryParse(this[name], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+            ? number
+            : null;
 
     public bool Flag(string name) => string.Equals(this[name], "true", StringComparison.OrdinalIgnoreCase);
 

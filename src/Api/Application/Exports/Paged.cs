@@ -10,7 +10,10 @@ internal static class Paged
     public const int Size = 200;
 
     /// <param name="read">by the cursor of a page; null: there is nothing</param>
-    public static async IAsyncEnumerable<T> AllAsync<T>(Func<string?, Task<Page<T>?>> read, [EnumeratorCancellation] CancellationToken cancel = default)
+    public static async IAsyncEnumerable<T> AllAsync<T>(
+        Func<string?, Task<Page<T>?>> read,
+        [EnumeratorCancellation] CancellationToken cancel = default
+    )
     {
         var coming = (Task<Page<T>?>?)read(null);
         try
@@ -18,13 +21,15 @@ internal static class Paged
             while (coming is not null && await coming is { } page)
             {
                 coming = page.Next is { } next ? Task.Run(() => read(next), cancel) : null;
-                foreach (var item in page.Items) yield return item;
+                foreach (var item in page.Items)
+                    yield return item;
             }
         }
         finally
         {
             // whoever stops early leaves no read behind
-            if (coming is not null) await ((Task)coming).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (coming is not null)
+                await ((Task)coming).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 }

@@ -21,67 +21,142 @@ public sealed partial class TakenLists
 
     private const int LongestPurpose = 500;
 
-    public static readonly Refusal PurposeMissing = Refusal.At("purpose", "required", new("Đề nghị ghi danh sách dùng vào việc gì.", "Say what the list is for."));
-    public static readonly Refusal PurposeTooLong = Refusal.At("purpose", "too-long", new("Đề nghị ghi ngắn gọn, tối đa 500 ký tự.", "Say it in 500 characters at most."));
-    public static readonly Refusal TooManyLines = new("too-many-lines", "Danh sách dài hơn một trang tính Excel (1.048.576 dòng). Đề nghị lọc bớt rồi tải lại.", "The list is longer than a sheet of Excel (1,048,576 lines). Narrow it and take it again.");
+    public static readonly Refusal PurposeMissing = Refusal.At(
+        "purpose",
+        "required",
+        new("Đề nghị ghi danh sách dùng vào việc gì.", "Say what the list is for.")
+    );
+    public static readonly Refusal PurposeTooLong = Refusal.At(
+        "purpose",
+        "too-long",
+        new("Đề nghị ghi ngắn gọn, tối đa 500 ký tự.", "Say it in 500 characters at most.")
+    );
+    public static readonly Refusal TooManyLines = new(
+        "too-many-lines",
+        "Danh sách dài hơn một trang tính Excel (1.048.576 dòng). Đề nghị lọc bớt rồi tải lại.",
+        "The list is longer than a sheet of Excel (1,048,576 lines). Narrow it and take it again."
+    );
 
     private readonly Dictionary<string, ITakenList> lists;
     private readonly IDatabase database;
     private readonly CaseClock clock;
 
-    public TakenLists(IEnumerable<ITakenList> lists, IDatabase database, CaseClock clock) => (this.lists, this.database, this.clock) = (lists.ToDictionary(list => list.Id), database, clock);
+    public TakenLists(IEnumerable<ITakenList> lists, IDatabase database, CaseClock clock) =>
+        (this.lists, this.database, this.clock) = (lists.ToDictionary(list => list.Id), database, clock);
 
     public IEnumerable<ITakenList> All => lists.Values;
 
     public ITakenList? Find(string id) => lists.GetValueOrDefault(id);
 
     /// <summary>The list as it leaves the house: what only a circle may know stands in none, not even in one of somebody who is in it. Null: there is none for him.</summary>
-    public static ValueTask<TakenList?> OpenAsync(ITakenList list, Viewer viewer, ListFilter filter, Language language, CancellationToken cancel) => list.OpenAsync(viewer with { IsOpenOnly = true }, filter, language, cancel);
+    public static ValueTask<TakenList?> OpenAsync(
+        ITakenList list,
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    ) => list.OpenAsync(viewer with { IsOpenOnly = true }, filter, language, cancel);
 
     /// <summary>Writes the workbook and notes in the protocol who took it.</summary>
     /// <param name="purpose">what a list of many people is for</param>
     /// <returns>the name of the file, or why there is none</returns>
-    public async Task<(string? Name, Refusal? Refusal)> WriteAsync(Viewer viewer, string id, ListFilter filter, string? purpose, Language language, Stream to, CancellationToken cancel = default)
+    public async Task<(string? Name, Refusal? Refusal)> WriteAsync(
+        Viewer viewer,
+        string id,
+        ListFilter filter,
+        string? purpose,
+        Language language,
+        Stream to,
+        CancellationToken cancel = default
+    )
     {
-        if (Find(id) is not { } list || await OpenAsync(list, viewer, filter, language, cancel) is not { } taken) return (null, Refusals.NotFound);
+        if (Find(id) is not { } list || await OpenAsync(list, viewer, filter, language, cancel) is not { } taken)
+            return (null, Refusals.NotFound);
         purpose = string.IsNullOrWhiteSpace(purpose) ? null : purpose.Trim();
-        if (purpose?.Length > LongestPurpose) return (null, PurposeTooLong);
+        if (purpose?.Length > LongestPurpose)
+            return (null, PurposeTooLong);
         var (now, lines, tongue) = (clock.Now, 0, taken.IsReadAgain ? Language.Vietnamese : language);
         var above = Above(list, taken, viewer, now, tongue).ToArray();
         using (var sheet = new SheetWriter(to, Capital(list.Lines.In(tongue)), taken.Columns, above))
             await foreach (var row in taken.Rows.WithCancellation(cancel))
             {
-                if (++lines > WithoutPurpose && taken.IsOfPeople && purpose is null) return (null, PurposeMissing);
-                if (lines + above.Length >= SheetWriter.MostRows) return (null, TooManyLines);
+                if (++lines > WithoutPurpose && taken.IsOfPeople && purpose is null)
+                    return (null, PurposeMissing);
+                if (lines + above.Length >= SheetWriter.MostRows)
+                    return (null, TooManyLines);
                 sheet.Row(row);
             }
-        var words = string.Join("; ", Words(taken, Language.Vietnamese).Prepend(taken.Title?.Vi).OfType<string>().Append(string.Create(CultureInfo.InvariantCulture, $"{lines} {list.Lines.Vi}")));
-        await database.RunAsync(async session =>
-        {
-            var number = await AuditLog.NextAsync(session);
-            await session.CommitAsync([AuditLog.Adding(number, now, viewer.Person, viewer.Name, Act, new(Other: list.Name.Vi, Reason: purpose, Detail: words, People: taken.IsOfPeople ? lines : null))]);
-            return number;
-        }, alone: true, cancel);
-        return (string.Create(CultureInfo.InvariantCulture, $"{string.Join('_', new[] { (taken.Title ?? list.Lines).In(tongue), taken.Of?.In(tongue) }.OfType<string>().Select(Plain).Where(part => part.Length > 0))}_{now.Day:yyyy-MM-dd}.xlsx"), null);
+        var words = string.Join(
+            "; ",
+            Words(taken, Language.Vietnamese)
+                .Prepend(taken.Title?.Vi)
+                .OfType<string>()
+                .Append(string.Create(CultureInfo.InvariantCulture, $"{lines} {list.Lines.Vi}"))
+        );
+        await database.RunAsync(
+            async session =>
+            {
+                var number = await AuditLog.NextAsync(session);
+                await session.CommitAsync([
+                    AuditLog.Adding(
+                        number,
+                        now,
+                        viewer.Person,
+                        viewer.Name,
+                        Act,
+                        new(
+                            Other: list.Name.Vi,
+                            Reason: purpose,
+                            Detail: words,
+                            People: taken.IsOfPeople ? lines : null
+                        )
+                    ),
+                ]);
+                return number;
+            },
+            alone: true,
+            cancel
+        );
+        return (
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{string.Join('_', new[] { (taken.Title ?? list.Lines).In(tongue), taken.Of?.In(tongue) }.OfType<string>().Select(Plain).Where(part => part.Length > 0))}_{now.Day:yyyy-MM-dd}.xlsx"
+            ),
+            null
+        );
     }
 
     /// <summary>What it is called: "Danh sách hồ sơ".</summary>
-    public static string TitleOf(ITakenList list, TakenList taken, Language language) => Capital((taken.Title ?? list.Name).In(language));
+    public static string TitleOf(ITakenList list, TakenList taken, Language language) =>
+        Capital((taken.Title ?? list.Name).In(language));
 
     /// <summary>Whose it is and what it is narrowed to.</summary>
-    public static IEnumerable<string> Words(TakenList taken, Language language) => taken.Narrowed.Prepend(taken.Of).OfType<Text>().Select(words => words.In(language));
+    public static IEnumerable<string> Words(TakenList taken, Language language) =>
+        taken.Narrowed.Prepend(taken.Of).OfType<Text>().Select(words => words.In(language));
 
-    private static IEnumerable<string> Above(ITakenList list, TakenList taken, Viewer viewer, Instant now, Language language)
+    private static IEnumerable<string> Above(
+        ITakenList list,
+        TakenList taken,
+        Viewer viewer,
+        Instant now,
+        Language language
+    )
     {
         string Say(string vi, string en) => language == Language.English ? en : vi;
         yield return TitleOf(list, taken, language).ToUpperInvariant();
-        if (string.Join("; ", Words(taken, language)) is { Length: > 0 } words) yield return words;
-        if (taken.Headline is { } headline) yield return headline;
+        if (string.Join("; ", Words(taken, language)) is { Length: > 0 } words)
+            yield return words;
+        if (taken.Headline is { } headline)
+            yield return headline;
         yield return Say($"Số liệu tính đến ngày {now.Day:dd/MM/yyyy}", $"As of {now.Day:dd/MM/yyyy}");
-        yield return Say($"Người tải: {viewer.Name}, {Written.Moment(now.InVietnam)}", $"Taken by {viewer.Name}, {Written.Moment(now.InVietnam)}");
+        yield return Say(
+            $"Người tải: {viewer.Name}, {Written.Moment(now.InVietnam)}",
+            $"Taken by {viewer.Name}, {Written.Moment(now.InVietnam)}"
+        );
     }
 
-    private static string Capital(string words) => words.Length == 0 ? words : char.ToUpperInvariant(words[0]) + words[1..];
+    private static string Capital(string words) =>
+        words.Length == 0 ? words : char.ToUpperInvariant(words[0]) + words[1..];
 
     /// <summary>For the name of a file: "chi-bo-thon-2".</summary>
     private static string Plain(string words) => NotInNames().Replace(Folded.Of(words), "-").Trim('-');

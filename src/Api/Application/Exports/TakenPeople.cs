@@ -15,10 +15,25 @@ public sealed class TakenPeople(ExportLogStore exports, ReferenceDataCache regis
     /// <summary>Who took too many, the latest day first.</summary>
     public async Task<IReadOnlyList<TakenInADay>> ManySinceAsync(DateOnly since, CancellationToken cancel = default)
     {
-        var taken = (await exports.SinceAsync(since, cancel)).Select(export => new TakenInADay(export.By, export.ByName, export.Day, export.People, 1));
-        return [.. taken.GroupBy(one => (one.Person, one.Day)).Select(day => day.Last() with { People = day.Sum(one => one.People), Lists = day.Count() }).Where(day => day.People > Many).OrderByDescending(day => day.Day).ThenBy(day => day.Name, StringComparer.Ordinal)];
+        var taken = (await exports.SinceAsync(since, cancel)).Select(export => new TakenInADay(
+            export.By,
+            export.ByName,
+            export.Day,
+            export.People,
+            1
+        ));
+        return
+        [
+            .. taken
+                .GroupBy(one => (one.Person, one.Day))
+                .Select(day => day.Last() with { People = day.Sum(one => one.People), Lists = day.Count() })
+                .Where(day => day.People > Many)
+                .OrderByDescending(day => day.Day)
+                .ThenBy(day => day.Name, StringComparer.Ordinal),
+        ];
     }
 
     /// <summary>The working day before: who works today has not seen yet what came after it.</summary>
-    public DateOnly LastWorkingDay(DateOnly today) => register.Current.Calendars.Province.LastWorkingDayOnOrBefore(today.AddDays(-1));
+    public DateOnly LastWorkingDay(DateOnly today) =>
+        register.Current.Calendars.Province.LastWorkingDayOnOrBefore(today.AddDays(-1));
 }

@@ -11,24 +11,51 @@ namespace Procedures.Api.Application.Figures;
 /// <param name="Register">what the register says of every organisation</param>
 /// <param name="AdmittedByMonth">in the months of the period that have come, in their order</param>
 /// <param name="AdmittedByMonthBefore">in all months of the year before; none where the register knows nothing of them</param>
-public sealed record UnitFigures(RegisterFigures Register, KnownFigures Known, KnownFigures Before, ImmutableArray<FigureEntry> Entries, int[] AdmittedByMonth, int[] AdmittedByMonthBefore, FigureLock? Lock)
+public sealed record UnitFigures(
+    RegisterFigures Register,
+    KnownFigures Known,
+    KnownFigures Before,
+    ImmutableArray<FigureEntry> Entries,
+    int[] AdmittedByMonth,
+    int[] AdmittedByMonthBefore,
+    FigureLock? Lock
+)
 {
     public ImmutableArray<FigureLine> Lines(IEnumerable<Figure> figures) => Known.Lines(figures, Before, Entries);
 }
 
 /// <summary>The figures of an organisation and all below it, without asking who looks: the register in memory, what cases and records add to it, what was written down and what was locked.</summary>
-public sealed class BoardFigures(MemberBookCache members, FigureStore reads, FigureCaseStore cases, FigureEntries entries, FigureLockStore locks, ReferenceDataCache register, CaseClock clock)
+public sealed class BoardFigures(
+    MemberBookCache members,
+    FigureStore reads,
+    FigureCaseStore cases,
+    FigureEntries entries,
+    FigureLockStore locks,
+    ReferenceDataCache register,
+    CaseClock clock
+)
 {
     private const string LeastOfficials = "cell.min-official";
 
     /// <summary>All figures of a period that anybody knows, by id.</summary>
-    public async Task<IReadOnlyDictionary<string, FigureNumber>> OfAsync(OrganisationId unit, FigurePeriod period, CancellationToken cancel = default) =>
-        await LiveAsync(await RegisterAsync(period, cancel), unit, period, null, cancel);
+    public async Task<IReadOnlyDictionary<string, FigureNumber>> OfAsync(
+        OrganisationId unit,
+        FigurePeriod period,
+        CancellationToken cancel = default
+    ) => await LiveAsync(await RegisterAsync(period, cancel), unit, period, null, cancel);
 
     /// <summary>The lines of the board.</summary>
-    public async Task<ImmutableArray<FigureLine>> LinesAsync(OrganisationId unit, FigurePeriod period, CancellationToken cancel = default) => (await UnitAsync(unit, period, cancel)).Lines(Figure.All);
+    public async Task<ImmutableArray<FigureLine>> LinesAsync(
+        OrganisationId unit,
+        FigurePeriod period,
+        CancellationToken cancel = default
+    ) => (await UnitAsync(unit, period, cancel)).Lines(Figure.All);
 
-    public async Task<UnitFigures> UnitAsync(OrganisationId unit, FigurePeriod period, CancellationToken cancel = default)
+    public async Task<UnitFigures> UnitAsync(
+        OrganisationId unit,
+        FigurePeriod period,
+        CancellationToken cancel = default
+    )
     {
         var (book, before) = (await RegisterAsync(period, cancel), period.Until(clock.Today).YearBefore);
         var (counts, countsBefore) = (book.CountsOf(unit, period.Until(clock.Today)), book.CountsOf(unit, before));
@@ -38,18 +65,34 @@ public sealed class BoardFigures(MemberBookCache members, FigureStore reads, Fig
         // what organisations say of themselves now they had not said a year ago
         var bookBefore = await SaidAsync(book, before.Last, cancel);
         return new(
-            book, new(period, await LiveAsync(book, unit, period, counts, cancel), locked?.Figures), new(before, await LiveAsync(bookBefore, unit, before, countsBefore, cancel), lockedBefore?.Figures),
-            await entries.OfAsync(unit, cancel), counts.AdmittedByMonth, book.IsKnown(unit, period.YearBefore) ? book.CountsOf(unit, period.YearBefore).AdmittedByMonth : [], locked);
+            book,
+            new(period, await LiveAsync(book, unit, period, counts, cancel), locked?.Figures),
+            new(before, await LiveAsync(bookBefore, unit, before, countsBefore, cancel), lockedBefore?.Figures),
+            await entries.OfAsync(unit, cancel),
+            counts.AdmittedByMonth,
+            book.IsKnown(unit, period.YearBefore) ? book.CountsOf(unit, period.YearBefore).AdmittedByMonth : [],
+            locked
+        );
     }
 
     /// <summary>The register in memory with what cells have said of themselves.</summary>
     public async Task<RegisterFigures> RegisterAsync(FigurePeriod period, CancellationToken cancel)
     {
         var (current, on) = (register.Current, period.Until(clock.Today).Last);
-        return await SaidAsync(new(await members.CurrentAsync(cancel), current.Directory, FrozenDictionary<OrganisationId, CellProfile>.Empty)
-        {
-            LeastOfficials = current.Rules.TryAt(LeastOfficials, on, out var least, current.Province) ? least.Count : 0,
-        }, on, cancel);
+        return await SaidAsync(
+            new(
+                await members.CurrentAsync(cancel),
+                current.Directory,
+                FrozenDictionary<OrganisationId, CellProfile>.Empty
+            )
+            {
+                LeastOfficials = current.Rules.TryAt(LeastOfficials, on, out var least, current.Province)
+                    ? least.Count
+                    : 0,
+            },
+            on,
+            cancel
+        );
     }
 
     private async Task<RegisterFigures> SaidAsync(RegisterFigures book, DateOnly on, CancellationToken cancel)
@@ -58,14 +101,22 @@ public sealed class BoardFigures(MemberBookCache members, FigureStore reads, Fig
         return book with { Profiles = said.Profiles, Seats = said.Seats };
     }
 
-    private async Task<IReadOnlyDictionary<string, FigureNumber>> LiveAsync(RegisterFigures book, OrganisationId unit, FigurePeriod period, MemberCounts? counts, CancellationToken cancel)
+    private async Task<IReadOnlyDictionary<string, FigureNumber>> LiveAsync(
+        RegisterFigures book,
+        OrganisationId unit,
+        FigurePeriod period,
+        MemberCounts? counts,
+        CancellationToken cancel
+    )
     {
         var (tree, days) = (register.Current.Directory, period.Until(clock.Today));
-        if (tree.Find(unit) is null) return FrozenDictionary<string, FigureNumber>.Empty;
+        if (tree.Find(unit) is null)
+            return FrozenDictionary<string, FigureNumber>.Empty;
         var found = book.Of(unit, days, counts ?? book.CountsOf(unit, days));
         var path = tree.ReachAt(unit, clock.Today);
         found[Figure.Rhythm] = (await reads.MeetingsAsync(path, period, clock.Today, cancel)).Keeping;
-        foreach (var (figure, rows) in await cases.OfAsync(path, days, clock.Today, cancel: cancel)) found[figure] = FigureCaseStore.NumberOf(figure, rows);
+        foreach (var (figure, rows) in await cases.OfAsync(path, days, clock.Today, cancel: cancel))
+            found[figure] = FigureCaseStore.NumberOf(figure, rows);
         return found;
     }
 }

@@ -12,40 +12,104 @@ public sealed class FigureCaseLists(FigureCaseStore cases)
 {
     /// <param name="view">of which it is, without its lines</param>
     /// <returns>null where nobody knows of that period</returns>
-    public async Task<FigureListView?> OfAsync(FigureListView view, OrganisationId unit, FigurePeriod period, string? cursor, int size, ViewContext context, CancellationToken cancel)
+    public async Task<FigureListView?> OfAsync(
+        FigureListView view,
+        OrganisationId unit,
+        FigurePeriod period,
+        string? cursor,
+        int size,
+        ViewContext context,
+        CancellationToken cancel
+    )
     {
-        if (!(await cases.OfAsync(context.Organisations.ReachAt(unit, context.Today), period, context.Today, view.Figure, cancel)).TryGetValue(view.Figure, out var all)) return null;
+        if (
+            !(
+                await cases.OfAsync(
+                    context.Organisations.ReachAt(unit, context.Today),
+                    period,
+                    context.Today,
+                    view.Figure,
+                    cancel
+                )
+            ).TryGetValue(view.Figure, out var all)
+        )
+            return null;
         // a text has a number of its own, and stands there whoever has heard it
-        var (ofParts, hasMissing) = (view.Figure == Figure.Informed, view.Figure is not (Figure.Informed or Figure.LateTransfers));
+        var (ofParts, hasMissing) = (
+            view.Figure == Figure.Informed,
+            view.Figure is not (Figure.Informed or Figure.LateTransfers)
+        );
         var counted = ofParts ? all.Count : all.Count(IsCounted);
-        var rows = (hasMissing ? all.Where(row => IsCounted(row) != view.ShowsMissing) : all).OrderBy(KeyOf).AsEnumerable();
-        if (Cursor.Read(cursor, 3) is [var day, var organisation, var id] && int.TryParse(day, CultureInfo.InvariantCulture, out var on) && int.TryParse(organisation, CultureInfo.InvariantCulture, out var at) && Guid.TryParse(id, out var last))
+        var rows = (hasMissing ? all.Where(row => IsCounted(row) != view.ShowsMissing) : all)
+            .OrderBy(KeyOf)
+            .AsEnumerable();
+        if (
+            Cursor.Read(cursor, 3) is [var day, var organisation, var id]
+            && int.TryParse(day, CultureInfo.InvariantCulture, out var on)
+            && int.TryParse(organisation, CultureInfo.InvariantCulture, out var at)
+            && Guid.TryParse(id, out var last)
+        )
             rows = rows.SkipWhile(row => KeyOf(row).CompareTo((on, at, last)) <= 0);
         var page = rows.Take(size + 1).ToArray();
         var names = await cases.NamesAsync(page.Select(row => row.Case).OfType<CaseId>(), cancel);
         return view with
         {
-            Head = HeadOf(view.Figure, context), Count = counted, Missing = hasMissing ? all.Count - counted : null, Sum = ofParts ? context.Say(FigureCaseStore.NumberOf(view.Figure, all).Words) : null,
-            Next = page.Length > size && KeyOf(page[size - 1]) is var (ended, of, key) ? Cursor.Write(ended, of, key) : null,
+            Head = HeadOf(view.Figure, context),
+            Count = counted,
+            Missing = hasMissing ? all.Count - counted : null,
+            Sum = ofParts ? context.Say(FigureCaseStore.NumberOf(view.Figure, all).Words) : null,
+            Next =
+                page.Length > size && KeyOf(page[size - 1]) is var (ended, of, key)
+                    ? Cursor.Write(ended, of, key)
+                    : null,
             Items = [.. page.Take(size).Select(row => Row(row, ofParts, unit, names, context))],
         };
     }
 
     private static bool IsCounted(FigureCase row) => row.Counts.N > 0;
 
-    private static (int Day, int Organisation, Guid Case) KeyOf(FigureCase row) => (row.On?.DayNumber ?? 0, row.Organisation.Value, row.Case?.Value ?? Guid.Empty);
+    private static (int Day, int Organisation, Guid Case) KeyOf(FigureCase row) =>
+        (row.On?.DayNumber ?? 0, row.Organisation.Value, row.Case?.Value ?? Guid.Empty);
 
-    private static FigureRowView Row(FigureCase row, bool ofParts, OrganisationId unit, Dictionary<CaseId, (string Number, string Name)> names, ViewContext context)
+    private static FigureRowView Row(
+        FigureCase row,
+        bool ofParts,
+        OrganisationId unit,
+        Dictionary<CaseId, (string Number, string Name)> names,
+        ViewContext context
+    )
     {
-        var (number, name) = row.Case is { } of && names.TryGetValue(of, out var found) ? ((string?)found.Number, found.Name) : (null, context.Organisations.NameOf(row.Organisation, context.English));
-        return new(null, name, context.Organisation(row.Organisation), context.OrganisationWords(row.Organisation), row.On)
+        var (number, name) =
+            row.Case is { } of && names.TryGetValue(of, out var found)
+                ? ((string?)found.Number, found.Name)
+                : (null, context.Organisations.NameOf(row.Organisation, context.English));
+        return new(
+            null,
+            name,
+            context.Organisation(row.Organisation),
+            context.OrganisationWords(row.Organisation),
+            row.On
+        )
         {
-            Case = row.Case?.ToString(), Said = ofParts ? context.Say(row.Counts.Words) : number,
-            Address = row.Case is not { } id ? $"/organisations/{row.Organisation}" : ofParts ? Addresses.With($"/campaigns/{id}", ("unit", unit.ToString())) : $"/cases/{id}",
+            Case = row.Case?.ToString(),
+            Said = ofParts ? context.Say(row.Counts.Words) : number,
+            Address =
+                row.Case is not { } id ? $"/organisations/{row.Organisation}"
+                : ofParts ? Addresses.With($"/campaigns/{id}", ("unit", unit.ToString()))
+                : $"/cases/{id}",
         };
     }
 
-    private static FigureHeadView HeadOf(string figure, ViewContext context) => new(
-        figure == Figure.Informed ? context.Say("Văn bản", "Text") : context.Say("Hồ sơ", "Case"), context.Say("Tổ chức", "Organisation"), figure == Figure.Informed ? context.Say("Đã được quán triệt", "Told") : context.Say("Số", "Number"),
-        figure switch { Figure.Proposals => context.Say("Ngày kiến nghị", "Raised on"), Figure.Congresses => context.Say("Hoàn thành", "Done on"), _ => context.Say("Hạn", "Due") });
+    private static FigureHeadView HeadOf(string figure, ViewContext context) =>
+        new(
+            figure == Figure.Informed ? context.Say("Văn bản", "Text") : context.Say("Hồ sơ", "Case"),
+            context.Say("Tổ chức", "Organisation"),
+            figure == Figure.Informed ? context.Say("Đã được quán triệt", "Told") : context.Say("Số", "Number"),
+            figure switch
+            {
+                Figure.Proposals => context.Say("Ngày kiến nghị", "Raised on"),
+                Figure.Congresses => context.Say("Hoàn thành", "Done on"),
+                _ => context.Say("Hạn", "Due"),
+            }
+        );
 }

@@ -14,57 +14,127 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Figures;
 
 /// <summary>Targets, and numbers that no register and no case gives. Rows are only added; the protocol says who wrote which.</summary>
-public sealed class FigureEntries(FigureEntryStore stored, IDatabase database, ReferenceDataCache register, CaseClock clock)
+public sealed class FigureEntries(
+    FigureEntryStore stored,
+    IDatabase database,
+    ReferenceDataCache register,
+    CaseClock clock
+)
 {
     public const int LongestSource = 300;
     private const long Most = 1_000_000_000;
 
-    private static readonly Refusal Locked = new("locked", "Số liệu kỳ này đã chốt, không ghi thêm được.", "The figures of this period are locked; nothing can be written any more.");
+    private static readonly Refusal Locked = new(
+        "locked",
+        "Số liệu kỳ này đã chốt, không ghi thêm được.",
+        "The figures of this period are locked; nothing can be written any more."
+    );
 
     /// <inheritdoc cref="FigureEntryStore.OfAsync"/>
-    public Task<ImmutableArray<FigureEntry>> OfAsync(OrganisationId organisation, CancellationToken cancel = default) => stored.OfAsync(organisation, cancel);
+    public Task<ImmutableArray<FigureEntry>> OfAsync(OrganisationId organisation, CancellationToken cancel = default) =>
+        stored.OfAsync(organisation, cancel);
 
     /// <inheritdoc cref="FigureEntryStore.TargetsAsync"/>
-    public Task<IReadOnlyDictionary<OrganisationId, long>> TargetsAsync(string figure, FigurePeriod year, CancellationToken cancel = default) => stored.TargetsAsync(figure, year, cancel);
+    public Task<IReadOnlyDictionary<OrganisationId, long>> TargetsAsync(
+        string figure,
+        FigurePeriod year,
+        CancellationToken cancel = default
+    ) => stored.TargetsAsync(figure, year, cancel);
 
     /// <summary>Whether somebody keeps the figures of an organisation.</summary>
     public bool May(Viewer viewer, OrganisationId organisation) =>
-        register.Current.Directory.Find(organisation) is not null && ReportingUnits.MayKeep(organisation, viewer.Person, register.Current.Directory, clock.Today);
+        register.Current.Directory.Find(organisation) is not null
+        && ReportingUnits.MayKeep(organisation, viewer.Person, register.Current.Directory, clock.Today);
 
     /// <param name="number">null: what stands there is taken back</param>
     /// <param name="source">where it comes from</param>
-    public Task<Refusal?> AddAsync(Viewer by, OrganisationId organisation, string kind, string figure, FigurePeriod period, long? number, string source, CancellationToken cancel = default) =>
-        AddAsync(by, organisation, [new(kind, figure, period, number, source)], cancel);
+    public Task<Refusal?> AddAsync(
+        Viewer by,
+        OrganisationId organisation,
+        string kind,
+        string figure,
+        FigurePeriod period,
+        long? number,
+        string source,
+        CancellationToken cancel = default
+    ) => AddAsync(by, organisation, [new(kind, figure, period, number, source)], cancel);
 
     /// <summary>Writes all of them or none.</summary>
-    public async Task<Refusal?> AddAsync(Viewer by, OrganisationId organisation, IReadOnlyCollection<FigureEntry> given, CancellationToken cancel = default)
+    public async Task<Refusal?> AddAsync(
+        Viewer by,
+        OrganisationId organisation,
+        IReadOnlyCollection<FigureEntry> given,
+        CancellationToken cancel = default
+    )
     {
         var tree = register.Current.Directory;
-        if (tree.Find(organisation) is not { } found || !by.Sees(tree.PathAt(organisation, clock.Today))) return Refusals.NotFound;
-        if (!May(by, organisation)) return Refusal.NotAllowed;
+        if (tree.Find(organisation) is not { } found || !by.Sees(tree.PathAt(organisation, clock.Today)))
+            return Refusals.NotFound;
+        if (!May(by, organisation))
+            return Refusal.NotAllowed;
         FigureEntry[] entries = [.. given.Select(one => one with { Source = one.Source.Trim() })];
-        if (entries.Select(Wrong).OfType<Refusal>().FirstOrDefault() is { } wrong) return wrong;
-        if (entries.Length == 0) return null;
-        return await database.RunAsync<Refusal?>(async session =>
-        {
-            var act = await AuditLog.NextAsync(session, entries.Length);
-            foreach (var period in entries.Where(one => one.Kind != FigureEntry.Target).Select(one => one.Period).Distinct())
-                if ((await FigureLockStore.WhoAsync(period, session.ReadAsync)).Contains(organisation)) return Locked;
-            await session.CommitAsync(entries.Index().SelectMany(one => Calls(by, found, one.Item, act + one.Index)));
+        if (entries.Select(Wrong).OfType<Refusal>().FirstOrDefault() is { } wrong)
+            return wrong;
+        if (entries.Length == 0)
             return null;
-        }, alone: true, cancel);
+        return await database.RunAsync<Refusal?>(
+            async session =>
+            {
+                var act = await AuditLog.NextAsync(session, entries.Length);
+                foreach (
+                    var period in entries
+                        .Where(one => one.Kind != FigureEntry.Target)
+                        .Select(one => one.Period)
+                        .Distinct()
+                )
+                    if ((await FigureLockStore.WhoAsync(period, session.ReadAsync)).Contains(organisation))
+                        return Locked;
+                await session.CommitAsync(
+                    entries.Index().SelectMany(one => Calls(by, found, one.Item, act + one.Index))
+                );
+                return null;
+            },
+            alone: true,
+            cancel
+        );
     }
 
     private IEnumerable<Call> Calls(Viewer by, Organisation of, FigureEntry entry, int act) =>
-    [
-        FigureEntryStore.Adding(of.Id, entry, clock.Now, by.Person),
-        AuditLog.Adding(act, clock.Now, by.Person, by.Name, "figure-typed", new(Organisation: of.Id, Other: of.Name, Reason: entry.Source,
-            Detail: $"{(Figure.Find(entry.Figure)?.Name ?? ReportForm.NameOf(entry.Figure))?.Vi ?? entry.Figure}, {entry.Period.Name.Vi}: {(entry.Number is { } number ? FigureNumber.Written(number) : "bỏ")}")),
-    ];
+        [
+            FigureEntryStore.Adding(of.Id, entry, clock.Now, by.Person),
+            AuditLog.Adding(
+                act,
+                clock.Now,
+                by.Person,
+                by.Name,
+                "figure-typed",
+                new(
+                    Organisation: of.Id,
+                    Other: of.Name,
+                    Reason: entry.Source,
+                    Detail: $"{(Figure.Find(entry.Figure)?.Name ?? ReportForm.NameOf(entry.Figure))?.Vi ?? entry.Figure}, {entry.Period.Name.Vi}: {(entry.Number is { } number ? FigureNumber.Written(number) : "bỏ")}"
+                )
+            ),
+        ];
 
     private static Refusal? Wrong(FigureEntry entry) =>
-        entry.Number is < 0 or > Most ? Refusal.At("number", "invalid", new("Đề nghị nhập một số từ 0 trở lên, ví dụ 1.800.", "Give a number of 0 or more, e.g. 1.800."))
-        : entry is { Number: not null, Source.Length: 0 } ? Refusal.At("source", "required", new("Đề nghị ghi số này lấy từ đâu.", "Say where this number comes from."))
-        : entry.Source.Length > LongestSource ? Refusal.At("source", "too-long", new($"Đề nghị ghi ngắn hơn {LongestSource} chữ.", $"Write it in fewer than {LongestSource} letters."))
+        entry.Number is < 0 or > Most
+            ? Refusal.At(
+                "number",
+                "invalid",
+                new("Đề nghị nhập một số từ 0 trở lên, ví dụ 1.800.", "Give a number of 0 or more, e.g. 1.800.")
+            )
+        : entry is { Number: not null, Source.Length: 0 }
+            ? Refusal.At(
+                "source",
+                "required",
+                new("Đề nghị ghi số này lấy từ đâu.", "Say where this number comes from.")
+            )
+        : entry.Source.Length > LongestSource
+            ? Refusal.At(
+                "source",
+                "too-long",
+                new($"Đề nghị ghi ngắn hơn {LongestSource} chữ.", $"Write it in fewer than {LongestSource} letters.")
+            )
         : null;
 }

@@ -10,97 +10,277 @@ using Procedures.Figures;
 namespace Procedures.Api.Application.Figures;
 
 /// <summary>What a number of the board counts, one by one: people, organisations, villages or cases of a unit that the viewer sees.</summary>
-public sealed class FigureLists(BoardFigures board, FigureStore reads, FigureCaseLists cases, FigureLockStore locks, MemberStore members, Views views)
+public sealed class FigureLists(
+    BoardFigures board,
+    FigureStore reads,
+    FigureCaseLists cases,
+    FigureLockStore locks,
+    MemberStore members,
+    Views views
+)
 {
     public const int Size = 50;
 
     /// <param name="missing">those that could be counted and are not: cells of villages without a committee, proposals without an answer</param>
     /// <returns>null where there is no such list, or none for this viewer</returns>
-    public async Task<FigureListView?> OfAsync(Viewer viewer, string figure, int? asked, string? period, bool missing, string? cursor, Language language, int size = Size, CancellationToken cancel = default)
+    public async Task<FigureListView?> OfAsync(
+        Viewer viewer,
+        string figure,
+        int? asked,
+        string? period,
+        bool missing,
+        string? cursor,
+        Language language,
+        int size = Size,
+        CancellationToken cancel = default
+    )
     {
         var context = views.Context(viewer, language);
-        if (Figure.Find(figure) is not { IsTyped: false } found || FigureQueries.UnitOf(viewer, asked, context) is not { } unit) return null;
+        if (
+            Figure.Find(figure) is not { IsTyped: false } found
+            || FigureQueries.UnitOf(viewer, asked, context) is not { } unit
+        )
+            return null;
         var whole = FigureQueries.PeriodOf(period, context.Today);
         var days = whole.Until(context.Today);
-        var view = new FigureListView(figure, context.Say(found.Name), context.Organisation(unit), context.Say(whole.Name), 0, null, missing, [], null) { Head = new(context.Say("Tổ chức", "Organisation"), context.Say("Trực thuộc", "Below")) };
-        if (FigureCaseStore.Has(figure)) return await cases.OfAsync(view, unit, days, cursor, size, context, cancel);
+        var view = new FigureListView(
+            figure,
+            context.Say(found.Name),
+            context.Organisation(unit),
+            context.Say(whole.Name),
+            0,
+            null,
+            missing,
+            [],
+            null
+        )
+        {
+            Head = new(context.Say("Tổ chức", "Organisation"), context.Say("Trực thuộc", "Below")),
+        };
+        if (FigureCaseStore.Has(figure))
+            return await cases.OfAsync(view, unit, days, cursor, size, context, cancel);
         if (figure == Figure.Rhythm)
         {
-            var owing = (await reads.MeetingsAsync(context.Organisations.ReachAt(unit, context.Today), whole, context.Today, cancel)).Owing;
-            return Organisations(view, owing.Where(one => one.Keeps).Select(one => one.Cell), owing.Where(one => !one.Keeps).Select(one => one.Cell), cursor, size, context);
+            var owing = (
+                await reads.MeetingsAsync(
+                    context.Organisations.ReachAt(unit, context.Today),
+                    whole,
+                    context.Today,
+                    cancel
+                )
+            ).Owing;
+            return Organisations(
+                view,
+                owing.Where(one => one.Keeps).Select(one => one.Cell),
+                owing.Where(one => !one.Keeps).Select(one => one.Cell),
+                cursor,
+                size,
+                context
+            );
         }
         var book = await board.RegisterAsync(whole, cancel);
         if (found.IsOfPeople)
         {
             var people = await PeopleAsync(view, book, unit, days, cursor, size, context, cancel);
-            return (await locks.OfAsync(unit, whole, cancel))?.Figures.GetValueOrDefault(figure).N is { } locked && locked != people.Count ? people with { Locked = (int)locked } : people;
+            return
+                (await locks.OfAsync(unit, whole, cancel))?.Figures.GetValueOrDefault(figure).N is { } locked
+                && locked != people.Count
+                ? people with
+                {
+                    Locked = (int)locked,
+                }
+                : people;
         }
         return figure switch
         {
-            Figure.VillageHeads or Figure.VillageSecretaries => Villages(view, [.. book.Villages(unit, days.Last)], cursor, size, context),
-            Figure.VillageCommittees => Organisations(view, book.Organisations(figure, unit, days), book.Organisations(Figure.VillageCells, unit, days).Except(book.Organisations(figure, unit, days)), cursor, size, context),
-            Figure.VacantSeats => Vacancies(view, book.Vacancies(unit, days.Last).ToDictionary(one => one.Organisation, one => (one.Vacant, one.Seats)), cursor, size, context),
+            Figure.VillageHeads or Figure.VillageSecretaries => Villages(
+                view,
+                [.. book.Villages(unit, days.Last)],
+                cursor,
+                size,
+                context
+            ),
+            Figure.VillageCommittees => Organisations(
+                view,
+                book.Organisations(figure, unit, days),
+                book.Organisations(Figure.VillageCells, unit, days).Except(book.Organisations(figure, unit, days)),
+                cursor,
+                size,
+                context
+            ),
+            Figure.VacantSeats => Vacancies(
+                view,
+                book.Vacancies(unit, days.Last).ToDictionary(one => one.Organisation, one => (one.Vacant, one.Seats)),
+                cursor,
+                size,
+                context
+            ),
             _ => Organisations(view, book.Organisations(figure, unit, days), null, cursor, size, context),
         };
     }
 
     /// <summary>By their day, then as the register numbers them: a page goes on where the last one ended, whoever came since.</summary>
-    private async Task<FigureListView> PeopleAsync(FigureListView view, RegisterFigures book, OrganisationId unit, FigurePeriod period, string? cursor, int size, ViewContext context, CancellationToken cancel)
+    private async Task<FigureListView> PeopleAsync(
+        FigureListView view,
+        RegisterFigures book,
+        OrganisationId unit,
+        FigurePeriod period,
+        string? cursor,
+        int size,
+        ViewContext context,
+        CancellationToken cancel
+    )
     {
         var all = book.People(view.Figure, unit, period).ToArray();
         var rows = all.OrderBy(one => one.Day).ThenBy(one => one.Who.Person).AsEnumerable();
-        if (Cursor.Read(cursor, 2) is [var day, var person] && int.TryParse(day, CultureInfo.InvariantCulture, out var on) && int.TryParse(person, CultureInfo.InvariantCulture, out var last))
+        if (
+            Cursor.Read(cursor, 2) is [var day, var person]
+            && int.TryParse(day, CultureInfo.InvariantCulture, out var on)
+            && int.TryParse(person, CultureInfo.InvariantCulture, out var last)
+        )
             rows = rows.SkipWhile(one => (one.Day.DayNumber, one.Who.Person.Value).CompareTo((on, last)) <= 0);
         var page = rows.Take(size + 1).ToArray();
         var names = await members.NamesAsync([.. page.Select(one => one.Who.Person)], cancel: cancel);
         var hasDay = view.Figure != Figure.Members;
         return view with
         {
-            Head = new(context.Say("Họ và tên", "Name"), context.Say("Chi bộ", "Cell"), On: hasDay ? context.Say("Ngày", "Day") : null),
-            Count = all.Length, Next = page.Length > size ? Cursor.Write(page[size - 1].Day.DayNumber, page[size - 1].Who.Person) : null,
-            Items = [.. page.Take(size).Select(one => new FigureRowView(
-                one.Who.Person.Value, names.GetValueOrDefault(one.Who.Person) ?? "", context.Organisation(one.Who.Cell), context.OrganisationWords(one.Who.Cell), hasDay ? one.Day : null) { Address = $"/members/{one.Who.Person}" })],
+            Head = new(
+                context.Say("Họ và tên", "Name"),
+                context.Say("Chi bộ", "Cell"),
+                On: hasDay ? context.Say("Ngày", "Day") : null
+            ),
+            Count = all.Length,
+            Next = page.Length > size ? Cursor.Write(page[size - 1].Day.DayNumber, page[size - 1].Who.Person) : null,
+            Items =
+            [
+                .. page.Take(size)
+                    .Select(one => new FigureRowView(
+                        one.Who.Person.Value,
+                        names.GetValueOrDefault(one.Who.Person) ?? "",
+                        context.Organisation(one.Who.Cell),
+                        context.OrganisationWords(one.Who.Cell),
+                        hasDay ? one.Day : null
+                    )
+                    {
+                        Address = $"/members/{one.Who.Person}",
+                    }),
+            ],
         };
     }
 
     /// <param name="others">those that could be counted and are not; null: that is no question</param>
-    private static FigureListView Organisations(FigureListView view, IEnumerable<OrganisationId> counted, IEnumerable<OrganisationId>? others, string? cursor, int size, ViewContext context)
+    private static FigureListView Organisations(
+        FigureListView view,
+        IEnumerable<OrganisationId> counted,
+        IEnumerable<OrganisationId>? others,
+        string? cursor,
+        int size,
+        ViewContext context
+    )
     {
         OrganisationId[] all = [.. counted];
         OrganisationId[]? missing = others is null ? null : [.. others];
         var (page, next) = Page(view.ShowsMissing && missing is not null ? missing : all, cursor, size, context);
-        return view with { Count = all.Length, Missing = missing?.Length, Next = next, Items = [.. page.Select(id => Row(id, context))] };
+        return view with
+        {
+            Count = all.Length,
+            Missing = missing?.Length,
+            Next = next,
+            Items = [.. page.Select(id => Row(id, context))],
+        };
     }
 
-    private static FigureListView Vacancies(FigureListView view, Dictionary<OrganisationId, (int Vacant, int Seats)> vacant, string? cursor, int size, ViewContext context)
+    private static FigureListView Vacancies(
+        FigureListView view,
+        Dictionary<OrganisationId, (int Vacant, int Seats)> vacant,
+        string? cursor,
+        int size,
+        ViewContext context
+    )
     {
         var (page, next) = Page(vacant.Keys, cursor, size, context);
         return view with
         {
-            Head = view.Head with { Said = context.Say("Khuyết", "Vacant") }, Count = vacant.Count, Next = next,
+            Head = view.Head with { Said = context.Say("Khuyết", "Vacant") },
+            Count = vacant.Count,
+            Next = next,
             Items = [.. page.Select(id => Row(id, context) with { Said = $"{vacant[id].Vacant}/{vacant[id].Seats}" })],
         };
     }
 
     /// <summary>Villages stand with their cell, which no page parts from them.</summary>
-    private static FigureListView Villages(FigureListView view, IReadOnlyCollection<(OrganisationId Cell, Village Village)> all, string? cursor, int size, ViewContext context)
+    private static FigureListView Villages(
+        FigureListView view,
+        IReadOnlyCollection<(OrganisationId Cell, Village Village)> all,
+        string? cursor,
+        int size,
+        ViewContext context
+    )
     {
-        var shown = all.Where(one => one.Village.IsCountedIn(view.Figure) != view.ShowsMissing).ToLookup(one => one.Cell, one => one.Village);
+        var shown = all.Where(one => one.Village.IsCountedIn(view.Figure) != view.ShowsMissing)
+            .ToLookup(one => one.Cell, one => one.Village);
         var (page, next) = Page(shown.Select(cell => cell.Key), cursor, size, context);
         var counted = all.Count(one => one.Village.IsCountedIn(view.Figure));
         return view with
         {
-            Head = new(context.Say("Thôn, tổ dân phố", "Village"), context.Say("Chi bộ", "Cell"), context.Say("Trưởng thôn, tổ trưởng", "Its head")), Count = counted, Missing = all.Count - counted, Next = next,
-            Items = [.. page.SelectMany(cell => shown[cell].Select(village => Row(cell, context) with { Name = village.Name ?? context.Organisations.NameOf(cell, context.English), Place = context.OrganisationWords(cell), Said = village.Head }))],
+            Head = new(
+                context.Say("Thôn, tổ dân phố", "Village"),
+                context.Say("Chi bộ", "Cell"),
+                context.Say("Trưởng thôn, tổ trưởng", "Its head")
+            ),
+            Count = counted,
+            Missing = all.Count - counted,
+            Next = next,
+            Items =
+            [
+                .. page.SelectMany(cell =>
+                    shown[cell]
+                        .Select(village =>
+                            Row(cell, context) with
+                            {
+                                Name = village.Name ?? context.Organisations.NameOf(cell, context.English),
+                                Place = context.OrganisationWords(cell),
+                                Said = village.Head,
+                            }
+                        )
+                ),
+            ],
         };
     }
 
-    private static (IReadOnlyList<OrganisationId> Items, string? Next) Page(IEnumerable<OrganisationId> all, string? cursor, int size, ViewContext context) =>
-        OrganisationQueries.PageAfter(all.Order(TreePlace.OrderIn(context.Organisations, context.Today)), cursor, size, context.Organisations, context.Today);
+    private static (IReadOnlyList<OrganisationId> Items, string? Next) Page(
+        IEnumerable<OrganisationId> all,
+        string? cursor,
+        int size,
+        ViewContext context
+    ) =>
+        OrganisationQueries.PageAfter(
+            all.Order(TreePlace.OrderIn(context.Organisations, context.Today)),
+            cursor,
+            size,
+            context.Organisations,
+            context.Today
+        );
 
     private static FigureRowView Row(OrganisationId id, ViewContext context) =>
-        new(null, context.Organisations.NameOf(id, context.English), context.Organisation(id), AboveOf(id, context), null) { Address = $"/organisations/{id}" };
+        new(
+            null,
+            context.Organisations.NameOf(id, context.English),
+            context.Organisation(id),
+            AboveOf(id, context),
+            null
+        )
+        {
+            Address = $"/organisations/{id}",
+        };
 
     private static string AboveOf(OrganisationId id, ViewContext context) =>
-        string.Join(", ", context.Organisations.AncestorsAt(id, context.Today).Where(up => up != context.Organisations.Root).Take(1).Select(up => context.Organisations.NameOf(up, context.English)));
+        string.Join(
+            ", ",
+            context
+                .Organisations.AncestorsAt(id, context.Today)
+                .Where(up => up != context.Organisations.Root)
+                .Take(1)
+                .Select(up => context.Organisations.NameOf(up, context.English))
+        );
 }

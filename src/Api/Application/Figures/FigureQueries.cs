@@ -18,101 +18,248 @@ namespace Procedures.Api.Application.Figures;
 public sealed record FigureQuery(int? Unit = null, string? Period = null, string? By = null);
 
 /// <summary>The board for one viewer: an organisation within his reach, and nothing that he could not count himself in the lists that he may open.</summary>
-public sealed class FigureQueries(BoardFigures board, FigureEntries entries, FigureLockStore locks, MemberBookCache members, Views views)
+public sealed class FigureQueries(
+    BoardFigures board,
+    FigureEntries entries,
+    FigureLockStore locks,
+    MemberBookCache members,
+    Views views
+)
 {
     private const string SmallGroup = "stats.small-group";
 
     /// <returns>null where he sees nothing of that unit</returns>
-    public async Task<FigureBoardView?> BoardAsync(Viewer viewer, FigureQuery query, Language language, CancellationToken cancel = default)
+    public async Task<FigureBoardView?> BoardAsync(
+        Viewer viewer,
+        FigureQuery query,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
         var context = views.Context(viewer, language);
-        if (UnitOf(viewer, query.Unit, context) is not { } unit) return null;
+        if (UnitOf(viewer, query.Unit, context) is not { } unit)
+            return null;
         var period = PeriodOf(query.Period, context.Today);
         var found = await board.UnitAsync(unit, period, cancel);
         var (below, all) = await locks.BelowAsync(unit, period, cancel);
         var way = query.By is { } by && FigureSplit.Ways.Contains(by) ? by : FigureSplit.ByUnit;
-        FigureLineView[] lines = [.. found.Lines(Figure.All).Where(line => IsShown(line, unit, context)).Select(line => View(line, unit, period, context))];
-        if (GrowthOf(found, context) is { } growth) lines = [lines[0], growth, .. lines[1..]];
-        return new(context.Organisation(unit), period.First, period.Last, context.Say(period.Name), period.Until(context.Today).Last, context.Now.InVietnam, found.Lock?.At.InVietnam, below, all, entries.May(viewer, unit),
-            [.. lines.Where(line => !IsOfKind(line))], [.. lines.Where(IsOfKind)], way, await PartsAsync(found.Register, way, unit, period, context, cancel), Months(found, period, context.Today));
+        FigureLineView[] lines =
+        [
+            .. found
+                .Lines(Figure.All)
+                .Where(line => IsShown(line, unit, context))
+                .Select(line => View(line, unit, period, context)),
+        ];
+        if (GrowthOf(found, context) is { } growth)
+            lines = [lines[0], growth, .. lines[1..]];
+        return new(
+            context.Organisation(unit),
+            period.First,
+            period.Last,
+            context.Say(period.Name),
+            period.Until(context.Today).Last,
+            context.Now.InVietnam,
+            found.Lock?.At.InVietnam,
+            below,
+            all,
+            entries.May(viewer, unit),
+            [.. lines.Where(line => !IsOfKind(line))],
+            [.. lines.Where(IsOfKind)],
+            way,
+            await PartsAsync(found.Register, way, unit, period, context, cancel),
+            Months(found, period, context.Today)
+        );
     }
 
     /// <summary>The organisations above one that the viewer sees, the highest first.</summary>
     public IEnumerable<OrganisationReference> Above(Viewer viewer, int unit, Language language)
     {
         var context = views.Context(viewer, language);
-        return context.Organisations.AncestorsAt(new(unit), context.Today).Reverse().Where(above => viewer.Sees(context.Organisations.ReachAt(above, context.Today))).Select(context.Organisation);
+        return context
+            .Organisations.AncestorsAt(new(unit), context.Today)
+            .Reverse()
+            .Where(above => viewer.Sees(context.Organisations.ReachAt(above, context.Today)))
+            .Select(context.Organisation);
     }
 
     /// <summary>The organisation asked for, or the highest that the viewer sees; null where he sees neither.</summary>
-    public static OrganisationId? UnitOf(Viewer viewer, int? asked, ViewContext context) => asked is { } id
-        ? context.Organisations.Find(new(id)) is not null && viewer.Sees(context.Organisations.ReachAt(new(id), context.Today)) ? new OrganisationId(id) : null
-        : viewer.Posts.Where(post => context.Organisations.Find(post.Organisation) is not null).OrderBy(post => post.Path.Length).ThenBy(post => post.Organisation).Select(post => (OrganisationId?)post.Organisation).FirstOrDefault();
+    public static OrganisationId? UnitOf(Viewer viewer, int? asked, ViewContext context) =>
+        asked is { } id
+            ? context.Organisations.Find(new(id)) is not null
+            && viewer.Sees(context.Organisations.ReachAt(new(id), context.Today))
+                ? new OrganisationId(id)
+                : null
+            : viewer
+                .Posts.Where(post => context.Organisations.Find(post.Organisation) is not null)
+                .OrderBy(post => post.Path.Length)
+                .ThenBy(post => post.Organisation)
+                .Select(post => (OrganisationId?)post.Organisation)
+                .FirstOrDefault();
 
-    public OrganisationId? UnitOf(Viewer viewer, int? asked, Language language) => UnitOf(viewer, asked, views.Context(viewer, language));
+    public OrganisationId? UnitOf(Viewer viewer, int? asked, Language language) =>
+        UnitOf(viewer, asked, views.Context(viewer, language));
 
-    public static FigurePeriod PeriodOf(string? asked, DateOnly today) => asked is not null && FormPeriods.Parse(asked) is { } period && period.Last < period.First.AddYears(10) ? period : FigurePeriod.Year(today.Year);
+    public static FigurePeriod PeriodOf(string? asked, DateOnly today) =>
+        asked is not null && FormPeriods.Parse(asked) is { } period && period.Last < period.First.AddYears(10)
+            ? period
+            : FigurePeriod.Year(today.Year);
 
     private static bool IsOfKind(FigureLineView line) => line.Id.StartsWith(Figure.Kinds, StringComparison.Ordinal);
 
     /// <summary>How much the number of members has grown since the base year; null: nobody has written one down.</summary>
     private static FigureLineView? GrowthOf(UnitFigures found, ViewContext context)
     {
-        if (FigureEntry.BaseOf(found.Known.Period, found.Entries) is not { } start || found.Known.Of(Figure.Members, found.Entries).Number.GrowthSince(new(start.Number)) is not { } growth) return null;
+        if (
+            FigureEntry.BaseOf(found.Known.Period, found.Entries) is not { } start
+            || found.Known.Of(Figure.Members, found.Entries).Number.GrowthSince(new(start.Number)) is not { } growth
+        )
+            return null;
         var year = start.Period.First.Year;
-        return new(Figure.Growth, context.Say($"Đảng viên so với năm {year}", $"Members since {year}"), context.Say($"cuối năm {year} có {FigureNumber.Written(start.Number!.Value)}", $"there were {FigureNumber.Written(start.Number.Value)}"), growth, null, null, null, null, start.Source, null);
+        return new(
+            Figure.Growth,
+            context.Say($"Đảng viên so với năm {year}", $"Members since {year}"),
+            context.Say(
+                $"cuối năm {year} có {FigureNumber.Written(start.Number!.Value)}",
+                $"there were {FigureNumber.Written(start.Number.Value)}"
+            ),
+            growth,
+            null,
+            null,
+            null,
+            null,
+            start.Source,
+            null
+        );
     }
 
     /// <summary>Whether the register knows the members of a unit in a period; else their numbers are written down.</summary>
-    public async Task<bool> IsKnownAsync(OrganisationId unit, FigurePeriod period, CancellationToken cancel) => (await board.RegisterAsync(period, cancel)).IsKnown(unit, period);
+    public async Task<bool> IsKnownAsync(OrganisationId unit, FigurePeriod period, CancellationToken cancel) =>
+        (await board.RegisterAsync(period, cancel)).IsKnown(unit, period);
 
     /// <summary>A kind without any cell is no line, nor what never began here; neither is discipline below the province, for who is told of no sanction.</summary>
-    private static bool IsShown(FigureLine line, OrganisationId unit, ViewContext context) => line.Figure.Id switch
-    {
-        _ when line.Figure.IsOfKind => line.Now.N > 0,
-        Figure.VacantSeats or Figure.Congresses or Figure.Rhythm or Figure.Informed or Figure.Proposals or Figure.Tasks or Figure.TasksInTime or Figure.LateTransfers => line.Now.IsKnown || line.Before.IsKnown,
-        Figure.Disciplined => unit == context.Organisations.Root || IsToldOfSanctions(unit, context),
-        _ => true,
-    };
+    private static bool IsShown(FigureLine line, OrganisationId unit, ViewContext context) =>
+        line.Figure.Id switch
+        {
+            _ when line.Figure.IsOfKind => line.Now.N > 0,
+            Figure.VacantSeats
+            or Figure.Congresses
+            or Figure.Rhythm
+            or Figure.Informed
+            or Figure.Proposals
+            or Figure.Tasks
+            or Figure.TasksInTime
+            or Figure.LateTransfers => line.Now.IsKnown || line.Before.IsKnown,
+            Figure.Disciplined => unit == context.Organisations.Root || IsToldOfSanctions(unit, context),
+            _ => true,
+        };
 
-    private static bool IsToldOfSanctions(OrganisationId unit, ViewContext context) => SanctionRights.Of(unit, context.Viewer.Person, context.Organisations, context.Today) != SanctionsTold.Nothing;
+    private static bool IsToldOfSanctions(OrganisationId unit, ViewContext context) =>
+        SanctionRights.Of(unit, context.Viewer.Person, context.Organisations, context.Today) != SanctionsTold.Nothing;
 
     private static FigureLineView View(FigureLine line, OrganisationId unit, FigurePeriod period, ViewContext context)
     {
         var figure = line.Figure;
-        var view = new FigureLineView(figure.Id, context.Say(figure.Name), context.Say(figure.Counts), context.Say(line.Now.Words), line.Now.Percent, line.Before.IsKnown ? context.Say(line.Before.Words) : null,
-            line.Now.ChangeSince(line.Before) is { } change ? context.Say(change) : null, line.Later is { } later ? context.Say(later) : null, line.Source ?? line.TargetSource, ListOf(line, unit, period, context.Today))
+        var view = new FigureLineView(
+            figure.Id,
+            context.Say(figure.Name),
+            context.Say(figure.Counts),
+            context.Say(line.Now.Words),
+            line.Now.Percent,
+            line.Before.IsKnown ? context.Say(line.Before.Words) : null,
+            line.Now.ChangeSince(line.Before) is { } change ? context.Say(change) : null,
+            line.Later is { } later ? context.Say(later) : null,
+            line.Source ?? line.TargetSource,
+            ListOf(line, unit, period, context.Today)
+        )
         {
-            N = line.Now.N, Of = line.Now.Of,
+            N = line.Now.N,
+            Of = line.Now.Of,
         };
-        if (figure.Id != Figure.Disciplined || IsToldOfSanctions(unit, context)) return view;
+        if (figure.Id != Figure.Disciplined || IsToldOfSanctions(unit, context))
+            return view;
         // what is published of the province says no small number, and none that would give one away
         var least = context.Rules.At(SmallGroup, context.Today).Count;
-        string Told(FigureNumber number) => number.N is { } n ? context.Say(SmallGroups.Tell([[(int)n]], least).Total.Words(least)) : context.Say(number.Words);
+        string Told(FigureNumber number) =>
+            number.N is { } n
+                ? context.Say(
+                    SmallGroups
+                        .Tell(
+                            [
+                                [(int)n],
+                            ],
+                            least
+                        )
+                        .Total.Words(least)
+                )
+                : context.Say(number.Words);
         bool IsSaid(FigureNumber number) => number.N is null or 0 || number.N >= least;
-        return IsSaid(line.Now) && IsSaid(line.Before) ? view : view with { Number = Told(line.Now), N = IsSaid(line.Now) ? line.Now.N : null, Before = line.Before.IsKnown ? Told(line.Before) : null, Change = null };
+        return IsSaid(line.Now) && IsSaid(line.Before)
+            ? view
+            : view with
+            {
+                Number = Told(line.Now),
+                N = IsSaid(line.Now) ? line.Now.N : null,
+                Before = line.Before.IsKnown ? Told(line.Before) : null,
+                Change = null,
+            };
     }
 
     /// <summary>The page that lists what a number counts.</summary>
     private static string? ListOf(FigureLine line, OrganisationId unit, FigurePeriod period, DateOnly today)
     {
-        if (line.Now.N is null || line.Source is not null || line.Figure.IsTyped) return null;
-        return line.Figure.Id == Figure.Members && period.Last >= today ? Addresses.With("/members", ("organisation", unit.ToString())) : ListAddress(line.Figure.Id, unit, period);
+        if (line.Now.N is null || line.Source is not null || line.Figure.IsTyped)
+            return null;
+        return line.Figure.Id == Figure.Members && period.Last >= today
+            ? Addresses.With("/members", ("organisation", unit.ToString()))
+            : ListAddress(line.Figure.Id, unit, period);
     }
 
-    public static string ListAddress(string figure, OrganisationId unit, FigurePeriod period) => Addresses.With($"/figures/list/{figure}", ("unit", unit.ToString()), ("period", FormPeriods.IdOf(period)));
+    public static string ListAddress(string figure, OrganisationId unit, FigurePeriod period) =>
+        Addresses.With($"/figures/list/{figure}", ("unit", unit.ToString()), ("period", FormPeriods.IdOf(period)));
 
-    private async Task<IReadOnlyList<FigurePartView>> PartsAsync(RegisterFigures register, string way, OrganisationId unit, FigurePeriod period, ViewContext context, CancellationToken cancel)
+    private async Task<IReadOnlyList<FigurePartView>> PartsAsync(
+        RegisterFigures register,
+        string way,
+        OrganisationId unit,
+        FigurePeriod period,
+        ViewContext context,
+        CancellationToken cancel
+    )
     {
-        var targets = way == FigureSplit.ByUnit ? await entries.TargetsAsync(Figure.Admitted, period.TargetYear, cancel) : ImmutableDictionary<OrganisationId, long>.Empty;
+        var targets =
+            way == FigureSplit.ByUnit
+                ? await entries.TargetsAsync(Figure.Admitted, period.TargetYear, cancel)
+                : ImmutableDictionary<OrganisationId, long>.Empty;
         var parts = FigureSplit.Of(way, register, unit, period.Until(context.Today));
         var found = parts.Select(part =>
         {
-            var id = way == FigureSplit.ByUnit ? new OrganisationId(int.Parse(part.Id, CultureInfo.InvariantCulture)) : (OrganisationId?)null;
+            var id =
+                way == FigureSplit.ByUnit
+                    ? new OrganisationId(int.Parse(part.Id, CultureInfo.InvariantCulture))
+                    : (OrganisationId?)null;
             long? target = id is { } of && targets.TryGetValue(of, out var set) ? set : null;
-            return new FigurePartView(part.Id, context.Say(part.Name), id?.Value, part.Cells, part.Now.Members, part.Now.Admitted, part.Before?.Admitted, part.Now.StruckOff, target, new FigureNumber(part.Now.Admitted, target).Percent);
+            return new FigurePartView(
+                part.Id,
+                context.Say(part.Name),
+                id?.Value,
+                part.Cells,
+                part.Now.Members,
+                part.Now.Admitted,
+                part.Before?.Admitted,
+                part.Now.StruckOff,
+                target,
+                new FigureNumber(part.Now.Admitted, target).Percent
+            );
         });
-        return way == FigureSplit.ByUnit ? [.. found.OrderBy(part => new OrganisationId(part.Unit!.Value), TreePlace.OrderIn(context.Organisations, context.Today))] : [.. found.OrderByDescending(part => part.Members).ThenBy(part => part.Id, StringComparer.Ordinal)];
+        return way == FigureSplit.ByUnit
+            ?
+            [
+                .. found.OrderBy(
+                    part => new OrganisationId(part.Unit!.Value),
+                    TreePlace.OrderIn(context.Organisations, context.Today)
+                ),
+            ]
+            : [.. found.OrderByDescending(part => part.Members).ThenBy(part => part.Id, StringComparer.Ordinal)];
     }
 
     /// <summary>Sums from month to month; what is still to come stays empty.</summary>
@@ -120,14 +267,23 @@ public sealed class FigureQueries(BoardFigures board, FigureEntries entries, Fig
     {
         var (months, sum, before) = (new List<FigureMonthView>(), 0, 0);
         var whole = (period.Last.Year - period.First.Year) * 12 + period.Last.Month - period.First.Month + 1;
-        if (whole is < 2 or > 12 || !found.Known.Of(Figure.Admitted, found.Entries).Number.IsKnown) return [];
+        if (whole is < 2 or > 12 || !found.Known.Of(Figure.Admitted, found.Entries).Number.IsKnown)
+            return [];
         for (var month = 0; month < whole; month++)
         {
             var start = new DateOnly(period.First.Year, period.First.Month, 1).AddMonths(month);
             var end = start.AddMonths(1).AddDays(-1);
-            if (month < found.AdmittedByMonth.Length) sum += found.AdmittedByMonth[month];
-            if (month < found.AdmittedByMonthBefore.Length) before += found.AdmittedByMonthBefore[month];
-            months.Add(new(end < period.Last ? end : period.Last, start <= today ? sum : null, month < found.AdmittedByMonthBefore.Length ? before : null));
+            if (month < found.AdmittedByMonth.Length)
+                sum += found.AdmittedByMonth[month];
+            if (month < found.AdmittedByMonthBefore.Length)
+                before += found.AdmittedByMonthBefore[month];
+            months.Add(
+                new(
+                    end < period.Last ? end : period.Last,
+                    start <= today ? sum : null,
+                    month < found.AdmittedByMonthBefore.Length ? before : null
+                )
+            );
         }
         return [.. months];
     }

@@ -18,9 +18,16 @@ internal static class FiguresRegistration
         services.AddSingleton<HomeQueries>();
         services.AddSingleton<ITakenList, TakenFigures>();
         services.AddSingleton<ITakenList, TakenFigureList>();
-        services.AddSingleton<FormReports>().AddSingleton<FormQueries>().AddSingleton<FormFiles>().AddSingleton<HalfYearPapers>();
+        services
+            .AddSingleton<FormReports>()
+            .AddSingleton<FormQueries>()
+            .AddSingleton<FormFiles>()
+            .AddSingleton<HalfYearPapers>();
         services.AddSingleton<LockCommands>().AddSingleton<DueLocks>();
-        services.AddSingleton<StepStatistics>().AddSingleton<DisciplineFigures>().AddSingleton<ITakenList, StepTimeList>();
+        services
+            .AddSingleton<StepStatistics>()
+            .AddSingleton<DisciplineFigures>()
+            .AddSingleton<ITakenList, StepTimeList>();
         return services;
     }
 }

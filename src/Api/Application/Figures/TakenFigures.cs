@@ -12,15 +12,56 @@ internal sealed class TakenFigures(FigureQueries figures) : ITakenList
     public Text Lines { get; } = new("chỉ số", "figures");
     public Text Name { get; } = new("bảng số liệu", "table of figures");
 
-    public async ValueTask<TakenList?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel)
+    public async ValueTask<TakenList?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
     {
         string Say(string vi, string en) => language == Language.English ? en : vi;
-        if (await figures.BoardAsync(viewer, new FigureQuery(filter.Number("unit"), filter["period"], filter["by"]), language, cancel) is not { } board) return null;
-        return new(new(board.Unit.Name), [new(Say("Chỉ số", "Figure"), 38), new(Say("Cách tính", "What is counted"), 48), new(Say("Số lượng", "Number"), 14), new(Say("Trên tổng số", "Of"), 14), new(Say("Tỷ lệ", "Share"), 12), new(Say("Cùng kỳ năm trước", "A year before"), 18), new(Say("Nguồn", "Source"), 30)],
-            board.Lines.Concat(board.Kinds).ToAsyncEnumerable().Select<FigureLineView, SheetValue[]>(line =>
-                [line.Name, line.Counts, line.N is { } n ? (SheetValue)(decimal?)n : line.Number, (decimal?)line.Of, line.Percent, line.Before, line.Source]))
+        if (
+            await figures.BoardAsync(
+                viewer,
+                new FigureQuery(filter.Number("unit"), filter["period"], filter["by"]),
+                language,
+                cancel
+            )
+            is not { } board
+        )
+            return null;
+        return new(
+            new(board.Unit.Name),
+            [
+                new(Say("Chỉ số", "Figure"), 38),
+                new(Say("Cách tính", "What is counted"), 48),
+                new(Say("Số lượng", "Number"), 14),
+                new(Say("Trên tổng số", "Of"), 14),
+                new(Say("Tỷ lệ", "Share"), 12),
+                new(Say("Cùng kỳ năm trước", "A year before"), 18),
+                new(Say("Nguồn", "Source"), 30),
+            ],
+            board
+                .Lines.Concat(board.Kinds)
+                .ToAsyncEnumerable()
+                .Select<FigureLineView, SheetValue[]>(line =>
+                    [
+                        line.Name,
+                        line.Counts,
+                        line.N is { } n ? (SheetValue)(decimal?)n : line.Number,
+                        (decimal?)line.Of,
+                        line.Percent,
+                        line.Before,
+                        line.Source,
+                    ]
+                )
+        )
         {
-            Title = new($"Số liệu {board.Period}", $"Figures, {board.Period}"), Headline = board.On == viewer.Today ? null : Say($"Hết ngày {board.On:dd/MM/yyyy}", $"At the end of {board.On:dd/MM/yyyy}"),
+            Title = new($"Số liệu {board.Period}", $"Figures, {board.Period}"),
+            Headline =
+                board.On == viewer.Today
+                    ? null
+                    : Say($"Hết ngày {board.On:dd/MM/yyyy}", $"At the end of {board.On:dd/MM/yyyy}"),
         };
     }
 }
@@ -31,16 +72,62 @@ internal sealed class TakenFigureList(FigureLists lists) : ITakenList
     public string Id => "figure-list";
     public Text Lines { get; } = new("dòng", "lines");
 
-    public async ValueTask<TakenList?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel)
+    public async ValueTask<TakenList?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
     {
-        Task<FigureListView?> PageAsync(string? cursor) => lists.OfAsync(viewer, filter["figure"] ?? Figure.Members, filter.Number("unit"), filter["period"], filter.Flag("missing"), cursor, language, Paged.Size, cancel);
-        if (await PageAsync(null) is not { } first) return null;
+        Task<FigureListView?> PageAsync(string? cursor) =>
+            lists.OfAsync(
+                viewer,
+                filter["figure"] ?? Figure.Members,
+                filter.Number("unit"),
+                filter["period"],
+                filter.Flag("missing"),
+                cursor,
+                language,
+                Paged.Size,
+                cancel
+            );
+        if (await PageAsync(null) is not { } first)
+            return null;
         var (figure, head) = (Figure.Find(first.Figure)!, first.Head);
-        return new(new(first.Unit.Name), [new(head.Name, 40), new(head.Place, 48), .. head.Said is { } said ? [new SheetColumn(said, 24)] : Array.Empty<SheetColumn>(), .. head.On is { } on ? [new SheetColumn(on, 14)] : Array.Empty<SheetColumn>()],
-            Paged.AllAsync<FigureRowView>(async cursor => (cursor is null ? first : await PageAsync(cursor)) is { } page ? new(page.Items, page.Next) : null, cancel)
-                .Select<FigureRowView, SheetValue[]>(row => [row.Name, row.Place, .. head.Said is null ? Array.Empty<SheetValue>() : [row.Said], .. head.On is null ? Array.Empty<SheetValue>() : [row.On]]))
+        return new(
+            new(first.Unit.Name),
+            [
+                new(head.Name, 40),
+                new(head.Place, 48),
+                .. head.Said is { } said ? [new SheetColumn(said, 24)] : Array.Empty<SheetColumn>(),
+                .. head.On is { } on ? [new SheetColumn(on, 14)] : Array.Empty<SheetColumn>(),
+            ],
+            Paged
+                .AllAsync<FigureRowView>(
+                    async cursor =>
+                        (cursor is null ? first : await PageAsync(cursor)) is { } page
+                            ? new(page.Items, page.Next)
+                            : null,
+                    cancel
+                )
+                .Select<FigureRowView, SheetValue[]>(row =>
+                    [
+                        row.Name,
+                        row.Place,
+                        .. head.Said is null ? Array.Empty<SheetValue>() : [row.Said],
+                        .. head.On is null ? Array.Empty<SheetValue>() : [row.On],
+                    ]
+                )
+        )
         {
-            Title = new($"{first.Name}, {first.Period}"), IsOfPeople = figure.IsOfPeople, Narrowed = first.ShowsMissing && first.Missing is not null ? [new(Within(figure.Missing.Vi), Within(figure.Missing.En))] : [], CountAsync = _ => Task.FromResult(first.ShowsMissing && first.Missing is { } missing ? missing : first.Count),
+            Title = new($"{first.Name}, {first.Period}"),
+            IsOfPeople = figure.IsOfPeople,
+            Narrowed =
+                first.ShowsMissing && first.Missing is not null
+                    ? [new(Within(figure.Missing.Vi), Within(figure.Missing.En))]
+                    : [],
+            CountAsync = _ =>
+                Task.FromResult(first.ShowsMissing && first.Missing is { } missing ? missing : first.Count),
         };
 
         static string Within(string words) => char.ToLowerInvariant(words[0]) + words[1..];

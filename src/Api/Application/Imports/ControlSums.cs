@@ -13,32 +13,65 @@ internal static class ControlSums
     private const int Named = 5;
 
     /// <summary>Of a list of organisations that was read or written, and of members that were written; null where there is nothing to compare.</summary>
-    public static async Task<Text?> CompareAsync(ImportStore imports, Import import, OrganisationDirectory directory, DateOnly today)
+    public static async Task<Text?> CompareAsync(
+        ImportStore imports,
+        Import import,
+        OrganisationDirectory directory,
+        DateOnly today
+    )
     {
-        if (import.State != ImportStates.Confirmed && (import.Kind != ListKind.Organisations || import.State != ImportStates.Read)) return null;
+        if (
+            import.State != ImportStates.Confirmed
+            && (import.Kind != ListKind.Organisations || import.State != ImportStates.Read)
+        )
+            return null;
         var list = import.Kind == ListKind.Organisations ? import.Number : await imports.LastOrganisationListAsync();
-        if (list is not { } number) return null;
+        if (list is not { } number)
+            return null;
         var (told, counted) = (new List<(OrganisationId Id, int Members)>(), new Dictionary<OrganisationId, int>());
         foreach (var (id, line) in await imports.MatchedOrganisationsAsync(number))
-            if (line.Members is { } members) told.Add((id, members));
+            if (line.Members is { } members)
+                told.Add((id, members));
         foreach (var (cell, members) in await imports.MembersByCellAsync())
         {
-            if (directory.Find(cell) is null) continue;
-            foreach (var above in directory.AncestorsAt(cell, today).Prepend(cell)) counted[above] = counted.GetValueOrDefault(above) + members;
+            if (directory.Find(cell) is null)
+                continue;
+            foreach (var above in directory.AncestorsAt(cell, today).Prepend(cell))
+                counted[above] = counted.GetValueOrDefault(above) + members;
         }
         told.RemoveAll(one => directory.Find(one.Id) is null || !directory.IsWithin(one.Id, import.Reach, today));
-        if (told.Count == 0 || counted.Count == 0) return null;
+        if (told.Count == 0 || counted.Count == 0)
+            return null;
         var wrong = told.Where(one => counted.GetValueOrDefault(one.Id) != one.Members).ToArray();
         if (wrong.Length == 0)
         {
             // a committee's number holds those of its cells
             var ids = told.Select(one => one.Id).ToHashSet();
-            var all = told.Where(one => !directory.AncestorsAt(one.Id, today).Any(ids.Contains)).Sum(one => one.Members);
-            return new($"Số đảng viên trong tệp tổ chức khớp với danh sách: {all}.", $"The numbers of members in the list of organisations agree with the register: {all}.");
+            var all = told.Where(one => !directory.AncestorsAt(one.Id, today).Any(ids.Contains))
+                .Sum(one => one.Members);
+            return new(
+                $"Số đảng viên trong tệp tổ chức khớp với danh sách: {all}.",
+                $"The numbers of members in the list of organisations agree with the register: {all}."
+            );
         }
         var more = wrong.Length - Named;
         return new(
-            string.Join("; ", wrong.Take(Named).Select(one => $"{directory.NameOf(one.Id)}: tệp ghi {one.Members}, danh sách có {counted.GetValueOrDefault(one.Id)}")) + (more > 0 ? $"; và {more} tổ chức khác." : "."),
-            string.Join("; ", wrong.Take(Named).Select(one => $"{directory.NameOf(one.Id, true)}: {one.Members} in the file, {counted.GetValueOrDefault(one.Id)} in the register")) + (more > 0 ? $"; and {more} more." : "."));
+            string.Join(
+                "; ",
+                wrong
+                    .Take(Named)
+                    .Select(one =>
+                        $"{directory.NameOf(one.Id)}: tệp ghi {one.Members}, danh sách có {counted.GetValueOrDefault(one.Id)}"
+                    )
+            ) + (more > 0 ? $"; và {more} tổ chức khác." : "."),
+            string.Join(
+                "; ",
+                wrong
+                    .Take(Named)
+                    .Select(one =>
+                        $"{directory.NameOf(one.Id, true)}: {one.Members} in the file, {counted.GetValueOrDefault(one.Id)} in the register"
+                    )
+            ) + (more > 0 ? $"; and {more} more." : ".")
+        );
     }
 }

@@ -20,54 +20,122 @@ namespace Procedures.Api.Application.Imports;
 /// What people do with a list: bring it, answer, choose, confirm, leave, undo. Confirming is one transaction with its entry in the protocol, all or nothing;
 /// asking for it twice gives the first answer.
 /// </summary>
-public sealed class ImportCommands(IDatabase database, ImportStore imports, ImportReader reader, ImportService service, FileStore files, ReferenceDataCache registers, PersonNumbers numbers,  UnitPathStore paths, Rerouting rerouting, CaseClock clock)
+public sealed class ImportCommands(
+    IDatabase database,
+    ImportStore imports,
+    ImportReader reader,
+    ImportService service,
+    FileStore files,
+    ReferenceDataCache registers,
+    PersonNumbers numbers,
+    UnitPathStore paths,
+    Rerouting rerouting,
+    CaseClock clock
+)
 {
-    private static readonly Refusal Empty = new("no-table", "Tệp này không có bảng dữ liệu.", "There is no table in this file.");
-    private static readonly Refusal TooLarge = new("too-large", "Tệp quá lớn (trên 50 MB).", "The file is too large (over 50 MB).");
-    private static readonly Refusal StillReading = new("still-reading", "Tệp đang được đọc. Đề nghị chờ xong rồi xem trước.", "The file is still being read. Look at the preview when it is done.");
+    private static readonly Refusal Empty = new(
+        "no-table",
+        "Tệp này không có bảng dữ liệu.",
+        "There is no table in this file."
+    );
+    private static readonly Refusal TooLarge = new(
+        "too-large",
+        "Tệp quá lớn (trên 50 MB).",
+        "The file is too large (over 50 MB)."
+    );
+    private static readonly Refusal StillReading = new(
+        "still-reading",
+        "Tệp đang được đọc. Đề nghị chờ xong rồi xem trước.",
+        "The file is still being read. Look at the preview when it is done."
+    );
     private static readonly Refusal Gone = new("import-over", "Đợt nhập này đã kết thúc.", "This import is over.");
-    private static readonly Refusal NothingToWrite = new("nothing-to-write", "Không có dòng nào để ghi vào sổ.", "There is nothing to write.");
-    private static readonly Refusal OutOfDate = new("stale-version", "Bản xem trước đã thay đổi. Đề nghị xem lại trước khi ghi.", "The preview has changed. Look at it again before confirming.");
+    private static readonly Refusal NothingToWrite = new(
+        "nothing-to-write",
+        "Không có dòng nào để ghi vào sổ.",
+        "There is nothing to write."
+    );
+    private static readonly Refusal OutOfDate = new(
+        "stale-version",
+        "Bản xem trước đã thay đổi. Đề nghị xem lại trước khi ghi.",
+        "The preview has changed. Look at it again before confirming."
+    );
 
-    public bool May(Viewer viewer, ListKind kind) => ImportRights.ReachOf(viewer, kind, registers.Current.Directory) is not null;
+    public bool May(Viewer viewer, ListKind kind) =>
+        ImportRights.ReachOf(viewer, kind, registers.Current.Directory) is not null;
 
     /// <summary>Takes a file and begins to read it.</summary>
-    public async Task<(int Number, Refusal? Refusal)> UploadAsync(Viewer viewer, ListKind kind, Stream content, string name, CancellationToken cancel = default)
+    public async Task<(int Number, Refusal? Refusal)> UploadAsync(
+        Viewer viewer,
+        ListKind kind,
+        Stream content,
+        string name,
+        CancellationToken cancel = default
+    )
     {
-        if (ImportRights.ReachOf(viewer, kind, registers.Current.Directory) is not { } reach) return (0, Refusal.NotAllowed);
+        if (ImportRights.ReachOf(viewer, kind, registers.Current.Directory) is not { } reach)
+            return (0, Refusal.NotAllowed);
         switch (await files.SaveAsync(content, name, viewer.Person, ListFiles.MaxBytes, anyType: true, cancel))
         {
-            case FileSaving.TooLarge: return (0, TooLarge);
-            case FileSaving.TooMuch: return (0, UploadAllowances.Spent);
+            case FileSaving.TooLarge:
+                return (0, TooLarge);
+            case FileSaving.TooMuch:
+                return (0, UploadAllowances.Spent);
             case FileSaving.Saved { File: { Size: > 0 } file }:
                 var number = await imports.AddAsync(kind, file, viewer.Person, viewer.Name, reach, clock.Today);
                 service.Wake();
                 return (number, null);
-            case FileSaving.Saved { File: var empty }: await database.WriteAsync(FileStore.Dropping(empty.Id), cancel); return (0, Empty);
-            default: return (0, Empty);
+            case FileSaving.Saved { File: var empty }:
+                await database.WriteAsync(FileStore.Dropping(empty.Id), cancel);
+                return (0, Empty);
+            default:
+                return (0, Empty);
         }
     }
 
     /// <summary>An import that the viewer may see; null for all others.</summary>
     public async Task<Import?> FindAsync(Viewer viewer, int number, CancellationToken cancel = default) =>
-        await imports.FindAsync(number, cancel) is { } found && ImportRights.Covers(viewer, found, registers.Current.Directory) ? found : null;
+        await imports.FindAsync(number, cancel) is { } found
+        && ImportRights.Covers(viewer, found, registers.Current.Directory)
+            ? found
+            : null;
 
     /// <summary>
     /// Answers questions of the file, which is then read again, and choices for single lines ("Đảng viên!20": keep, follow, new, person/12, cell/3), which hold at once.
     /// </summary>
     /// <param name="version">of the preview that was looked at; null: as it is now</param>
-    public async Task<Refusal?> AnswerAsync(Viewer viewer, int number, IReadOnlyDictionary<string, string> answers, int? version = null)
+    public async Task<Refusal?> AnswerAsync(
+        Viewer viewer,
+        int number,
+        IReadOnlyDictionary<string, string> answers,
+        int? version = null
+    )
     {
-        if (await FindAsync(viewer, number) is not { } import) return Refusals.NotFound;
-        if (import.State == ImportStates.Reading) return StillReading;
-        if (import.State is not (ImportStates.Read or ImportStates.Refused)) return Gone;
-        var given = answers.Where(one => one.Value.Length is > 0 and < 100 && one.Key.Length < 300 && import.Answers.GetValueOrDefault(one.Key) != one.Value).ToArray();
-        if (given.Length == 0) return null;
-        if (version is { } seen && seen != import.Version) return OutOfDate;
-        var ofFile = given.Any(one => one.Key == "header-row" || (import.Head?.Questions ?? []).Any(question => question.Id == one.Key));
-        if (!await imports.AnswerAsync(import, import.Answers.SetItems(given), again: ofFile)) return OutOfDate;
-        if (ofFile) service.Wake();
-        else if (import.Kind == ListKind.Members) await ChooseAsync(import, given);
+        if (await FindAsync(viewer, number) is not { } import)
+            return Refusals.NotFound;
+        if (import.State == ImportStates.Reading)
+            return StillReading;
+        if (import.State is not (ImportStates.Read or ImportStates.Refused))
+            return Gone;
+        var given = answers
+            .Where(one =>
+                one.Value.Length is > 0 and < 100
+                && one.Key.Length < 300
+                && import.Answers.GetValueOrDefault(one.Key) != one.Value
+            )
+            .ToArray();
+        if (given.Length == 0)
+            return null;
+        if (version is { } seen && seen != import.Version)
+            return OutOfDate;
+        var ofFile = given.Any(one =>
+            one.Key == "header-row" || (import.Head?.Questions ?? []).Any(question => question.Id == one.Key)
+        );
+        if (!await imports.AnswerAsync(import, import.Answers.SetItems(given), again: ofFile))
+            return OutOfDate;
+        if (ofFile)
+            service.Wake();
+        else if (import.Kind == ListKind.Members)
+            await ChooseAsync(import, given);
         return null;
     }
 
@@ -75,27 +143,47 @@ public sealed class ImportCommands(IDatabase database, ImportStore imports, Impo
     /// <param name="version">of the preview that was looked at; null: as it is now</param>
     public async Task<(Import? Import, Refusal? Refusal)> ConfirmAsync(Viewer viewer, int number, int? version = null)
     {
-        if (await FindAsync(viewer, number) is not { } import) return (null, Refusals.NotFound);
-        if (import.State == ImportStates.Reading) return (null, StillReading);
+        if (await FindAsync(viewer, number) is not { } import)
+            return (null, Refusals.NotFound);
+        if (import.State == ImportStates.Reading)
+            return (null, StillReading);
         await numbers.LoadAsync();
-        var (refusal, routes) = await database.RunAsync<(Refusal?, bool)>(async session =>
-        {
-            var (act, now, directory) = await BeginAsync(session, number);
-            if (now.State is ImportStates.Confirmed or ImportStates.Undone) return (null, false);
-            if (now.State != ImportStates.Read) return (Gone, false);
-            if (version is { } seen && seen != now.Version) return (OutOfDate, false);
-            if (now.Counts.ToWrite == 0) return (NothingToWrite, false);
-            var written = now.Kind == ListKind.Members ? await new MemberImports(reader.People(), clock).ConfirmAsync(session, now, act, directory) : await OrganisationImportStore.ConfirmAsync(session, now, directory, clock.Now);
-            var confirming = await ImportStore.ConfirmingAsync(session, number, act, written.Outcome);
-            await session.CommitAsync(
-            [
-                confirming,
-                Entry(viewer, act, "register-imported", now, ImportWords.Written(now.Kind, written.Outcome.Written, now.Counts)), .. Routes(directory, written.After),
-            ]);
-            return (null, written.After is not null);
-        }, alone: true);
-        if (refusal is not null) return (null, refusal);
-        if (import.File is { } file) await database.WriteAsync(FileStore.Dropping(file));
+        var (refusal, routes) = await database.RunAsync<(Refusal?, bool)>(
+            async session =>
+            {
+                var (act, now, directory) = await BeginAsync(session, number);
+                if (now.State is ImportStates.Confirmed or ImportStates.Undone)
+                    return (null, false);
+                if (now.State != ImportStates.Read)
+                    return (Gone, false);
+                if (version is { } seen && seen != now.Version)
+                    return (OutOfDate, false);
+                if (now.Counts.ToWrite == 0)
+                    return (NothingToWrite, false);
+                var written =
+                    now.Kind == ListKind.Members
+                        ? await new MemberImports(reader.People(), clock).ConfirmAsync(session, now, act, directory)
+                        : await OrganisationImportStore.ConfirmAsync(session, now, directory, clock.Now);
+                var confirming = await ImportStore.ConfirmingAsync(session, number, act, written.Outcome);
+                await session.CommitAsync([
+                    confirming,
+                    Entry(
+                        viewer,
+                        act,
+                        "register-imported",
+                        now,
+                        ImportWords.Written(now.Kind, written.Outcome.Written, now.Counts)
+                    ),
+                    .. Routes(directory, written.After),
+                ]);
+                return (null, written.After is not null);
+            },
+            alone: true
+        );
+        if (refusal is not null)
+            return (null, refusal);
+        if (import.File is { } file)
+            await database.WriteAsync(FileStore.Dropping(file));
         await FollowAsync(import, routes);
         return (await imports.FindAsync(number), null);
     }
@@ -103,71 +191,115 @@ public sealed class ImportCommands(IDatabase database, ImportStore imports, Impo
     /// <summary>Says again what was said before. Whoever has a case, a post, an account or a correction since stays, and is named.</summary>
     public async Task<(Import? Import, Refusal? Refusal)> UndoAsync(Viewer viewer, int number)
     {
-        if (await FindAsync(viewer, number) is not { } import) return (null, Refusals.NotFound);
+        if (await FindAsync(viewer, number) is not { } import)
+            return (null, Refusals.NotFound);
         await database.MeasureGrownAsync(default);
-        var (refusal, routes) = await database.RunAsync<(Refusal?, bool)>(async session =>
-        {
-            var (act, now, directory) = await BeginAsync(session, number);
-            if (now.State == ImportStates.Undone) return (null, false);
-            if (now.State != ImportStates.Confirmed) return (Gone, false);
-            var written = now.Kind == ListKind.Members ? await new MemberImports(reader.People(), clock).UndoAsync(session, now, act, directory) : await OrganisationImportStore.UndoAsync(session, now, directory);
-            await session.CommitAsync(
-            [
-                ImportStore.Undoing(number, act, written.Outcome),
-                Entry(viewer, act, "import-undone", now, ImportWords.TakenBack(now.Kind, written.Outcome)), .. Routes(directory, written.After),
-            ]);
-            return (null, written.After is not null);
-        }, alone: true);
-        if (refusal is not null) return (null, refusal);
+        var (refusal, routes) = await database.RunAsync<(Refusal?, bool)>(
+            async session =>
+            {
+                var (act, now, directory) = await BeginAsync(session, number);
+                if (now.State == ImportStates.Undone)
+                    return (null, false);
+                if (now.State != ImportStates.Confirmed)
+                    return (Gone, false);
+                var written =
+                    now.Kind == ListKind.Members
+                        ? await new MemberImports(reader.People(), clock).UndoAsync(session, now, act, directory)
+                        : await OrganisationImportStore.UndoAsync(session, now, directory);
+                await session.CommitAsync([
+                    ImportStore.Undoing(number, act, written.Outcome),
+                    Entry(viewer, act, "import-undone", now, ImportWords.TakenBack(now.Kind, written.Outcome)),
+                    .. Routes(directory, written.After),
+                ]);
+                return (null, written.After is not null);
+            },
+            alone: true
+        );
+        if (refusal is not null)
+            return (null, refusal);
         await FollowAsync(import, routes);
         return (await imports.FindAsync(number), null);
     }
 
     /// <summary>The lines that could not be taken, as they came, each with its reason; false when the file has gone.</summary>
-    public async Task<bool> WriteErrorsAsync(Viewer viewer, int number, Stream to, Language language, CancellationToken cancel = default)
+    public async Task<bool> WriteErrorsAsync(
+        Viewer viewer,
+        int number,
+        Stream to,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
-        if (await FindAsync(viewer, number, cancel) is not { State: ImportStates.Read } import) return false;
+        if (await FindAsync(viewer, number, cancel) is not { State: ImportStates.Read } import)
+            return false;
         var reasons = new Dictionary<LinePlace, string>();
-        for (int? after = 0; after is { } last;)
+        for (int? after = 0; after is { } last; )
         {
             (var lines, after) = await ImportLineStore.OfAsync(database, number, RowState.Error, last, 500, cancel);
-            foreach (var line in lines) reasons[line.At] = line.Told.Reason?.In(language) ?? "";
+            foreach (var line in lines)
+                reasons[line.At] = line.Told.Reason?.In(language) ?? "";
         }
-        return await reader.WithFileAsync(import, file =>
-        {
-            FaultyRows.Write(to, file, reasons);
-            return Task.CompletedTask;
-        }, cancel);
+        return await reader.WithFileAsync(
+            import,
+            file =>
+            {
+                FaultyRows.Write(to, file, reasons);
+                return Task.CompletedTask;
+            },
+            cancel
+        );
     }
 
     /// <summary>Nothing is written, and nothing of the file is kept.</summary>
     public async Task<Refusal?> LeaveAsync(Viewer viewer, int number)
     {
-        if (await FindAsync(viewer, number) is not { } import) return Refusals.NotFound;
+        if (await FindAsync(viewer, number) is not { } import)
+            return Refusals.NotFound;
         return await imports.LeaveAsync(import) || import.State == ImportStates.Left ? null : Gone;
     }
 
-    private async Task<(int Act, Import Import, OrganisationDirectory Directory)> BeginAsync(ITransaction session, int number)
+    private async Task<(int Act, Import Import, OrganisationDirectory Directory)> BeginAsync(
+        ITransaction session,
+        int number
+    )
     {
         var act = await AuditLog.NextAsync(session);
         var (version, import) = (0L, (Import?)null);
-        await session.ReadAsync(ReferenceDataCache.ReadingVersion(read => version = read), ImportStore.Reading(number, found => import = found));
+        await session.ReadAsync(
+            ReferenceDataCache.ReadingVersion(read => version = read),
+            ImportStore.Reading(number, found => import = found)
+        );
         return (act, import!, (await registers.AtAsync(version, session.ReadAsync)).Directory);
     }
 
     private Call Entry(Viewer viewer, int act, string name, Import import, Text detail) =>
-        AuditLog.Adding(act, clock.Now, viewer.Person, viewer.Name, name, new(First: import.AsOf, Other: $"{import.Number}: {import.FileName}", Detail: detail.Vi));
+        AuditLog.Adding(
+            act,
+            clock.Now,
+            viewer.Person,
+            viewer.Name,
+            name,
+            new(First: import.AsOf, Other: $"{import.Number}: {import.FileName}", Detail: detail.Vi)
+        );
 
     /// <summary>What open work has to follow, written with the change itself.</summary>
     private IEnumerable<Call> Routes(OrganisationDirectory before, OrganisationDirectory? after) =>
-        after is null ? [] : [ReferenceDataCache.Invalidating(), .. RoutingChange.Between(before, clock.Today, after, clock.Today).Select(ReroutingStore.Adding)];
+        after is null
+            ? []
+            :
+            [
+                ReferenceDataCache.Invalidating(),
+                .. RoutingChange.Between(before, clock.Today, after, clock.Today).Select(ReroutingStore.Adding),
+            ];
 
     private async Task FollowAsync(Import import, bool routes)
     {
         await database.MeasureAsync(default);
-        if (!routes) return;
+        if (!routes)
+            return;
         await registers.RefreshAsync();
-        if (import.Kind == ListKind.Organisations) await paths.RewriteAsync(clock.Today);
+        if (import.Kind == ListKind.Organisations)
+            await paths.RewriteAsync(clock.Today);
         await rerouting.SoonAsync();
     }
 
@@ -178,17 +310,35 @@ public sealed class ImportCommands(IDatabase database, ImportStore imports, Impo
         var rows = new MemberRows(registers.Current, numbers, import.Reach, import.AsOf, clock.Today);
         var calls = new List<Call>();
         foreach (var (place, chosen) in given.Where(one => one.Key.Contains('!', StringComparison.Ordinal)))
-            if (await ImportLineStore.FindAsync(database, import.Number, place) is { Line: not null, Told.Choices.IsDefaultOrEmpty: false } row)
+            if (
+                await ImportLineStore.FindAsync(database, import.Number, place) is
+                { Line: not null, Told.Choices.IsDefaultOrEmpty: false } row
+            )
             {
                 var line = MemberRows.Taken(row);
-                var found = await reader.People().FindAsync(line.Means, import.AsOf, queries => database.ReadAsync(default, queries));
+                var found = await reader
+                    .People()
+                    .FindAsync(line.Means, import.AsOf, queries => database.ReadAsync(default, queries));
                 var staged = rows.Match(line, found, chosen);
-                if (staged is { State: RowState.New, Person: null }) staged = MemberRows.Numbered(staged, new PersonId(await ImportLineStore.ReservePersonIdsAsync(database, 1, default)));
+                if (staged is { State: RowState.New, Person: null })
+                    staged = MemberRows.Numbered(
+                        staged,
+                        new PersonId(await ImportLineStore.ReservePersonIdsAsync(database, 1, default))
+                    );
                 // what was asked stays beside it, so that one can choose again
                 var told = staged.Told is { } words ? ImportJson.Read<LineRemarks>(words) : LineRemarks.Nothing;
-                calls.Add((staged with { Line = ImportJson.Write(row.Line), Told = ImportJson.Write(told with { Reason = row.Told.Reason, Choices = row.Told.Choices }) }).Replacing(import.Number));
+                calls.Add(
+                    (
+                        staged with
+                        {
+                            Line = ImportJson.Write(row.Line),
+                            Told = ImportJson.Write(told with { Reason = row.Told.Reason, Choices = row.Told.Choices }),
+                        }
+                    ).Replacing(import.Number)
+                );
             }
-        if (calls.Count > 0) await database.WriteAsync(calls);
+        if (calls.Count > 0)
+            await database.WriteAsync(calls);
         await imports.CountAsync(import.Number);
     }
 }

@@ -10,7 +10,12 @@ using Procedures.Organisations.Matching;
 namespace Procedures.Api.Application.Imports;
 
 /// <summary>Something to answer about a file. Until it is answered the first choice counts.</summary>
-public sealed record ImportQuestionView(string Id, string Words, IReadOnlyList<ImportChoiceView> Choices, string? Answer);
+public sealed record ImportQuestionView(
+    string Id,
+    string Words,
+    IReadOnlyList<ImportChoiceView> Choices,
+    string? Answer
+);
 
 public sealed record ImportChoiceView(string Id, string Words);
 
@@ -24,9 +29,29 @@ public sealed record ImportEffectView(string Cell, int Was, int Will);
 /// <param name="FirstRows">where no header row was found: the first rows, to choose it by the answer "header-row"</param>
 /// <param name="Posts">who leaves a cell in which he holds a post; answered like a question</param>
 public sealed record ImportView(
-    int Number, string Kind, string FileName, string By, DateTimeOffset At, string State, string Scope, DateOnly AsOf, int Version, int Progress, int Lines, int ToWrite, ImportCounts Counts,
-    string? Refused, string? RefusedCode, IReadOnlyList<string> Notes, IReadOnlyList<ImportQuestionView> Questions, IReadOnlyList<ImportQuestionView> Posts, IReadOnlyList<string> Unused, IReadOnlyList<string> UnusedSheets,
-    IReadOnlyList<IReadOnlyList<string>> FirstRows, ImportOutcome? Outcome)
+    int Number,
+    string Kind,
+    string FileName,
+    string By,
+    DateTimeOffset At,
+    string State,
+    string Scope,
+    DateOnly AsOf,
+    int Version,
+    int Progress,
+    int Lines,
+    int ToWrite,
+    ImportCounts Counts,
+    string? Refused,
+    string? RefusedCode,
+    IReadOnlyList<string> Notes,
+    IReadOnlyList<ImportQuestionView> Questions,
+    IReadOnlyList<ImportQuestionView> Posts,
+    IReadOnlyList<string> Unused,
+    IReadOnlyList<string> UnusedSheets,
+    IReadOnlyList<IReadOnlyList<string>> FirstRows,
+    ImportOutcome? Outcome
+)
 {
     /// <summary>How the numbers of members in the list of organisations agree with the register; null where there is nothing to compare.</summary>
     public string? Sums { get; init; }
@@ -37,60 +62,132 @@ public sealed record ImportChangeView(string Field, string Name, string? Old, st
 
 /// <summary>A line and what becomes of it. It is answered by its <c>Place</c>.</summary>
 public sealed record ImportRowView(
-    int Number, string Place, string Sheet, int Row, string State, string Name, string? Code, string? BirthDate, int? Person, OrganisationReference? Organisation, IReadOnlyList<ImportChangeView> Changes, string? Reason,
-    IReadOnlyList<ImportChoiceView> Choices, string? Chosen, IReadOnlyList<string> Notes, string? Post);
+    int Number,
+    string Place,
+    string Sheet,
+    int Row,
+    string State,
+    string Name,
+    string? Code,
+    string? BirthDate,
+    int? Person,
+    OrganisationReference? Organisation,
+    IReadOnlyList<ImportChangeView> Changes,
+    string? Reason,
+    IReadOnlyList<ImportChoiceView> Choices,
+    string? Chosen,
+    IReadOnlyList<string> Notes,
+    string? Post
+);
 
 /// <summary>Reads imports for one viewer.</summary>
 public sealed class ImportQueries(IDatabase database, ImportStore imports, ImportCommands acts, Views views)
 {
-    private const int MostCells = 6, MostMoves = 500;
+    private const int MostCells = 6,
+        MostMoves = 500;
 
     /// <summary>The newest first.</summary>
     public async Task<IReadOnlyList<ImportView>> ListAsync(Viewer viewer, ListKind kind, Language language)
     {
         var context = views.Context(viewer, language);
-        return [.. (await imports.ListAsync(kind)).Where(import => ImportRights.Covers(viewer, import, context.Organisations)).Select(import => View(import, context))];
+        return
+        [
+            .. (await imports.ListAsync(kind))
+                .Where(import => ImportRights.Covers(viewer, import, context.Organisations))
+                .Select(import => View(import, context)),
+        ];
     }
 
     public async Task<ImportView?> OneAsync(Viewer viewer, int number, Language language)
     {
-        if (await acts.FindAsync(viewer, number) is not { } found) return null;
+        if (await acts.FindAsync(viewer, number) is not { } found)
+            return null;
         var context = views.Context(viewer, language);
-        return View(found, context) with { Sums = await ControlSums.CompareAsync(imports, found, context.Organisations, context.Today) is { } sums ? context.Say(sums) : null };
+        return View(found, context) with
+        {
+            Sums = await ControlSums.CompareAsync(imports, found, context.Organisations, context.Today) is { } sums
+                ? context.Say(sums)
+                : null,
+        };
     }
 
-    public async Task<Page<ImportRowView>?> RowsAsync(Viewer viewer, int number, string? state, string? cursor, Language language, int size = 50)
+    public async Task<Page<ImportRowView>?> RowsAsync(
+        Viewer viewer,
+        int number,
+        string? state,
+        string? cursor,
+        Language language,
+        int size = 50
+    )
     {
-        if (await acts.FindAsync(viewer, number) is not { } import) return null;
-        var after = int.TryParse(Cursor.Read(cursor, 1) is [var text] ? text : null, NumberStyles.None, CultureInfo.InvariantCulture, out var last) ? last : 0;
-        var (lines, next) = await ImportLineStore.OfAsync(database, number, RowStates.Find(state) ?? RowState.New, after, size);
+        if (await acts.FindAsync(viewer, number) is not { } import)
+            return null;
+        var after = int.TryParse(
+            Cursor.Read(cursor, 1) is [var text] ? text : null,
+            NumberStyles.None,
+            CultureInfo.InvariantCulture,
+            out var last
+        )
+            ? last
+            : 0;
+        var (lines, next) = await ImportLineStore.OfAsync(
+            database,
+            number,
+            RowStates.Find(state) ?? RowState.New,
+            after,
+            size
+        );
         var context = views.Context(viewer, language);
-        return new([.. lines.Select(line => View(line, import, context))], next is { } more ? Cursor.Write(more.ToString(CultureInfo.InvariantCulture)) : null);
+        return new(
+            [.. lines.Select(line => View(line, import, context))],
+            next is { } more ? Cursor.Write(more.ToString(CultureInfo.InvariantCulture)) : null
+        );
     }
 
     /// <summary>Lines for which somebody has chosen already; they can be chosen again until the import is confirmed.</summary>
     public async Task<IReadOnlyList<ImportRowView>> ChosenAsync(Viewer viewer, int number, Language language)
     {
-        if (await acts.FindAsync(viewer, number) is not { State: ImportStates.Read } import) return [];
+        if (await acts.FindAsync(viewer, number) is not { State: ImportStates.Read } import)
+            return [];
         var (context, chosen) = (views.Context(viewer, language), new List<ImportRowView>());
-        foreach (var place in import.Answers.Keys.Where(key => key.Contains('!', StringComparison.Ordinal)).Order(StringComparer.Ordinal).Take(100))
-            if (await ImportLineStore.FindAsync(database, number, place) is { State: not RowState.Conflict } line) chosen.Add(View(line, import, context));
+        foreach (
+            var place in import
+                .Answers.Keys.Where(key => key.Contains('!', StringComparison.Ordinal))
+                .Order(StringComparer.Ordinal)
+                .Take(100)
+        )
+            if (await ImportLineStore.FindAsync(database, number, place) is { State: not RowState.Conflict } line)
+                chosen.Add(View(line, import, context));
         return chosen;
     }
 
     /// <summary>What confirming does to the cells: the first few, and how many there are.</summary>
-    public async Task<(IReadOnlyList<ImportEffectView> Cells, int All)> EffectsAsync(Viewer viewer, int number, Language language)
+    public async Task<(IReadOnlyList<ImportEffectView> Cells, int All)> EffectsAsync(
+        Viewer viewer,
+        int number,
+        Language language
+    )
     {
-        if (await acts.FindAsync(viewer, number) is not { Kind: ListKind.Members, State: ImportStates.Read } import) return ([], 0);
+        if (await acts.FindAsync(viewer, number) is not { Kind: ListKind.Members, State: ImportStates.Read } import)
+            return ([], 0);
         var difference = await imports.NewMembersAsync(number);
-        foreach (var change in (await ImportLineStore.OfAsync(database, number, RowState.Changed, 0, MostMoves)).Lines.SelectMany(line => line.Told.Changes).Where(change => change.Field == Comparison.Cell))
+        foreach (
+            var change in (await ImportLineStore.OfAsync(database, number, RowState.Changed, 0, MostMoves))
+                .Lines.SelectMany(line => line.Told.Changes)
+                .Where(change => change.Field == Comparison.Cell)
+        )
         {
             Add(change.Old, -1);
             Add(change.New, 1);
         }
         var context = views.Context(viewer, language);
         var effects = new List<ImportEffectView>();
-        foreach (var (cell, by) in difference.Where(one => one.Value != 0).OrderBy(one => context.Organisations.Find(one.Key)?.Code, StringComparer.Ordinal).Take(MostCells))
+        foreach (
+            var (cell, by) in difference
+                .Where(one => one.Value != 0)
+                .OrderBy(one => context.Organisations.Find(one.Key)?.Code, StringComparer.Ordinal)
+                .Take(MostCells)
+        )
         {
             var now = await imports.MembersOfAsync(cell);
             effects.Add(new(context.OrganisationWords(cell), now, now + by));
@@ -99,7 +196,8 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
 
         void Add(string? cell, int by)
         {
-            if (!int.TryParse(cell, CultureInfo.InvariantCulture, out var id)) return;
+            if (!int.TryParse(cell, CultureInfo.InvariantCulture, out var id))
+                return;
             difference[new OrganisationId(id)] = difference.GetValueOrDefault(new OrganisationId(id)) + by;
         }
     }
@@ -108,27 +206,78 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
     {
         var head = import.Head;
         return new(
-            import.Number, ImportStore.IdOf(import.Kind), import.FileName, import.ByName, import.At.InVietnam, import.State, context.Organisation(import.Scope).Name, import.AsOf, import.Version, import.Progress,
-            import.Counts.Lines, import.Counts.ToWrite, import.Counts, head?.Refused is { } refused ? context.Say(refused.Words) : null, head?.Refused?.Id, [.. Or(head?.Notes).Select(note => context.Say(note.Words))],
-            [.. Or(head?.Questions).Select(Question)], [.. Or(head?.Posts).Select(Question)], Or(head?.Unused), [.. Or(head?.Sheets).Where(sheet => sheet.HeaderRow is null).Select(sheet => sheet.Name)],
-            [.. Or(head?.FirstRows).Select(row => (IReadOnlyList<string>)row)], import.Outcome);
+            import.Number,
+            ImportStore.IdOf(import.Kind),
+            import.FileName,
+            import.ByName,
+            import.At.InVietnam,
+            import.State,
+            context.Organisation(import.Scope).Name,
+            import.AsOf,
+            import.Version,
+            import.Progress,
+            import.Counts.Lines,
+            import.Counts.ToWrite,
+            import.Counts,
+            head?.Refused is { } refused ? context.Say(refused.Words) : null,
+            head?.Refused?.Id,
+            [.. Or(head?.Notes).Select(note => context.Say(note.Words))],
+            [.. Or(head?.Questions).Select(Question)],
+            [.. Or(head?.Posts).Select(Question)],
+            Or(head?.Unused),
+            [.. Or(head?.Sheets).Where(sheet => sheet.HeaderRow is null).Select(sheet => sheet.Name)],
+            [.. Or(head?.FirstRows).Select(row => (IReadOnlyList<string>)row)],
+            import.Outcome
+        );
 
-        ImportQuestionView Question(ReadQuestion question) => new(question.Id, context.Say(question.Words), Choices(question.Choices.Select(choice => (choice.Id, choice.Words)), context), import.Answers.GetValueOrDefault(question.Id));
+        ImportQuestionView Question(ReadQuestion question) =>
+            new(
+                question.Id,
+                context.Say(question.Words),
+                Choices(question.Choices.Select(choice => (choice.Id, choice.Words)), context),
+                import.Answers.GetValueOrDefault(question.Id)
+            );
     }
 
     private static ImportRowView View(ImportLine line, Import import, ViewContext context)
     {
         var place = line.At.ToString();
         return new(
-            line.Number, place, line.At.Sheet, line.At.Row, line.State.Id(), line.Name, line.Code, line.Line?.BirthDate?.ToString(), line.State is RowState.New ? null : line.Person?.Value,
+            line.Number,
+            place,
+            line.At.Sheet,
+            line.At.Row,
+            line.State.Id(),
+            line.Name,
+            line.Code,
+            line.Line?.BirthDate?.ToString(),
+            line.State is RowState.New ? null : line.Person?.Value,
             line.Organisation is { } at && context.Organisations.Find(at) is not null ? context.Organisation(at) : null,
-            [.. Or((ImmutableArray<FieldChange>?)line.Told.Changes).Select(change => new ImportChangeView(change.Field, context.Say(ImportWords.Field(change.Field, import.Kind)),
-                ImportWords.Value(change.Field, change.Old, context.Organisations, context.English), ImportWords.Value(change.Field, change.New, context.Organisations, context.English)))],
-            line.Told.Reason is { } reason ? context.Say(reason) : null, Choices(Or((ImmutableArray<RowChoice>?)line.Told.Choices).Select(choice => (choice.Id, choice.Words)), context), import.Answers.GetValueOrDefault(place),
-            [.. Or((ImmutableArray<Text>?)line.Told.Notes).Select(context.Say)], line.PostWords);
+            [
+                .. Or((ImmutableArray<FieldChange>?)line.Told.Changes)
+                    .Select(change => new ImportChangeView(
+                        change.Field,
+                        context.Say(ImportWords.Field(change.Field, import.Kind)),
+                        ImportWords.Value(change.Field, change.Old, context.Organisations, context.English),
+                        ImportWords.Value(change.Field, change.New, context.Organisations, context.English)
+                    )),
+            ],
+            line.Told.Reason is { } reason ? context.Say(reason) : null,
+            Choices(
+                Or((ImmutableArray<RowChoice>?)line.Told.Choices).Select(choice => (choice.Id, choice.Words)),
+                context
+            ),
+            import.Answers.GetValueOrDefault(place),
+            [.. Or((ImmutableArray<Text>?)line.Told.Notes).Select(context.Say)],
+            line.PostWords
+        );
     }
 
-    private static IReadOnlyList<ImportChoiceView> Choices(IEnumerable<(string Id, Text Words)> choices, ViewContext context) => [.. choices.Select(choice => new ImportChoiceView(choice.Id, context.Say(choice.Words)))];
+    private static IReadOnlyList<ImportChoiceView> Choices(
+        IEnumerable<(string Id, Text Words)> choices,
+        ViewContext context
+    ) => [.. choices.Select(choice => new ImportChoiceView(choice.Id, context.Say(choice.Words)))];
 
-    private static ImmutableArray<T> Or<T>(ImmutableArray<T>? array) => array is { IsDefault: false } there ? there : [];
+    private static ImmutableArray<T> Or<T>(ImmutableArray<T>? array) =>
+        array is { IsDefault: false } there ? there : [];
 }

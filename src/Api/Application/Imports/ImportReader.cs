@@ -14,30 +14,74 @@ namespace Procedures.Api.Application.Imports;
 
 /// <summary>Reads what was uploaded and writes the preview beside the register. Begun anew by any host after one has died: nothing was written yet.</summary>
 public sealed class ImportReader(
-    IDatabase database, ImportStore imports, FileStore files, ReferenceDataCache registers, DefinitionStore definitions, PersonNumbers numbers, OrganisationPreview organisations, CaseClock clock, ILogger<ImportReader> log)
+    IDatabase database,
+    ImportStore imports,
+    FileStore files,
+    ReferenceDataCache registers,
+    DefinitionStore definitions,
+    PersonNumbers numbers,
+    OrganisationPreview organisations,
+    CaseClock clock,
+    ILogger<ImportReader> log
+)
 {
-    private static readonly Refusal Unreadable = new("unreadable", "Không đọc được tệp này. Mở bằng Excel, lưu lại thành .xlsx rồi tải lại.", "This file could not be read. Open it in Excel, save it as .xlsx and upload it again.");
+    private static readonly Refusal Unreadable = new(
+        "unreadable",
+        "Không đọc được tệp này. Mở bằng Excel, lưu lại thành .xlsx rồi tải lại.",
+        "This file could not be read. Open it in Excel, save it as .xlsx and upload it again."
+    );
 
-    private static readonly ImportHead Failed = new(new(Unreadable.Code, Unreadable.Sentence), [], [], [], [], [], 0, []);
+    private static readonly ImportHead Failed = new(
+        new(Unreadable.Code, Unreadable.Sentence),
+        [],
+        [],
+        [],
+        [],
+        [],
+        0,
+        []
+    );
 
     /// <summary>Reads everything that waits.</summary>
     public async Task RunAsync(CancellationToken cancel)
     {
-        while (await imports.TakeAsync(cancel) is { } import) await ReadAsync(import, cancel);
+        while (await imports.TakeAsync(cancel) is { } import)
+            await ReadAsync(import, cancel);
     }
 
     /// <summary>Does something with the file as it was uploaded; false when it has gone.</summary>
     public async Task<bool> WithFileAsync(Import import, Func<IListFile, Task> use, CancellationToken cancel)
     {
-        if (import.File is not { } id || await files.FindAsync(new ReadScope(import.By, [], false), id, cancel) is not { } file) return false;
+        if (
+            import.File is not { } id
+            || await files.FindAsync(new ReadScope(import.By, [], false), id, cancel) is not { } file
+        )
+            return false;
         // nobody else on the machine may look into it
         var folder = Directory.CreateTempSubdirectory("procedures-import-");
         try
         {
             var path = Path.Combine(folder.FullName, "list");
-            await using (var copy = File.Create(path)) await files.CopyToAsync(file, copy, cancel);
-            var header = import.Answers.TryGetValue("header-row", out var typed) && int.TryParse(typed, out var row) ? row : (int?)null;
-            await use(ListFiles.Open(path, import.FileName, import.Kind, new ReadContext((await registers.RefreshAsync(cancel)).Directory, clock.Today, import.Reach, import.Answers, header)));
+            await using (var copy = File.Create(path))
+                await files.CopyToAsync(file, copy, cancel);
+            var header =
+                import.Answers.TryGetValue("header-row", out var typed) && int.TryParse(typed, out var row)
+                    ? row
+                    : (int?)null;
+            await use(
+                ListFiles.Open(
+                    path,
+                    import.FileName,
+                    import.Kind,
+                    new ReadContext(
+                        (await registers.RefreshAsync(cancel)).Directory,
+                        clock.Today,
+                        import.Reach,
+                        import.Answers,
+                        header
+                    )
+                )
+            );
             return true;
         }
         finally
@@ -51,14 +95,20 @@ public sealed class ImportReader(
         try
         {
             await imports.DropLinesAsync(import.Number, cancel);
-            if (!await WithFileAsync(import, file => PreviewAsync(import, file, cancel), cancel)) await RefuseAsync(import, Failed, cancel);
+            if (!await WithFileAsync(import, file => PreviewAsync(import, file, cancel), cancel))
+                await RefuseAsync(import, Failed, cancel);
         }
 #pragma warning disable CA1031 // whatever a file holds, it must not stop those behind it
         catch (Exception e) when (e is not OperationCanceledException && !database.IsPassing(e))
 #pragma warning restore CA1031
         {
             // the message may hold what a cell says
-            log.LogError("Import {Number} could not be read: {Kind} at {Place}", import.Number, e.GetType().Name, e.StackTrace?.Split('\n').FirstOrDefault()?.Trim());
+            log.LogError(
+                "Import {Number} could not be read: {Kind} at {Place}",
+                import.Number,
+                e.GetType().Name,
+                e.StackTrace?.Split('\n').FirstOrDefault()?.Trim()
+            );
             await RefuseAsync(import, Failed, cancel);
         }
     }
@@ -79,8 +129,17 @@ public sealed class ImportReader(
             await imports.FinishAsync(import, ImportStates.Read, scope, asOf, counts, head, 0, cancel);
             return;
         }
-        var preview = new MemberPreview(database, People(), numbers, new MemberRows(register, numbers, import.Reach, asOf, today), import);
-        if (await preview.RunAsync(file, lines => imports.ProgressAsync(import, lines, cancel), cancel) is var (found, told, seen))
+        var preview = new MemberPreview(
+            database,
+            People(),
+            numbers,
+            new MemberRows(register, numbers, import.Reach, asOf, today),
+            import
+        );
+        if (
+            await preview.RunAsync(file, lines => imports.ProgressAsync(import, lines, cancel), cancel)
+            is var (found, told, seen)
+        )
             await imports.FinishAsync(import, ImportStates.Read, scope, asOf, found, told, seen, cancel);
     }
 
@@ -91,7 +150,21 @@ public sealed class ImportReader(
     {
         await imports.DropLinesAsync(import.Number, cancel);
         var asked = !head.FirstRows.IsDefaultOrEmpty;
-        if (!await imports.FinishAsync(import, ImportStates.Refused, import.Reach, import.AsOf, new ImportCounts(), head, 0, cancel) || asked || import.File is not { } file) return;
+        if (
+            !await imports.FinishAsync(
+                import,
+                ImportStates.Refused,
+                import.Reach,
+                import.AsOf,
+                new ImportCounts(),
+                head,
+                0,
+                cancel
+            )
+            || asked
+            || import.File is not { } file
+        )
+            return;
         await imports.DropFileAsync(import.Number, file, cancel);
     }
 }
@@ -99,7 +172,8 @@ public sealed class ImportReader(
 /// <summary>Starts reading as soon as a file has come, and looks now and then whether another host has left one behind.</summary>
 public sealed class ImportService(ImportReader reader, ImportStore imports, ILogger<ImportService> log) : WorkBeside
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(20), Kept = TimeSpan.FromDays(7);
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(20),
+        Kept = TimeSpan.FromDays(7);
 
     private readonly SemaphoreSlim entered = new(1);
 
@@ -114,7 +188,8 @@ public sealed class ImportService(ImportReader reader, ImportStore imports, ILog
             {
                 await reader.RunAsync(stopping);
                 // a file that nobody has confirmed within a week is no longer looked at
-                foreach (var old in await imports.OlderThanAsync(Kept, stopping)) await imports.LeaveAsync(old, stopping);
+                foreach (var old in await imports.OlderThanAsync(Kept, stopping))
+                    await imports.LeaveAsync(old, stopping);
             }
 #pragma warning disable CA1031 // the database may be away for a while; the files wait in it
             catch (Exception e) when (e is not OperationCanceledException || !stopping.IsCancellationRequested)

@@ -8,79 +8,93 @@ namespace Procedures.Api.Application.Imports;
 /// <summary>What imports say to people.</summary>
 internal static class ImportWords
 {
-    public static Text Written(ListKind kind, int written, ImportCounts counts) => new(
-        $"Ghi {N(written)} {(kind == ListKind.Members ? "đảng viên" : "tổ chức")}: mới {N(counts.New)}, thay đổi {N(counts.Changed)}", $"Wrote {N(written)} {(kind == ListKind.Members ? "members" : "organisations")}: {N(counts.New)} new, {N(counts.Changed)} changed");
+    public static Text Written(ListKind kind, int written, ImportCounts counts) =>
+        new(
+            $"Ghi {N(written)} {(kind == ListKind.Members ? "đảng viên" : "tổ chức")}: mới {N(counts.New)}, thay đổi {N(counts.Changed)}",
+            $"Wrote {N(written)} {(kind == ListKind.Members ? "members" : "organisations")}: {N(counts.New)} new, {N(counts.Changed)} changed"
+        );
 
-    public static Text TakenBack(ListKind kind, ImportOutcome outcome) => new(
-        $"Hoàn tác {N(outcome.TakenBack)} {(kind == ListKind.Members ? "đảng viên" : "tổ chức")}, giữ lại {N(outcome.KeptCount)}", $"Took back {N(outcome.TakenBack)} {(kind == ListKind.Members ? "members" : "organisations")}, kept {N(outcome.KeptCount)}");
+    public static Text TakenBack(ListKind kind, ImportOutcome outcome) =>
+        new(
+            $"Hoàn tác {N(outcome.TakenBack)} {(kind == ListKind.Members ? "đảng viên" : "tổ chức")}, giữ lại {N(outcome.KeptCount)}",
+            $"Took back {N(outcome.TakenBack)} {(kind == ListKind.Members ? "members" : "organisations")}, kept {N(outcome.KeptCount)}"
+        );
 
-    public static Text Field(string field, ListKind kind) => field switch
-    {
-        Comparison.Name when kind == ListKind.Organisations => new("Tên", "Name"),
-        Comparison.Name => new("Họ và tên", "Name"),
-        Comparison.BirthDate => new("Ngày sinh", "Date of birth"),
-        Comparison.Sex => new("Giới tính", "Sex"),
-        Comparison.Ethnicity => new("Dân tộc", "Ethnicity"),
-        Comparison.State => new("Diện", "State"),
-        Comparison.Cell => new("Chi bộ", "Cell"),
-        Comparison.JoinDate => new("Ngày vào Đảng", "Admitted"),
-        Comparison.DecisionDate => new("Ngày quyết định kết nạp", "Decision on admission"),
-        Comparison.OfficialDate => new("Ngày chính thức", "Full member since"),
-        Comparison.CardNumber => new("Số thẻ", "Card number"),
-        Comparison.MemberNumber => new("Số lý lịch", "Member number"),
-        Comparison.PersonalId => new("Số định danh", "Personal number"),
-        Comparison.Email => new("Thư điện tử", "E-mail"),
-        Comparison.Mark => new("Ghi chú sinh hoạt", "Party life"),
-        OrganisationMatching.Code => new("Mã", "Code"),
-        OrganisationMatching.NameEn => new("Tên tiếng Anh", "English name"),
-        OrganisationMatching.Type => new("Loại tổ chức", "Type"),
-        OrganisationMatching.Kind => new("Loại hình", "Kind"),
-        OrganisationMatching.Area => new("Khu vực", "Area"),
-        OrganisationMatching.Flags => new("Đặc điểm", "Marks"),
-        OrganisationMatching.Founded => new("Ngày thành lập", "Founded"),
-        OrganisationMatching.Parent => new("Trực thuộc", "Below"),
-        _ => new(field),
-    };
+    public static Text Field(string field, ListKind kind) =>
+        field switch
+        {
+            Comparison.Name when kind == ListKind.Organisations => new("Tên", "Name"),
+            Comparison.Name => new("Họ và tên", "Name"),
+            Comparison.BirthDate => new("Ngày sinh", "Date of birth"),
+            Comparison.Sex => new("Giới tính", "Sex"),
+            Comparison.Ethnicity => new("Dân tộc", "Ethnicity"),
+            Comparison.State => new("Diện", "State"),
+            Comparison.Cell => new("Chi bộ", "Cell"),
+            Comparison.JoinDate => new("Ngày vào Đảng", "Admitted"),
+            Comparison.DecisionDate => new("Ngày quyết định kết nạp", "Decision on admission"),
+            Comparison.OfficialDate => new("Ngày chính thức", "Full member since"),
+            Comparison.CardNumber => new("Số thẻ", "Card number"),
+            Comparison.MemberNumber => new("Số lý lịch", "Member number"),
+            Comparison.PersonalId => new("Số định danh", "Personal number"),
+            Comparison.Email => new("Thư điện tử", "E-mail"),
+            Comparison.Mark => new("Ghi chú sinh hoạt", "Party life"),
+            OrganisationMatching.Code => new("Mã", "Code"),
+            OrganisationMatching.NameEn => new("Tên tiếng Anh", "English name"),
+            OrganisationMatching.Type => new("Loại tổ chức", "Type"),
+            OrganisationMatching.Kind => new("Loại hình", "Kind"),
+            OrganisationMatching.Area => new("Khu vực", "Area"),
+            OrganisationMatching.Flags => new("Đặc điểm", "Marks"),
+            OrganisationMatching.Founded => new("Ngày thành lập", "Founded"),
+            OrganisationMatching.Parent => new("Trực thuộc", "Below"),
+            _ => new(field),
+        };
 
     /// <summary>A value as people write it.</summary>
-    public static string? Value(string field, string? value, OrganisationDirectory directory, bool english) => (field, value) switch
-    {
-        (_, null) => null,
-        (Comparison.State, _) => MemberStates.NameOf(value, english),
-        (Comparison.Ethnicity, _) => Ethnicities.NameOf(value, english),
-        (Comparison.Cell or OrganisationMatching.Parent, _) when int.TryParse(value, CultureInfo.InvariantCulture, out var id) => directory.NameOf(new OrganisationId(id), english),
-        (Comparison.Sex, "male") => english ? "male" : "nam",
-        (Comparison.Sex, "female") => english ? "female" : "nữ",
-        (OrganisationMatching.Type, _) => OrganisationTypes.NameOf(value, english),
-        (OrganisationMatching.Kind, _) => OrganisationKinds.NameOf(value, english),
-        (OrganisationMatching.Area, "urban") => english ? "urban" : "đô thị",
-        (OrganisationMatching.Area, "rural") => english ? "rural" : "nông thôn",
-        (OrganisationMatching.Area, "mountain") => english ? "mountain" : "miền núi",
-        (OrganisationMatching.Flags, _) => string.Join(", ", value.Split(',').Select(flag => Flag(flag, english))),
-        (Comparison.Mark, _) => Mark(value).In(english ? Language.English : Language.Vietnamese),
-        _ => value,
-    };
+    public static string? Value(string field, string? value, OrganisationDirectory directory, bool english) =>
+        (field, value) switch
+        {
+            (_, null) => null,
+            (Comparison.State, _) => MemberStates.NameOf(value, english),
+            (Comparison.Ethnicity, _) => Ethnicities.NameOf(value, english),
+            (Comparison.Cell or OrganisationMatching.Parent, _)
+                when int.TryParse(value, CultureInfo.InvariantCulture, out var id) => directory.NameOf(
+                new OrganisationId(id),
+                english
+            ),
+            (Comparison.Sex, "male") => english ? "male" : "nam",
+            (Comparison.Sex, "female") => english ? "female" : "nữ",
+            (OrganisationMatching.Type, _) => OrganisationTypes.NameOf(value, english),
+            (OrganisationMatching.Kind, _) => OrganisationKinds.NameOf(value, english),
+            (OrganisationMatching.Area, "urban") => english ? "urban" : "đô thị",
+            (OrganisationMatching.Area, "rural") => english ? "rural" : "nông thôn",
+            (OrganisationMatching.Area, "mountain") => english ? "mountain" : "miền núi",
+            (OrganisationMatching.Flags, _) => string.Join(", ", value.Split(',').Select(flag => Flag(flag, english))),
+            (Comparison.Mark, _) => Mark(value).In(english ? Language.English : Language.Vietnamese),
+            _ => value,
+        };
 
-    private static string Flag(string flag, bool english) => flag switch
-    {
-        OrganisationFlags.EthnicMinority => english ? "ethnic minority" : "đồng bào dân tộc thiểu số",
-        OrganisationFlags.Border => english ? "border" : "biên giới",
-        OrganisationFlags.DelegatedToAdmit => english ? "may admit" : "được ủy quyền kết nạp",
-        OrganisationFlags.NoStandingCommittee => english ? "no standing committee" : "không có ban thường vụ",
-        OrganisationFlags.OnlineMeeting => english ? "may meet online" : "được họp trực tuyến",
-        OrganisationFlags.PartyGroups => english ? "has Party groups" : "có tổ đảng",
-        _ => flag,
-    };
+    private static string Flag(string flag, bool english) =>
+        flag switch
+        {
+            OrganisationFlags.EthnicMinority => english ? "ethnic minority" : "đồng bào dân tộc thiểu số",
+            OrganisationFlags.Border => english ? "border" : "biên giới",
+            OrganisationFlags.DelegatedToAdmit => english ? "may admit" : "được ủy quyền kết nạp",
+            OrganisationFlags.NoStandingCommittee => english ? "no standing committee" : "không có ban thường vụ",
+            OrganisationFlags.OnlineMeeting => english ? "may meet online" : "được họp trực tuyến",
+            OrganisationFlags.PartyGroups => english ? "has Party groups" : "có tổ đảng",
+            _ => flag,
+        };
 
-    private static Text Mark(string mark) => mark switch
-    {
-        ListedMember.Exempt => new("miễn sinh hoạt", "excused"),
-        ListedMember.Suspended => new("không tính theo quy định", "not counted, as the rules say"),
-        ListedMember.TemporaryElsewhere => new("tạm thời sinh hoạt nơi khác", "for a time elsewhere"),
-        ListedMember.TemporaryHere => new("tạm thời sinh hoạt ở đây", "here for a time"),
-        ListedMember.TransferPending => new("chờ chuyển sinh hoạt", "transfer pending"),
-        _ => new(mark),
-    };
+    private static Text Mark(string mark) =>
+        mark switch
+        {
+            ListedMember.Exempt => new("miễn sinh hoạt", "excused"),
+            ListedMember.Suspended => new("không tính theo quy định", "not counted, as the rules say"),
+            ListedMember.TemporaryElsewhere => new("tạm thời sinh hoạt nơi khác", "for a time elsewhere"),
+            ListedMember.TemporaryHere => new("tạm thời sinh hoạt ở đây", "here for a time"),
+            ListedMember.TransferPending => new("chờ chuyển sinh hoạt", "transfer pending"),
+            _ => new(mark),
+        };
 
     private static string N(int number) => Procedures.Api.Application.Shared.Written.Number(number);
 }

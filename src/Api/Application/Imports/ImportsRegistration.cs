@@ -9,7 +9,10 @@ internal static class ImportsRegistration
     /// <summary>Lists from files: reading, preview, confirming, undoing. Needs storage and timers.</summary>
     public static IServiceCollection AddImports(this IServiceCollection services, IConfiguration configuration)
     {
-        services.AddSingleton(it => new PersonNumbers(it.GetRequiredService<SettingStore>(), configuration["Register:NumberKey"]));
+        services.AddSingleton(it => new PersonNumbers(
+            it.GetRequiredService<SettingStore>(),
+            configuration["Register:NumberKey"]
+        ));
         services.AddSingleton<OrganisationPreview>();
         services.AddSingleton<ImportReader>();
         services.AddSingleton<ImportService>();

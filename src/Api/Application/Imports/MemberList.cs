@@ -17,36 +17,84 @@ namespace Procedures.Api.Application.Imports;
 /// Members as the workbook that the import reads again: what comes back unchanged is “the same”, line by line. Officers of the way up take any list of theirs, a
 /// secretary that of his cell.
 /// </summary>
-public sealed class MemberList(ReferenceDataCache register, MemberStore members, ListedMemberStore listed, CaseClock clock) : ITakenList
+public sealed class MemberList(
+    ReferenceDataCache register,
+    MemberStore members,
+    ListedMemberStore listed,
+    CaseClock clock
+) : ITakenList
 {
     public const string Members = "members";
 
-    private const string PersonalId = "Số định danh cá nhân", CardNumber = "Số thẻ đảng viên";
+    private const string PersonalId = "Số định danh cá nhân",
+        CardNumber = "Số thẻ đảng viên";
 
     public string Id => Members;
     public Text Lines { get; } = new("đảng viên", "members");
 
     /// <summary>Whether he may take any list; a list of people who are no members is none that the import reads.</summary>
-    public bool May(Viewer viewer, string? state) => state is null or MemberStates.Official or MemberStates.Probationary && PostsOf(viewer).Any();
+    public bool May(Viewer viewer, string? state) =>
+        state is null or MemberStates.Official or MemberStates.Probationary && PostsOf(viewer).Any();
 
-    public ValueTask<TakenList?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel)
+    public ValueTask<TakenList?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
     {
         var (state, asked, directory) = (filter["state"], filter.Number("organisation"), register.Current.Directory);
-        if (!May(viewer, state)) return new((TakenList?)null);
+        if (!May(viewer, state))
+            return new((TakenList?)null);
         var scope = viewer.ForReads() with { UnitPaths = [.. PostsOf(viewer).Select(post => post.Path).Distinct()] };
-        if (asked is { } id && (directory.Find(new(id)) is null || !scope.Covers(directory.PathAt(new(id), viewer.Today)))) return new((TakenList?)null);
-        var of = asked is { } at ? new OrganisationId(at) : PostsOf(viewer).MinBy(post => post.Path.Length)!.Organisation;
+        if (
+            asked is { } id
+            && (directory.Find(new(id)) is null || !scope.Covers(directory.PathAt(new(id), viewer.Today)))
+        )
+            return new((TakenList?)null);
+        var of = asked is { } at
+            ? new OrganisationId(at)
+            : PostsOf(viewer).MinBy(post => post.Path.Length)!.Organisation;
         var found = new MemberFilter(asked is null ? null : of, filter[ListFilter.Words], state);
         // the number of a card is for the officers who keep the cards
         var cards = viewer.Posts.Any(post => Keeps(viewer, post));
-        return new(new TakenList(new(directory.NameOf(of), directory.NameOf(of, true)), [.. SampleFiles.Members.Where(column => column.Title != PersonalId && (cards || column.Title != CardNumber))], RowsAsync(scope, found, cards, cancel))
-        {
-            Narrowed = [.. state is null ? Array.Empty<Text>() : [new($"diện {MemberStates.NameOf(state).ToLowerInvariant()}", MemberStates.NameOf(state, true).ToLowerInvariant())], .. filter.Searched],
-            IsOfPeople = true, IsReadAgain = true, CountAsync = stop => members.CountAsync(scope, found, stop),
-        });
+        return new(
+            new TakenList(
+                new(directory.NameOf(of), directory.NameOf(of, true)),
+                [
+                    .. SampleFiles.Members.Where(column =>
+                        column.Title != PersonalId && (cards || column.Title != CardNumber)
+                    ),
+                ],
+                RowsAsync(scope, found, cards, cancel)
+            )
+            {
+                Narrowed =
+                [
+                    .. state is null
+                        ? Array.Empty<Text>()
+                        :
+                        [
+                            new(
+                                $"diện {MemberStates.NameOf(state).ToLowerInvariant()}",
+                                MemberStates.NameOf(state, true).ToLowerInvariant()
+                            ),
+                        ],
+                    .. filter.Searched,
+                ],
+                IsOfPeople = true,
+                IsReadAgain = true,
+                CountAsync = stop => members.CountAsync(scope, found, stop),
+            }
+        );
     }
 
-    private async IAsyncEnumerable<SheetValue[]> RowsAsync(ReadScope scope, MemberFilter filter, bool cards, [EnumeratorCancellation] CancellationToken cancel)
+    private async IAsyncEnumerable<SheetValue[]> RowsAsync(
+        ReadScope scope,
+        MemberFilter filter,
+        bool cards,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
         var (directory, today) = (register.Current.Directory, clock.Today);
         var people = await members.AllAsync(scope, filter, cancel);
@@ -54,7 +102,8 @@ public sealed class MemberList(ReferenceDataCache register, MemberStore members,
         var row = new SheetValue[SampleFiles.Members.Count - (cards ? 1 : 2)];
         await foreach (var one in Paged.AllAsync(FromAsync, cancel))
         {
-            if (!cells.TryGetValue(one.Record.Cell, out var cell)) cells.Add(one.Record.Cell, cell = ListedCell.Of(one.Record.Cell, directory, today));
+            if (!cells.TryGetValue(one.Record.Cell, out var cell))
+                cells.Add(one.Record.Cell, cell = ListedCell.Of(one.Record.Cell, directory, today));
             Fill(row, one, cell, cards, directory, today);
             yield return row;
         }
@@ -64,21 +113,37 @@ public sealed class MemberList(ReferenceDataCache register, MemberStore members,
         {
             var first = cursor is null ? 0 : int.Parse(cursor, CultureInfo.InvariantCulture);
             var end = Math.Min(first + ListedMemberStore.MostAtOnce, people.Length);
-            return new(await listed.OfAsync(people[first..end], today, cancel), end < people.Length ? end.ToString(CultureInfo.InvariantCulture) : null);
+            return new(
+                await listed.OfAsync(people[first..end], today, cancel),
+                end < people.Length ? end.ToString(CultureInfo.InvariantCulture) : null
+            );
         }
     }
 
     /// <summary>In the order of <see cref="SampleFiles.Members"/>.</summary>
-    private static void Fill(SheetValue[] row, ListedMemberRow listed, ListedCell cell, bool cards, OrganisationDirectory directory, DateOnly today)
+    private static void Fill(
+        SheetValue[] row,
+        ListedMemberRow listed,
+        ListedCell cell,
+        bool cards,
+        OrganisationDirectory directory,
+        DateOnly today
+    )
     {
         var (one, at) = (listed.Record, 0);
         row[at++] = cell.Code;
         row[at++] = cell.Name;
         row[at++] = one.Name;
         row[at++] = one.Born;
-        row[at++] = one.Sex switch { "male" => "Nam", "female" => "Nữ", _ => null };
+        row[at++] = one.Sex switch
+        {
+            "male" => "Nam",
+            "female" => "Nữ",
+            _ => null,
+        };
         row[at++] = one.Ethnicity.Length == 0 ? null : Ethnicities.NameOf(one.Ethnicity);
-        if (cards) row[at++] = listed.Card;
+        if (cards)
+            row[at++] = listed.Card;
         row[at++] = one.MemberNumber;
         row[at++] = one.DecisionDate;
         row[at++] = one.Joined;
@@ -89,33 +154,57 @@ public sealed class MemberList(ReferenceDataCache register, MemberStore members,
     }
 
     /// <summary>State and marks as lists say them.</summary>
-    internal static string StateWords(MemberRecord one) => string.Join(", ", new[]
-    {
-        MemberStates.NameOf(one.State), one.Exempt ? "miễn sinh hoạt" : null, one.Suspended ? "không tính theo quy định" : null, one.TemporaryElsewhere ? "tạm thời sinh hoạt nơi khác" : null,
-        one.TemporaryHere ? "tạm thời sinh hoạt tại đây" : null, one.TransferPending ? "chờ chuyển sinh hoạt" : null,
-    }.OfType<string>());
+    internal static string StateWords(MemberRecord one) =>
+        string.Join(
+            ", ",
+            new[]
+            {
+                MemberStates.NameOf(one.State),
+                one.Exempt ? "miễn sinh hoạt" : null,
+                one.Suspended ? "không tính theo quy định" : null,
+                one.TemporaryElsewhere ? "tạm thời sinh hoạt nơi khác" : null,
+                one.TemporaryHere ? "tạm thời sinh hoạt tại đây" : null,
+                one.TransferPending ? "chờ chuyển sinh hoạt" : null,
+            }.OfType<string>()
+        );
 
     /// <summary>His post in the cell, else in the committee above it: what a list can say.</summary>
-    private static string? PostWords(MemberRecord one, OrganisationId? above, OrganisationDirectory directory, DateOnly today) =>
-        directory.PostsOf(one.Id, today).Select(post => (post.Role, post.Organisation == one.Cell, post.Organisation == above) switch
-        {
-            (Roles.CellSecretary, true, _) => "Bí thư chi bộ",
-            (Roles.CellDeputy, true, _) => "Phó bí thư chi bộ",
-            (Roles.CommitteeSecretary, _, true) => "Bí thư Đảng ủy",
-            (Roles.StandingDeputySecretary, _, true) => "Phó bí thư thường trực Đảng ủy",
-            (var own, var inCell, var isAbove) when (inCell || isAbove) && !Roles.Shipped.IsKnown(own) => directory.Roles.NameOf(own),
-            _ => null,
-        }).OfType<string>().FirstOrDefault();
+    private static string? PostWords(
+        MemberRecord one,
+        OrganisationId? above,
+        OrganisationDirectory directory,
+        DateOnly today
+    ) =>
+        directory
+            .PostsOf(one.Id, today)
+            .Select(post =>
+                (post.Role, post.Organisation == one.Cell, post.Organisation == above) switch
+                {
+                    (Roles.CellSecretary, true, _) => "Bí thư chi bộ",
+                    (Roles.CellDeputy, true, _) => "Phó bí thư chi bộ",
+                    (Roles.CommitteeSecretary, _, true) => "Bí thư Đảng ủy",
+                    (Roles.StandingDeputySecretary, _, true) => "Phó bí thư thường trực Đảng ủy",
+                    (var own, var inCell, var isAbove) when (inCell || isAbove) && !Roles.Shipped.IsKnown(own) =>
+                        directory.Roles.NameOf(own),
+                    _ => null,
+                }
+            )
+            .OfType<string>()
+            .FirstOrDefault();
 
     /// <summary>The posts by which he takes lists.</summary>
-    private IEnumerable<ViewerPost> PostsOf(Viewer viewer) => viewer.Posts.Where(post => post.Role == Roles.CellSecretary || Keeps(viewer, post));
+    private IEnumerable<ViewerPost> PostsOf(Viewer viewer) =>
+        viewer.Posts.Where(post => post.Role == Roles.CellSecretary || Keeps(viewer, post));
 
     /// <summary>Whether it is he who keeps the members' records there.</summary>
-    private bool Keeps(Viewer viewer, ViewerPost post) => RegisterRights.MayEditMembersOf(post.Organisation, viewer.Person, register.Current.Directory, viewer.Today);
+    private bool Keeps(Viewer viewer, ViewerPost post) =>
+        RegisterRights.MayEditMembersOf(post.Organisation, viewer.Person, register.Current.Directory, viewer.Today);
 
     private sealed record ListedCell(string? Code, string? Name, OrganisationId? Above)
     {
         public static ListedCell Of(OrganisationId id, OrganisationDirectory directory, DateOnly today) =>
-            directory.Find(id) is { } cell ? new(cell.Code, directory.NameOf(id), directory.ParentAt(id, today)) : new(null, null, null);
+            directory.Find(id) is { } cell
+                ? new(cell.Code, directory.NameOf(id), directory.ParentAt(id, today))
+                : new(null, null, null);
     }
 }

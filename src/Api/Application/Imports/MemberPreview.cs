@@ -7,9 +7,16 @@ using Procedures.Organisations.Matching;
 namespace Procedures.Api.Application.Imports;
 
 /// <summary>Sets a list of members against the register, block by block, and writes beside it what would become of every line.</summary>
-internal sealed class MemberPreview(IDatabase database, RegisterPeople people, PersonNumbers numbers, MemberRows rows, Import import)
+internal sealed class MemberPreview(
+    IDatabase database,
+    RegisterPeople people,
+    PersonNumbers numbers,
+    MemberRows rows,
+    Import import
+)
 {
     private const int Block = 500;
+
     // who is missing is only asked of a list that names nearly everybody
     private const int MostMissing = 20;
 
@@ -18,7 +25,11 @@ internal sealed class MemberPreview(IDatabase database, RegisterPeople people, P
     private readonly List<(int Earlier, StagedLine Later)> twice = [];
 
     /// <summary>Null: the import was left, or another host has taken it over.</summary>
-    public async Task<(ImportCounts Counts, ImportHead Head, long Seen)?> RunAsync(IListFile file, Func<int, Task<bool>> progress, CancellationToken cancel)
+    public async Task<(ImportCounts Counts, ImportHead Head, long Seen)?> RunAsync(
+        IListFile file,
+        Func<int, Task<bool>> progress,
+        CancellationToken cancel
+    )
     {
         await numbers.LoadAsync(cancel);
         var (known, seen, first) = await people.AllAsync(rows.AsOf, cancel);
@@ -30,48 +41,87 @@ internal sealed class MemberPreview(IDatabase database, RegisterPeople people, P
             cancel.ThrowIfCancellationRequested();
             var lines = block.Select(line => rows.Take(++number, line, known)).ToArray();
             await WriteAsync(lines, counts, cancel);
-            if (!await progress(number)) return null;
+            if (!await progress(number))
+                return null;
         }
         await MissingAsync(file.Head.Scope ?? import.Reach, known, number, counts, cancel);
-        foreach (var (earlier, later) in twice) await SetApartAsync(earlier, later, cancel);
+        foreach (var (earlier, later) in twice)
+            await SetApartAsync(earlier, later, cancel);
         if (twice.Count > 0)
-            foreach (var (state, count) in await ImportLineStore.CountMatchedAsync(database, import.Number, cancel)) counts[state] = count;
+            foreach (var (state, count) in await ImportLineStore.CountMatchedAsync(database, import.Number, cancel))
+                counts[state] = count;
         var head = ImportHeads.Of(file.Head) with
         {
             Posts = [.. posts],
             // whoever is found by his number is asked nothing about his cell
-            Questions = [.. file.Head.Questions.Where(question => !question.Id.StartsWith(Questions.CellAmbiguous, StringComparison.Ordinal) || unclearCells.Contains(question.Id[Questions.CellAmbiguous.Length..]) || import.Answers.ContainsKey(question.Id))],
+            Questions =
+            [
+                .. file.Head.Questions.Where(question =>
+                    !question.Id.StartsWith(Questions.CellAmbiguous, StringComparison.Ordinal)
+                    || unclearCells.Contains(question.Id[Questions.CellAmbiguous.Length..])
+                    || import.Answers.ContainsKey(question.Id)
+                ),
+            ],
         };
         return (ImportCounts.From(counts), head, seen);
     }
 
     private async Task WriteAsync(TakenLine[] lines, Dictionary<string, int> counts, CancellationToken cancel)
     {
-        var found = await people.FindAsync(lines.SelectMany(line => line.Means), rows.AsOf, queries => database.ReadAsync(cancel, queries));
-        var staged = lines.Select(line => rows.Match(line, found, import.Answers.GetValueOrDefault(line.At.ToString()))).ToArray();
+        var found = await people.FindAsync(lines.SelectMany(line => line.Means), rows.AsOf, queries =>
+            database.ReadAsync(cancel, queries)
+        );
+        var staged = lines
+            .Select(line => rows.Match(line, found, import.Answers.GetValueOrDefault(line.At.ToString())))
+            .ToArray();
         var added = staged.Count(line => line is { State: RowState.New, Person: null });
         var next = added == 0 ? 0 : await ImportLineStore.ReservePersonIdsAsync(database, added, cancel);
         for (var at = 0; at < staged.Length; at++)
         {
-            if (staged[at] is { State: RowState.New, Person: null }) staged[at] = MemberRows.Numbered(staged[at], new PersonId(next++));
+            if (staged[at] is { State: RowState.New, Person: null })
+                staged[at] = MemberRows.Numbered(staged[at], new PersonId(next++));
             var (line, state) = (lines[at], staged[at].State);
             counts[state.Id()] = counts.GetValueOrDefault(state.Id()) + 1;
-            if (state == RowState.Conflict && line.Listed.Cells.Length > 1 && line.Cell is { } cell) unclearCells.Add(CellText.Key(cell));
-            if (line.Found.EarlierLine != 0 && state == RowState.Conflict) twice.Add((line.Found.EarlierLine, staged[at]));
-            if (state == RowState.Changed && staged[at].Person is { } person && found.TryGetValue(person, out var was)) posts.AddRange(rows.PostsLeft(was.Known.Record, staged[at].Record!));
+            if (state == RowState.Conflict && line.Listed.Cells.Length > 1 && line.Cell is { } cell)
+                unclearCells.Add(CellText.Key(cell));
+            if (line.Found.EarlierLine != 0 && state == RowState.Conflict)
+                twice.Add((line.Found.EarlierLine, staged[at]));
+            if (state == RowState.Changed && staged[at].Person is { } person && found.TryGetValue(person, out var was))
+                posts.AddRange(rows.PostsLeft(was.Known.Record, staged[at].Record!));
         }
         await ImportLineStore.AddAsync(database, import.Number, staged, cancel);
     }
 
-    private async Task MissingAsync(OrganisationId scope, KnownPeople known, int number, Dictionary<string, int> counts, CancellationToken cancel)
+    private async Task MissingAsync(
+        OrganisationId scope,
+        KnownPeople known,
+        int number,
+        Dictionary<string, int> counts,
+        CancellationToken cancel
+    )
     {
         var within = rows.Within(scope);
         PersonId[] missing = [.. known.Unnamed(within)];
-        if (missing.Length == 0 || missing.Length * 100L > known.Count(within) * (long)MostMissing) return;
+        if (missing.Length == 0 || missing.Length * 100L > known.Count(within) * (long)MostMissing)
+            return;
         foreach (var block in missing.Chunk(Block))
         {
             var found = await people.FindAsync(block, rows.AsOf, queries => database.ReadAsync(cancel, queries));
-            StagedLine[] staged = [.. block.Where(found.ContainsKey).Select(person => new StagedLine(++number, new("", 0), RowState.Missing, found[person].Known.Record.Name) { Person = person, Organisation = found[person].Known.Record.Cell })];
+            StagedLine[] staged =
+            [
+                .. block
+                    .Where(found.ContainsKey)
+                    .Select(person => new StagedLine(
+                        ++number,
+                        new("", 0),
+                        RowState.Missing,
+                        found[person].Known.Record.Name
+                    )
+                    {
+                        Person = person,
+                        Organisation = found[person].Known.Record.Cell,
+                    }),
+            ];
             await ImportLineStore.AddAsync(database, import.Number, staged, cancel);
         }
         counts[RowState.Missing.Id()] = missing.Length;

@@ -12,7 +12,15 @@ namespace Procedures.Api.Application.Imports;
 
 /// <summary>A line of a list of members, and whom it means.</summary>
 /// <param name="Cell">the cell in the words of the file</param>
-internal sealed record TakenLine(int Number, LinePlace At, ListedMember Listed, long Personal, long Card, string? Cell, FoundPerson Found)
+internal sealed record TakenLine(
+    int Number,
+    LinePlace At,
+    ListedMember Listed,
+    long Personal,
+    long Card,
+    string? Cell,
+    FoundPerson Found
+)
 {
     public string? Post { get; init; }
     public OrganisationId? PostAt { get; init; }
@@ -22,30 +30,54 @@ internal sealed record TakenLine(int Number, LinePlace At, ListedMember Listed, 
     public ImmutableArray<Text> Notes { get; init; } = [];
 
     /// <summary>People of the register who are needed to decide.</summary>
-    public IEnumerable<PersonId> Means => Fault is not null || Skipped is not null ? [] : Found.By is FoundBy.Guess or FoundBy.Several ? Found.Candidates : Found.Person == default ? [] : [Found.Person];
+    public IEnumerable<PersonId> Means =>
+        Fault is not null || Skipped is not null ? []
+        : Found.By is FoundBy.Guess or FoundBy.Several ? Found.Candidates
+        : Found.Person == default ? []
+        : [Found.Person];
 }
 
 /// <summary>Makes of a line of members what is written beside the register.</summary>
 /// <param name="reach">whose people may be changed</param>
 /// <param name="asOf">the day of the list</param>
-internal sealed class MemberRows(ReferenceData register, PersonNumbers numbers, OrganisationId reach, DateOnly asOf, DateOnly today)
+internal sealed class MemberRows(
+    ReferenceData register,
+    PersonNumbers numbers,
+    OrganisationId reach,
+    DateOnly asOf,
+    DateOnly today
+)
 {
     /// <summary>Without one of these somebody cannot be entered.</summary>
-    private static readonly string[] Needed = [Comparison.Name, Comparison.BirthDate, Comparison.JoinDate, Comparison.Cell];
-    public static readonly ImmutableArray<RowChoice> OneOfTwo = [new(RowChoice.Follow, new("Lấy dòng này", "Take this line")), new(RowChoice.Keep, new("Bỏ dòng này", "Leave this line out"))];
+    private static readonly string[] Needed =
+    [
+        Comparison.Name,
+        Comparison.BirthDate,
+        Comparison.JoinDate,
+        Comparison.Cell,
+    ];
+    public static readonly ImmutableArray<RowChoice> OneOfTwo =
+    [
+        new(RowChoice.Follow, new("Lấy dòng này", "Take this line")),
+        new(RowChoice.Keep, new("Bỏ dòng này", "Leave this line out")),
+    ];
 
     private readonly OrganisationDirectory directory = register.Directory;
     private readonly Dictionary<OrganisationId, string> paths = [];
-    private readonly int probation = register.Rules.At("probation", today, register.Province).Content is DurationRule { Duration: { Unit: DeadlineUnit.Months, Amount: var months } } ? months
+    private readonly int probation = register.Rules.At("probation", today, register.Province).Content
+        is DurationRule { Duration: { Unit: DeadlineUnit.Months, Amount: var months } }
+        ? months
         : throw new InvalidOperationException("The rule value “probation” is not counted in months.");
 
     public DateOnly AsOf { get; } = asOf;
+
     /// <summary>The register's own first day: no history begins before it.</summary>
     public DateOnly First { get; set; } = asOf;
 
     public Func<OrganisationId, bool> Within(OrganisationId above)
     {
-        if (above == directory.Root) return _ => true;
+        if (above == directory.Root)
+            return _ => true;
         HashSet<OrganisationId> below = [.. directory.WithinAt(above, today)];
         return below.Contains;
     }
@@ -53,16 +85,37 @@ internal sealed class MemberRows(ReferenceData register, PersonNumbers numbers, 
     /// <summary>Takes a line as the reader gives it, and looks whom it means.</summary>
     public TakenLine Take(int number, MemberLine line, KnownPeople known)
     {
-        var listed = new ListedMember(line.Name, line.BirthDate, line.Cells, line.Sex, line.Ethnicity, line.JoinDate, line.OfficialDate, line.DecisionDate, line.State, line.Marks, line.CardNumber, line.MemberNumber, line.Email);
+        var listed = new ListedMember(
+            line.Name,
+            line.BirthDate,
+            line.Cells,
+            line.Sex,
+            line.Ethnicity,
+            line.JoinDate,
+            line.OfficialDate,
+            line.DecisionDate,
+            line.State,
+            line.Marks,
+            line.CardNumber,
+            line.MemberNumber,
+            line.Email
+        );
         var (personal, card) = (numbers.Personal(line.PersonalId), numbers.Card(line.CardNumber));
         var keys = PersonNumbers.Keys(line.Name, line.BirthDate, line.MemberNumber, personal, card);
         // the same row twice was looked for the first time
-        var found = line.Skipped is Skips.Twice or Skips.Example ? FoundPerson.Nobody : known.Find(number, keys, line.Cells);
+        var found = line.Skipped is Skips.Twice or Skips.Example
+            ? FoundPerson.Nobody
+            : known.Find(number, keys, line.Cells);
         var fault = line.Faults.FirstOrDefault(one => Needed.Contains(one.Field));
-        if (line.Skipped is null && fault is null && found.By == FoundBy.Nobody) known.AddLine(number, keys, line.Cells.Length == 1 ? line.Cells[0] : default);
+        if (line.Skipped is null && fault is null && found.By == FoundBy.Nobody)
+            known.AddLine(number, keys, line.Cells.Length == 1 ? line.Cells[0] : default);
         return new(number, line.At, listed, personal, card, line.CellWords, found)
         {
-            Post = line.Post, PostAt = line.PostAt, PostWords = line.PostWords, Fault = fault?.Words, Skipped = line.Skipped is { } why ? Skips.Words(why) : null,
+            Post = line.Post,
+            PostAt = line.PostAt,
+            PostWords = line.PostWords,
+            Fault = fault?.Words,
+            Skipped = line.Skipped is { } why ? Skips.Words(why) : null,
             Notes = [.. line.Faults.Where(one => !Needed.Contains(one.Field)).Select(one => one.Words)],
         };
     }
@@ -73,104 +126,265 @@ internal sealed class MemberRows(ReferenceData register, PersonNumbers numbers, 
         var (listed, found) = (line.Listed, line.Found);
         var staged = new StagedLine(line.Number, line.At, RowState.Error, listed.Name)
         {
-            Line = ImportJson.Write(listed), Post = line.Post, PostAt = line.PostAt, PostWords = line.PostWords, PersonalKey = line.Personal, CardKey = line.Card, Organisation = listed.Cells is [var only] ? only : null,
+            Line = ImportJson.Write(listed),
+            Post = line.Post,
+            PostAt = line.PostAt,
+            PostWords = line.PostWords,
+            PersonalKey = line.Personal,
+            CardKey = line.Card,
+            Organisation = listed.Cells is [var only] ? only : null,
         };
-        StagedLine As(RowState state, Text? reason, params ImmutableArray<RowChoice> choices) => staged with { State = state, Told = Told(line, [], reason, choices) };
+        StagedLine As(RowState state, Text? reason, params ImmutableArray<RowChoice> choices) =>
+            staged with
+            {
+                State = state,
+                Told = Told(line, [], reason, choices),
+            };
 
-        if (line.Skipped is not null) return As(RowState.Skipped, line.Skipped) with { Line = null };
-        if (line.Fault is not null) return As(RowState.Error, line.Fault) with { Line = null };
-        if (found.EarlierLine != 0 && chosen is null) return As(RowState.Conflict, new("Có một dòng khác cũng về đồng chí này.", "Another line is about the same person."), OneOfTwo) with { Person = found.Person == default ? null : found.Person };
+        if (line.Skipped is not null)
+            return As(RowState.Skipped, line.Skipped) with { Line = null };
+        if (line.Fault is not null)
+            return As(RowState.Error, line.Fault) with { Line = null };
+        if (found.EarlierLine != 0 && chosen is null)
+            return As(
+                RowState.Conflict,
+                new("Có một dòng khác cũng về đồng chí này.", "Another line is about the same person."),
+                OneOfTwo
+            ) with
+            {
+                Person = found.Person == default ? null : found.Person,
+            };
         if (found.By is FoundBy.Guess or FoundBy.Several)
         {
-            var candidates = found.Candidates.Where(person => register.TryGetValue(person, out var one) && IsWithin(one.Known.Record.Cell)).ToArray();
-            if (candidates.FirstOrDefault(person => chosen == $"person/{person}") is var meant && meant != default) return Compare(line, staged with { Person = meant }, register[meant], chosen);
-            if (candidates.Length > 0 && chosen != RowChoice.New && !Chooses(chosen, listed)) return As(RowState.Conflict, Doubt(candidates, register, listed), [.. candidates.Select(person => Candidate(person, register[person])), new(RowChoice.New, new("Là người mới", "Is somebody new"))]);
+            var candidates = found
+                .Candidates.Where(person =>
+                    register.TryGetValue(person, out var one) && IsWithin(one.Known.Record.Cell)
+                )
+                .ToArray();
+            if (candidates.FirstOrDefault(person => chosen == $"person/{person}") is var meant && meant != default)
+                return Compare(line, staged with { Person = meant }, register[meant], chosen);
+            if (candidates.Length > 0 && chosen != RowChoice.New && !Chooses(chosen, listed))
+                return As(
+                    RowState.Conflict,
+                    Doubt(candidates, register, listed),
+                    [
+                        .. candidates.Select(person => Candidate(person, register[person])),
+                        new(RowChoice.New, new("Là người mới", "Is somebody new")),
+                    ]
+                );
         }
         else if (found.Person != default && register.TryGetValue(found.Person, out var known))
         {
-            return IsWithin(known.Known.Record.Cell) ? Compare(line, staged with { Person = found.Person }, known, chosen)
-                : As(RowState.Conflict, new("Số này đã có trong sổ ở một tổ chức khác. Đề nghị cán bộ tổ chức cấp trên xem lại.", "This number is in the register at another organisation. Ask the organisation officer above."));
+            return IsWithin(known.Known.Record.Cell)
+                ? Compare(line, staged with { Person = found.Person }, known, chosen)
+                : As(
+                    RowState.Conflict,
+                    new(
+                        "Số này đã có trong sổ ở một tổ chức khác. Đề nghị cán bộ tổ chức cấp trên xem lại.",
+                        "This number is in the register at another organisation. Ask the organisation officer above."
+                    )
+                );
         }
-        if (chosen == RowChoice.Keep) return As(RowState.Skipped, new("Đã chọn bỏ dòng này.", "It was chosen to leave this line out."));
-        if (listed.Cells.Length == 0) return As(RowState.Error, new("Chưa rõ chi bộ.", "The cell is unclear."));
+        if (chosen == RowChoice.Keep)
+            return As(RowState.Skipped, new("Đã chọn bỏ dòng này.", "It was chosen to leave this line out."));
+        if (listed.Cells.Length == 0)
+            return As(RowState.Error, new("Chưa rõ chi bộ.", "The cell is unclear."));
         var cell = listed.Cells is [var one] ? one : listed.Cells.FirstOrDefault(each => chosen == $"cell/{each}");
         if (cell == default)
-            return As(RowState.Conflict, new($"Có {listed.Cells.Length} chi bộ tên “{line.Cell}”. Đồng chí này thuộc chi bộ nào?", $"{listed.Cells.Length} cells are called “{line.Cell}”. Which is meant?"), [.. listed.Cells.Select(each => RowChoice.Of(each, Named(each)))]);
-        if (!IsWithin(cell)) return As(RowState.Error, new("Chi bộ này không thuộc phạm vi của đồng chí.", "This cell is not within your reach."));
+            return As(
+                RowState.Conflict,
+                new(
+                    $"Có {listed.Cells.Length} chi bộ tên “{line.Cell}”. Đồng chí này thuộc chi bộ nào?",
+                    $"{listed.Cells.Length} cells are called “{line.Cell}”. Which is meant?"
+                ),
+                [.. listed.Cells.Select(each => RowChoice.Of(each, Named(each)))]
+            );
+        if (!IsWithin(cell))
+            return As(
+                RowState.Error,
+                new("Chi bộ này không thuộc phạm vi của đồng chí.", "This cell is not within your reach.")
+            );
         var record = listed.Begin(default, cell, probation);
         return staged with
         {
-            State = RowState.New, Organisation = cell, Record = record, UnitPath = Path(cell), Email = listed.Email, Told = Told(line, [], null, []),
-            ValidFrom = record is { State: MemberStates.Probationary, JoinDate: { } joined } && joined < AsOf ? joined > First ? joined : First : AsOf,
+            State = RowState.New,
+            Organisation = cell,
+            Record = record,
+            UnitPath = Path(cell),
+            Email = listed.Email,
+            Told = Told(line, [], null, []),
+            ValidFrom =
+                record is { State: MemberStates.Probationary, JoinDate: { } joined } && joined < AsOf
+                    ? joined > First
+                        ? joined
+                        : First
+                    : AsOf,
             Card = listed.CardNumber is null && line.Personal == 0 ? null : RegisterPeople.CardOf(listed.CardNumber),
         };
     }
 
-    public static StagedLine Numbered(StagedLine line, PersonId person) => line with { Person = person, Record = line.Record! with { Id = person } };
+    public static StagedLine Numbered(StagedLine line, PersonId person) =>
+        line with
+        {
+            Person = person,
+            Record = line.Record! with { Id = person },
+        };
 
-    public static Text Twice(LinePlace at) => new($"Dòng {at.Row} cũng về đồng chí này.", $"Row {at.Row} is about the same person.");
+    public static Text Twice(LinePlace at) =>
+        new($"Dòng {at.Row} cũng về đồng chí này.", $"Row {at.Row} is about the same person.");
 
     /// <summary>Posts at the cell that somebody leaves.</summary>
-    public IEnumerable<ReadQuestion> PostsLeft(MemberRecord was, MemberRecord now) => was.Cell == now.Cell ? [] : directory.PostsOf(was.Id, today).Where(post => post.Organisation == was.Cell).Select(post => new ReadQuestion(
-        $"post/{post.Id}", new($"Đồng chí {was.Name} còn là {Lower(directory.Roles.NameOf(post.Role))} {Lower(directory.NameOf(post.Organisation))}; kết thúc chức danh?", $"{was.Name} still is {Lower(directory.Roles.NameOf(post.Role, true))} of {directory.NameOf(post.Organisation, true)}. End the post?"),
-        [new("keep", new("Vẫn giữ", "Keep it")), new("end", new("Kết thúc", "End it"))]));
+    public IEnumerable<ReadQuestion> PostsLeft(MemberRecord was, MemberRecord now) =>
+        was.Cell == now.Cell
+            ? []
+            : directory
+                .PostsOf(was.Id, today)
+                .Where(post => post.Organisation == was.Cell)
+                .Select(post => new ReadQuestion(
+                    $"post/{post.Id}",
+                    new(
+                        $"Đồng chí {was.Name} còn là {Lower(directory.Roles.NameOf(post.Role))} {Lower(directory.NameOf(post.Organisation))}; kết thúc chức danh?",
+                        $"{was.Name} still is {Lower(directory.Roles.NameOf(post.Role, true))} of {directory.NameOf(post.Organisation, true)}. End the post?"
+                    ),
+                    [new("keep", new("Vẫn giữ", "Keep it")), new("end", new("Kết thúc", "End it"))]
+                ));
 
     private StagedLine Compare(TakenLine line, StagedLine staged, FoundInRegister known, string? chosen)
     {
-        var compared = Comparison.Of(line.Listed, line.Personal != 0, known.Known, known.OpenCase, cell => directory.NameOf(cell), probation, chosen);
-        var (record, told) = (compared.Followed, Told(line, compared.Changes, compared.Reason, compared.Choices.IsDefault ? [] : compared.Choices));
+        var compared = Comparison.Of(
+            line.Listed,
+            line.Personal != 0,
+            known.Known,
+            known.OpenCase,
+            cell => directory.NameOf(cell),
+            probation,
+            chosen
+        );
+        var (record, told) = (
+            compared.Followed,
+            Told(line, compared.Changes, compared.Reason, compared.Choices.IsDefault ? [] : compared.Choices)
+        );
         staged = staged with { State = compared.State, Seen = known.Seen, Organisation = record.Cell, Told = told };
-        if (compared.State is RowState.Same or RowState.Conflict) return staged with { Line = compared.State == RowState.Same ? null : staged.Line };
-        if (compared.State == RowState.Changed && !IsWithin(record.Cell)) return staged with { State = RowState.Error, Told = Told(line, [], new("Chi bộ này không thuộc phạm vi của đồng chí.", "This cell is not within your reach."), []) };
+        if (compared.State is RowState.Same or RowState.Conflict)
+            return staged with { Line = compared.State == RowState.Same ? null : staged.Line };
+        if (compared.State == RowState.Changed && !IsWithin(record.Cell))
+            return staged with
+            {
+                State = RowState.Error,
+                Told = Told(
+                    line,
+                    [],
+                    new("Chi bộ này không thuộc phạm vi của đồng chí.", "This cell is not within your reach."),
+                    []
+                ),
+            };
         var card = compared.Changes.Any(change => change.Field is Comparison.CardNumber or Comparison.PersonalId);
         return staged with
         {
             // somebody whom an import brought and its undoing took off the lists comes back as he was
-            State = known.Known.Record.State == MemberStates.Out && known.History.All(row => row.Record.IsMember || row.Record.State == MemberStates.Out) ? RowState.New : RowState.Changed,
-            Record = record, UnitPath = Path(record.Cell), ValidFrom = AsOf, Email = line.Listed.Email,
+            State =
+                known.Known.Record.State == MemberStates.Out
+                && known.History.All(row => row.Record.IsMember || row.Record.State == MemberStates.Out)
+                    ? RowState.New
+                    : RowState.Changed,
+            Record = record,
+            UnitPath = Path(record.Cell),
+            ValidFrom = AsOf,
+            Email = line.Listed.Email,
             Card = card ? RegisterPeople.CardOf(line.Listed.CardNumber ?? known.Known.CardNumber) : null,
-            PersonalKey = line.Personal != 0 ? line.Personal : known.PersonalKey, CardKey = line.Card != 0 ? line.Card : known.CardKey,
+            PersonalKey = line.Personal != 0 ? line.Personal : known.PersonalKey,
+            CardKey = line.Card != 0 ? line.Card : known.CardKey,
         };
     }
 
-    private Text Doubt(PersonId[] candidates, IReadOnlyDictionary<PersonId, FoundInRegister> register, ListedMember listed) => candidates is [var one]
-        ? register[one].Known.Record is var record && SameWords.Are(record.Name, listed.Name)
-            ? new($"Có phải cùng một người, chuyển từ {Lower(directory.NameOf(record.Cell))}?", $"Is it the same person, moved from {directory.NameOf(record.Cell, true)}?")
-            : new($"Có phải cùng một người, trong sổ là “{record.Name}”?", $"Is it the same person, “{record.Name}” in the register?")
-        : new($"Có {candidates.Length} đồng chí cùng tên, cùng ngày sinh.", $"{candidates.Length} people have this name and date of birth.");
+    private Text Doubt(
+        PersonId[] candidates,
+        IReadOnlyDictionary<PersonId, FoundInRegister> register,
+        ListedMember listed
+    ) =>
+        candidates is [var one]
+            ? register[one].Known.Record is var record && SameWords.Are(record.Name, listed.Name)
+                ? new(
+                    $"Có phải cùng một người, chuyển từ {Lower(directory.NameOf(record.Cell))}?",
+                    $"Is it the same person, moved from {directory.NameOf(record.Cell, true)}?"
+                )
+                : new(
+                    $"Có phải cùng một người, trong sổ là “{record.Name}”?",
+                    $"Is it the same person, “{record.Name}” in the register?"
+                )
+            : new(
+                $"Có {candidates.Length} đồng chí cùng tên, cùng ngày sinh.",
+                $"{candidates.Length} people have this name and date of birth."
+            );
 
-    private RowChoice Candidate(PersonId person, FoundInRegister one) => RowChoice.Of(person, new($"Là đồng chí ở {Lower(Named(one.Known.Record.Cell).Vi)}", $"Is the one of {Named(one.Known.Record.Cell).En}"));
+    private RowChoice Candidate(PersonId person, FoundInRegister one) =>
+        RowChoice.Of(
+            person,
+            new(
+                $"Là đồng chí ở {Lower(Named(one.Known.Record.Cell).Vi)}",
+                $"Is the one of {Named(one.Known.Record.Cell).En}"
+            )
+        );
 
     /// <summary>A cell with the organisation above: two may bear one name.</summary>
     private Text Named(OrganisationId cell)
     {
         var above = directory.Find(cell) is null ? null : directory.ParentAt(cell, today);
-        return above is { } up && up != directory.Root ? new($"{directory.NameOf(cell)}, {directory.NameOf(up)}", $"{directory.NameOf(cell, true)}, {directory.NameOf(up, true)}") : new(directory.NameOf(cell), directory.NameOf(cell, true));
+        return above is { } up && up != directory.Root
+            ? new(
+                $"{directory.NameOf(cell)}, {directory.NameOf(up)}",
+                $"{directory.NameOf(cell, true)}, {directory.NameOf(up, true)}"
+            )
+            : new(directory.NameOf(cell), directory.NameOf(cell, true));
     }
 
-    private static bool Chooses(string? chosen, ListedMember listed) => listed.Cells.Any(cell => chosen == $"cell/{cell}");
+    private static bool Chooses(string? chosen, ListedMember listed) =>
+        listed.Cells.Any(cell => chosen == $"cell/{cell}");
 
     private bool IsWithin(OrganisationId cell) => reach == directory.Root || directory.IsWithin(cell, reach, today);
 
     private string Path(OrganisationId cell)
     {
-        if (!paths.TryGetValue(cell, out var path)) paths.Add(cell, path = directory.Find(cell) is null ? OrganisationDirectory.Everywhere : directory.PathAt(cell, today));
+        if (!paths.TryGetValue(cell, out var path))
+            paths.Add(
+                cell,
+                path = directory.Find(cell) is null ? OrganisationDirectory.Everywhere : directory.PathAt(cell, today)
+            );
         return path;
     }
 
-    private static string? Told(TakenLine line, ImmutableArray<FieldChange> changes, Text? reason, ImmutableArray<RowChoice> choices) =>
-        changes.IsEmpty && reason is null && line.Notes.IsEmpty ? null : ImportJson.Write(new LineRemarks(changes, reason, choices, line.Notes));
+    private static string? Told(
+        TakenLine line,
+        ImmutableArray<FieldChange> changes,
+        Text? reason,
+        ImmutableArray<RowChoice> choices
+    ) =>
+        changes.IsEmpty && reason is null && line.Notes.IsEmpty
+            ? null
+            : ImportJson.Write(new LineRemarks(changes, reason, choices, line.Notes));
 
-    private static string Lower(string words) => words.Length == 0 ? words : char.ToLowerInvariant(words[0]) + words[1..];
+    private static string Lower(string words) =>
+        words.Length == 0 ? words : char.ToLowerInvariant(words[0]) + words[1..];
 
     /// <summary>The line as it was taken from the file, with those whom it may mean.</summary>
     public static TakenLine Taken(ImportLine line)
     {
-        PersonId[] candidates = [.. line.Told.Choices.Where(choice => choice.Id.StartsWith("person/", StringComparison.Ordinal)).Select(choice => new PersonId(int.Parse(choice.Id["person/".Length..], CultureInfo.InvariantCulture)))];
-        var found = candidates.Length > 0 ? new FoundPerson(FoundBy.Several, candidates[0], 0, [.. candidates]) : line.Person is { } person ? new(FoundBy.Number, person, 0, []) : FoundPerson.Nobody;
+        PersonId[] candidates =
+        [
+            .. line
+                .Told.Choices.Where(choice => choice.Id.StartsWith("person/", StringComparison.Ordinal))
+                .Select(choice => new PersonId(int.Parse(choice.Id["person/".Length..], CultureInfo.InvariantCulture))),
+        ];
+        var found =
+            candidates.Length > 0 ? new FoundPerson(FoundBy.Several, candidates[0], 0, [.. candidates])
+            : line.Person is { } person ? new(FoundBy.Number, person, 0, [])
+            : FoundPerson.Nobody;
         return new(line.Number, line.At, line.Line!, line.PersonalKey, line.CardKey, null, found)
         {
-            Post = line.Post, PostAt = line.PostAt, PostWords = line.PostWords, Notes = line.Told.Notes.IsDefault ? [] : line.Told.Notes,
+            Post = line.Post,
+            PostAt = line.PostAt,
+            PostWords = line.PostWords,
+            Notes = line.Told.Notes.IsDefault ? [] : line.Told.Notes,
         };
     }
 }
@@ -178,13 +392,19 @@ internal sealed class MemberRows(ReferenceData register, PersonNumbers numbers, 
 /// <summary>Why a line does not count.</summary>
 internal static class Skips
 {
-    public const string Twice = "row-twice", Gone = "gone", Example = "example";
+    public const string Twice = "row-twice",
+        Gone = "gone",
+        Example = "example";
 
-    public static Text Words(string why) => why switch
-    {
-        Twice => new("Giống hệt một dòng ở trên.", "The same as a row above."),
-        Gone => new("Theo tệp, đồng chí này không còn sinh hoạt ở đây.", "By the file's own word he is no longer here."),
-        Example => new("Đây là dòng ví dụ.", "This is an example."),
-        _ => new("Dòng này không tính.", "This row does not count."),
-    };
+    public static Text Words(string why) =>
+        why switch
+        {
+            Twice => new("Giống hệt một dòng ở trên.", "The same as a row above."),
+            Gone => new(
+                "Theo tệp, đồng chí này không còn sinh hoạt ở đây.",
+                "By the file's own word he is no longer here."
+            ),
+            Example => new("Đây là dòng ví dụ.", "This is an example."),
+            _ => new("Dòng này không tính.", "This row does not count."),
+        };
 }

@@ -14,37 +14,91 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
 {
     private const int Block = 500;
 
-    public async Task<(ImportCounts Counts, ImportHead Head)> PreviewAsync(Import import, IListFile file, ReferenceData register, DateOnly asOf, CancellationToken cancel)
+    public async Task<(ImportCounts Counts, ImportHead Head)> PreviewAsync(
+        Import import,
+        IListFile file,
+        ReferenceData register,
+        DateOnly asOf,
+        CancellationToken cancel
+    )
     {
         var directory = register.Directory;
         OrganisationLine[] lines = [.. file.Organisations()];
         OrganisationLine[] used = [.. lines.Where(line => line.Skipped is null && line.Faults.IsEmpty)];
-        var matched = new OrganisationMatching([.. used.Select(Of)], directory, asOf, clock.Now).All().Zip(used).ToDictionary(pair => pair.Second.At, pair => pair.First);
+        var matched = new OrganisationMatching([.. used.Select(Of)], directory, asOf, clock.Now)
+            .All()
+            .Zip(used)
+            .ToDictionary(pair => pair.Second.At, pair => pair.First);
         var counts = new Dictionary<string, int>();
-        var staged = lines.Select((line, at) => Stage(at + 1, line, matched.GetValueOrDefault(line.At), import.Reach, directory)).ToArray();
-        foreach (var line in staged) counts[line.State.Id()] = counts.GetValueOrDefault(line.State.Id()) + 1;
-        foreach (var block in staged.Chunk(Block)) await ImportLineStore.AddAsync(database, import.Number, block, cancel);
+        var staged = lines
+            .Select((line, at) => Stage(at + 1, line, matched.GetValueOrDefault(line.At), import.Reach, directory))
+            .ToArray();
+        foreach (var line in staged)
+            counts[line.State.Id()] = counts.GetValueOrDefault(line.State.Id()) + 1;
+        foreach (var block in staged.Chunk(Block))
+            await ImportLineStore.AddAsync(database, import.Number, block, cancel);
         return (ImportCounts.From(counts), ImportHeads.Of(file.Head));
     }
 
-    private static ListedOrganisation Of(OrganisationLine line) => new(line.Code, line.Provisional, line.Name, line.Parent, line.NameEn, line.Type, line.Kind, line.Area, line.Flags, line.Founded, line.Members);
+    private static ListedOrganisation Of(OrganisationLine line) =>
+        new(
+            line.Code,
+            line.Provisional,
+            line.Name,
+            line.Parent,
+            line.NameEn,
+            line.Type,
+            line.Kind,
+            line.Area,
+            line.Flags,
+            line.Founded,
+            line.Members
+        );
 
-    private static StagedLine Stage(int number, OrganisationLine line, MatchedOrganisation? matched, OrganisationId reach, OrganisationDirectory directory)
+    private static StagedLine Stage(
+        int number,
+        OrganisationLine line,
+        MatchedOrganisation? matched,
+        OrganisationId reach,
+        OrganisationDirectory directory
+    )
     {
         var staged = new StagedLine(number, line.At, RowState.Error, line.Name);
-        if (line.Skipped is { } why) return staged with { State = RowState.Skipped, Told = Told([], Skips.Words(why)) };
-        if (matched is null) return staged with { Told = Told([], line.Faults[0].Words) };
-        if (matched.State is RowState.New or RowState.Changed && reach != directory.Root && !MayChange(matched.Organisation!, reach, directory))
-            return staged with { Told = Told([], new("Đồng chí chỉ thêm, sửa được chi bộ trực thuộc tổ chức của mình.", "You may only add and change cells below your own organisation.")) };
+        if (line.Skipped is { } why)
+            return staged with { State = RowState.Skipped, Told = Told([], Skips.Words(why)) };
+        if (matched is null)
+            return staged with { Told = Told([], line.Faults[0].Words) };
+        if (
+            matched.State is RowState.New or RowState.Changed
+            && reach != directory.Root
+            && !MayChange(matched.Organisation!, reach, directory)
+        )
+            return staged with
+            {
+                Told = Told(
+                    [],
+                    new(
+                        "Đồng chí chỉ thêm, sửa được chi bộ trực thuộc tổ chức của mình.",
+                        "You may only add and change cells below your own organisation."
+                    )
+                ),
+            };
         return staged with
         {
-            State = matched.State, Organisation = matched.Organisation?.Id, Line = ImportJson.Write(Of(line)), Told = matched.Changes.IsEmpty && matched.Reason is null ? null : Told(matched.Changes, matched.Reason),
+            State = matched.State,
+            Organisation = matched.Organisation?.Id,
+            Line = ImportJson.Write(Of(line)),
+            Told = matched.Changes.IsEmpty && matched.Reason is null ? null : Told(matched.Changes, matched.Reason),
         };
     }
 
     private static bool MayChange(Organisation one, OrganisationId reach, OrganisationDirectory directory) =>
-        OrganisationTypes.IsCell(one.Types[^1].Value) && one.Parents[^1].Value is { } above && directory.Find(above) is not null && directory.IsWithin(above, reach, one.Parents[^1].From)
+        OrganisationTypes.IsCell(one.Types[^1].Value)
+        && one.Parents[^1].Value is { } above
+        && directory.Find(above) is not null
+        && directory.IsWithin(above, reach, one.Parents[^1].From)
         && (directory.Find(one.Id) is null || directory.IsWithin(one.Id, reach, one.Parents[^1].From));
 
-    private static string Told(ImmutableArray<FieldChange> changes, Text? reason) => ImportJson.Write(new LineRemarks(changes, reason));
+    private static string Told(ImmutableArray<FieldChange> changes, Text? reason) =>
+        ImportJson.Write(new LineRemarks(changes, reason));
 }

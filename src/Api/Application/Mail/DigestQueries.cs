@@ -10,7 +10,14 @@ namespace Procedures.Api.Application.Mail;
 /// <param name="Leader">false: nobody sends him one</param>
 /// <param name="On">whether he wants it</param>
 /// <param name="SentAt">when this morning's was written; null when there was none</param>
-public sealed record DigestView(bool Leader, bool On, DateOnly Day, bool WorkingDay, DateTimeOffset? SentAt, IReadOnlyList<DigestSectionView> Sections);
+public sealed record DigestView(
+    bool Leader,
+    bool On,
+    DateOnly Day,
+    bool WorkingDay,
+    DateTimeOffset? SentAt,
+    IReadOnlyList<DigestSectionView> Sections
+);
 
 public sealed record DigestSectionView(string Consequence, string Title, IReadOnlyList<DigestLineView> Lines);
 
@@ -18,7 +25,14 @@ public sealed record DigestSectionView(string Consequence, string Title, IReadOn
 /// <param name="About">step, person, case and organisation; of a need-to-know case its number only</param>
 /// <param name="ToldOn">the day on which his digest last told of it</param>
 /// <param name="News">would be told in a digest written now</param>
-public sealed record DigestLineView(string Case, string CaseNumber, string Words, string About, DateOnly? ToldOn, bool News);
+public sealed record DigestLineView(
+    string Case,
+    string CaseNumber,
+    string Words,
+    string About,
+    DateOnly? ToldOn,
+    bool News
+);
 
 /// <summary>Shows a leader his own digest, and switches it.</summary>
 public sealed class DigestQueries(DigestStore store, ReferenceDataCache registers, CaseClock clock)
@@ -26,33 +40,75 @@ public sealed class DigestQueries(DigestStore store, ReferenceDataCache register
     public async Task<DigestView> ViewAsync(Viewer viewer, Language language, CancellationToken cancel = default)
     {
         var (register, today) = (registers.Current, clock.Today);
-        var (told, off, queued) = await store.ToldAsync(viewer.Person, MorningMails.KeyOf(viewer.Person, today), cancel);
-        if (LeaderOf(viewer) is not { } leader) return new(false, !off, today, register.Calendars.Province.IsWorkingDay(today), queued?.InVietnam, []);
+        var (told, off, queued) = await store.ToldAsync(
+            viewer.Person,
+            MorningMails.KeyOf(viewer.Person, today),
+            cancel
+        );
+        if (LeaderOf(viewer) is not { } leader)
+            return new(false, !off, today, register.Calendars.Province.IsWorkingDay(today), queued?.InVietnam, []);
         var soon = MorningMails.Soon(register, today);
         var until = MorningMails.Until(register, today, soon);
         var items = await store.OwnItemsAsync(leader.Person, until, register, today, cancel);
-        foreach (var path in leader.Paths) items.AddRange(await store.ItemsAsync(path, until, register, today, cancel));
-        var found = items.DistinctBy(one => (one.Item.Case, one.Item.Deadline)).ToDictionary(one => (one.Item.Case, one.Item.Deadline));
-        var lines = Digest.Lines(new DigestBoard(found.Values.Select(one => one.Item), register.Directory, today).For(leader), told, today, soon);
+        foreach (var path in leader.Paths)
+            items.AddRange(await store.ItemsAsync(path, until, register, today, cancel));
+        var found = items
+            .DistinctBy(one => (one.Item.Case, one.Item.Deadline))
+            .ToDictionary(one => (one.Item.Case, one.Item.Deadline));
+        var lines = Digest.Lines(
+            new DigestBoard(found.Values.Select(one => one.Item), register.Directory, today).For(leader),
+            told,
+            today,
+            soon
+        );
         var words = new DigestWords(register, today, language);
-        return new(true, !off, today, MorningMails.IsWorkingDayOf(leader, [], register, today), queued?.InVietnam,
-        [
-            .. lines.GroupBy(line => line.Consequence).Select(group => new DigestSectionView(System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName(group.Key.ToString()), words.Title(group.Key, group.Count()),
+        return new(
+            true,
+            !off,
+            today,
+            MorningMails.IsWorkingDayOf(leader, [], register, today),
+            queued?.InVietnam,
             [
-                .. group.Select(line =>
-                {
-                    var open = found[(line.Item.Case, line.Item.Deadline)];
-                    var told = LineOf(line, open, today);
-                    return new DigestLineView(line.Item.Case.ToString(), line.Item.CaseNumber, words.Lead(told), words.Text(told, open.Case), line.Told?.On, line.IsNews);
-                }),
-            ])),
-        ]);
+                .. lines
+                    .GroupBy(line => line.Consequence)
+                    .Select(group => new DigestSectionView(
+                        System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName(group.Key.ToString()),
+                        words.Title(group.Key, group.Count()),
+                        [
+                            .. group.Select(line =>
+                            {
+                                var open = found[(line.Item.Case, line.Item.Deadline)];
+                                var told = LineOf(line, open, today);
+                                return new DigestLineView(
+                                    line.Item.Case.ToString(),
+                                    line.Item.CaseNumber,
+                                    words.Lead(told),
+                                    words.Text(told, open.Case),
+                                    line.Told?.On,
+                                    line.IsNews
+                                );
+                            }),
+                        ]
+                    )),
+            ]
+        );
     }
 
-    private static DigestMailLine LineOf(DigestLine line, OpenItem open, DateOnly today) => new(
-        line.Item.Case, line.Item.Deadline, open.Of, open.WorkItem, line.Consequence, line.Item.Due, line.Consequence == Consequence.DueSoon ? line.Item.DaysLeft(today) : line.Item.DaysLate(today), line.Item.Secret);
+    private static DigestMailLine LineOf(DigestLine line, OpenItem open, DateOnly today) =>
+        new(
+            line.Item.Case,
+            line.Item.Deadline,
+            open.Of,
+            open.WorkItem,
+            line.Consequence,
+            line.Item.Due,
+            line.Consequence == Consequence.DueSoon ? line.Item.DaysLeft(today) : line.Item.DaysLate(today),
+            line.Item.Secret
+        );
 
-    public Task SwitchAsync(Viewer viewer, bool on, CancellationToken cancel = default) => store.SwitchAsync(viewer.Person, on, cancel);
+    public Task SwitchAsync(Viewer viewer, bool on, CancellationToken cancel = default) =>
+        store.SwitchAsync(viewer.Person, on, cancel);
 
-    private Leader? LeaderOf(Viewer viewer) => Leader.Of(registers.Current.Directory, clock.Today).FirstOrDefault(leader => leader.Person == viewer.Person);
+    private Leader? LeaderOf(Viewer viewer) =>
+        Leader.Of(registers.Current.Directory, clock.Today).FirstOrDefault(leader => leader.Person == viewer.Person);
 }

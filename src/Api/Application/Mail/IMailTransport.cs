@@ -18,7 +18,8 @@ public sealed record MailResult(string MessageId, ImmutableArray<RecipientResult
     public bool IsAccepted => Recipients.All(r => r.Verdict == MailVerdict.Accepted);
 
     /// <summary>The recipients for whom another try makes sense.</summary>
-    public IEnumerable<RecipientResult> ToTryAgain => Recipients.Where(r => r.Verdict is MailVerdict.Temporary or MailVerdict.NotConfigured || r.ConcernsServer);
+    public IEnumerable<RecipientResult> ToTryAgain =>
+        Recipients.Where(r => r.Verdict is MailVerdict.Temporary or MailVerdict.NotConfigured || r.ConcernsServer);
 }
 
 /// <param name="Address">As in the message.</param>
@@ -27,7 +28,8 @@ public sealed record MailResult(string MessageId, ImmutableArray<RecipientResult
 public sealed record RecipientResult(string Address, MailVerdict Verdict, MailStage Stage, int Code, string Text)
 {
     /// <summary>The mail itself was not looked at: connection, certificate or sign-in failed. The outbox keeps such mails until somebody has mended the settings.</summary>
-    public bool ConcernsServer => Verdict is not (MailVerdict.Accepted or MailVerdict.NotConfigured) && Stage <= MailStage.SignIn;
+    public bool ConcernsServer =>
+        Verdict is not (MailVerdict.Accepted or MailVerdict.NotConfigured) && Stage <= MailStage.SignIn;
 
     /// <summary>The content was on its way and no answer came: nobody knows whether the server has the mail.</summary>
     public bool IsInDoubt => Verdict == MailVerdict.Temporary && Stage == MailStage.Content && Code == 0;
@@ -37,13 +39,24 @@ public enum MailVerdict
 {
     /// <summary>The server has taken the mail and answers for it from now on.</summary>
     Accepted,
+
     /// <summary>Later it may succeed: a 4yz reply, or the connection failed. See <see cref="RecipientResult.IsInDoubt"/>.</summary>
     Temporary,
+
     /// <summary>The same again would fail again: a 5yz reply, an untrusted certificate.</summary>
     Permanent,
+
     /// <summary>There is no mail server.</summary>
     NotConfigured,
 }
 
 /// <summary>How far a mail came, in the order of the conversation.</summary>
-public enum MailStage { Connect, Secure, SignIn, Sender, Recipient, Content }
+public enum MailStage
+{
+    Connect,
+    Secure,
+    SignIn,
+    Sender,
+    Recipient,
+    Content,
+}

@@ -19,7 +19,10 @@ public sealed class MailAddresses
     {
         find = () => (configuration["Public:Url"] is { Length: > 0 } url ? url : Reachable(listening()))?.TrimEnd('/');
         // the sender's domain: ours by right, and the same after a restart
-        Domain = configuration["Smtp:From"] is { } from && Mailbox.IsAddress(from) ? new Mailbox(from).WireAddress.Split('@')[1] : "procedures.invalid";
+        Domain =
+            configuration["Smtp:From"] is { } from && Mailbox.IsAddress(from)
+                ? new Mailbox(from).WireAddress.Split('@')[1]
+                : "procedures.invalid";
     }
 
     public string Domain { get; }
@@ -29,7 +32,11 @@ public sealed class MailAddresses
 
     /// <summary>Every address of a machine is this one too.</summary>
     private static string? Reachable(string? listening) =>
-        listening is null ? null : Everywhere.Aggregate(listening, (address, any) => address.Replace($"://{any}", "://localhost", StringComparison.Ordinal));
+        listening is null
+            ? null
+            : Everywhere.Aggregate(listening, (address, any) =>
+                address.Replace($"://{any}", "://localhost", StringComparison.Ordinal)
+            );
 
     public string SignIn => $"{Root}/sign-in";
 
@@ -47,15 +54,23 @@ public sealed class MailAddresses
 
     public string OfBoard(CaseId campaign) => $"{Root}/campaigns/{campaign}";
 
-    public string OfCampaign(CaseId campaign, OrganisationId unit) => $"{Root}/campaigns/{campaign}/cases?unit={unit}&show=late";
+    public string OfCampaign(CaseId campaign, OrganisationId unit) =>
+        $"{Root}/campaigns/{campaign}/cases?unit={unit}&show=late";
 
     public string OfDigest => $"{Root}/digest";
 
     /// <summary>The same for the same mail on every try, so that a mail system recognises a repetition.</summary>
-    public string MessageId(string key) => $"{string.Concat(key.Select(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '.' ? c : '.'))}@{Domain}";
+    public string MessageId(string key) =>
+        $"{string.Concat(key.Select(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '.' ? c : '.'))}@{Domain}";
 
     /// <summary>As <see cref="MessageId"/>; of a need-to-know one no header says to which case or person it belongs.</summary>
-    public string MessageIdOf(OutboxMail mail) => mail.MessageId ?? MessageId(mail.Class.IsNeedToKnow() ? Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(mail.Key))) : mail.Key);
+    public string MessageIdOf(OutboxMail mail) =>
+        mail.MessageId
+        ?? MessageId(
+            mail.Class.IsNeedToKnow()
+                ? Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(mail.Key)))
+                : mail.Key
+        );
 
     /// <summary>What all mails of a case refer to, so that mail programs show them as one thread.</summary>
     public string ThreadOf(CaseId @case) => $"case.{@case}@{Domain}";

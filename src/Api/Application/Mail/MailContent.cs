@@ -9,18 +9,23 @@ public sealed record MailContent
 {
     public required Language Language { get; init; }
     public required string Subject { get; init; }
+
     /// <summary>Of a notice: the step that gave it.</summary>
     public string? Kind { get; init; }
     public required string Greeting { get; init; }
+
     /// <summary>The one sentence that matters.</summary>
     public required string Lead { get; init; }
     public ImmutableArray<MailLine> Lines { get; init; } = [];
+
     /// <summary>A list of things to look at, the gravest group first.</summary>
     public ImmutableArray<MailSection> Sections { get; init; } = [];
+
     /// <summary>What to do, or the text of a notice.</summary>
     public ImmutableArray<string> Paragraphs { get; init; } = [];
     public MailButton? Button { get; init; }
     public required string Footer { get; init; }
+
     /// <summary>The meeting that the receiver's calendar is told of.</summary>
     internal CalendarMeeting? Calendar { get; init; }
 
@@ -28,10 +33,12 @@ public sealed record MailContent
     {
         var text = new StringBuilder();
         Paragraph(Greeting);
-        if (Lead.Length > 0) Paragraph(Lead);
+        if (Lead.Length > 0)
+            Paragraph(Lead);
         if (!Lines.IsEmpty)
         {
-            foreach (var line in Lines) text.Append(line.Label).Append(": ").AppendLine(line.Value);
+            foreach (var line in Lines)
+                text.Append(line.Label).Append(": ").AppendLine(line.Value);
             text.AppendLine();
         }
         foreach (var section in Sections)
@@ -39,12 +46,16 @@ public sealed record MailContent
             text.AppendLine(section.Title);
             foreach (var item in section.Items)
             {
-                foreach (var line in new[] { item.Lead, item.Text, item.State }) if (line is { Length: > 0 }) text.AppendLine(line);
+                foreach (var line in new[] { item.Lead, item.Text, item.State })
+                    if (line is { Length: > 0 })
+                        text.AppendLine(line);
                 text.Append(item.Button.Label).Append(": ").AppendLine(item.Button.Address).AppendLine();
             }
         }
-        foreach (var paragraph in Paragraphs) Paragraph(paragraph);
-        if (Button is { } button) Paragraph($"{button.Label}: {button.Address}");
+        foreach (var paragraph in Paragraphs)
+            Paragraph(paragraph);
+        if (Button is { } button)
+            Paragraph($"{button.Label}: {button.Address}");
         text.AppendLine("--").AppendLine(Footer);
         return text.ToString();
 

@@ -7,18 +7,30 @@ namespace Procedures.Api.Application.Mail;
 public sealed partial record MailMessage
 {
     /// <summary>Without angle brackets: "case-17.step-3.rung-1@procedures.example".</summary>
-    public required string MessageId { get; init => field = IsMessageId(value) ? value : throw NotAnId(value); }
+    public required string MessageId
+    {
+        get;
+        init => field = IsMessageId(value) ? value : throw NotAnId(value);
+    }
 
     /// <summary>The earlier mails of the same conversation, oldest first: mail programs then show a case as one thread.</summary>
     public ImmutableArray<string> References
     {
         get;
-        init => field = value.IsDefault ? [] : value.FirstOrDefault(id => !IsMessageId(id)) is { } wrong ? throw NotAnId(wrong) : value;
+        init =>
+            field =
+                value.IsDefault ? []
+                : value.FirstOrDefault(id => !IsMessageId(id)) is { } wrong ? throw NotAnId(wrong)
+                : value;
     } = [];
 
     public required Instant Date { get; init; }
     public required Mailbox From { get; init; }
-    public required ImmutableArray<Mailbox> To { get; init => field = value.IsDefaultOrEmpty ? throw new ArgumentException("A mail needs a recipient.") : value; }
+    public required ImmutableArray<Mailbox> To
+    {
+        get;
+        init => field = value.IsDefaultOrEmpty ? throw new ArgumentException("A mail needs a recipient.") : value;
+    }
     public required string Subject { get; init; }
     public required string TextBody { get; init; }
 
@@ -28,11 +40,19 @@ public sealed partial record MailMessage
     public MailCalendar? Calendar { get; init; }
 
     /// <summary>RFC 3834. Every mail of this product is written by a machine: nobody's absence notice shall answer it.</summary>
-    public string AutoSubmitted { get; init => field = value is "auto-generated" or "auto-replied" or "no" ? value : throw new ArgumentException($"Auto-Submitted '{value}'."); } = "auto-generated";
+    public string AutoSubmitted
+    {
+        get;
+        init =>
+            field = value is "auto-generated" or "auto-replied" or "no"
+                ? value
+                : throw new ArgumentException($"Auto-Submitted '{value}'.");
+    } = "auto-generated";
 
     public static bool IsMessageId(string? id) => id is { Length: <= 200 } && MessageIdForm().IsMatch(id);
 
-    private static ArgumentException NotAnId(string? id) => new($"'{id}' is not a Message-ID (left@right, letters, digits and -._~+=).");
+    private static ArgumentException NotAnId(string? id) =>
+        new($"'{id}' is not a Message-ID (left@right, letters, digits and -._~+=).");
 
     [GeneratedRegex(@"\A[A-Za-z0-9._~+=-]+@[A-Za-z0-9.-]+\z", RegexOptions.CultureInvariant)]
     private static partial Regex MessageIdForm();
@@ -44,7 +64,8 @@ public sealed record MailCalendar
     public MailCalendar(string method, string text)
     {
         ArgumentNullException.ThrowIfNull(method);
-        if (method.Length == 0 || !method.All(char.IsAsciiLetterUpper)) throw new ArgumentException($"Calendar method '{method}'.", nameof(method));
+        if (method.Length == 0 || !method.All(char.IsAsciiLetterUpper))
+            throw new ArgumentException($"Calendar method '{method}'.", nameof(method));
         (Method, Text) = (method, text);
     }
 

@@ -12,7 +12,10 @@ public static class MailRegistration
         services.AddOptions<SmtpOptions>().Bind(configuration.GetSection(SmtpOptions.Section)).ValidateOnStart();
         services.AddSingleton<IValidateOptions<SmtpOptions>, SmtpOptionsCheck>();
         services.AddSingleton<IMailTransport>(it =>
-            it.GetRequiredService<IOptions<SmtpOptions>>().Value is { IsConfigured: true } smtp ? new SmtpTransport(smtp, it.GetService<TimeProvider>() ?? TimeProvider.System) : new NoMailServer());
+            it.GetRequiredService<IOptions<SmtpOptions>>().Value is { IsConfigured: true } smtp
+                ? new SmtpTransport(smtp, it.GetService<TimeProvider>() ?? TimeProvider.System)
+                : new NoMailServer()
+        );
         services.AddSingleton(it => new MailAddresses(configuration, () => it.GetService<IListeningAddress>()?.First));
         services.AddSingleton<MailWriter>();
         services.AddSingleton<OutboxQueries>();
@@ -25,6 +28,8 @@ public static class MailRegistration
     private sealed class SmtpOptionsCheck : IValidateOptions<SmtpOptions>
     {
         public ValidateOptionsResult Validate(string? name, SmtpOptions options) =>
-            options.Problems().ToArray() is { Length: > 0 } problems ? ValidateOptionsResult.Fail(problems) : ValidateOptionsResult.Success;
+            options.Problems().ToArray() is { Length: > 0 } problems
+                ? ValidateOptionsResult.Fail(problems)
+                : ValidateOptionsResult.Success;
     }
 }

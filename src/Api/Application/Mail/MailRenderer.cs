@@ -9,11 +9,14 @@ internal sealed class MailRenderer(IServiceProvider services, ILoggerFactory log
 {
     private readonly HtmlRenderer renderer = new(services, loggers);
 
-    public Task<string> HtmlAsync(MailContent content) => renderer.Dispatcher.InvokeAsync(async () =>
-    {
-        var page = await renderer.RenderComponentAsync<MailBody>(ParameterView.FromDictionary(new Dictionary<string, object?> { [nameof(MailBody.Content)] = content }));
-        return page.ToHtmlString();
-    });
+    public Task<string> HtmlAsync(MailContent content) =>
+        renderer.Dispatcher.InvokeAsync(async () =>
+        {
+            var page = await renderer.RenderComponentAsync<MailBody>(
+                ParameterView.FromDictionary(new Dictionary<string, object?> { [nameof(MailBody.Content)] = content })
+            );
+            return page.ToHtmlString();
+        });
 
     public ValueTask DisposeAsync() => renderer.DisposeAsync();
 }

@@ -13,7 +13,8 @@ public sealed record Mailbox
     public Mailbox(string address, string? name = null)
     {
         ArgumentNullException.ThrowIfNull(address);
-        if (!IsAddress(address)) throw new ArgumentException($"'{address}' is not an e-mail address.", nameof(address));
+        if (!IsAddress(address))
+            throw new ArgumentException($"'{address}' is not an e-mail address.", nameof(address));
         Address = address;
         Name = name;
     }
@@ -31,10 +32,22 @@ public sealed record Mailbox
     /// <summary>A plain dot-atom address, international letters included; quoted local parts and address literals are refused.</summary>
     public static bool IsAddress(string? text)
     {
-        if (text is null or { Length: > 254 } || text.LastIndexOf('@') is not (> 0 and var at) || at == text.Length - 1) return false;
+        if (text is null or { Length: > 254 } || text.LastIndexOf('@') is not (> 0 and var at) || at == text.Length - 1)
+            return false;
         var local = text[..at];
-        if (local.Length > 64 || local.StartsWith('.') || local.EndsWith('.') || local.Contains("..", StringComparison.Ordinal)) return false;
-        if (!local.All(c => char.IsLetterOrDigit(c) || "!#$%&'*+-/=?^_`{|}~.".Contains(c, StringComparison.Ordinal) || IsMark(c))) return false;
+        if (
+            local.Length > 64
+            || local.StartsWith('.')
+            || local.EndsWith('.')
+            || local.Contains("..", StringComparison.Ordinal)
+        )
+            return false;
+        if (
+            !local.All(c =>
+                char.IsLetterOrDigit(c) || "!#$%&'*+-/=?^_`{|}~.".Contains(c, StringComparison.Ordinal) || IsMark(c)
+            )
+        )
+            return false;
         try
         {
             return Idn.GetAscii(text[(at + 1)..]).Length <= 253;
@@ -48,7 +61,9 @@ public sealed record Mailbox
     public override string ToString() => Name is null ? Address : $"{Name} <{Address}>";
 
     private static string Local(string address) => address[..address.LastIndexOf('@')];
+
     private static string Domain(string address) => address[(address.LastIndexOf('@') + 1)..];
+
     // Vietnamese typed in decomposed form carries its tones as marks of their own
     private static bool IsMark(char c) => CharUnicodeInfo.GetUnicodeCategory(c) is UnicodeCategory.NonSpacingMark;
 }

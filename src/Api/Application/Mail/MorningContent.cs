@@ -8,11 +8,20 @@ namespace Procedures.Api.Application.Mail;
 internal static class MorningContent
 {
     /// <summary>Up to so many notices are told one by one; of more, those of a kind stand in one line.</summary>
-    private const int FewNotices = 8, FewOfAKind = 2, FewNames = 3;
+    private const int FewNotices = 8,
+        FewOfAKind = 2,
+        FewNames = 3;
 
     /// <param name="isOpen">whether the receiver still has a task; what is done by now is not told</param>
     /// <returns>null: nothing of it is true any more</returns>
-    public static MailContent? Of(MorningMail mail, IReadOnlyDictionary<CaseId, CaseSummary> cases, Func<MorningTask, bool> isOpen, ReferenceData register, MailAddresses addresses, Language language)
+    public static MailContent? Of(
+        MorningMail mail,
+        IReadOnlyDictionary<CaseId, CaseSummary> cases,
+        Func<MorningTask, bool> isOpen,
+        ReferenceData register,
+        MailAddresses addresses,
+        Language language
+    )
     {
         string Say(string vi, string en) => language == Language.English ? en : vi;
         var words = register.Words(MailKinds.Morning, mail.Day, language);
@@ -39,63 +48,136 @@ internal static class MorningContent
         if (parked.Length > 0)
         {
             held.Add(words.Say("trouble", ("count", parked.Length)));
-            sections.Add(new(held[^1], [.. parked.Select(id => new MailItem(cases[id].Number, register.Directory.NameOf(cases[id].Organisation, language == Language.English), new(Say("Mở hồ sơ", "Open the case"), addresses.OfCase(id))))]));
+            sections.Add(
+                new(
+                    held[^1],
+                    [
+                        .. parked.Select(id => new MailItem(
+                            cases[id].Number,
+                            register.Directory.NameOf(cases[id].Organisation, language == Language.English),
+                            new(Say("Mở hồ sơ", "Open the case"), addresses.OfCase(id))
+                        )),
+                    ]
+                )
+            );
         }
-        if (sections.Count == 0) return null;
+        if (sections.Count == 0)
+            return null;
         return new MailContent
         {
             Language = language,
-            Subject = sections is [{ Items: [{ State.Length: > 0 } only] }] && tasks.Length == 1 ? words.Say("subject", ("step", only.Lead), ("case", cases[tasks[0].Case].SubjectName), ("state", only.State)) : string.Join(", ", held),
+            Subject =
+                sections is [{ Items: [{ State.Length: > 0 } only] }] && tasks.Length == 1
+                    ? words.Say(
+                        "subject",
+                        ("step", only.Lead),
+                        ("case", cases[tasks[0].Case].SubjectName),
+                        ("state", only.State)
+                    )
+                    : string.Join(", ", held),
             Greeting = Capital(words.Say("greeting", ("day", mail.Day.InWords(language)))),
             Lead = "",
             Sections = sections.ToImmutable(),
-            Paragraphs = tasks.Length > 0 && mail.MoreTasks > 0 ? [words.Say("more", ("count", mail.MoreTasks), ("address", addresses.OfWork))] : [],
+            Paragraphs =
+                tasks.Length > 0 && mail.MoreTasks > 0
+                    ? [words.Say("more", ("count", mail.MoreTasks), ("address", addresses.OfWork))]
+                    : [],
             Footer = words.Say("footer", ("address", addresses.OfDigest)),
         };
 
-        IEnumerable<MailItem> Notices() => mail.Notices.Length <= FewNotices ? mail.Notices.Select(Notice)
-            : mail.Notices.GroupBy(notice => notice.Kind?.In(language) ?? Say("Nhắc thời hạn", "Deadlines")).OrderBy(kind => kind.First().Passing).SelectMany(kind => kind.Count() <= FewOfAKind ? kind.Select(Notice) : [Kind(kind)]);
+        IEnumerable<MailItem> Notices() =>
+            mail.Notices.Length <= FewNotices
+                ? mail.Notices.Select(Notice)
+                : mail
+                    .Notices.GroupBy(notice => notice.Kind?.In(language) ?? Say("Nhắc thời hạn", "Deadlines"))
+                    .OrderBy(kind => kind.First().Passing)
+                    .SelectMany(kind => kind.Count() <= FewOfAKind ? kind.Select(Notice) : [Kind(kind)]);
 
-        MailItem Notice(MorningNotice notice) => new(OneLine(notice.Title.In(language)), OneLine(notice.Words.In(language)), new(Say("Mở hồ sơ", "Open the case"), addresses.OfCase(notice.Case)));
+        MailItem Notice(MorningNotice notice) =>
+            new(
+                OneLine(notice.Title.In(language)),
+                OneLine(notice.Words.In(language)),
+                new(Say("Mở hồ sơ", "Open the case"), addresses.OfCase(notice.Case))
+            );
 
         MailItem Kind(IGrouping<string, MorningNotice> kind)
         {
-            var names = kind.Select(notice => notice.Case).Distinct().Where(cases.ContainsKey).Select(id => cases[id].SubjectName).ToArray();
+            var names = kind.Select(notice => notice.Case)
+                .Distinct()
+                .Where(cases.ContainsKey)
+                .Select(id => cases[id].SubjectName)
+                .ToArray();
             var more = names.Length - FewNames;
-            return new($"{kind.Key}: {kind.Count()}", string.Join(", ", names.Take(FewNames)) + (more > 0 ? Say($" và {more} hồ sơ khác", $" and {more} more") : ""), new(Say("Xem hồ sơ", "Look"), addresses.OfCases));
+            return new(
+                $"{kind.Key}: {kind.Count()}",
+                string.Join(", ", names.Take(FewNames))
+                    + (more > 0 ? Say($" và {more} hồ sơ khác", $" and {more} more") : ""),
+                new(Say("Xem hồ sơ", "Look"), addresses.OfCases)
+            );
         }
 
-        string Came(Instant? at) => at is not { } came ? "" : came.Day == mail.Day ? Say($" lúc {came.InVietnam:HH:mm}", $" at {came.InVietnam:HH:mm}") : Say($" từ {came.Day:dd/MM}", $" since {came.Day:dd/MM}");
+        string Came(Instant? at) =>
+            at is not { } came ? ""
+            : came.Day == mail.Day ? Say($" lúc {came.InVietnam:HH:mm}", $" at {came.InVietnam:HH:mm}")
+            : Say($" từ {came.Day:dd/MM}", $" since {came.Day:dd/MM}");
 
         MailItem Task(MorningTask task)
         {
             var (head, definition) = (cases[task.Case], register.Definitions.Find(cases[task.Case].DefinitionVersion));
             var calendar = register.CalendarOf(head.Organisation, mail.Day);
-            var news = task.News switch { WorkNews.New => Say("Mới", "New") + Came(task.Came), WorkNews.Returned => Say("Bị trả lại", "Returned") + Came(task.Came), null => null };
-            var due = task.Due is not { } day ? null
-                : day < mail.Day ? Say($"Quá hạn {Math.Max(1, calendar.WorkingDaysBetween(day, mail.Day))} ngày", $"{Math.Max(1, calendar.WorkingDaysBetween(day, mail.Day))} days late")
+            var news = task.News switch
+            {
+                WorkNews.New => Say("Mới", "New") + Came(task.Came),
+                WorkNews.Returned => Say("Bị trả lại", "Returned") + Came(task.Came),
+                null => null,
+            };
+            var due =
+                task.Due is not { } day ? null
+                : day < mail.Day
+                    ? Say(
+                        $"Quá hạn {Math.Max(1, calendar.WorkingDaysBetween(day, mail.Day))} ngày",
+                        $"{Math.Max(1, calendar.WorkingDaysBetween(day, mail.Day))} days late"
+                    )
                 : day == mail.Day ? Say("Hạn hôm nay", "Due today")
-                : Say($"Còn {Math.Max(1, calendar.WorkingDaysBetween(mail.Day, day))} ngày", $"{Math.Max(1, calendar.WorkingDaysBetween(mail.Day, day))} days left");
+                : Say(
+                    $"Còn {Math.Max(1, calendar.WorkingDaysBetween(mail.Day, day))} ngày",
+                    $"{Math.Max(1, calendar.WorkingDaysBetween(mail.Day, day))} days left"
+                );
             return new(
-                definition?.Nodes.GetValueOrDefault(task.Step)?.Label.In(language) ?? task.Step, $"{head.SubjectName}, {register.Directory.NameOf(head.Organisation, language == Language.English)}",
-                new(Say("Mở việc", "Open"), addresses.OfWorkItem(task.Case, task.Item)), string.Join(" · ", new[] { news, due }.OfType<string>()), task.Due <= mail.Day);
+                definition?.Nodes.GetValueOrDefault(task.Step)?.Label.In(language) ?? task.Step,
+                $"{head.SubjectName}, {register.Directory.NameOf(head.Organisation, language == Language.English)}",
+                new(Say("Mở việc", "Open"), addresses.OfWorkItem(task.Case, task.Item)),
+                string.Join(" · ", new[] { news, due }.OfType<string>()),
+                task.Due <= mail.Day
+            );
         }
 
-        MailItem Unit(MorningUnit unit) => new(
-            $"{register.Directory.NameOf(unit.Unit, language == Language.English)}: {Say($"{unit.Late} việc", unit.Late == 1 ? "1 task" : $"{unit.Late} tasks")}",
-            unit.Holders.IsEmpty ? "" : $"{Say("Người giữ", "Held by")}: {string.Join(", ", unit.Holders.Take(2).Select(Holder))}",
-            new(Say("Xem", "Look"), addresses.OfLate(unit.Unit)), unit.Late == 1 ? Say($"{unit.Days} ngày", $"{unit.Days} days") : Say($"Lâu nhất {unit.Days} ngày", $"The longest {unit.Days} days"), true);
+        MailItem Unit(MorningUnit unit) =>
+            new(
+                $"{register.Directory.NameOf(unit.Unit, language == Language.English)}: {Say($"{unit.Late} việc", unit.Late == 1 ? "1 task" : $"{unit.Late} tasks")}",
+                unit.Holders.IsEmpty
+                    ? ""
+                    : $"{Say("Người giữ", "Held by")}: {string.Join(", ", unit.Holders.Take(2).Select(Holder))}",
+                new(Say("Xem", "Look"), addresses.OfLate(unit.Unit)),
+                unit.Late == 1
+                    ? Say($"{unit.Days} ngày", $"{unit.Days} days")
+                    : Say($"Lâu nhất {unit.Days} ngày", $"The longest {unit.Days} days"),
+                true
+            );
 
         string Holder(PersonId person)
         {
             var post = register.Directory.PostsOf(person, mail.Day).FirstOrDefault();
             var name = register.Directory.NameOf(person) ?? Say("một đồng chí", "somebody");
-            return post is null ? name : $"{name}, {register.Directory.Roles.NameOf(post.Role, language == Language.English).ToLowerInvariant()}";
+            return post is null
+                ? name
+                : $"{name}, {register.Directory.Roles.NameOf(post.Role, language == Language.English).ToLowerInvariant()}";
         }
     }
 
     private static string Capital(string words) => char.ToUpperInvariant(words[0]) + words[1..];
 
     // a filled value may hold what somebody typed over several lines
-    private static string OneLine(string text) => string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    private static string OneLine(string text) =>
+        string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 }

@@ -20,7 +20,8 @@ internal static class OutboxRetry
         for (var i = 1; i < tries; i++)
         {
             waited += pause;
-            if (waited >= Patience) return null;
+            if (waited >= Patience)
+                return null;
             pause = Shorter(pause * 2, Longest);
         }
         return pause;

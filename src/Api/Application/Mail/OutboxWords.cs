@@ -7,38 +7,41 @@ public static class OutboxWords
 
     public static string? Known(string? state) => States.Contains(state) ? state : null;
 
-    public static Text State(string state) => state switch
-    {
-        "queued" => new("Chờ gửi", "Waiting"),
-        "accepted" => new("Máy chủ đã nhận", "Accepted"),
-        "bounced" => new("Bị trả lại", "Bounced"),
-        "given-up" => new("Không gửi được", "Given up"),
-        "not-configured" => new("Chưa có máy chủ thư", "No mail server"),
-        "gathering" => new("Chờ thư sáng", "Waits for the morning's mail"),
-        "gathered" => new("Đã gộp vào thư sáng", "Told in a morning's mail"),
-        "outdated" => new("Không còn đúng, không gửi", "No longer true, not sent"),
-        "no-address" => new("Chưa có địa chỉ thư", "No address"),
-        _ => new(state),
-    };
+    public static Text State(string state) =>
+        state switch
+        {
+            "queued" => new("Chờ gửi", "Waiting"),
+            "accepted" => new("Máy chủ đã nhận", "Accepted"),
+            "bounced" => new("Bị trả lại", "Bounced"),
+            "given-up" => new("Không gửi được", "Given up"),
+            "not-configured" => new("Chưa có máy chủ thư", "No mail server"),
+            "gathering" => new("Chờ thư sáng", "Waits for the morning's mail"),
+            "gathered" => new("Đã gộp vào thư sáng", "Told in a morning's mail"),
+            "outdated" => new("Không còn đúng, không gửi", "No longer true, not sent"),
+            "no-address" => new("Chưa có địa chỉ thư", "No address"),
+            _ => new(state),
+        };
 
-    public static string Tone(string state) => state switch
-    {
-        "accepted" or "gathered" => "done",
-        "bounced" or "given-up" => "late",
-        "not-configured" or "outdated" or "no-address" => "paused",
-        _ => "soon",
-    };
+    public static string Tone(string state) =>
+        state switch
+        {
+            "accepted" or "gathered" => "done",
+            "bounced" or "given-up" => "late",
+            "not-configured" or "outdated" or "no-address" => "paused",
+            _ => "soon",
+        };
 
-    public static Text Kind(string kind) => kind switch
-    {
-        "reminder" => new("Nhắc việc", "Reminder"),
-        "assigned" or "work-assigned" => new("Giao việc", "Assignment"),
-        "overdue" => new("Quá hạn", "Overdue"),
-        "notice" => new("Thông báo", "Notice"),
-        "digest" => new("Thư tổng hợp", "Digest"),
-        "morning" => new("Thư sáng", "Morning's mail"),
-        "restricted" => new("Việc hạn chế", "Restricted work"),
-        "returned" => new("Bị trả lại", "Returned"),
-        _ => new(kind),
-    };
+    public static Text Kind(string kind) =>
+        kind switch
+        {
+            "reminder" => new("Nhắc việc", "Reminder"),
+            "assigned" or "work-assigned" => new("Giao việc", "Assignment"),
+            "overdue" => new("Quá hạn", "Overdue"),
+            "notice" => new("Thông báo", "Notice"),
+            "digest" => new("Thư tổng hợp", "Digest"),
+            "morning" => new("Thư sáng", "Morning's mail"),
+            "restricted" => new("Việc hạn chế", "Restricted work"),
+            "returned" => new("Bị trả lại", "Returned"),
+            _ => new(kind),
+        };
 }

@@ -12,18 +12,32 @@ internal static class ReminderContent
     {
         var words = about.Words(MailKinds.Reminder);
         var stage = Stage.Of(reminder, about);
-        if (about.IsHidden) return Hidden(reminder, about, words, stage);
+        if (about.IsHidden)
+            return Hidden(reminder, about, words, stage);
         var step = about.NameOf(reminder.Of);
         var @case = about.Case;
-        if (about.Definition?.Spans.FirstOrDefault(span => span.Id == reminder.Of) is { Watch: true }) return Day(reminder, about, step, words);
+        if (about.Definition?.Spans.FirstOrDefault(span => span.Id == reminder.Of) is { Watch: true })
+            return Day(reminder, about, step, words);
         var own = reminder.As == "handler" || about.WorkItemFor(reminder.Deadline) is not null;
         return new MailContent
         {
             Language = about.Language,
-            Subject = words.Say("subject", ("state", words.Say($"state{stage.Name}", ("count", stage.Days))), ("step", step), ("case", @case.Name), ("number", @case.Number)),
+            Subject = words.Say(
+                "subject",
+                ("state", words.Say($"state{stage.Name}", ("count", stage.Days))),
+                ("step", step),
+                ("case", @case.Name),
+                ("number", @case.Number)
+            ),
             Greeting = words.Say("greeting", ("name", about.Name)),
-            Lead = words.Say(own || stage.DaysLate == 0 ? $"lead{stage.Name}" : "leadAbove",
-                ("step", step), ("case", @case.Name), ("organisation", about.Organisation), ("count", stage.Days), ("due", reminder.Due.InWords(about.Language))),
+            Lead = words.Say(
+                own || stage.DaysLate == 0 ? $"lead{stage.Name}" : "leadAbove",
+                ("step", step),
+                ("case", @case.Name),
+                ("organisation", about.Organisation),
+                ("count", stage.Days),
+                ("due", reminder.Due.InWords(about.Language))
+            ),
             Lines = Lines(reminder, about, step, stage),
             Paragraphs = [.. WhatToDo(reminder, about, words, stage, own)],
             Button = about.Button(own ? about.WorkItemFor(reminder.Deadline) : null),
@@ -40,38 +54,82 @@ internal static class ReminderContent
         lines.Add(new(about.Say("Về", "About"), about.Case.Name));
         lines.Add(new(about.Say("Hồ sơ", "Case"), $"{about.Case.Number} · {about.ProcedureName}"));
         lines.Add(new(about.Say("Đơn vị", "Organisation"), about.Organisation));
-        if (about.HandlersOf(reminder.Deadline) is { } handlers) lines.Add(new(about.Say("Người xử lý", "Handled by"), handlers));
-        var explanation = deadline is { Explanation: { Vi.Length: > 0 } words } && deadline.Due == reminder.Due ? $" ({words.In(about.Language)})" : "";
+        if (about.HandlersOf(reminder.Deadline) is { } handlers)
+            lines.Add(new(about.Say("Người xử lý", "Handled by"), handlers));
+        var explanation =
+            deadline is { Explanation: { Vi.Length: > 0 } words } && deadline.Due == reminder.Due
+                ? $" ({words.In(about.Language)})"
+                : "";
         lines.Add(new(about.Say("Hạn", "Due"), reminder.Due.InWords(about.Language) + explanation));
-        if (stage.DaysLate > 0) lines.Add(new(about.Say("Đã quá hạn", "Late by"), about.Say($"{stage.DaysLate} ngày làm việc", Days(stage.DaysLate))));
-        lines.Add(new(about.Say("Loại thời hạn", "Kind of deadline"), statutory ? about.Say("Pháp định", "Statutory") : about.Say("Nội bộ", "Internal")));
-        if (about.BasisOf(rule, deadline?.Start ?? reminder.Due) is { } basis) lines.Add(new(about.Say("Căn cứ", "Basis"), basis));
+        if (stage.DaysLate > 0)
+            lines.Add(
+                new(
+                    about.Say("Đã quá hạn", "Late by"),
+                    about.Say($"{stage.DaysLate} ngày làm việc", Days(stage.DaysLate))
+                )
+            );
+        lines.Add(
+            new(
+                about.Say("Loại thời hạn", "Kind of deadline"),
+                statutory ? about.Say("Pháp định", "Statutory") : about.Say("Nội bộ", "Internal")
+            )
+        );
+        if (about.BasisOf(rule, deadline?.Start ?? reminder.Due) is { } basis)
+            lines.Add(new(about.Say("Căn cứ", "Basis"), basis));
         return lines.ToImmutable();
     }
 
-    private static IEnumerable<string> WhatToDo(ReminderMail reminder, MailSubject about, MailWords words, Stage stage, bool own)
+    private static IEnumerable<string> WhatToDo(
+        ReminderMail reminder,
+        MailSubject about,
+        MailWords words,
+        Stage stage,
+        bool own
+    )
     {
-        if (own && (about.Definition?.Nodes.GetValueOrDefault(reminder.Of) as HumanStep)?.Instructions?.In(about.Language) is { } instructions) yield return instructions;
-        yield return words.Say((own, stage.DaysLate > 0) switch
-        {
-            (true, false) => "askLeft",
-            (true, true) => Drawn(reminder.Of, about).Statutory ? "askStatutory" : "askLate",
-            (false, false) => "askAbove",
-            (false, true) => "askAboveLate",
-        });
+        if (
+            own
+            && (about.Definition?.Nodes.GetValueOrDefault(reminder.Of) as HumanStep)?.Instructions?.In(about.Language)
+                is { } instructions
+        )
+            yield return instructions;
+        yield return words.Say(
+            (own, stage.DaysLate > 0) switch
+            {
+                (true, false) => "askLeft",
+                (true, true) => Drawn(reminder.Of, about).Statutory ? "askStatutory" : "askLate",
+                (false, false) => "askAbove",
+                (false, true) => "askAboveLate",
+            }
+        );
     }
 
     /// <summary>A day that comes by itself, as the end of a probation does: nobody is late with it.</summary>
-    private static MailContent Day(ReminderMail reminder, MailSubject about, string name, MailWords words) => new()
-    {
-        Language = about.Language,
-        Subject = words.Say("daySubject", ("step", name), ("case", about.Case.Name), ("due", reminder.Due.InWords(about.Language))),
-        Greeting = words.Say("greeting", ("name", about.Name)),
-        Lead = words.Say("dayLead", ("step", name), ("case", about.Case.Name), ("due", reminder.Due.InWords(about.Language))),
-        Lines = [new(about.Say("Hồ sơ", "Case"), $"{about.Case.Number} · {about.ProcedureName}"), new(about.Say("Đơn vị", "Organisation"), about.Organisation)],
-        Button = about.Button(about.WorkItemFor(reminder.Deadline)),
-        Footer = words.Say("footer"),
-    };
+    private static MailContent Day(ReminderMail reminder, MailSubject about, string name, MailWords words) =>
+        new()
+        {
+            Language = about.Language,
+            Subject = words.Say(
+                "daySubject",
+                ("step", name),
+                ("case", about.Case.Name),
+                ("due", reminder.Due.InWords(about.Language))
+            ),
+            Greeting = words.Say("greeting", ("name", about.Name)),
+            Lead = words.Say(
+                "dayLead",
+                ("step", name),
+                ("case", about.Case.Name),
+                ("due", reminder.Due.InWords(about.Language))
+            ),
+            Lines =
+            [
+                new(about.Say("Hồ sơ", "Case"), $"{about.Case.Number} · {about.ProcedureName}"),
+                new(about.Say("Đơn vị", "Organisation"), about.Organisation),
+            ],
+            Button = about.Button(about.WorkItemFor(reminder.Deadline)),
+            Footer = words.Say("footer"),
+        };
 
     /// <summary>A need-to-know step: nothing but the number of the case and the day.</summary>
     private static MailContent Hidden(ReminderMail reminder, MailSubject about, MailWords words, Stage stage)
@@ -82,15 +140,23 @@ internal static class ReminderContent
             Language = about.Language,
             Subject = $"{words.Say($"state{stage.Name}", ("count", stage.Days))}: {name} ({about.Case.Number})",
             Greeting = words.Say("greeting", ("name", about.Name)),
-            Lead = about.Say("Đồng chí có một việc trong hồ sơ này. Nội dung chỉ xem được sau khi đăng nhập.", "You have a task in this case. What it is about can be read after signing in only."),
-            Lines = [new(about.Say("Hồ sơ", "Case"), about.Case.Number), new(about.Say("Hạn", "Due"), reminder.Due.InWords(about.Language))],
+            Lead = about.Say(
+                "Đồng chí có một việc trong hồ sơ này. Nội dung chỉ xem được sau khi đăng nhập.",
+                "You have a task in this case. What it is about can be read after signing in only."
+            ),
+            Lines =
+            [
+                new(about.Say("Hồ sơ", "Case"), about.Case.Number),
+                new(about.Say("Hạn", "Due"), reminder.Due.InWords(about.Language)),
+            ],
             Button = about.Button(about.WorkItemFor(reminder.Deadline)),
             Footer = words.Say("footer"),
         };
     }
 
     private static (bool Statutory, string? Rule) Drawn(string of, MailSubject about) =>
-        about.Definition?.Nodes.GetValueOrDefault(of) is HumanStep { Deadline: { } deadline } ? (deadline.Statutory, deadline.Rule)
+        about.Definition?.Nodes.GetValueOrDefault(of) is HumanStep { Deadline: { } deadline }
+            ? (deadline.Statutory, deadline.Rule)
         : about.Definition?.Spans.FirstOrDefault(span => span.Id == of) is { } drawn ? (drawn.Statutory, drawn.Rule)
         : (false, null);
 
@@ -100,11 +166,19 @@ internal static class ReminderContent
     private sealed record Stage(int DaysLeft, int DaysLate, bool Today)
     {
         public static Stage Of(ReminderMail reminder, MailSubject about) =>
-            new(Math.Max(0, reminder.DaysLeft), about.AsOf > reminder.Due ? Math.Max(1, -reminder.DaysLeft) : 0, about.AsOf == reminder.Due);
+            new(
+                Math.Max(0, reminder.DaysLeft),
+                about.AsOf > reminder.Due ? Math.Max(1, -reminder.DaysLeft) : 0,
+                about.AsOf == reminder.Due
+            );
 
         public int Days => DaysLate > 0 ? DaysLate : DaysLeft;
 
         /// <summary>How the texts of such a mail are called: "leadLate".</summary>
-        public string Name => DaysLate > 0 ? "Late" : Today ? "Today" : DaysLeft > 0 ? "Left" : "DayOff";
+        public string Name =>
+            DaysLate > 0 ? "Late"
+            : Today ? "Today"
+            : DaysLeft > 0 ? "Left"
+            : "DayOff";
     }
 }

@@ -11,7 +11,16 @@ namespace Procedures.Api.Application.Meetings;
 /// <param name="Id">the same for all invitations to one meeting</param>
 /// <param name="Sequence">grows with each news of the same meeting</param>
 /// <param name="At">null: the calendar shows a whole day</param>
-internal sealed record CalendarMeeting(string Id, int Sequence, Instant SentAt, DateOnly On, TimeOnly? At, string Title, string? Place, string? Agenda)
+internal sealed record CalendarMeeting(
+    string Id,
+    int Sequence,
+    Instant SentAt,
+    DateOnly On,
+    TimeOnly? At,
+    string Title,
+    string? Place,
+    string? Agenda
+)
 {
     public static readonly TimeSpan Length = TimeSpan.FromMinutes(90);
 
@@ -36,7 +45,15 @@ internal static class MeetingCalendar
             Status = meeting.IsCancelled ? EventStatus.Cancelled : EventStatus.Confirmed,
             Organizer = new Organizer { Value = Address(organiser), CommonName = organiser.Name ?? organiser.Address },
             // excuses are given to the secretary, not to the mailbox of a machine
-            Attendees = [new Attendee(Address(invited)) { CommonName = invited.Name ?? invited.Address, Role = "REQ-PARTICIPANT", Rsvp = false }],
+            Attendees =
+            [
+                new Attendee(Address(invited))
+                {
+                    CommonName = invited.Name ?? invited.Address,
+                    Role = "REQ-PARTICIPANT",
+                    Rsvp = false,
+                },
+            ],
         };
         if (meeting.At is { } at)
         {
@@ -49,9 +66,14 @@ internal static class MeetingCalendar
         }
         var calendar = new Calendar { Method = method, ProductId = "-//Procedures//Meetings//VI" };
         calendar.Events.Add(entry);
-        return new MailCalendar(method, new CalendarSerializer().SerializeToString(calendar) ?? throw new InvalidOperationException("A calendar without text."));
+        return new MailCalendar(
+            method,
+            new CalendarSerializer().SerializeToString(calendar)
+                ?? throw new InvalidOperationException("A calendar without text.")
+        );
     }
 
     private static CalDateTime Utc(DateTimeOffset time) => new(time.UtcDateTime);
+
     private static Uri Address(Mailbox mailbox) => new($"mailto:{mailbox.WireAddress}");
 }

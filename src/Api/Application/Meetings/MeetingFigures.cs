@@ -13,47 +13,121 @@ namespace Procedures.Api.Application.Meetings;
 /// <param name="Percent">cut off after two decimals; null of nothing</param>
 public sealed record ShareView(int Part, int Whole, string? Percent)
 {
-    internal static ShareView Of(int part, int whole) => new(part, whole, whole == 0 ? null : Procedures.Percent.Of(part, whole));
+    internal static ShareView Of(int part, int whole) =>
+        new(part, whole, whole == 0 ? null : Procedures.Percent.Of(part, whole));
 }
 
 /// <param name="IsOver">it can no longer be entered, and counts</param>
 /// <param name="Held">of the cells that owed it</param>
-public sealed record PeriodFigureView(string Period, string Name, bool IsOver, ShareView Held, int NotHeld, int NoEntry, int Open);
+public sealed record PeriodFigureView(
+    string Period,
+    string Name,
+    bool IsOver,
+    ShareView Held,
+    int NotHeld,
+    int NoEntry,
+    int Open
+);
 
 /// <param name="Results">period → outcome: held, not-held, no-entry …; null: it may still be entered; a period that is missing was not owed</param>
-public sealed record CellMeetingsView(OrganisationReference Cell, string Above, bool Keeps, IReadOnlyDictionary<string, string?> Results);
+public sealed record CellMeetingsView(
+    OrganisationReference Cell,
+    string Above,
+    bool Keeps,
+    IReadOnlyDictionary<string, string?> Results
+);
 
 /// <summary>How the cells within one's reach keep their meetings.</summary>
 /// <param name="Keeping">cells that met in every month, with a topic in every quarter, of those that owed all of them</param>
 /// <param name="Attendance">who came, of who was expected, over all meetings</param>
-public sealed record MeetingFiguresView(int Year, ShareView Keeping, ShareView Attendance, IReadOnlyList<PeriodFigureView> Periods, IReadOnlyList<CellMeetingsView> Cells);
+public sealed record MeetingFiguresView(
+    int Year,
+    ShareView Keeping,
+    ShareView Attendance,
+    IReadOnlyList<PeriodFigureView> Periods,
+    IReadOnlyList<CellMeetingsView> Cells
+);
 
 /// <summary>Counts what cells have entered of their meetings in a year; nobody reports it.</summary>
 public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache register, Views views)
 {
     /// <param name="within">only the cells of this organisation and below</param>
-    public async Task<MeetingFiguresView> OfAsync(Viewer viewer, int year, Language language, OrganisationId? within = null, CancellationToken cancel = default)
+    public async Task<MeetingFiguresView> OfAsync(
+        Viewer viewer,
+        int year,
+        Language language,
+        OrganisationId? within = null,
+        CancellationToken cancel = default
+    )
     {
         var context = views.Context(viewer, language);
-        var months = Enumerable.Range(1, 12).Select(month => MeetingPeriods.Of(new DateOnly(year, month, 1), 1)).Where(month => month.Start <= context.Today).ToArray();
-        var quarters = Enumerable.Range(0, 4).Select(quarter => MeetingPeriods.Of(new DateOnly(year, quarter * 3 + 1, 1), 3)).Where(quarter => quarter.Start <= context.Today).ToArray();
+        var months = Enumerable
+            .Range(1, 12)
+            .Select(month => MeetingPeriods.Of(new DateOnly(year, month, 1), 1))
+            .Where(month => month.Start <= context.Today)
+            .ToArray();
+        var quarters = Enumerable
+            .Range(0, 4)
+            .Select(quarter => MeetingPeriods.Of(new DateOnly(year, quarter * 3 + 1, 1), 3))
+            .Where(quarter => quarter.Start <= context.Today)
+            .ToArray();
         var definitions = register.Current.Definitions;
-        var regular = await reads.OfAsync(viewer.ForReads(), definitions.ProceduresFeeding(FigureFeed.RegularMeetings), [.. months.Select(month => month.Id)], cancel);
-        var thematic = await reads.OfAsync(viewer.ForReads(), definitions.ProceduresFeeding(FigureFeed.ThematicMeetings), [.. quarters.Select(quarter => quarter.Id)], cancel);
+        var regular = await reads.OfAsync(
+            viewer.ForReads(),
+            definitions.ProceduresFeeding(FigureFeed.RegularMeetings),
+            [.. months.Select(month => month.Id)],
+            cancel
+        );
+        var thematic = await reads.OfAsync(
+            viewer.ForReads(),
+            definitions.ProceduresFeeding(FigureFeed.ThematicMeetings),
+            [.. quarters.Select(quarter => quarter.Id)],
+            cancel
+        );
         var meetings = regular.AddRange(thematic);
-        if (within is { } unit) meetings = [.. meetings.Where(meeting => context.Organisations.IsWithin(meeting.Cell, unit, context.Today))];
-        Period[] known = [.. months.Concat(quarters).Where(period => meetings.Any(meeting => meeting.Period == period.Id))];
-        var over = known.Where(period => MeetingPeriods.IsOver(period, register.Current, context.Today)).Select(period => period.Id).ToHashSet();
+        if (within is { } unit)
+            meetings =
+            [
+                .. meetings.Where(meeting => context.Organisations.IsWithin(meeting.Cell, unit, context.Today)),
+            ];
+        Period[] known =
+        [
+            .. months.Concat(quarters).Where(period => meetings.Any(meeting => meeting.Period == period.Id)),
+        ];
+        var over = known
+            .Where(period => MeetingPeriods.IsOver(period, register.Current, context.Today))
+            .Select(period => period.Id)
+            .ToHashSet();
         var rhythm = MeetingRhythm.Of(meetings, over);
         var keeping = rhythm.Keeping.Select(cell => cell.Cell).ToHashSet();
-        return new MeetingFiguresView(year, ShareView.Of(keeping.Count, rhythm.Owing.Count()), ShareView.Of(meetings.Sum(meeting => meeting.Attended), meetings.Sum(meeting => meeting.Expected)),
+        return new MeetingFiguresView(
+            year,
+            ShareView.Of(keeping.Count, rhythm.Owing.Count()),
+            ShareView.Of(meetings.Sum(meeting => meeting.Attended), meetings.Sum(meeting => meeting.Expected)),
             [.. known.Select(period => Figure(period, over.Contains(period.Id), [.. rhythm.In(period.Id)], context))],
-            [.. rhythm.Cells.Select(cell => new CellMeetingsView(context.Organisation(cell.Cell), context.OrganisationWords(cell.Cell), keeping.Contains(cell.Cell), cell.Meetings.ToDictionary(one => one.Key, one => one.Value.Outcome)))
-                // what is missing is looked for first
-                .OrderBy(cell => cell.Keeps).ThenBy(cell => cell.Above, StringComparer.Ordinal)]);
+            [
+                .. rhythm
+                    .Cells.Select(cell => new CellMeetingsView(
+                        context.Organisation(cell.Cell),
+                        context.OrganisationWords(cell.Cell),
+                        keeping.Contains(cell.Cell),
+                        cell.Meetings.ToDictionary(one => one.Key, one => one.Value.Outcome)
+                    ))
+                    // what is missing is looked for first
+                    .OrderBy(cell => cell.Keeps)
+                    .ThenBy(cell => cell.Above, StringComparer.Ordinal),
+            ]
+        );
     }
 
-    private static PeriodFigureView Figure(Period period, bool isOver, PeriodMeeting[] owed, ViewContext context) => new(
-        period.Id, context.Say(period.Name), isOver, ShareView.Of(owed.Count(meeting => meeting.IsHeld), owed.Length), owed.Count(meeting => meeting.Outcome == PeriodEnds.NotHeld),
-        owed.Count(meeting => meeting.Outcome == PeriodEnds.NoEntry), owed.Count(meeting => meeting.Outcome is null));
+    private static PeriodFigureView Figure(Period period, bool isOver, PeriodMeeting[] owed, ViewContext context) =>
+        new(
+            period.Id,
+            context.Say(period.Name),
+            isOver,
+            ShareView.Of(owed.Count(meeting => meeting.IsHeld), owed.Length),
+            owed.Count(meeting => meeting.Outcome == PeriodEnds.NotHeld),
+            owed.Count(meeting => meeting.Outcome == PeriodEnds.NoEntry),
+            owed.Count(meeting => meeting.Outcome is null)
+        );
 }

@@ -16,29 +16,73 @@ public sealed class MeetingList(MeetingFigures figures) : ITakenList
     public Text Lines { get; } = new("chi bộ", "cells");
     public Text Name { get; } = new("bảng sinh hoạt chi bộ", "table of cell meetings");
 
-    public async ValueTask<TakenList?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel)
+    public async ValueTask<TakenList?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
     {
         string Say(string vi, string en) => language == Language.English ? en : vi;
-        var (view, show) = (await figures.OfAsync(viewer, Math.Clamp(filter.Number("year") ?? viewer.Today.Year, 1, 9998), language, filter.Number("organisation") is { } unit ? new OrganisationId(unit) : null, cancel), filter["show"]);
-        return new(null, [new(Say("Chi bộ", "Cell"), 44), .. view.Periods.Select(period => new SheetColumn(period.Name, 14)), new(Say("Đủ các kỳ", "Kept all"), 10)],
-            Shown(view, show).ToAsyncEnumerable().Select<CellMeetingsView, SheetValue[]>(cell =>
-                [cell.Above, .. view.Periods.Select(period => (SheetValue)(cell.Results.TryGetValue(period.Period, out var outcome) ? ResultOf(outcome).In(language) : null)), cell.Keeps ? Say("có", "yes") : null]))
+        var (view, show) = (
+            await figures.OfAsync(
+                viewer,
+                Math.Clamp(filter.Number("year") ?? viewer.Today.Year, 1, 9998),
+                language,
+                filter.Number("organisation") is { } unit ? new OrganisationId(unit) : null,
+                cancel
+            ),
+            filter["show"]
+        );
+        return new(
+            null,
+            [
+                new(Say("Chi bộ", "Cell"), 44),
+                .. view.Periods.Select(period => new SheetColumn(period.Name, 14)),
+                new(Say("Đủ các kỳ", "Kept all"), 10),
+            ],
+            Shown(view, show)
+                .ToAsyncEnumerable()
+                .Select<CellMeetingsView, SheetValue[]>(cell =>
+                    [
+                        cell.Above,
+                        .. view.Periods.Select(period =>
+                            (SheetValue)(
+                                cell.Results.TryGetValue(period.Period, out var outcome)
+                                    ? ResultOf(outcome).In(language)
+                                    : null
+                            )
+                        ),
+                        cell.Keeps ? Say("có", "yes") : null,
+                    ]
+                )
+        )
         {
             Title = new($"Sinh hoạt chi bộ năm {view.Year}", $"Cell meetings of {view.Year}"),
-            Narrowed = show == Kept ? [new("chi bộ duy trì nền nếp", "cells that keep their meetings")] : view.Periods.FirstOrDefault(one => one.Period == show) is { } period ? [new($"đã họp {period.Name}", $"met in {period.Name}")] : [],
+            Narrowed =
+                show == Kept ? [new("chi bộ duy trì nền nếp", "cells that keep their meetings")]
+                : view.Periods.FirstOrDefault(one => one.Period == show) is { } period
+                    ? [new($"đã họp {period.Name}", $"met in {period.Name}")]
+                : [],
         };
     }
 
     public static IEnumerable<CellMeetingsView> Shown(MeetingFiguresView view, string? show) =>
-        view.Cells.Where(cell => show == Kept ? cell.Keeps : view.Periods.All(period => period.Period != show) || cell.Results.GetValueOrDefault(show!) == PeriodMeeting.Held);
+        view.Cells.Where(cell =>
+            show == Kept
+                ? cell.Keeps
+                : view.Periods.All(period => period.Period != show)
+                    || cell.Results.GetValueOrDefault(show!) == PeriodMeeting.Held
+        );
 
     /// <param name="outcome">null: it may still be entered</param>
-    public static Text ResultOf(string? outcome) => outcome switch
-    {
-        PeriodMeeting.Held => new("Đã họp", "Held"),
-        PeriodEnds.NotHeld => new("Không họp", "Not held"),
-        PeriodEnds.NoEntry => new("Chưa có thông tin", "No entry"),
-        null => new("Đang mở", "Open"),
-        _ => new(outcome),
-    };
+    public static Text ResultOf(string? outcome) =>
+        outcome switch
+        {
+            PeriodMeeting.Held => new("Đã họp", "Held"),
+            PeriodEnds.NotHeld => new("Không họp", "Not held"),
+            PeriodEnds.NoEntry => new("Chưa có thông tin", "No entry"),
+            null => new("Đang mở", "Open"),
+            _ => new(outcome),
+        };
 }

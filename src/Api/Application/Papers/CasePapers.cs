@@ -16,7 +16,18 @@ namespace Procedures.Api.Application.Papers;
 /// <param name="Number">null: no register numbers it</param>
 /// <param name="LapsedOn">the day on which the round that made it was done anew, or its outcome named it as void</param>
 /// <param name="Row">its row, of a step that issues one for each row</param>
-public sealed record CasePaper(string Id, string Earlier, int Entry, PrintedPaper Drawn, string? Number, DateOnly Date, OrganisationId Issuer, string Step, DateOnly? LapsedOn, JsonElement? Row);
+public sealed record CasePaper(
+    string Id,
+    string Earlier,
+    int Entry,
+    PrintedPaper Drawn,
+    string? Number,
+    DateOnly Date,
+    OrganisationId Issuer,
+    string Step,
+    DateOnly? LapsedOn,
+    JsonElement? Row
+);
 
 /// <summary>Finds the papers in a case's history, in the order in which they came about.</summary>
 internal sealed class CasePapers(Definition definition, OrganisationDirectory organisations, CompetenceTable competence)
@@ -24,8 +35,11 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
     private ImmutableList<CasePaper> papers = [];
     private OrganisationId at;
 
-    public static ImmutableList<CasePaper> Of(IEnumerable<CaseEntry> entries, Definition definition, ViewContext context) =>
-        new CasePapers(definition, context.Organisations, context.Competence).Read(entries);
+    public static ImmutableList<CasePaper> Of(
+        IEnumerable<CaseEntry> entries,
+        Definition definition,
+        ViewContext context
+    ) => new CasePapers(definition, context.Organisations, context.Competence).Read(entries);
 
     private ImmutableList<CasePaper> Read(IEnumerable<CaseEntry> entries)
     {
@@ -36,19 +50,69 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
             foreach (var @event in entry.Events)
                 switch (@event)
                 {
-                    case CaseOpened opened: at = opened.Organisation; break;
-                    case CaseMoved moved: at = moved.To; break;
+                    case CaseOpened opened:
+                        at = opened.Organisation;
+                        break;
+                    case CaseMoved moved:
+                        at = moved.To;
+                        break;
                     case WorkItemCompleted completed:
                         done = completed.Data;
-                        Print(entry, completed.Step, completed.Outcome, completed.Data, completed.On, completed.Body, completed.Handler, completed.Next is not null);
+                        Print(
+                            entry,
+                            completed.Step,
+                            completed.Outcome,
+                            completed.Data,
+                            completed.On,
+                            completed.Body,
+                            completed.Handler,
+                            completed.Next is not null
+                        );
                         break;
-                    case InterruptRaised raised: Print(entry, raised.Interrupt, raised.Interrupt, raised.Data, raised.On, handler: raised.Handler); break;
-                    case PaperIssued { Paper: var paper } when definition.Papers.FirstOrDefault(one => one.Code == paper.Code && one.IsOf(paper.Step, DocumentStep.Issued)) is { } drawn:
-                        Add(entry, drawn, paper.Number, paper.Date, paper.Issuer, paper.Step, drawn.Rows is { } rows ? Row(done, rows, issued++) : null);
+                    case InterruptRaised raised:
+                        Print(
+                            entry,
+                            raised.Interrupt,
+                            raised.Interrupt,
+                            raised.Data,
+                            raised.On,
+                            handler: raised.Handler
+                        );
                         break;
-                    case Lapsed lapsed: papers = [.. papers.Select(paper => paper.LapsedOn is null && paper.Entry != entry.Number && (lapsed.Codes.Contains(paper.Drawn.Code) || lapsed.Steps.Contains(paper.Step)) ? paper with { LapsedOn = entry.On } : paper)]; break;
+                    case PaperIssued { Paper: var paper }
+                        when definition.Papers.FirstOrDefault(one =>
+                            one.Code == paper.Code && one.IsOf(paper.Step, DocumentStep.Issued)
+                        )
+                            is { } drawn:
+                        Add(
+                            entry,
+                            drawn,
+                            paper.Number,
+                            paper.Date,
+                            paper.Issuer,
+                            paper.Step,
+                            drawn.Rows is { } rows ? Row(done, rows, issued++) : null
+                        );
+                        break;
+                    case Lapsed lapsed:
+                        papers =
+                        [
+                            .. papers.Select(paper =>
+                                paper.LapsedOn is null
+                                && paper.Entry != entry.Number
+                                && (lapsed.Codes.Contains(paper.Drawn.Code) || lapsed.Steps.Contains(paper.Step))
+                                    ? paper with
+                                    {
+                                        LapsedOn = entry.On,
+                                    }
+                                    : paper
+                            ),
+                        ];
+                        break;
                     // what was taken back has not happened: neither its papers nor what they replaced
-                    case TakenBack taken: papers = before.GetValueOrDefault(taken.Before.Version, papers); break;
+                    case TakenBack taken:
+                        papers = before.GetValueOrDefault(taken.Before.Version, papers);
+                        break;
                 }
             before[entry.Number] = papers;
         }
@@ -57,30 +121,90 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
 
     /// <param name="handler">the organisation whose post did it; null: the case's own, or the history does not say</param>
     /// <param name="isPart">a part of the step was finished: only a paper that is drawn for it is printed</param>
-    private void Print(CaseEntry entry, string step, string outcome, JsonElement data, DateOnly on, Seat? body = null, OrganisationId? handler = null, bool isPart = false)
+    private void Print(
+        CaseEntry entry,
+        string step,
+        string outcome,
+        JsonElement data,
+        DateOnly on,
+        Seat? body = null,
+        OrganisationId? handler = null,
+        bool isPart = false
+    )
     {
         // the paper that the step issues is told by its own event
         var issued = (definition.Nodes.GetValueOrDefault(step) as HumanStep)?.Issues?.Code;
-        foreach (var drawn in definition.Papers.Where(paper => paper.Code != issued && paper.IsOf(step, outcome) && (!isPart || !paper.Outcomes.IsEmpty)))
+        foreach (
+            var drawn in definition.Papers.Where(paper =>
+                paper.Code != issued && paper.IsOf(step, outcome) && (!isPart || !paper.Outcomes.IsEmpty)
+            )
+        )
         {
-            var date = drawn.DateField is { } field && data.ValueKind == JsonValueKind.Object && data.TryGetProperty(field, out var value) && Value.From(value).Day is { } day ? day : on;
-            Add(entry, drawn, null, date, IssuerOf(drawn, entry, date, body, definition.IsHandledAt(step, drawn.Issuer) ? handler : null), step, null);
+            var date =
+                drawn.DateField is { } field
+                && data.ValueKind == JsonValueKind.Object
+                && data.TryGetProperty(field, out var value)
+                && Value.From(value).Day is { } day
+                    ? day
+                    : on;
+            Add(
+                entry,
+                drawn,
+                null,
+                date,
+                IssuerOf(drawn, entry, date, body, definition.IsHandledAt(step, drawn.Issuer) ? handler : null),
+                step,
+                null
+            );
         }
     }
 
-    private void Add(CaseEntry entry, PrintedPaper drawn, string? number, DateOnly date, OrganisationId issuer, string step, JsonElement? row) =>
-        papers = papers.Add(new CasePaper($"{step}-{papers.Count(paper => paper.Step == step) + 1}", $"{entry.Number}-{papers.Count(paper => paper.Entry == entry.Number) + 1}", entry.Number, drawn, number, date, issuer, step, null, row));
+    private void Add(
+        CaseEntry entry,
+        PrintedPaper drawn,
+        string? number,
+        DateOnly date,
+        OrganisationId issuer,
+        string step,
+        JsonElement? row
+    ) =>
+        papers = papers.Add(
+            new CasePaper(
+                $"{step}-{papers.Count(paper => paper.Step == step) + 1}",
+                $"{entry.Number}-{papers.Count(paper => paper.Entry == entry.Number) + 1}",
+                entry.Number,
+                drawn,
+                number,
+                date,
+                issuer,
+                step,
+                null,
+                row
+            )
+        );
 
     /// <param name="handler">the issuer as the history has it: the table alone does not know whom the case is about, nor what was voted</param>
-    private OrganisationId IssuerOf(PrintedPaper drawn, CaseEntry entry, DateOnly on, Seat? body, OrganisationId? handler) => drawn.Issuer switch
-    {
-        PrintedPaper.Body => body?.Organisation ?? at,
-        IssuedDocument.Handler => entry.Organisation ?? at,
-        Places.Decider => handler ?? competence.Find(definition.Matter, at, on, organisations)?.Decider ?? at,
-        Places.Proposer => handler ?? competence.Find(definition.Matter, at, on, organisations)?.Proposer ?? at,
-        var place => organisations.Place(place, at, on) ?? at,
-    };
+    private OrganisationId IssuerOf(
+        PrintedPaper drawn,
+        CaseEntry entry,
+        DateOnly on,
+        Seat? body,
+        OrganisationId? handler
+    ) =>
+        drawn.Issuer switch
+        {
+            PrintedPaper.Body => body?.Organisation ?? at,
+            IssuedDocument.Handler => entry.Organisation ?? at,
+            Places.Decider => handler ?? competence.Find(definition.Matter, at, on, organisations)?.Decider ?? at,
+            Places.Proposer => handler ?? competence.Find(definition.Matter, at, on, organisations)?.Proposer ?? at,
+            var place => organisations.Place(place, at, on) ?? at,
+        };
 
     private static JsonElement? Row(JsonElement data, string rows, int index) =>
-        data.ValueKind == JsonValueKind.Object && data.TryGetProperty(rows, out var list) && list.ValueKind == JsonValueKind.Array && index < list.GetArrayLength() ? list[index] : null;
+        data.ValueKind == JsonValueKind.Object
+        && data.TryGetProperty(rows, out var list)
+        && list.ValueKind == JsonValueKind.Array
+        && index < list.GetArrayLength()
+            ? list[index]
+            : null;
 }

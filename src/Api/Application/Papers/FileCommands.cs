@@ -9,11 +9,20 @@ namespace Procedures.Api.Application.Papers;
 public sealed class FileCommands(FileStore files, IConfiguration configuration)
 {
     private const long DefaultMost = 20 * 1024 * 1024;
-    private static readonly Refusal WrongType = new("wrong-file-type", "Chỉ nhận tệp PDF, ảnh (PNG, JPEG) và văn bản (DOCX, XLSX, ODT).", "Only PDF, images (PNG, JPEG) and documents (DOCX, XLSX, ODT) are taken.");
+    private static readonly Refusal WrongType = new(
+        "wrong-file-type",
+        "Chỉ nhận tệp PDF, ảnh (PNG, JPEG) và văn bản (DOCX, XLSX, ODT).",
+        "Only PDF, images (PNG, JPEG) and documents (DOCX, XLSX, ODT) are taken."
+    );
 
     public long MaxBytes => configuration.GetValue("Files:MaxBytes", DefaultMost);
 
-    public async Task<(StoredFile? File, Refusal? Refusal)> SaveAsync(Viewer viewer, Stream content, string name, CancellationToken cancel = default) =>
+    public async Task<(StoredFile? File, Refusal? Refusal)> SaveAsync(
+        Viewer viewer,
+        Stream content,
+        string name,
+        CancellationToken cancel = default
+    ) =>
         await files.SaveAsync(content, name, viewer.Person, MaxBytes, cancel: cancel) switch
         {
             FileSaving.Saved { File: var stored } => (stored, null),

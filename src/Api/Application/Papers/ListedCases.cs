@@ -22,9 +22,20 @@ public sealed record ListedCase(CaseState State, Definition Drawing, string Step
 public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryRun looks)
 {
     /// <summary>Who below gets no case of the campaign, with the reason. Only for who sees all of the unit.</summary>
-    public async Task<IReadOnlyList<(string Name, string Reason)>> WithoutAsync(CasePaper paper, CaseState of, SeenDrawings drawings, Viewer viewer, ViewContext context)
+    public async Task<IReadOnlyList<(string Name, string Reason)>> WithoutAsync(
+        CasePaper paper,
+        CaseState of,
+        SeenDrawings drawings,
+        Viewer viewer,
+        ViewContext context
+    )
     {
-        if (of.Parent is not { } parent || context.Organisations.ReachAt(paper.Issuer, paper.Date) is not { Length: > 0 } path || !viewer.Sees(path)) return [];
+        if (
+            of.Parent is not { } parent
+            || context.Organisations.ReachAt(paper.Issuer, paper.Date) is not { Length: > 0 } path
+            || !viewer.Sees(path)
+        )
+            return [];
         var rows = new List<(string, string)>();
         foreach (var (name, reason, step) in await subCases.ExcludedWithinAsync(parent.Case, path))
         {
@@ -36,47 +47,113 @@ public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryR
     }
 
     /// <param name="of">the case in which the paper is printed, as it stood then</param>
-    public async Task<ImmutableArray<ListedCase>> OnAsync(CasePaper paper, CaseState of, SeenDrawings drawings, Viewer viewer, ViewContext context)
+    public async Task<ImmutableArray<ListedCase>> OnAsync(
+        CasePaper paper,
+        CaseState of,
+        SeenDrawings drawings,
+        Viewer viewer,
+        ViewContext context
+    )
     {
         var ids = new List<CaseId>();
-        if (of.Parent is { Case: var campaign } && context.Organisations.ReachAt(paper.Issuer, paper.Date) is { Length: > 0 } path)
+        if (
+            of.Parent is { Case: var campaign }
+            && context.Organisations.ReachAt(paper.Issuer, paper.Date) is { Length: > 0 } path
+        )
             ids = await subCases.CasesWithinAsync(campaign, path);
         var others = await cases.StatesAsync(viewer.ForReads(), [.. ids.Where(id => id != of.Id)]);
         return
         [
-            .. others.Values.Append(of).SelectMany(state => drawings.Find(state.DefinitionVersion) is { } drawing ? StepsOn(paper, state, drawing).Select(step => new ListedCase(state, drawing, step)) : [])
-                .OrderBy(row => context.Organisations.NameOf(row.State.Organisation), StringComparer.Ordinal).ThenBy(row => Rank(row.State, paper.Date, context.Organisations)).ThenBy(row => NameOrder.Of(row.State.Subject.Name), StringComparer.Ordinal),
+            .. others
+                .Values.Append(of)
+                .SelectMany(state =>
+                    drawings.Find(state.DefinitionVersion) is { } drawing
+                        ? StepsOn(paper, state, drawing).Select(step => new ListedCase(state, drawing, step))
+                        : []
+                )
+                .OrderBy(row => context.Organisations.NameOf(row.State.Organisation), StringComparer.Ordinal)
+                .ThenBy(row => Rank(row.State, paper.Date, context.Organisations))
+                .ThenBy(row => NameOrder.Of(row.State.Subject.Name), StringComparer.Ordinal),
         ];
     }
 
     /// <summary>How each group stands to its places at the best grade, as the last ballot before the paper has it: "Nhóm ngoài hệ thống chính trị: 12/12 chỉ tiêu xuất sắc …".</summary>
     /// <param name="of">the case in which the paper is printed, as it stood then</param>
-    public async Task<IReadOnlyList<string>> QuotasAsync(CasePaper paper, CaseState of, Definition drawing, ImmutableArray<ListedCase> rows, Viewer viewer, ViewContext vietnamese)
+    public async Task<IReadOnlyList<string>> QuotasAsync(
+        CasePaper paper,
+        CaseState of,
+        Definition drawing,
+        ImmutableArray<ListedCase> rows,
+        Viewer viewer,
+        ViewContext vietnamese
+    )
     {
-        var ballots = of.Written.Where(visit => !visit.Value.Lapsed).OrderBy(visit => visit.Value.Number).Select(visit => drawing.Nodes.GetValueOrDefault(visit.Key)).OfType<GradedVote>();
-        if (ballots.LastOrDefault(ballot => ballot.Quota is not null) is not { } last || !vietnamese.Rules.TryAt(last.Grades, paper.Date, out var rule) || rule.Content is not GradesRule { Grades: var grades }) return [];
-        var counted = rows.Where(row => row.Drawing.Id == drawing.Id && row.State.Written.ContainsKey(last.Id)).Select(row => (row.State, last.Id)).ToArray();
-        OfferedQuota[] found = [.. (await looks.DecidedAsync(counted, CaseCommands.Actor(viewer, of.Organisation, vietnamese))).Select(row => row.Quota).OfType<OfferedQuota>()];
-        if (found is not [var quota, ..] || grades.FirstOrDefault(grade => grade.Id == quota.Grade) is not { } best) return [];
+        var ballots = of
+            .Written.Where(visit => !visit.Value.Lapsed)
+            .OrderBy(visit => visit.Value.Number)
+            .Select(visit => drawing.Nodes.GetValueOrDefault(visit.Key))
+            .OfType<GradedVote>();
+        if (
+            ballots.LastOrDefault(ballot => ballot.Quota is not null) is not { } last
+            || !vietnamese.Rules.TryAt(last.Grades, paper.Date, out var rule)
+            || rule.Content is not GradesRule { Grades: var grades }
+        )
+            return [];
+        var counted = rows.Where(row => row.Drawing.Id == drawing.Id && row.State.Written.ContainsKey(last.Id))
+            .Select(row => (row.State, last.Id))
+            .ToArray();
+        OfferedQuota[] found =
+        [
+            .. (await looks.DecidedAsync(counted, CaseCommands.Actor(viewer, of.Organisation, vietnamese)))
+                .Select(row => row.Quota)
+                .OfType<OfferedQuota>(),
+        ];
+        if (found is not [var quota, ..] || grades.FirstOrDefault(grade => grade.Id == quota.Grade) is not { } best)
+            return [];
         var lower = grades.ElementAtOrDefault(grades.IndexOf(best) + 1) ?? best;
         return
         [
-            .. QuotaCounting.Count(quota.Cap, [.. grades.Select(grade => grade.Id)], quota.Grade, quota.Groups, found.Select((one, at) => one.Row with { Key = $"{at}", Fixed = true }), tieNeeded: 0)
+            .. QuotaCounting
+                .Count(
+                    quota.Cap,
+                    [.. grades.Select(grade => grade.Id)],
+                    quota.Grade,
+                    quota.Groups,
+                    found.Select((one, at) => one.Row with { Key = $"{at}", Fixed = true }),
+                    tieNeeded: 0
+                )
                 .Select(group => group.Words(best.Short, lower.Short).Vi),
         ];
     }
 
-    private static IEnumerable<string> StepsOn(CasePaper paper, CaseState state, Definition drawing) => drawing.Papers.Where(drawn => drawn.List && drawn.Code == paper.Drawn.Code).SelectMany(drawn => drawn.Of).Distinct()
-        .Where(step => state.Written.GetValueOrDefault(step) is { Lapsed: false } visit && (paper.Number is { } number
-            ? state.Papers.Any(issued => issued.Step == step && issued.Number == number && issued.Date == paper.Date && !issued.Lapsed)
-            // what has no day of its own (the ballots that are printed beforehand) is not told apart by the day it was typed
-            : drawing.Step(step).EventDate is null || visit.EventDate == paper.Date));
+    private static IEnumerable<string> StepsOn(CasePaper paper, CaseState state, Definition drawing) =>
+        drawing
+            .Papers.Where(drawn => drawn.List && drawn.Code == paper.Drawn.Code)
+            .SelectMany(drawn => drawn.Of)
+            .Distinct()
+            .Where(step =>
+                state.Written.GetValueOrDefault(step) is { Lapsed: false } visit
+                && (
+                    paper.Number is { } number
+                        ? state.Papers.Any(issued =>
+                            issued.Step == step
+                            && issued.Number == number
+                            && issued.Date == paper.Date
+                            && !issued.Lapsed
+                        )
+                        // what has no day of its own (the ballots that are printed beforehand) is not told apart by the day it was typed
+                        : drawing.Step(step).EventDate is null || visit.EventDate == paper.Date
+                )
+            );
 
     /// <summary>Secretary, deputy, the others, and at the end the organisation itself.</summary>
     private static int Rank(CaseState state, DateOnly on, OrganisationDirectory organisations)
     {
-        if (state.Subject.Person is not { } person) return 3;
+        if (state.Subject.Person is not { } person)
+            return 3;
         var posts = organisations.PostsOf(person, on).Select(post => post.Role).ToArray();
-        return posts.Contains(Roles.CellSecretary) ? 0 : posts.Contains(Roles.CellDeputy) ? 1 : 2;
+        return posts.Contains(Roles.CellSecretary) ? 0
+            : posts.Contains(Roles.CellDeputy) ? 1
+            : 2;
     }
 }

@@ -13,5 +13,12 @@ public sealed class PaperCodes(MailAddresses addresses)
 
     /// <summary>Null for a ballot: what nobody signs has no way back, and tells nobody whose it is.</summary>
     public byte[]? Of(CaseId @case, string paper, string html) =>
-        html.Contains("class=\"sign\"", StringComparison.Ordinal) ? PngByteQRCodeHelper.GetQRCode(addresses.OfPaper(@case, paper), QRCodeGenerator.ECCLevel.L, DotsPerSquare, drawQuietZones: false) : null;
+        html.Contains("class=\"sign\"", StringComparison.Ordinal)
+            ? PngByteQRCodeHelper.GetQRCode(
+                addresses.OfPaper(@case, paper),
+                QRCodeGenerator.ECCLevel.L,
+                DotsPerSquare,
+                drawQuietZones: false
+            )
+            : null;
 }

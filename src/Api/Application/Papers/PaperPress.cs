@@ -22,27 +22,36 @@ public sealed class PaperPress
     private readonly PaperType delivered;
     private readonly ConcurrentDictionary<string, PaperType> own = [];
 
-    public PaperPress(Shipped shipped) => (this.shipped, delivered) = (shipped, new PaperType(TemplateTexts.On(shipped, OwnLayer.Empty, default), null));
+    public PaperPress(Shipped shipped) =>
+        (this.shipped, delivered) = (shipped, new PaperType(TemplateTexts.On(shipped, OwnLayer.Empty, default), null));
 
     /// <summary>The templates as they stand on a day.</summary>
     public PaperType On(OwnLayer layer, DateOnly day)
     {
         // the same entries make the same templates, whatever the day
-        var standing = string.Join(' ', layer.Keys(TemplateKind.Kind).Select(key => layer.At(TemplateKind.Kind, key, day)?.Number).OfType<int>());
-        if (standing.Length == 0) return delivered;
-        if (own.Count > MostKept) own.Clear();
+        var standing = string.Join(
+            ' ',
+            layer.Keys(TemplateKind.Kind).Select(key => layer.At(TemplateKind.Kind, key, day)?.Number).OfType<int>()
+        );
+        if (standing.Length == 0)
+            return delivered;
+        if (own.Count > MostKept)
+            own.Clear();
         return own.GetOrAdd(standing, _ => new PaperType(TemplateTexts.On(shipped, layer, day), delivered));
     }
 
     /// <summary>The same with a text that somebody is still writing; what is wrong with it is wrong here, too.</summary>
-    public static PaperType Trying(PaperType type, string template, string text) => new(type.Texts.With(template, text), null);
+    public static PaperType Trying(PaperType type, string template, string text) =>
+        new(type.Texts.With(template, text), null);
 }
 
 /// <summary>The templates of one day, ready to print. A case is never left without its paper: what the office's own template cannot print, the delivered one does.</summary>
 /// <param name="otherwise">null: there is nothing else</param>
 public sealed class PaperType(TemplateTexts texts, PaperType? otherwise)
 {
-    private readonly IHandlebars handlebars = Handlebars.Create(new HandlebarsConfiguration { FormatterProviders = { new DottedLine() } });
+    private readonly IHandlebars handlebars = Handlebars.Create(
+        new HandlebarsConfiguration { FormatterProviders = { new DottedLine() } }
+    );
     private readonly ConcurrentDictionary<string, Lazy<HandlebarsTemplate<object, object>?>> ready = [];
     private readonly HashSet<string> parts = [];
 
@@ -67,11 +76,13 @@ public sealed class PaperType(TemplateTexts texts, PaperType? otherwise)
     /// <summary>The template as it is written; the plain one where there is none.</summary>
     public string TextOf(string? template) => texts[NameOf(template)] ?? "";
 
-    private string NameOf(string? template) => template is not null && texts[template] is not null ? template : TemplateTexts.Plain;
+    private string NameOf(string? template) =>
+        template is not null && texts[template] is not null ? template : TemplateTexts.Plain;
 
     private HandlebarsTemplate<object, object>? Compile(string name)
     {
-        if (texts.Fault(name) is not null) return null;
+        if (texts.Fault(name) is not null)
+            return null;
         lock (parts)
         {
             Take(name);

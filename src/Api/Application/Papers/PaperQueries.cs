@@ -18,10 +18,18 @@ namespace Procedures.Api.Application.Papers;
 /// <param name="Html">the paper itself, always in Vietnamese</param>
 /// <param name="Grounds">the rule values it cites, in the viewer's language; <c>Rule</c> leads to the rule's page</param>
 /// <param name="Assumed">values it stands on of which no text is known</param>
-public sealed record PrintedPaperView(PaperView Paper, string CaseNumber, string CaseId, string Html, IReadOnlyList<GroundView> Grounds, IReadOnlyList<AssumedView> Assumed)
+public sealed record PrintedPaperView(
+    PaperView Paper,
+    string CaseNumber,
+    string CaseId,
+    string Html,
+    IReadOnlyList<GroundView> Grounds,
+    IReadOnlyList<AssumedView> Assumed
+)
 {
     /// <summary>What it is saved as: a browser calls the file as it calls the page, and of what only a circle may know that is the number.</summary>
     public string FileName { get; init; } = "";
+
     /// <summary>The picture of the code that leads to its step.</summary>
     public byte[]? Code { get; init; }
 
@@ -30,7 +38,8 @@ public sealed record PrintedPaperView(PaperView Paper, string CaseNumber, string
     public bool MayScan { get; init; }
 
     /// <summary>The sheet as it comes out of the printer: one that has lapsed says so on top.</summary>
-    public string Sheet => Paper.LapsedOn is { } day ? $"<p class=\"void\">Hết hiệu lực từ ngày {Written.Date(day)}</p>{Html}" : Html;
+    public string Sheet =>
+        Paper.LapsedOn is { } day ? $"<p class=\"void\">Hết hiệu lực từ ngày {Written.Date(day)}</p>{Html}" : Html;
 }
 
 /// <param name="Rule">leads to the rule's page; null for the competence table</param>
@@ -46,45 +55,114 @@ public sealed record PaperPreview(IReadOnlyList<PrintedPaperView> Papers, Refusa
 /// Prints papers through the gate of their case: what the viewer may not know of the case is not there to be printed. A paper says what was known when
 /// it came about, whatever happened since.
 /// </summary>
-public sealed class PaperQueries(CaseStore cases, MemberStore members, WorkItemCommands acts, CaseDryRun looks, Views views, PaperPress press, ListedCases listed, ReferenceDataCache register, PaperCodes codes)
+public sealed class PaperQueries(
+    CaseStore cases,
+    MemberStore members,
+    WorkItemCommands acts,
+    CaseDryRun looks,
+    Views views,
+    PaperPress press,
+    ListedCases listed,
+    ReferenceDataCache register,
+    PaperCodes codes
+)
 {
     /// <summary>What the last of these papers of a case says, for a template that is tried on it; null: the case has none, or none for these eyes.</summary>
-    public async Task<(PrintedPaper Paper, Dictionary<string, object?> Words, string Case)?> WordsAsync(Viewer viewer, CaseId id, Func<PrintedPaper, bool> wanted)
+    public async Task<(PrintedPaper Paper, Dictionary<string, object?> Words, string Case)?> WordsAsync(
+        Viewer viewer,
+        CaseId id,
+        Func<PrintedPaper, bool> wanted
+    )
     {
-        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found) return null;
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return null;
         var context = views.Context(viewer, Language.Vietnamese);
-        if (CasePapers.Of(found.Entries, found.Drawing, context).LastOrDefault(paper => wanted(paper.Drawn)) is not { } last) return null;
-        return (last.Drawn, (await WriterAsync(last, found.Entries, found.Drawings, found.Drawing, viewer, press.On(register.Current.Own, last.Date))).Write(), found.State.Number);
+        if (
+            CasePapers.Of(found.Entries, found.Drawing, context).LastOrDefault(paper => wanted(paper.Drawn))
+            is not { } last
+        )
+            return null;
+        return (
+            last.Drawn,
+            (
+                await WriterAsync(
+                    last,
+                    found.Entries,
+                    found.Drawings,
+                    found.Drawing,
+                    viewer,
+                    press.On(register.Current.Own, last.Date)
+                )
+            ).Write(),
+            found.State.Number
+        );
     }
 
     public async Task<PrintedPaperView?> OneAsync(Viewer viewer, CaseId id, string paper, Language language)
     {
-        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found) return null;
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return null;
         var definition = found.Drawing;
         var context = views.Context(viewer, language);
-        if (CasePapers.Of(found.Entries, definition, context).FirstOrDefault(one => one.Id == paper || one.Earlier == paper) is not { } one) return null;
+        if (
+            CasePapers
+                .Of(found.Entries, definition, context)
+                .FirstOrDefault(one => one.Id == paper || one.Earlier == paper)
+            is not { } one
+        )
+            return null;
         var printed = await PrintAsync(one, found.Entries, found.Drawings, definition, viewer, context);
-        return printed with { Scans = ScannedPapers.In(found.Entries).On(new(one.Drawn.Code, one.Id)), MayScan = CaseActsViews.Of(found.State, definition, context).Scan };
+        return printed with
+        {
+            Scans = ScannedPapers.In(found.Entries).On(new(one.Drawn.Code, one.Id)),
+            MayScan = CaseActsViews.Of(found.State, definition, context).Scan,
+        };
     }
 
     /// <summary>Prints what the step's form would issue. Nothing is written; a number may have gone to another paper by the time it is sent.</summary>
-    public async Task<PaperPreview> PreviewAsync(Viewer viewer, WorkItemKey key, CompleteRequest request, Language language)
+    public async Task<PaperPreview> PreviewAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        CompleteRequest request,
+        Language language
+    )
     {
-        if (await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found) return new([], Refusal.AlreadyDone);
+        if (await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found)
+            return new([], Refusal.AlreadyDone);
         var (accepted, refusal) = await acts.TryAsync(viewer, key, request);
-        if (accepted is null) return new([], refusal);
+        if (accepted is null)
+            return new([], refusal);
         var context = views.Context(viewer, language);
         var definition = found.Drawing;
         var post = viewer.Posts.FirstOrDefault();
-        var item = found.State.WorkItems.GetValueOrDefault(key.Item)?.Assignees.FirstOrDefault(one => one.Person == viewer.Person);
-        var next = new CaseEntry(accepted.State.Version, context.Now, viewer.Person, viewer.Name, item?.Role ?? post?.Role, item?.Organisation ?? post?.Organisation, context.Today, accepted.Events);
+        var item = found
+            .State.WorkItems.GetValueOrDefault(key.Item)
+            ?.Assignees.FirstOrDefault(one => one.Person == viewer.Person);
+        var next = new CaseEntry(
+            accepted.State.Version,
+            context.Now,
+            viewer.Person,
+            viewer.Name,
+            item?.Role ?? post?.Role,
+            item?.Organisation ?? post?.Organisation,
+            context.Today,
+            accepted.Events
+        );
         ImmutableArray<CaseEntry> entries = [.. found.Entries, next];
         var papers = new List<PrintedPaperView>();
-        foreach (var paper in CasePapers.Of(entries, definition, context).Where(paper => paper.Entry == next.Number)) papers.Add(await PrintAsync(paper, entries, found.Drawings, definition, viewer, context));
+        foreach (var paper in CasePapers.Of(entries, definition, context).Where(paper => paper.Entry == next.Number))
+            papers.Add(await PrintAsync(paper, entries, found.Drawings, definition, viewer, context));
         return new(papers, null);
     }
 
-    private async Task<PaperWriter> WriterAsync(CasePaper paper, ImmutableArray<CaseEntry> entries, SeenDrawings drawings, Definition definition, Viewer viewer, PaperType type)
+    private async Task<PaperWriter> WriterAsync(
+        CasePaper paper,
+        ImmutableArray<CaseEntry> entries,
+        SeenDrawings drawings,
+        Definition definition,
+        Viewer viewer,
+        PaperType type
+    )
     {
         var state = AsOf(entries, paper.Entry);
         var vietnamese = views.Context(viewer, Language.Vietnamese);
@@ -94,31 +172,97 @@ public sealed class PaperQueries(CaseStore cases, MemberStore members, WorkItemC
         return new PaperWriter(paper, state, made, definition, vietnamese, people)
         {
             Comments = PaperWriter.CommentsIn(entries, paper.Entry),
-            Competence = paper.Drawn.Grounds.Contains(PrintedPaper.ByCompetence) ? await looks.CompetenceOfPaperAsync(state, paper.Date) : null,
-            List = [.. rows.Select((row, at) => new PaperWriter(paper with { Step = row.Step }, row.State, made, row.Drawing, vietnamese, people).AsRow(at + 1))],
+            Competence = paper.Drawn.Grounds.Contains(PrintedPaper.ByCompetence)
+                ? await looks.CompetenceOfPaperAsync(state, paper.Date)
+                : null,
+            List =
+            [
+                .. rows.Select(
+                    (row, at) =>
+                        new PaperWriter(
+                            paper with
+                            {
+                                Step = row.Step,
+                            },
+                            row.State,
+                            made,
+                            row.Drawing,
+                            vietnamese,
+                            people
+                        ).AsRow(at + 1)
+                ),
+            ],
             Missing = paper.Drawn.List ? await listed.WithoutAsync(paper, state, drawings, viewer, vietnamese) : [],
-            Quotas = paper.Drawn.List && type.TextOf(paper.Drawn.Template).Contains("{{#each quotas}}", StringComparison.Ordinal) ? await listed.QuotasAsync(paper, state, definition, rows, viewer, vietnamese) : [],
+            Quotas =
+                paper.Drawn.List
+                && type.TextOf(paper.Drawn.Template).Contains("{{#each quotas}}", StringComparison.Ordinal)
+                    ? await listed.QuotasAsync(paper, state, definition, rows, viewer, vietnamese)
+                    : [],
         };
     }
 
-    private async Task<PrintedPaperView> PrintAsync(CasePaper paper, ImmutableArray<CaseEntry> entries, SeenDrawings drawings, Definition definition, Viewer viewer, ViewContext context)
+    private async Task<PrintedPaperView> PrintAsync(
+        CasePaper paper,
+        ImmutableArray<CaseEntry> entries,
+        SeenDrawings drawings,
+        Definition definition,
+        Viewer viewer,
+        ViewContext context
+    )
     {
         var type = press.On(register.Current.Own, paper.Date);
         var writer = await WriterAsync(paper, entries, drawings, definition, viewer, type);
         var state = AsOf(entries, paper.Entry);
-        var grounds = writer.Grounds().Select(ground => new GroundView(context.Say(ground.Words), ground.Rule, ground.Cited is not null));
+        var grounds = writer
+            .Grounds()
+            .Select(ground => new GroundView(context.Say(ground.Words), ground.Rule, ground.Cited is not null));
         var html = type.Print(paper.Drawn.Template, writer.Write());
-        return new PrintedPaperView(CaseViews.Paper(paper, context), state.Number, state.Id.ToString(), html, [.. grounds.DistinctBy(ground => ground.Words)],
-            [.. writer.Assumed(type.TextOf(paper.Drawn.Template)).Select(one => new AssumedView(context.Say(one.Words), one.Rule)).Distinct()])
+        return new PrintedPaperView(
+            CaseViews.Paper(paper, context),
+            state.Number,
+            state.Id.ToString(),
+            html,
+            [.. grounds.DistinctBy(ground => ground.Words)],
+            [
+                .. writer
+                    .Assumed(type.TextOf(paper.Drawn.Template))
+                    .Select(one => new AssumedView(context.Say(one.Words), one.Rule))
+                    .Distinct(),
+            ]
+        )
         {
             Code = codes.Of(state.Id, paper.Id, html),
-            FileName = Projection.ClassOf(paper.Step, state.Class, definition).IsNeedToKnow() ? paper.Number ?? state.Number : $"{paper.Number} {paper.Drawn.Name.In(context.Language)}".Trim(),
+            FileName = Projection.ClassOf(paper.Step, state.Class, definition).IsNeedToKnow()
+                ? paper.Number ?? state.Number
+                : $"{paper.Number} {paper.Drawn.Name.In(context.Language)}".Trim(),
         };
     }
 
     /// <summary>The case as it stood after an entry, as far as papers speak of it. Where its tokens and work items were is of no concern here.</summary>
-    internal static CaseState AsOf(IEnumerable<CaseEntry> entries, int number) => CaseEntry.Fold(entries.Where(entry => entry.Number <= number).Select(entry => entry with
-    {
-        Events = [.. entry.Events.Where(@event => @event is CaseOpened or WorkItemCompleted or InterruptRaised or Lapsed or PaperIssued or SubjectLookedUp or CaseMoved or TakenBack or RulesApplied)],
-    }).Where(entry => !entry.Events.IsEmpty));
+    internal static CaseState AsOf(IEnumerable<CaseEntry> entries, int number) =>
+        CaseEntry.Fold(
+            entries
+                .Where(entry => entry.Number <= number)
+                .Select(entry =>
+                    entry with
+                    {
+                        Events =
+                        [
+                            .. entry.Events.Where(@event =>
+                                @event
+                                    is CaseOpened
+                                        or WorkItemCompleted
+                                        or InterruptRaised
+                                        or Lapsed
+                                        or PaperIssued
+                                        or SubjectLookedUp
+                                        or CaseMoved
+                                        or TakenBack
+                                        or RulesApplied
+                            ),
+                        ],
+                    }
+                )
+                .Where(entry => !entry.Events.IsEmpty)
+        );
 }

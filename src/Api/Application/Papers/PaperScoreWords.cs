@@ -16,14 +16,29 @@ internal static class PaperScoreWords
             words[part.Name] = part.Name switch
             {
                 Scores.Band or Scores.Ceiling or Scores.Grade => GradeName(Value.From(part.Value).Print()),
-                Scores.Blocked => part.Value.EnumerateArray().Select(row => new Dictionary<string, object?> { [Scores.Grade] = GradeName(Value.At(row, Scores.Grade).Print()), ["why"] = Value.At(row, "vi").Print() }).ToList(),
+                Scores.Blocked => part
+                    .Value.EnumerateArray()
+                    .Select(row => new Dictionary<string, object?>
+                    {
+                        [Scores.Grade] = GradeName(Value.At(row, Scores.Grade).Print()),
+                        ["why"] = Value.At(row, "vi").Print(),
+                    })
+                    .ToList(),
                 Scores.Differs => part.Value.ValueKind == JsonValueKind.True ? (object?)true : null,
-                _ when part.Value.ValueKind == JsonValueKind.Object => part.Value.EnumerateObject().ToDictionary(line => line.Name, line => (object?)Value.From(line.Value).Print()),
+                _ when part.Value.ValueKind == JsonValueKind.Object => part
+                    .Value.EnumerateObject()
+                    .ToDictionary(line => line.Name, line => (object?)Value.From(line.Value).Print()),
                 _ => Value.From(part.Value).Print(),
             };
-        if (held.TryGetProperty(Scores.Blocked, out var blocked)) words[Scores.Shut] = blocked.EnumerateArray().ToDictionary(row => Value.At(row, Scores.Grade).Print(), _ => (object?)true);
+        if (held.TryGetProperty(Scores.Blocked, out var blocked))
+            words[Scores.Shut] = blocked
+                .EnumerateArray()
+                .ToDictionary(row => Value.At(row, Scores.Grade).Print(), _ => (object?)true);
         return words;
 
-        string GradeName(string id) => drawn.Bands is { } bands && rules.TryAt(bands, on, out var value) ? value.Bands.Bands.FirstOrDefault(band => band.Id == id)?.Vi ?? id : id;
+        string GradeName(string id) =>
+            drawn.Bands is { } bands && rules.TryAt(bands, on, out var value)
+                ? value.Bands.Bands.FirstOrDefault(band => band.Id == id)?.Vi ?? id
+                : id;
     }
 }

@@ -19,18 +19,29 @@ namespace Procedures.Api.Application.Papers;
 /// </summary>
 /// <param name="state">the case as it stood then: visits, subject, organisation</param>
 /// <param name="people">names of members who hold no post</param>
-public sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry entry, Definition definition, ViewContext vietnamese, IReadOnlyDictionary<PersonId, string> people)
+public sealed class PaperWriter(
+    CasePaper paper,
+    CaseState state,
+    CaseEntry entry,
+    Definition definition,
+    ViewContext vietnamese,
+    IReadOnlyDictionary<PersonId, string> people
+)
 {
     private readonly Dictionary<string, object?> root = [];
 
     /// <summary>The rows of a paper that lists many cases.</summary>
     public IReadOnlyList<Dictionary<string, object?>> List { get; init; } = [];
+
     /// <summary>Who has no row on it, and why.</summary>
     public IReadOnlyList<(string Name, string Reason)> Missing { get; init; } = [];
+
     /// <summary>What was written beside the outcome of a step, by the step.</summary>
     public IReadOnlyDictionary<string, string> Comments { get; init; } = new Dictionary<string, string>();
+
     /// <summary>How its groups stand to the places that they have at a grade.</summary>
     public IReadOnlyList<string> Quotas { get; init; } = [];
+
     /// <summary>The row of the competence table that fits the case; null: none does, or the paper cites none.</summary>
     public Competence? Competence { get; init; }
 
@@ -40,41 +51,78 @@ public sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry entr
         {
             var words = OfVisit(step, visit);
             // a field of this name goes before it
-            if (Comments.TryGetValue(step, out var remark)) words.TryAdd("comment", remark);
+            if (Comments.TryGetValue(step, out var remark))
+                words.TryAdd("comment", remark);
             root[step] = words;
         }
         var own = root.GetValueOrDefault(paper.Step) as Dictionary<string, object?> ?? [];
-        if (entry.Events.OfType<WorkItemCompleted>().FirstOrDefault(done => done.Step == paper.Step) is { Comment: { Length: > 0 } comment }) own["comment"] = comment;
+        if (
+            entry.Events.OfType<WorkItemCompleted>().FirstOrDefault(done => done.Step == paper.Step) is
+            { Comment: { Length: > 0 } comment }
+        )
+            own["comment"] = comment;
         root["step"] = own;
-        root["fields"] = FieldsAt(paper.Step).Select(field => (field.Label.Vi, Words: own.GetValueOrDefault(field.Id) as string)).Where(field => field.Words is not null).Select(field => Words(("label", field.Vi), ("words", field.Words))).ToList();
-        if (paper.Row is { } row && Repeat(paper.Drawn.Rows) is { } repeat) root["row"] = OfRow(repeat.Fields, row);
+        root["fields"] = FieldsAt(paper.Step)
+            .Select(field => (field.Label.Vi, Words: own.GetValueOrDefault(field.Id) as string))
+            .Where(field => field.Words is not null)
+            .Select(field => Words(("label", field.Vi), ("words", field.Words)))
+            .ToList();
+        if (paper.Row is { } row && Repeat(paper.Drawn.Rows) is { } repeat)
+            root["row"] = OfRow(repeat.Fields, row);
         root["from"] = state.Visits.GetValueOrDefault(paper.Step)?.From is { } from ? Words((from, true)) : [];
         root["grounds"] = Cited([.. Grounds().Select(ground => ground.Cited).OfType<string>().Distinct()]);
         root["paper"] = OfPaper();
-        root["case"] = Words(("number", state.Number), ("name", state.Name), ("procedure", definition.Name.Vi), ("organisation", Name(state.Organisation)), ("above", Above(state.Organisation)), ("openedOn", Day(state.OpenedAt.Day)));
+        root["case"] = Words(
+            ("number", state.Number),
+            ("name", state.Name),
+            ("procedure", definition.Name.Vi),
+            ("organisation", Name(state.Organisation)),
+            ("above", Above(state.Organisation)),
+            ("openedOn", Day(state.OpenedAt.Day))
+        );
         root["subject"] = OfSubject();
         root["list"] = List;
         root["quotas"] = Quotas;
-        root["missing"] = Missing.Select(one => Words(("name", PersonNames.Written(one.Name)), ("reason", one.Reason))).ToList();
-        root["totals"] = List.GroupBy(row => row.GetValueOrDefault("grade") as string).Where(same => same.Key is not null).OrderByDescending(same => same.Count())
-            .Select(same => Words(("grade", same.Key), ("count", same.Count()), ("share", Percent.Of(same.Count(), List.Count)))).ToList();
+        root["missing"] = Missing
+            .Select(one => Words(("name", PersonNames.Written(one.Name)), ("reason", one.Reason)))
+            .ToList();
+        root["totals"] = List.GroupBy(row => row.GetValueOrDefault("grade") as string)
+            .Where(same => same.Key is not null)
+            .OrderByDescending(same => same.Count())
+            .Select(same =>
+                Words(("grade", same.Key), ("count", same.Count()), ("share", Percent.Of(same.Count(), List.Count)))
+            )
+            .ToList();
         return root;
     }
 
     /// <summary>The remarks with which steps ended last, as far as an entry knew them.</summary>
-    public static IReadOnlyDictionary<string, string> CommentsIn(IEnumerable<CaseEntry> entries, int upTo) => entries.Where(one => one.Number <= upTo).SelectMany(one => one.Events).OfType<WorkItemCompleted>()
-        .GroupBy(done => done.Step).Select(done => (done.Key, done.Last().Comment)).Where(one => one.Comment is { Length: > 0 }).ToDictionary(one => one.Key, one => one.Comment!);
+    public static IReadOnlyDictionary<string, string> CommentsIn(IEnumerable<CaseEntry> entries, int upTo) =>
+        entries
+            .Where(one => one.Number <= upTo)
+            .SelectMany(one => one.Events)
+            .OfType<WorkItemCompleted>()
+            .GroupBy(done => done.Step)
+            .Select(done => (done.Key, done.Last().Comment))
+            .Where(one => one.Comment is { Length: > 0 })
+            .ToDictionary(one => one.Key, one => one.Comment!);
 
     /// <summary>The case as one row of such a paper.</summary>
     public Dictionary<string, object?> AsRow(int number)
     {
-        foreach (var (step, visit) in state.Written) root[step] = OfVisit(step, visit);
+        foreach (var (step, visit) in state.Written)
+            root[step] = OfVisit(step, visit);
         root["step"] = root.GetValueOrDefault(paper.Step);
         root["no"] = number;
-        var graded = state.Written.Where(visit => !visit.Value.Lapsed && GradeOf(visit.Value).Length > 0).OrderByDescending(visit => visit.Value.At.Milliseconds).ToArray();
+        var graded = state
+            .Written.Where(visit => !visit.Value.Lapsed && GradeOf(visit.Value).Length > 0)
+            .OrderByDescending(visit => visit.Value.At.Milliseconds)
+            .ToArray();
         // an organisation is graded twice, itself and its leadership: the row says which
         var which = graded.Length == 0 || graded.Any(visit => visit.Key == paper.Step) ? paper.Step : graded[0].Key;
-        root["name"] = state.Subject.Person is null ? $"{Name(state.Organisation)}: {definition.Nodes.GetValueOrDefault(which)?.Label.Vi}" : PersonNames.Written(state.Subject.Name);
+        root["name"] = state.Subject.Person is null
+            ? $"{Name(state.Organisation)}: {definition.Nodes.GetValueOrDefault(which)?.Label.Vi}"
+            : PersonNames.Written(state.Subject.Name);
         root["cell"] = Name(state.Organisation);
         root["grade"] = graded.Select(visit => GradeOf(visit.Value)).FirstOrDefault();
         root["subject"] = OfSubject();
@@ -89,15 +137,22 @@ public sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry entr
         foreach (var id in paper.Drawn.Grounds)
             if (id == PrintedPaper.ByCompetence)
             {
-                if (Competence is { } table) yield return (table.State == "assumed" ? null : table.Basis, new(table.Basis, table.Basis), null);
+                if (Competence is { } table)
+                    yield return (table.State == "assumed" ? null : table.Basis, new(table.Basis, table.Basis), null);
             }
-            else if (InForce(id) is { } rule) yield return (rule.Basis?.InFull, new(rule.ViWithSource, rule.EnWithSource), rule.Id);
+            else if (InForce(id) is { } rule)
+                yield return (rule.Basis?.InFull, new(rule.ViWithSource, rule.EnWithSource), rule.Id);
     }
 
     /// <summary>The value of the paper's day; one that the drawing binds to another day (the end of the rating year) as the case has used it.</summary>
     private RuleValue? InForce(string id)
     {
-        if (definition.RulesOn.Any(bound => bound.Names(id)) && state.RulesUsed.LastOrDefault(value => value.StartsWith($"{id}@", StringComparison.Ordinal)) is { } used && vietnamese.Rules.Find(used) is { } held) return held;
+        if (
+            definition.RulesOn.Any(bound => bound.Names(id))
+            && state.RulesUsed.LastOrDefault(value => value.StartsWith($"{id}@", StringComparison.Ordinal)) is { } used
+            && vietnamese.Rules.Find(used) is { } held
+        )
+            return held;
         return vietnamese.Rules.TryAt(id, paper.Date, out var rule) ? rule : null;
     }
 
@@ -107,17 +162,32 @@ public sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry entr
         foreach (var id in paper.Drawn.Grounds)
             if (id == PrintedPaper.ByCompetence)
             {
-                if (Competence is { State: "assumed" } table) yield return (new(table.Basis, table.Basis), null);
+                if (Competence is { State: "assumed" } table)
+                    yield return (new(table.Basis, table.Basis), null);
             }
-            else if (InForce(id) is { State: Confidence.Assumed } rule) yield return (new(rule.Vi, rule.En), rule.Id);
+            else if (InForce(id) is { State: Confidence.Assumed } rule)
+                yield return (new(rule.Vi, rule.En), rule.Id);
         foreach (var (step, visit) in state.Visits)
-            if (visit.Vote is { } vote && (template.Contains($"{step}.vote.", StringComparison.Ordinal) || step == paper.Step && template.Contains("{{step.vote.", StringComparison.Ordinal)))
-                foreach (var rule in new[] { vote.Rule, vote.Quorum }.Distinct().Select(vietnamese.Rules.Find).OfType<RuleValue>().Where(rule => rule.State == Confidence.Assumed))
+            if (
+                visit.Vote is { } vote
+                && (
+                    template.Contains($"{step}.vote.", StringComparison.Ordinal)
+                    || step == paper.Step && template.Contains("{{step.vote.", StringComparison.Ordinal)
+                )
+            )
+                foreach (
+                    var rule in new[] { vote.Rule, vote.Quorum }
+                        .Distinct()
+                        .Select(vietnamese.Rules.Find)
+                        .OfType<RuleValue>()
+                        .Where(rule => rule.State == Confidence.Assumed)
+                )
                     yield return (new(rule.Vi, rule.En), rule.Id);
     }
 
     /// <summary>A text that is cited with its article is not cited once more as a whole.</summary>
-    private static List<string> Cited(ImmutableArray<string> grounds) => [.. grounds.Where(one => !grounds.Any(other => other.StartsWith($"{one}, ", StringComparison.Ordinal)))];
+    private static List<string> Cited(ImmutableArray<string> grounds) =>
+        [.. grounds.Where(one => !grounds.Any(other => other.StartsWith($"{one}, ", StringComparison.Ordinal)))];
 
     /// <summary>The people whose names it may need.</summary>
     public static IReadOnlyCollection<PersonId> PeopleIn(CaseState state, Definition definition)
@@ -128,18 +198,22 @@ public sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry entr
             Gather(FieldsOf(definition, step), visit.Data);
             people.UnionWith(visit.Vote?.Excluded.Select(one => one.Person) ?? []);
         }
-        if (state.Subject.Facts.Helper is { } helper) people.Add(helper);
+        if (state.Subject.Facts.Helper is { } helper)
+            people.Add(helper);
         return people;
 
         void Gather(ImmutableArray<Field> fields, JsonElement data)
         {
-            if (data.ValueKind != JsonValueKind.Object) return;
+            if (data.ValueKind != JsonValueKind.Object)
+                return;
             foreach (var field in fields)
                 if (data.TryGetProperty(field.Id, out var value))
                 {
-                    if (field.Type == FieldType.Member && Value.From(value).Number is { } id) people.Add(new PersonId((int)id));
+                    if (field.Type == FieldType.Member && Value.From(value).Number is { } id)
+                        people.Add(new PersonId((int)id));
                     else if (field.Type == FieldType.Repeat && value.ValueKind == JsonValueKind.Array)
-                        foreach (var row in value.EnumerateArray()) Gather(field.Fields, row);
+                        foreach (var row in value.EnumerateArray())
+                            Gather(field.Fields, row);
                 }
         }
     }
@@ -148,16 +222,34 @@ public sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry entr
     {
         var signs = Signer();
         return Words(
-            ("code", paper.Drawn.Code), ("name", paper.Drawn.Name.Vi), ("number", paper.Number), ("series", paper.Drawn.Series), ("date", LongDay(paper.Date)), ("place", Place(paper.Issuer)),
-            ("above", Above(paper.Issuer)?.ToUpperInvariant()), ("issuer", Committee(paper.Issuer).ToUpperInvariant()), ("issuerName", Committee(paper.Issuer)), ("body", Behalf()), ("post", signs.Post), ("signer", signs.Name));
+            ("code", paper.Drawn.Code),
+            ("name", paper.Drawn.Name.Vi),
+            ("number", paper.Number),
+            ("series", paper.Drawn.Series),
+            ("date", LongDay(paper.Date)),
+            ("place", Place(paper.Issuer)),
+            ("above", Above(paper.Issuer)?.ToUpperInvariant()),
+            ("issuer", Committee(paper.Issuer).ToUpperInvariant()),
+            ("issuerName", Committee(paper.Issuer)),
+            ("body", Behalf()),
+            ("post", signs.Post),
+            ("signer", signs.Name)
+        );
     }
 
     private Dictionary<string, object?> OfSubject()
     {
         var facts = state.Subject.Facts;
         return Words(
-            ("name", PersonNames.Written(state.Subject.Name)), ("birthDate", facts.Born?.ToString()), ("joinDate", facts.Joined?.ToString()), ("probationEnd", Day(facts.ProbationEnd)), ("officialDate", Day(facts.OfficialDate)),
-            ("decisionDate", Day(facts.DecisionDate)), ("cell", Name(facts.Cell ?? state.Organisation)), ("helper", facts.Helper is { } helper ? Name(helper) : null));
+            ("name", PersonNames.Written(state.Subject.Name)),
+            ("birthDate", facts.Born?.ToString()),
+            ("joinDate", facts.Joined?.ToString()),
+            ("probationEnd", Day(facts.ProbationEnd)),
+            ("officialDate", Day(facts.OfficialDate)),
+            ("decisionDate", Day(facts.DecisionDate)),
+            ("cell", Name(facts.Cell ?? state.Organisation)),
+            ("helper", facts.Helper is { } helper ? Name(helper) : null)
+        );
     }
 
     private Dictionary<string, object?> OfVisit(string step, Visit visit)
@@ -169,9 +261,12 @@ public sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry entr
         {
             words["outcome"] = human.Outcome(visit.Outcome)?.Label.Vi;
             words[$"outcome-{visit.Outcome}"] = true;
-            if (human.Issues is not null && state.Papers.LastOrDefault(one => one.Step == step) is { } issued) words["paper"] = Words(("number", issued.Number), ("date", LongDay(issued.Date)));
-            if (visit.Vote is { } vote) words["vote"] = OfVote(vote, visit);
-            if (visit.Found is { } found) Add(words, human.Paths, found);
+            if (human.Issues is not null && state.Papers.LastOrDefault(one => one.Step == step) is { } issued)
+                words["paper"] = Words(("number", issued.Number), ("date", LongDay(issued.Date)));
+            if (visit.Vote is { } vote)
+                words["vote"] = OfVote(vote, visit);
+            if (visit.Found is { } found)
+                Add(words, human.Paths, found);
         }
         return words;
     }
@@ -181,12 +276,21 @@ public sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry entr
     {
         foreach (var path in paths)
             if (Value.At(found, path.Path) is { IsEmpty: false } value)
-                Put(words, path.Path, path.Columns.IsEmpty ? Said(path, value) : value.Items.OfType<ObjectValue>().Select(row =>
-                {
-                    var cells = new Dictionary<string, object?>();
-                    Add(cells, path.Columns, row.Json);
-                    return cells;
-                }).ToList());
+                Put(
+                    words,
+                    path.Path,
+                    path.Columns.IsEmpty
+                        ? Said(path, value)
+                        : value
+                            .Items.OfType<ObjectValue>()
+                            .Select(row =>
+                            {
+                                var cells = new Dictionary<string, object?>();
+                                Add(cells, path.Columns, row.Json);
+                                return cells;
+                            })
+                            .ToList()
+                );
     }
 
     /// <summary>A template names "count.good" as words within words.</summary>
@@ -195,28 +299,60 @@ public sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry entr
         var names = path.Split('.');
         foreach (var name in names[..^1])
         {
-            if (!words.TryGetValue(name, out var inside)) words[name] = inside = new Dictionary<string, object?>();
-            if (inside is not Dictionary<string, object?> deeper) return;
+            if (!words.TryGetValue(name, out var inside))
+                words[name] = inside = new Dictionary<string, object?>();
+            if (inside is not Dictionary<string, object?> deeper)
+                return;
             words = deeper;
         }
         words.TryAdd(names[^1], value);
     }
 
-    private string Said(RecordPath path, Value value) => path.Type switch
-    {
-        RecordPath.Member when value.Whole is { } id => Name(new PersonId(id)),
-        RecordPath.Organisation when value.Whole is { } id => Name(new OrganisationId(id)),
-        _ => value.Print(),
-    };
+    private string Said(RecordPath path, Value value) =>
+        path.Type switch
+        {
+            RecordPath.Member when value.Whole is { } id => Name(new PersonId(id)),
+            RecordPath.Organisation when value.Whole is { } id => Name(new OrganisationId(id)),
+            _ => value.Print(),
+        };
 
     private Dictionary<string, object?> OfVote(VoteRecord vote, Visit visit)
     {
-        int? Count(string id) => visit.Data.TryGetProperty(id, out var value) && Value.From(value).Number is { } number ? (int)number : null;
+        int? Count(string id) =>
+            visit.Data.TryGetProperty(id, out var value) && Value.From(value).Number is { } number ? (int)number : null;
         var words = Words(
-            ("body", vote.Body is { } body ? body == Bodies.CellMeeting ? "Hội nghị" : vietnamese.Organisations.Bodies.NameOf(body) : null), ("organisation", vote.Organisation is { } at ? vote.Body is Bodies.StandingCommittee or Bodies.PermanentMembers ? Committee(at) : Name(at) : null), ("base", vote.Base), ("presentNeeded", vote.PresentNeeded), ("needed", vote.Needed), ("for", vote.For),
-            ("convened", vote.Counted.Length + vote.Excluded.Length), ("invalid", Count(VoteSheetFields.Collected) - Count(VoteSheetFields.Valid)), ("threshold", Rule(vote.Rule)), ("quorum", Rule(vote.Quorum)), ("words", vote.Vi));
-        if (visit.Outcome == Vote.Reached) words["reached"] = true;
-        words["excluded"] = ExclusionReasons.OnMinutes([.. vote.Excluded.Select(one => (Name(one.Person), one.Reason))]).Select(one => Words(("name", one.Name), ("reason", one.Reason))).ToList();
+            (
+                "body",
+                vote.Body is { } body
+                    ? body == Bodies.CellMeeting
+                        ? "Hội nghị"
+                        : vietnamese.Organisations.Bodies.NameOf(body)
+                    : null
+            ),
+            (
+                "organisation",
+                vote.Organisation is { } at
+                    ? vote.Body is Bodies.StandingCommittee or Bodies.PermanentMembers
+                        ? Committee(at)
+                        : Name(at)
+                    : null
+            ),
+            ("base", vote.Base),
+            ("presentNeeded", vote.PresentNeeded),
+            ("needed", vote.Needed),
+            ("for", vote.For),
+            ("convened", vote.Counted.Length + vote.Excluded.Length),
+            ("invalid", Count(VoteSheetFields.Collected) - Count(VoteSheetFields.Valid)),
+            ("threshold", Rule(vote.Rule)),
+            ("quorum", Rule(vote.Quorum)),
+            ("words", vote.Vi)
+        );
+        if (visit.Outcome == Vote.Reached)
+            words["reached"] = true;
+        words["excluded"] = ExclusionReasons
+            .OnMinutes([.. vote.Excluded.Select(one => (Name(one.Person), one.Reason))])
+            .Select(one => Words(("name", one.Name), ("reason", one.Reason)))
+            .ToList();
         return words;
     }
 
@@ -226,24 +362,46 @@ public sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry entr
     private Dictionary<string, object?> OfRow(ImmutableArray<Field> fields, JsonElement data)
     {
         var words = new Dictionary<string, object?>();
-        if (data.ValueKind != JsonValueKind.Object) return words;
-        foreach (var (field, view) in fields.Zip(FieldViews.Of(fields, FormSources.None with { Values = data }, vietnamese)))
+        if (data.ValueKind != JsonValueKind.Object)
+            return words;
+        foreach (
+            var (field, view) in fields.Zip(FieldViews.Of(fields, FormSources.None with { Values = data }, vietnamese))
+        )
         {
-            if (view.Value is not { } value || view.ValueWords is not { Length: > 0 } said) continue;
+            if (view.Value is not { } value || view.ValueWords is not { Length: > 0 } said)
+                continue;
             words[field.Id] = field.Type switch
             {
                 FieldType.Member when Value.From(value).Number is { } id => Name(new PersonId((int)id)),
-                FieldType.Repeat when value.ValueKind == JsonValueKind.Array => value.EnumerateArray().Select(row => OfRow(field.Fields, row)).ToList(),
-                FieldType.Scores when value.ValueKind == JsonValueKind.Object => PaperScoreWords.Of(field.Scores!, value, vietnamese.Rules, paper.Date),
+                FieldType.Repeat when value.ValueKind == JsonValueKind.Array => value
+                    .EnumerateArray()
+                    .Select(row => OfRow(field.Fields, row))
+                    .ToList(),
+                FieldType.Scores when value.ValueKind == JsonValueKind.Object => PaperScoreWords.Of(
+                    field.Scores!,
+                    value,
+                    vietnamese.Rules,
+                    paper.Date
+                ),
                 // the name of the person concerned, typed anew
                 FieldType.Text when field.Prefill is PathTerm { Path: "subject.name" } => PersonNames.Written(said),
                 _ => said,
             };
-            if (field.Fields.FirstOrDefault(column => column.Type == FieldType.Member) is { } who && words[field.Id] is List<Dictionary<string, object?>> rows)
-                words[field.Id + PaperWords.ByName] = rows.OrderBy(row => NameOrder.Of(row.GetValueOrDefault(who.Id) as string ?? ""), StringComparer.Ordinal).ToList();
-            if (field.Type == FieldType.YesNo && value.ValueKind == JsonValueKind.True) words[$"{field.Id}-yes"] = true;
-            if (field.Type == FieldType.Choice && value.ValueKind == JsonValueKind.String) words[$"{field.Id}-{value.GetString()}"] = true;
-            if (Chosen(field, value) is var (fieldsThere, row)) words[field.Id] = OfRow(fieldsThere, row);
+            if (
+                field.Fields.FirstOrDefault(column => column.Type == FieldType.Member) is { } who
+                && words[field.Id] is List<Dictionary<string, object?>> rows
+            )
+                words[field.Id + PaperWords.ByName] = rows.OrderBy(
+                        row => NameOrder.Of(row.GetValueOrDefault(who.Id) as string ?? ""),
+                        StringComparer.Ordinal
+                    )
+                    .ToList();
+            if (field.Type == FieldType.YesNo && value.ValueKind == JsonValueKind.True)
+                words[$"{field.Id}-yes"] = true;
+            if (field.Type == FieldType.Choice && value.ValueKind == JsonValueKind.String)
+                words[$"{field.Id}-{value.GetString()}"] = true;
+            if (Chosen(field, value) is var (fieldsThere, row))
+                words[field.Id] = OfRow(fieldsThere, row);
         }
         return words;
     }
@@ -251,26 +409,49 @@ public sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry entr
     /// <summary>The row of an earlier step that a choice from its rows names.</summary>
     private (ImmutableArray<Field> Fields, JsonElement Row)? Chosen(Field field, JsonElement value)
     {
-        if (field.OptionsFrom?.Split('.') is not [var step, var repeat] || !int.TryParse(Value.From(value).Print(), CultureInfo.InvariantCulture, out var number)) return null;
-        if (FieldsAt(step).FirstOrDefault(other => other.Id == repeat) is not { Type: FieldType.Repeat } rows || !state.Visits.TryGetValue(step, out var visit)) return null;
-        return visit.Data.TryGetProperty(repeat, out var list) && list.ValueKind == JsonValueKind.Array && number >= 1 && number <= list.GetArrayLength() ? (rows.Fields, list[number - 1]) : null;
+        if (
+            field.OptionsFrom?.Split('.') is not [var step, var repeat]
+            || !int.TryParse(Value.From(value).Print(), CultureInfo.InvariantCulture, out var number)
+        )
+            return null;
+        if (
+            FieldsAt(step).FirstOrDefault(other => other.Id == repeat) is not { Type: FieldType.Repeat } rows
+            || !state.Visits.TryGetValue(step, out var visit)
+        )
+            return null;
+        return
+            visit.Data.TryGetProperty(repeat, out var list)
+            && list.ValueKind == JsonValueKind.Array
+            && number >= 1
+            && number <= list.GetArrayLength()
+            ? (rows.Fields, list[number - 1])
+            : null;
     }
 
-    private Field? Repeat(string? rows) => rows is null ? null : FieldsAt(paper.Step).FirstOrDefault(field => field.Id == rows);
+    private Field? Repeat(string? rows) =>
+        rows is null ? null : FieldsAt(paper.Step).FirstOrDefault(field => field.Id == rows);
 
     private ImmutableArray<Field> FieldsAt(string step) => FieldsOf(definition, step);
 
     /// <summary>What a step or an interrupt asks for.</summary>
-    internal static ImmutableArray<Field> FieldsOf(Definition definition, string step) => definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields
+    internal static ImmutableArray<Field> FieldsOf(Definition definition, string step) =>
+        definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields
         : definition.Interrupts.FirstOrDefault(interrupt => interrupt.Id == step) is { } interrupt
-            ? [.. interrupt.Fields, new("reason", FieldType.LongText, new("Lý do", "Reason")), new("on", FieldType.Date, new("Ngày", "Date")), new("organisation", FieldType.Organisation, new("Nơi đến", "To"))]
-            : [];
+            ?
+            [
+                .. interrupt.Fields,
+                new("reason", FieldType.LongText, new("Lý do", "Reason")),
+                new("on", FieldType.Date, new("Ngày", "Date")),
+                new("organisation", FieldType.Organisation, new("Nơi đến", "To")),
+            ]
+        : [];
 
     /// <summary>In whose name it is signed: T/M for a body, T/L by its order.</summary>
     private string Behalf()
     {
         var on = paper.Date;
-        if (IsCell(paper.Issuer, on)) return "T/M CHI BỘ";
+        if (IsCell(paper.Issuer, on))
+            return "T/M CHI BỘ";
         var body = Voted switch
         {
             Bodies.InspectionCommission => "ỦY BAN KIỂM TRA",
@@ -282,12 +463,24 @@ public sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry entr
     }
 
     /// <summary>The body of the issuer that voted last in the case.</summary>
-    private string? Voted => state.Visits.Values.OrderBy(visit => visit.Number).Select(visit => visit.Body).LastOrDefault(body => body?.Organisation == paper.Issuer)?.Body;
+    private string? Voted =>
+        state
+            .Visits.Values.OrderBy(visit => visit.Number)
+            .Select(visit => visit.Body)
+            .LastOrDefault(body => body?.Organisation == paper.Issuer)
+            ?.Body;
 
     private (string Post, string? Name) Signer()
     {
-        var role = paper.Drawn.Signs ?? (IsCell(paper.Issuer, paper.Date) ? Roles.CellSecretary : Voted == Bodies.InspectionCommission ? Roles.InspectionHead : Roles.CommitteeSecretary);
-        var holder = vietnamese.Organisations.Holders(role, paper.Issuer, paper.Date).FirstOrDefault(one => one.How != Holder.OnBehalf && one.Organisation == paper.Issuer);
+        var role = paper.Drawn.Signs
+            ?? (
+                IsCell(paper.Issuer, paper.Date) ? Roles.CellSecretary
+                : Voted == Bodies.InspectionCommission ? Roles.InspectionHead
+                : Roles.CommitteeSecretary
+            );
+        var holder = vietnamese
+            .Organisations.Holders(role, paper.Issuer, paper.Date)
+            .FirstOrDefault(one => one.How != Holder.OnBehalf && one.Organisation == paper.Issuer);
         var post = (holder?.Role ?? role) switch
         {
             Roles.CellSecretary or Roles.CommitteeSecretary => "BÍ THƯ",
@@ -298,30 +491,45 @@ public sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry entr
         return (post, holder is null ? null : PersonNames.Written(holder.Name));
     }
 
-    private bool IsCell(OrganisationId id, DateOnly on) => vietnamese.Organisations.Find(id) is not null && OrganisationTypes.IsCell(vietnamese.Organisations.TypeAt(id, on));
+    private bool IsCell(OrganisationId id, DateOnly on) =>
+        vietnamese.Organisations.Find(id) is not null
+        && OrganisationTypes.IsCell(vietnamese.Organisations.TypeAt(id, on));
 
     // as it was called when the paper came about, whatever was recorded since
-    private string Name(OrganisationId id) => vietnamese.Organisations.Find(id)?.Named(entry.At).Name ?? vietnamese.Organisations.NameOf(id);
+    private string Name(OrganisationId id) =>
+        vietnamese.Organisations.Find(id)?.Named(entry.At).Name ?? vietnamese.Organisations.NameOf(id);
+
     private string Name(PersonId id) => PersonNames.Written(people.GetValueOrDefault(id) ?? vietnamese.NameOf(id));
 
     private string Committee(OrganisationId id) => CommitteeNames.Of(Name(id));
 
     private string? Above(OrganisationId id) =>
-        vietnamese.Organisations.Find(id) is not null && vietnamese.Organisations.AncestorsAt(id, paper.Date) is [var up, ..] ? Name(up) : null;
+        vietnamese.Organisations.Find(id) is not null
+        && vietnamese.Organisations.AncestorsAt(id, paper.Date) is [var up, ..]
+            ? Name(up)
+            : null;
 
-    private string? Place(OrganisationId id) => vietnamese.Organisations.Find(id) is null ? null : CommitteeNames.PlaceOf(id, vietnamese.Organisations, paper.Date, entry.At);
+    private string? Place(OrganisationId id) =>
+        vietnamese.Organisations.Find(id) is null
+            ? null
+            : CommitteeNames.PlaceOf(id, vietnamese.Organisations, paper.Date, entry.At);
 
     private static string? Day(DateOnly? day) => day?.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
 
     /// <summary>As Party papers are dated: days below 10 and months below 3 with a nought.</summary>
-    private static string LongDay(DateOnly day) => string.Create(CultureInfo.InvariantCulture, $"ngày {day.Day:00} tháng {(day.Month < 3 ? $"{day.Month:00}" : $"{day.Month}")} năm {day.Year}");
+    private static string LongDay(DateOnly day) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"ngày {day.Day:00} tháng {(day.Month < 3 ? $"{day.Month:00}" : $"{day.Month}")} năm {day.Year}"
+        );
 
     /// <summary>Only what is known: an empty word is none.</summary>
     private static Dictionary<string, object?> Words(params ReadOnlySpan<(string Name, object? Value)> words)
     {
         var known = new Dictionary<string, object?>();
         foreach (var (name, value) in words)
-            if (value is not (null or "")) known[name] = value;
+            if (value is not (null or ""))
+                known[name] = value;
         return known;
     }
 }

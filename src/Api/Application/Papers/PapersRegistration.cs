@@ -7,17 +7,18 @@ namespace Procedures.Api.Application.Papers;
 public static class PapersRegistration
 {
     /// <summary>Papers of cases, their files and scans, and the books of their numbers.</summary>
-    public static IServiceCollection AddPapers(this IServiceCollection services) => services
-        .AddSingleton(provider => new PaperPress(provider.GetRequiredService<ShippedFiles>().Shipped))
-        .AddSingleton<ListedCases>()
-        .AddSingleton<PaperCodes>()
-        .AddSingleton<FileCommands>()
-        .AddSingleton<ScanCommands>()
-        .AddSingleton<PaperQueries>()
-        .AddSingleton<SimulatedPapers>()
-        .AddSingleton<TemplateTrials>()
-        .AddSingleton<PaperSummaries>()
-        .AddSingleton<PaperRegisterQueries>()
-        .AddSingleton<PaperCommands>()
-        .AddSingleton<ITakenList, PaperList>();
+    public static IServiceCollection AddPapers(this IServiceCollection services) =>
+        services
+            .AddSingleton(provider => new PaperPress(provider.GetRequiredService<ShippedFiles>().Shipped))
+            .AddSingleton<ListedCases>()
+            .AddSingleton<PaperCodes>()
+            .AddSingleton<FileCommands>()
+            .AddSingleton<ScanCommands>()
+            .AddSingleton<PaperQueries>()
+            .AddSingleton<SimulatedPapers>()
+            .AddSingleton<TemplateTrials>()
+            .AddSingleton<PaperSummaries>()
+            .AddSingleton<PaperRegisterQueries>()
+            .AddSingleton<PaperCommands>()
+            .AddSingleton<ITakenList, PaperList>();
 }

@@ -13,18 +13,51 @@ public sealed class ScanCommands(CaseQueries cases, CaseCommands acts)
 {
     /// <param name="of">the paper's name in addresses, or the code of a line of the dossier</param>
     public static ScannedLine? Find(CaseView @case, string of) =>
-        @case.Papers.FirstOrDefault(paper => paper.Id == of) is { } made ? new(new(made.Code, made.Id), made.Number is { } number ? $"{made.Name} {number}" : made.Name, made.Scans ?? [])
-        : @case.Dossier.FirstOrDefault(line => line.Code == of) is { } asked ? new(new(asked.Code), asked.Name, asked.Scans ?? []) : null;
+        @case.Papers.FirstOrDefault(paper => paper.Id == of) is { } made
+            ? new(
+                new(made.Code, made.Id),
+                made.Number is { } number ? $"{made.Name} {number}" : made.Name,
+                made.Scans ?? []
+            )
+        : @case.Dossier.FirstOrDefault(line => line.Code == of) is { } asked
+            ? new(new(asked.Code), asked.Name, asked.Scans ?? [])
+        : null;
 
-    public Task<ActResult> AddAsync(Viewer viewer, CaseId? id, string of, IEnumerable<string> files, Idempotency? idempotency = null) =>
-        DoAsync(viewer, id, of, (line, by) => new AddScans(line.Line, [.. files]) { By = by }, idempotency);
+    public Task<ActResult> AddAsync(
+        Viewer viewer,
+        CaseId? id,
+        string of,
+        IEnumerable<string> files,
+        Idempotency? idempotency = null
+    ) => DoAsync(viewer, id, of, (line, by) => new AddScans(line.Line, [.. files]) { By = by }, idempotency);
 
     /// <summary>It is taken off the line on which it lies.</summary>
-    public Task<ActResult> TakeOffAsync(Viewer viewer, CaseId? id, string of, string file, string reason, Idempotency? idempotency = null) =>
-        DoAsync(viewer, id, of, (line, by) => new TakeOffScan(line.Line, line.Scans.Any(scan => scan.Id == file) ? file : "", reason) { By = by }, idempotency);
+    public Task<ActResult> TakeOffAsync(
+        Viewer viewer,
+        CaseId? id,
+        string of,
+        string file,
+        string reason,
+        Idempotency? idempotency = null
+    ) =>
+        DoAsync(
+            viewer,
+            id,
+            of,
+            (line, by) =>
+                new TakeOffScan(line.Line, line.Scans.Any(scan => scan.Id == file) ? file : "", reason) { By = by },
+            idempotency
+        );
 
-    private async Task<ActResult> DoAsync(Viewer viewer, CaseId? id, string of, Func<ScannedLine, Actor, Command> command, Idempotency? idempotency) =>
-        id is not { } known || await cases.CaseAsync(viewer, known, Language.Vietnamese) is not { } found ? ActResult.No(Refusal.NoSuchCase)
+    private async Task<ActResult> DoAsync(
+        Viewer viewer,
+        CaseId? id,
+        string of,
+        Func<ScannedLine, Actor, Command> command,
+        Idempotency? idempotency
+    ) =>
+        id is not { } known || await cases.CaseAsync(viewer, known, Language.Vietnamese) is not { } found
+            ? ActResult.No(Refusal.NoSuchCase)
         : Find(found, of) is not { } line ? ActResult.No(Refusals.NotFound)
         // also of a case that has ended: there the engine asks for no right
         : !found.May.Scan ? ActResult.No(Refusal.NotAllowed)

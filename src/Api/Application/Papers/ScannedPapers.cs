@@ -16,19 +16,31 @@ internal sealed class ScannedPapers
     {
         var read = new ScannedPapers();
         foreach (var entry in entries)
-            foreach (var @event in entry.Events)
-                switch (@event)
-                {
-                    case PaperScanned scanned: read.scans.AddRange(scanned.Files.Select(file => (scanned.Line, entry.Number, new ScanView(file, entry.On, entry.PersonName)))); break;
-                    case ScanTakenOff taken: read.scans.RemoveAll(one => one.Line == taken.Line && one.Scan.Id == taken.File); break;
-                    // the paper of a step that was taken back has not come about; the next one has its name
-                    case TakenBack back: read.scans.RemoveAll(one => one.Line.Step == back.Step && one.Entry > back.Before.Version); break;
-                }
+        foreach (var @event in entry.Events)
+            switch (@event)
+            {
+                case PaperScanned scanned:
+                    read.scans.AddRange(
+                        scanned.Files.Select(file =>
+                            (scanned.Line, entry.Number, new ScanView(file, entry.On, entry.PersonName))
+                        )
+                    );
+                    break;
+                case ScanTakenOff taken:
+                    read.scans.RemoveAll(one => one.Line == taken.Line && one.Scan.Id == taken.File);
+                    break;
+                // the paper of a step that was taken back has not come about; the next one has its name
+                case TakenBack back:
+                    read.scans.RemoveAll(one => one.Line.Step == back.Step && one.Entry > back.Before.Version);
+                    break;
+            }
         return read;
     }
 
-    public ImmutableArray<ScanView> On(PaperLine line) => [.. scans.Where(one => one.Line == line).Select(one => one.Scan)];
+    public ImmutableArray<ScanView> On(PaperLine line) =>
+        [.. scans.Where(one => one.Line == line).Select(one => one.Scan)];
 
     /// <summary>On a line of the dossier lies also what was scanned of the paper of this code that the case has made.</summary>
-    public ImmutableArray<ScanView> OnDossier(string code) => [.. scans.Where(one => one.Line.Code == code).Select(one => one.Scan)];
+    public ImmutableArray<ScanView> OnDossier(string code) =>
+        [.. scans.Where(one => one.Line.Code == code).Select(one => one.Scan)];
 }

@@ -20,24 +20,49 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
     private const int MostKept = 60;
 
     /// <summary>Who writes a template looks at the same paper again and again.</summary>
-    private readonly ConcurrentDictionary<(string Version, string Code, DateOnly Today, long Register), Dictionary<string, object?>?> told = [];
+    private readonly ConcurrentDictionary<
+        (string Version, string Code, DateOnly Today, long Register),
+        Dictionary<string, object?>?
+    > told = [];
 
     /// <summary>What a paper would say of such a case; null: no story comes there by examples alone.</summary>
-    public async Task<Dictionary<string, object?>?> WordsAsync(Definition definition, PrintedPaper paper, DateOnly today, CancellationToken cancel = default)
+    public async Task<Dictionary<string, object?>?> WordsAsync(
+        Definition definition,
+        PrintedPaper paper,
+        DateOnly today,
+        CancellationToken cancel = default
+    )
     {
         var key = (definition.VersionId, paper.Code, today, register.Current.Version);
-        if (told.TryGetValue(key, out var known)) return known;
-        if (told.Count > MostKept) told.Clear();
+        if (told.TryGetValue(key, out var known))
+            return known;
+        if (told.Count > MostKept)
+            told.Clear();
         return told[key] = await TellAsync(definition, paper, today, cancel);
     }
 
-    private async Task<Dictionary<string, object?>?> TellAsync(Definition definition, PrintedPaper paper, DateOnly today, CancellationToken cancel)
+    private async Task<Dictionary<string, object?>?> TellAsync(
+        Definition definition,
+        PrintedPaper paper,
+        DateOnly today,
+        CancellationToken cancel
+    )
     {
         foreach (var step in paper.Of.Where(definition.Nodes.ContainsKey))
         {
             var scenario = Story(definition, definition.Step(step), paper, today);
             var (told, _) = await simulations.TellAsync(scenario, scenario.Cases[0], definition, cancel);
-            if (told is not null && Of(told.Run.Province).Where(one => one.Procedure == definition.Id && one.Paper.Drawn.Code == paper.Code && one.Paper.Step == step).Select(one => one.Writer.Write()).LastOrDefault() is { } words) return words;
+            if (
+                told is not null
+                && Of(told.Run.Province)
+                    .Where(one =>
+                        one.Procedure == definition.Id && one.Paper.Drawn.Code == paper.Code && one.Paper.Step == step
+                    )
+                    .Select(one => one.Writer.Write())
+                    .LastOrDefault()
+                    is { } words
+            )
+                return words;
         }
         return null;
     }
@@ -46,18 +71,44 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
     public static IEnumerable<(string Procedure, CasePaper Paper, PaperWriter Writer)> Of(SimulatedProvince province)
     {
         var viewer = new Viewer("", new PersonId(1), "", "", [], false, province.Today);
-        var context = new ViewContext(viewer, Language.Vietnamese, province.Now, province.Organisations, province.Competence, province.Rules, Calendars.Of(province.Calendar), ImmutableDictionary<PersonId, string>.Empty);
-        var names = province.Register.Persons.ToDictionary(person => person, person => province.Register.History(person)[^1].Record.Name);
-        return province.Cases.SelectMany(one => CasePapers.Of(one.Entries, one.Definition, context).Select(paper =>
-        {
-            var state = PaperQueries.AsOf(one.Entries, paper.Entry);
-            PaperWriter Writer(IReadOnlyList<Dictionary<string, object?>> list) => new(paper, state, one.Entries.First(entry => entry.Number == paper.Entry), one.Definition, context, names)
-            {
-                List = list, Comments = PaperWriter.CommentsIn(one.Entries, paper.Entry), Competence = province.CompetenceOfPaper(one, state, paper.Date),
-            };
-            // a paper for many cases has a row for this one
-            return (one.Definition.Id, paper, Writer(paper.Drawn.List ? [Writer([]).AsRow(1)] : []));
-        }));
+        var context = new ViewContext(
+            viewer,
+            Language.Vietnamese,
+            province.Now,
+            province.Organisations,
+            province.Competence,
+            province.Rules,
+            Calendars.Of(province.Calendar),
+            ImmutableDictionary<PersonId, string>.Empty
+        );
+        var names = province.Register.Persons.ToDictionary(
+            person => person,
+            person => province.Register.History(person)[^1].Record.Name
+        );
+        return province.Cases.SelectMany(one =>
+            CasePapers
+                .Of(one.Entries, one.Definition, context)
+                .Select(paper =>
+                {
+                    var state = PaperQueries.AsOf(one.Entries, paper.Entry);
+                    PaperWriter Writer(IReadOnlyList<Dictionary<string, object?>> list) =>
+                        new(
+                            paper,
+                            state,
+                            one.Entries.First(entry => entry.Number == paper.Entry),
+                            one.Definition,
+                            context,
+                            names
+                        )
+                        {
+                            List = list,
+                            Comments = PaperWriter.CommentsIn(one.Entries, paper.Entry),
+                            Competence = province.CompetenceOfPaper(one, state, paper.Date),
+                        };
+                    // a paper for many cases has a row for this one
+                    return (one.Definition.Id, paper, Writer(paper.Drawn.List ? [Writer([]).AsRow(1)] : []));
+                })
+        );
     }
 
     private static Scenario Story(Definition definition, HumanStep step, PrintedPaper paper, DateOnly today)
@@ -65,23 +116,38 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
         var daily = definition.Start.Daily is not null;
         var done = new JsonObject { ["do"] = "complete", ["step"] = step.Id };
         // what the step finds out by itself nobody can ask for
-        if (paper.Outcomes.FirstOrDefault(outcome => step.Outcome(outcome) is { Computed: false }) is { } outcome) done["outcome"] = outcome;
+        if (paper.Outcomes.FirstOrDefault(outcome => step.Outcome(outcome) is { Computed: false }) is { } outcome)
+            done["outcome"] = outcome;
         var story = new JsonObject
         {
-            ["specification"] = 0, ["name"] = "paper", ["procedure"] = definition.Id,
-            ["cases"] = new JsonArray(new JsonObject
-            {
-                ["name"] = "paper",
-                ["given"] = new JsonObject
+            ["specification"] = 0,
+            ["name"] = "paper",
+            ["procedure"] = definition.Id,
+            ["cases"] = new JsonArray(
+                new JsonObject
                 {
-                    ["clock"] = Written(today),
-                    ["subject"] = daily ? new JsonObject { ["joinDate"] = Written(today.AddMonths(-11)) } : definition.SubjectKind == Subject.Member ? new JsonObject { ["official"] = 5 } : new JsonObject(),
-                },
-                ["steps"] = new JsonArray(daily ? new JsonObject { ["at"] = Written(today.AddMonths(1)) } : new JsonObject { ["do"] = "open" }, new JsonObject { ["do"] = "go", ["to"] = step.Id }, done),
-            }),
+                    ["name"] = "paper",
+                    ["given"] = new JsonObject
+                    {
+                        ["clock"] = Written(today),
+                        ["subject"] =
+                            daily ? new JsonObject { ["joinDate"] = Written(today.AddMonths(-11)) }
+                            : definition.SubjectKind == Subject.Member ? new JsonObject { ["official"] = 5 }
+                            : new JsonObject(),
+                    },
+                    ["steps"] = new JsonArray(
+                        daily
+                            ? new JsonObject { ["at"] = Written(today.AddMonths(1)) }
+                            : new JsonObject { ["do"] = "open" },
+                        new JsonObject { ["do"] = "go", ["to"] = step.Id },
+                        done
+                    ),
+                }
+            ),
         };
         return Scenario.Read(story.ToJsonString());
     }
 
-    private static string Written(DateOnly day) => day.ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
+    private static string Written(DateOnly day) =>
+        day.ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
 }

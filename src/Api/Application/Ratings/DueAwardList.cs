@@ -11,15 +11,38 @@ internal sealed class DueAwardList(RatingLists lists, Views views) : ITakenList
     public string Id => "awards-due";
     public Text Lines { get; } = new("đảng viên xuất sắc nhiều năm liền", "members excellent years running");
 
-    public async ValueTask<TakenList?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel)
+    public async ValueTask<TakenList?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
     {
-        var (query, context) = (RatingTableList.QueryOf(viewer, filter) with { Object = RatingQuery.Member, Only = null }, views.Context(viewer, language));
-        if (await lists.DueAsync(viewer, query, null, language, cancel) is null) return null;
-        return new(ListWords.OfWhom(context, query.Unit),
-            [new(context.Say("Đảng viên", "Member"), 30), new(context.Say("Chi bộ", "Cell"), 40), new(context.Say("Số năm liền", "Years running"), 12), new(context.Say("Kết quả", "Result"), 40)],
-            Paged.AllAsync(cursor => lists.DueAsync(viewer, query, cursor, language, cancel), cancel).Select<DueAwardView, SheetValue[]>(one => [one.Name, one.Above, one.Years, one.Words]))
+        var (query, context) = (
+            RatingTableList.QueryOf(viewer, filter) with
+            {
+                Object = RatingQuery.Member,
+                Only = null,
+            },
+            views.Context(viewer, language)
+        );
+        if (await lists.DueAsync(viewer, query, null, language, cancel) is null)
+            return null;
+        return new(
+            ListWords.OfWhom(context, query.Unit),
+            [
+                new(context.Say("Đảng viên", "Member"), 30),
+                new(context.Say("Chi bộ", "Cell"), 40),
+                new(context.Say("Số năm liền", "Years running"), 12),
+                new(context.Say("Kết quả", "Result"), 40),
+            ],
+            Paged
+                .AllAsync(cursor => lists.DueAsync(viewer, query, cursor, language, cancel), cancel)
+                .Select<DueAwardView, SheetValue[]>(one => [one.Name, one.Above, one.Years, one.Words])
+        )
         {
-            Narrowed = [new($"tính đến năm {query.Year}", $"up to {query.Year}")], IsOfPeople = true,
+            Narrowed = [new($"tính đến năm {query.Year}", $"up to {query.Year}")],
+            IsOfPeople = true,
         };
     }
 }

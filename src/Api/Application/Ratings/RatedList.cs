@@ -10,19 +10,54 @@ internal sealed class RatedList(RatingLists lists, RatingFigures figures) : ITak
     public string Id => "rated";
     public Text Lines { get; } = new("kết quả xếp loại", "ratings");
 
-    public async ValueTask<TakenList?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel)
+    public async ValueTask<TakenList?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
     {
-        var (query, grade, underReview) = (RatingTableList.QueryOf(viewer, filter), filter["grade"], filter.Flag("underReview"));
-        if (await figures.OfAsync(viewer, query, RatingFigures.ByUnit, language, cancel) is not { } table) return null;
+        var (query, grade, underReview) = (
+            RatingTableList.QueryOf(viewer, filter),
+            filter["grade"],
+            filter.Flag("underReview")
+        );
+        if (await figures.OfAsync(viewer, query, RatingFigures.ByUnit, language, cancel) is not { } table)
+            return null;
         string Say(string vi, string en) => language == Language.English ? en : vi;
-        return new(new(table.Unit.Name),
+        return new(
+            new(table.Unit.Name),
             [
-                new(Say("Đảng viên, tổ chức", "Member or organisation"), 32), new(Say("Nơi xếp loại", "Rated at"), 40), new(Say("Kết quả", "Result"), 28), new(Say("Điểm", "Points"), 10),
-                new(Say("Số quyết định", "Decision"), 18), new(Say("Ngày quyết định", "Decided on"), 12), new(Say("Đang xem xét lại", "Under review"), 12),
-            ], Paged.AllAsync(cursor => lists.OfAsync(viewer, query, grade, underReview, cursor, language, cancel), cancel).Select<RatingView, SheetValue[]>(one =>
-                [one.Name, one.Above, one.GradeName, one.Points, one.DecisionNo, one.DecidedOn, one.IsUnderReview ? Say("có", "yes") : null]))
+                new(Say("Đảng viên, tổ chức", "Member or organisation"), 32),
+                new(Say("Nơi xếp loại", "Rated at"), 40),
+                new(Say("Kết quả", "Result"), 28),
+                new(Say("Điểm", "Points"), 10),
+                new(Say("Số quyết định", "Decision"), 18),
+                new(Say("Ngày quyết định", "Decided on"), 12),
+                new(Say("Đang xem xét lại", "Under review"), 12),
+            ],
+            Paged
+                .AllAsync(cursor => lists.OfAsync(viewer, query, grade, underReview, cursor, language, cancel), cancel)
+                .Select<RatingView, SheetValue[]>(one =>
+                    [
+                        one.Name,
+                        one.Above,
+                        one.GradeName,
+                        one.Points,
+                        one.DecisionNo,
+                        one.DecidedOn,
+                        one.IsUnderReview ? Say("có", "yes") : null,
+                    ]
+                )
+        )
         {
-            Title = RatingTableList.TitleOf(query), Narrowed = [RatingTableList.WhoseOf(query), .. table.Grades.Where(one => one.Id == grade).Select(one => new Text(one.Name)), .. underReview ? [new Text("đang xem xét lại", "under review")] : Array.Empty<Text>()],
+            Title = RatingTableList.TitleOf(query),
+            Narrowed =
+            [
+                RatingTableList.WhoseOf(query),
+                .. table.Grades.Where(one => one.Id == grade).Select(one => new Text(one.Name)),
+                .. underReview ? [new Text("đang xem xét lại", "under review")] : Array.Empty<Text>(),
+            ],
             IsOfPeople = query.Object is RatingQuery.Member or "leader",
         };
     }

@@ -16,102 +16,217 @@ public sealed record RatingQuery(int Year, string Object = RatingQuery.Member, i
 {
     public const string Member = "member";
     public static readonly IReadOnlyList<(string Id, Text Name)> Objects =
-        [(Member, new("Đảng viên", "Members")), ("leader", new("Lãnh đạo, quản lý", "Leaders")), ("collective", new("Tập thể", "Collectives")), ("organisation", new("Tổ chức đảng", "Organisations"))];
+    [
+        (Member, new("Đảng viên", "Members")),
+        ("leader", new("Lãnh đạo, quản lý", "Leaders")),
+        ("collective", new("Tập thể", "Collectives")),
+        ("organisation", new("Tổ chức đảng", "Organisations")),
+    ];
 }
 
 /// <summary>Counts the ratings that the register has, within one's reach: by unit, or by what kind of place, area and level the organisations are of. Nobody reports them.</summary>
 public sealed class RatingFigures(RatingStore reads, Views views)
 {
-    public const string ByUnit = "unit", ByKind = "kind", ByArea = "area", ByLevel = "level";
+    public const string ByUnit = "unit",
+        ByKind = "kind",
+        ByArea = "area",
+        ByLevel = "level";
     private const string Grades = "rating.grades";
 
-    public static readonly IReadOnlyList<(string Id, Text Name)> Rows = [(ByUnit, new("Đơn vị", "Unit")), (ByLevel, new("Cấp", "Level")), (ByKind, new("Loại hình", "Kind")), (ByArea, new("Khu vực", "Area"))];
+    public static readonly IReadOnlyList<(string Id, Text Name)> Rows =
+    [
+        (ByUnit, new("Đơn vị", "Unit")),
+        (ByLevel, new("Cấp", "Level")),
+        (ByKind, new("Loại hình", "Kind")),
+        (ByArea, new("Khu vực", "Area")),
+    ];
 
     /// <returns>null where the viewer sees nothing of that unit</returns>
-    public async Task<RatingFiguresView?> OfAsync(Viewer viewer, RatingQuery query, string by, Language language, CancellationToken cancel = default)
+    public async Task<RatingFiguresView?> OfAsync(
+        Viewer viewer,
+        RatingQuery query,
+        string by,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
         var context = views.Context(viewer, language);
-        if (TopOf(viewer, query, context) is not { } top) return null;
-        var (year, before) = (await OwnAsync(viewer, query, query.Year, top, context, cancel), await OwnAsync(viewer, query, query.Year - 1, top, context, cancel));
+        if (TopOf(viewer, query, context) is not { } top)
+            return null;
+        var (year, before) = (
+            await OwnAsync(viewer, query, query.Year, top, context, cancel),
+            await OwnAsync(viewer, query, query.Year - 1, top, context, cancel)
+        );
         var grades = GradesOf(query.Year, year, context);
-        string? KeyOf(OrganisationId place) => by == ByUnit ? StepBelow(top, place, context)?.ToString() : AttributeOf(by, place, context);
+        string? KeyOf(OrganisationId place) =>
+            by == ByUnit ? StepBelow(top, place, context)?.ToString() : AttributeOf(by, place, context);
         var rows = RatingTable.Of(year.Select(one => one.Count), before.Select(one => one.Count), KeyOf);
-        var total = RatingTable.Of(year.Select(one => one.Count), before.Select(one => one.Count), _ => "").FirstOrDefault() ?? RatingRow.Nobody;
-        return new(query.Year, query.Object, by, context.Organisation(top), grades, View(total, context.Organisations.NameOf(top, context.English), false, grades),
-            [.. rows.Select(row => View(row, NameOf(by, row.Key, context), by == ByUnit && HasUnits(row.Key, context), grades)).OrderBy(row => by == ByUnit ? PathOf(row.Id, context) : row.Name, StringComparer.Ordinal)]) { Groups = await RatingGroups.OfAsync(reads, query, top, context, cancel) };
+        var total = RatingTable
+            .Of(year.Select(one => one.Count), before.Select(one => one.Count), _ => "")
+            .FirstOrDefault()
+            ?? RatingRow.Nobody;
+        return new(
+            query.Year,
+            query.Object,
+            by,
+            context.Organisation(top),
+            grades,
+            View(total, context.Organisations.NameOf(top, context.English), false, grades),
+            [
+                .. rows.Select(row =>
+                        View(row, NameOf(by, row.Key, context), by == ByUnit && HasUnits(row.Key, context), grades)
+                    )
+                    .OrderBy(row => by == ByUnit ? PathOf(row.Id, context) : row.Name, StringComparer.Ordinal),
+            ]
+        )
+        {
+            Groups = await RatingGroups.OfAsync(reads, query, top, context, cancel),
+        };
     }
 
     /// <summary>Counts of one kind of rating in the places that the viewer sees, as the tree stands today.</summary>
-    internal async Task<(string Path, RatingCount Count)[]> OwnAsync(Viewer viewer, RatingQuery query, int year, OrganisationId top, ViewContext context, CancellationToken cancel)
+    internal async Task<(string Path, RatingCount Count)[]> OwnAsync(
+        Viewer viewer,
+        RatingQuery query,
+        int year,
+        OrganisationId top,
+        ViewContext context,
+        CancellationToken cancel
+    )
     {
         var (key, value) = query.Only?.Split(':', 2) is [var by, var wanted] ? (by, wanted) : (null, null);
-        return [.. (await reads.OfAsync(year, cancel)).Where(one => one.Count.Object == query.Object && context.Organisations.Find(one.Count.Place) is not null
-            && viewer.Sees(context.Organisations.PathAt(one.Count.Place, context.Today)) && context.Organisations.IsWithin(one.Count.Place, top, context.Today)
-            && (key is null || AttributeOf(key, one.Count.Place, context) == value))];
+        return
+        [
+            .. (await reads.OfAsync(year, cancel)).Where(one =>
+                one.Count.Object == query.Object
+                && context.Organisations.Find(one.Count.Place) is not null
+                && viewer.Sees(context.Organisations.PathAt(one.Count.Place, context.Today))
+                && context.Organisations.IsWithin(one.Count.Place, top, context.Today)
+                && (key is null || AttributeOf(key, one.Count.Place, context) == value)
+            ),
+        ];
     }
 
     /// <summary>Where the figures are of; null for who sees nothing there.</summary>
     internal static OrganisationId? TopOf(Viewer viewer, RatingQuery query, ViewContext context)
     {
-        if (query.Unit is { } unit) return context.Organisations.Find(new(unit)) is not null && viewer.Paths.Any(path => IsNear(context.Organisations.ReachAt(new(unit), context.Today), path)) ? new OrganisationId(unit) : null;
-        return viewer.Posts.Where(post => context.Organisations.Find(post.Organisation) is not null).OrderBy(post => post.Path.Length).Select(post => (OrganisationId?)post.Organisation).FirstOrDefault();
+        if (query.Unit is { } unit)
+            return
+                context.Organisations.Find(new(unit)) is not null
+                && viewer.Paths.Any(path => IsNear(context.Organisations.ReachAt(new(unit), context.Today), path))
+                ? new OrganisationId(unit)
+                : null;
+        return viewer
+            .Posts.Where(post => context.Organisations.Find(post.Organisation) is not null)
+            .OrderBy(post => post.Path.Length)
+            .Select(post => (OrganisationId?)post.Organisation)
+            .FirstOrDefault();
     }
 
-    private static bool IsNear(string one, string other) => one.StartsWith(other, StringComparison.Ordinal) || other.StartsWith(one, StringComparison.Ordinal);
+    private static bool IsNear(string one, string other) =>
+        one.StartsWith(other, StringComparison.Ordinal) || other.StartsWith(one, StringComparison.Ordinal);
 
     /// <summary>The grades of the rating year, best first, then the reasons that occur.</summary>
-    internal static GradeView[] GradesOf(int year, IEnumerable<(string Path, RatingCount Count)> counts, ViewContext context)
+    internal static GradeView[] GradesOf(
+        int year,
+        IEnumerable<(string Path, RatingCount Count)> counts,
+        ViewContext context
+    )
     {
         var known = RuleOf(year, context)?.Grades ?? [];
-        return [.. known.Select(grade => new GradeView(grade.Id, context.Say(grade.Short), true)),
-            .. counts.Select(one => one.Count.Grade).Distinct(StringComparer.Ordinal).Where(id => known.All(grade => grade.Id != id)).Order(StringComparer.Ordinal).Select(id => new GradeView(id, context.Say(NotRated.NameOf(id)), false))];
+        return
+        [
+            .. known.Select(grade => new GradeView(grade.Id, context.Say(grade.Short), true)),
+            .. counts
+                .Select(one => one.Count.Grade)
+                .Distinct(StringComparer.Ordinal)
+                .Where(id => known.All(grade => grade.Id != id))
+                .Order(StringComparer.Ordinal)
+                .Select(id => new GradeView(id, context.Say(NotRated.NameOf(id)), false)),
+        ];
     }
 
     /// <summary>The grades that hold for a rating year.</summary>
-    internal static GradesRule? RuleOf(int year, ViewContext context) => context.Rules.TryAt(Grades, new DateOnly(year, 12, 31), out var rule) ? rule.Content as GradesRule : null;
+    internal static GradesRule? RuleOf(int year, ViewContext context) =>
+        context.Rules.TryAt(Grades, new DateOnly(year, 12, 31), out var rule) ? rule.Content as GradesRule : null;
 
     private static RatingRowView View(RatingRow row, string name, bool unit, GradeView[] grades)
     {
         var named = grades.Where(grade => grade.IsGrade).Select(grade => grade.Id).ToArray();
         var (rated, before) = (RatingRow.Rated(row.Grades, named), RatingRow.Rated(row.Before, named));
-        return new(row.Key, name, unit, rated, before, [.. grades.Select(grade => (Now: row.Grades.GetValueOrDefault(grade.Id), Then: row.Before.GetValueOrDefault(grade.Id), grade.IsGrade)).Select(one =>
-            new GradeCountView(one.Now, one.IsGrade && rated > 0 ? new Share(one.Now, rated).Percent : null, one.Then, one.IsGrade && before > 0 ? new Share(one.Then, before).Percent : null))], row.UnderReview);
+        return new(
+            row.Key,
+            name,
+            unit,
+            rated,
+            before,
+            [
+                .. grades
+                    .Select(grade =>
+                        (
+                            Now: row.Grades.GetValueOrDefault(grade.Id),
+                            Then: row.Before.GetValueOrDefault(grade.Id),
+                            grade.IsGrade
+                        )
+                    )
+                    .Select(one => new GradeCountView(
+                        one.Now,
+                        one.IsGrade && rated > 0 ? new Share(one.Now, rated).Percent : null,
+                        one.Then,
+                        one.IsGrade && before > 0 ? new Share(one.Then, before).Percent : null
+                    )),
+            ],
+            row.UnderReview
+        );
     }
 
-    private static string? AttributeOf(string by, OrganisationId place, ViewContext context) => by switch
-    {
-        ByLevel => context.Organisations.TypeAt(place, context.Today),
-        ByKind => Grassroots(place, context).Kind ?? "",
-        ByArea => Grassroots(place, context).Area ?? "",
-        _ => null,
-    };
+    private static string? AttributeOf(string by, OrganisationId place, ViewContext context) =>
+        by switch
+        {
+            ByLevel => context.Organisations.TypeAt(place, context.Today),
+            ByKind => Grassroots(place, context).Kind ?? "",
+            ByArea => Grassroots(place, context).Area ?? "",
+            _ => null,
+        };
 
     /// <summary>A cell is of the kind and area of its grassroots organisation where it has none of its own.</summary>
     private static (string? Kind, string? Area) Grassroots(OrganisationId place, ViewContext context)
     {
-        var all = context.Organisations.AncestorsAt(place, context.Today).Prepend(place).Select(context.Organisations.Get).ToArray();
-        return (all.Select(one => one.Kind).FirstOrDefault(kind => kind is not null), all.Select(one => one.Area).FirstOrDefault(area => area is not null));
+        var all = context
+            .Organisations.AncestorsAt(place, context.Today)
+            .Prepend(place)
+            .Select(context.Organisations.Get)
+            .ToArray();
+        return (
+            all.Select(one => one.Kind).FirstOrDefault(kind => kind is not null),
+            all.Select(one => one.Area).FirstOrDefault(area => area is not null)
+        );
     }
 
-    private static string NameOf(string by, string key, ViewContext context) => by switch
-    {
-        ByUnit => int.TryParse(key, out var id) ? context.Organisations.NameOf(new(id), context.English) : key,
-        ByLevel => OrganisationTypes.NameOf(key, context.English),
-        _ when key.Length == 0 => context.Say("Chưa ghi", "Not noted"),
-        ByKind => OrganisationKinds.NameOf(key, context.English),
-        _ => OrganisationAreas.NameOf(key, context.English),
-    };
+    private static string NameOf(string by, string key, ViewContext context) =>
+        by switch
+        {
+            ByUnit => int.TryParse(key, out var id) ? context.Organisations.NameOf(new(id), context.English) : key,
+            ByLevel => OrganisationTypes.NameOf(key, context.English),
+            _ when key.Length == 0 => context.Say("Chưa ghi", "Not noted"),
+            ByKind => OrganisationKinds.NameOf(key, context.English),
+            _ => OrganisationAreas.NameOf(key, context.English),
+        };
 
-    private static string PathOf(string key, ViewContext context) => int.TryParse(key, out var id) ? context.Organisations.PathAt(new(id), context.Today) : "";
+    private static string PathOf(string key, ViewContext context) =>
+        int.TryParse(key, out var id) ? context.Organisations.PathAt(new(id), context.Today) : "";
 
-    private static bool HasUnits(string key, ViewContext context) => int.TryParse(key, out var id) && context.Organisations.ChildrenAt(new(id), context.Today).Any();
+    private static bool HasUnits(string key, ViewContext context) =>
+        int.TryParse(key, out var id) && context.Organisations.ChildrenAt(new(id), context.Today).Any();
 
     /// <summary>The unit directly below, or the place itself where it is the top.</summary>
     private static OrganisationId? StepBelow(OrganisationId top, OrganisationId place, ViewContext context)
     {
-        if (place == top) return top;
+        if (place == top)
+            return top;
         for (OrganisationId? at = place; at is { } one; at = context.Organisations.ParentAt(one, context.Today))
-            if (context.Organisations.ParentAt(one, context.Today) == top) return one;
+            if (context.Organisations.ParentAt(one, context.Today) == top)
+                return one;
         return null;
     }
 }
@@ -119,12 +234,13 @@ public sealed class RatingFigures(RatingStore reads, Views views)
 /// <summary>Why somebody has no grade, as records note it.</summary>
 internal static class NotRated
 {
-    public static Text NameOf(string reason) => reason switch
-    {
-        "exempt" => new("Miễn sinh hoạt", "Excused"),
-        "suspended" => new("Đình chỉ sinh hoạt", "Suspended"),
-        "new" => new("Mới kết nạp", "Newly admitted"),
-        "gone" => new("Đã ra khỏi đảng bộ", "Gone"),
-        _ => new(reason, reason),
-    };
+    public static Text NameOf(string reason) =>
+        reason switch
+        {
+            "exempt" => new("Miễn sinh hoạt", "Excused"),
+            "suspended" => new("Đình chỉ sinh hoạt", "Suspended"),
+            "new" => new("Mới kết nạp", "Newly admitted"),
+            "gone" => new("Đã ra khỏi đảng bộ", "Gone"),
+            _ => new(reason, reason),
+        };
 }

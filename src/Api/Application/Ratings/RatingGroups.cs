@@ -14,20 +14,71 @@ public sealed record GroupPlacesView(int Count, int Places, int Base, int Raised
 /// <summary>Counts the groups of a committee by the ratings that the register has, whatever has changed them since its list was decided.</summary>
 internal static class RatingGroups
 {
-    private const string Quota = "rating.quota", Groups = "rating.groups", Grades = "rating.grades";
+    private const string Quota = "rating.quota",
+        Groups = "rating.groups",
+        Grades = "rating.grades";
 
     /// <returns>none for a unit that decides no list of its own</returns>
-    public static async Task<IReadOnlyList<GroupPlacesView>> OfAsync(RatingStore reads, RatingQuery query, OrganisationId committee, ViewContext context, CancellationToken cancel)
+    public static async Task<IReadOnlyList<GroupPlacesView>> OfAsync(
+        RatingStore reads,
+        RatingQuery query,
+        OrganisationId committee,
+        ViewContext context,
+        CancellationToken cancel
+    )
     {
         var path = context.Organisations.PathAt(committee, context.Today);
-        if (query.Only is not null || !OrganisationTypes.IsGrassroots(context.Organisations.TypeAt(committee, context.Today)) || !context.Viewer.Sees(path)) return [];
-        T? RuleOf<T>(string id) where T : RuleContent => context.Rules.TryAt(id, new DateOnly(query.Year, 12, 31), out var rule) ? rule.Content as T : null;
-        if (RuleOf<CapRule>(Quota) is not { } cap || RuleOf<GradesRule>(Grades)?.Grades is not [var best, var lower, ..] grades) return [];
+        if (
+            query.Only is not null
+            || !OrganisationTypes.IsGrassroots(context.Organisations.TypeAt(committee, context.Today))
+            || !context.Viewer.Sees(path)
+        )
+            return [];
+        T? RuleOf<T>(string id)
+            where T : RuleContent =>
+            context.Rules.TryAt(id, new DateOnly(query.Year, 12, 31), out var rule) ? rule.Content as T : null;
+        if (
+            RuleOf<CapRule>(Quota) is not { } cap
+            || RuleOf<GradesRule>(Grades)?.Grades is not [var best, var lower, ..] grades
+        )
+            return [];
 
         var rated = await reads.InGroupsAsync(query.Year, query.Object, path, cancel);
         // a review raises nobody at another's cost: who was raised stands behind all others, one after the other
-        var rows = rated.Select((one, at) => new QuotaRow($"{at}", one.Group, one.Grade, -at, 0, 0) { Fixed = !one.IsRaised, IsOrganisation = query.Object is "collective" or "organisation" });
-        return [.. QuotaCounting.Count(cap, [.. grades.Select(grade => grade.Id)], best.Id, RuleOf<ListRule>(Groups)?.Items ?? [], rows, 0).Select(group => new GroupPlacesView(group.Count, group.Allowed, group.Base, group.Over.Length,
-            context.Say(group.Words(best.Short, lower.Short)) + (group.Over.Length == 0 ? "" : context.Say($", vượt {group.Over.Length} do xem xét lại", $", {group.Over.Length} over by review"))))];
+        var rows = rated.Select(
+            (one, at) =>
+                new QuotaRow($"{at}", one.Group, one.Grade, -at, 0, 0)
+                {
+                    Fixed = !one.IsRaised,
+                    IsOrganisation = query.Object is "collective" or "organisation",
+                }
+        );
+        return
+        [
+            .. QuotaCounting
+                .Count(
+                    cap,
+                    [.. grades.Select(grade => grade.Id)],
+                    best.Id,
+                    RuleOf<ListRule>(Groups)?.Items ?? [],
+                    rows,
+                    0
+                )
+                .Select(group => new GroupPlacesView(
+                    group.Count,
+                    group.Allowed,
+                    group.Base,
+                    group.Over.Length,
+                    context.Say(group.Words(best.Short, lower.Short))
+                        + (
+                            group.Over.Length == 0
+                                ? ""
+                                : context.Say(
+                                    $", vượt {group.Over.Length} do xem xét lại",
+                                    $", {group.Over.Length} over by review"
+                                )
+                        )
+                )),
+        ];
     }
 }

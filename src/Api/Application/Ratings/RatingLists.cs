@@ -12,80 +12,199 @@ namespace Procedures.Api.Application.Ratings;
 public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views views)
 {
     private const int Size = 50;
+
     // so many are looked at for one page: few of them may be due
     private const int Looked = 500;
+
     // ratings of one place; of more, those that a page needs are read alone
     private const int Large = 1000;
     private const string Run = "award.run";
 
     /// <param name="grade">a grade, or a reason why somebody is not rated; null: all</param>
     /// <returns>null where the viewer sees nothing of that unit</returns>
-    public async Task<Page<RatingView>?> OfAsync(Viewer viewer, RatingQuery query, string? grade, bool underReview, string? cursor, Language language, CancellationToken cancel = default)
+    public async Task<Page<RatingView>?> OfAsync(
+        Viewer viewer,
+        RatingQuery query,
+        string? grade,
+        bool underReview,
+        string? cursor,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
         var context = views.Context(viewer, language);
-        if (await PlacesAsync(viewer, query, grade, underReview, context, cancel) is not { } places) return null;
-        var grades = RatingFigures.GradesOf(query.Year, places.All, context).ToDictionary(one => one.Id, one => one.Name);
+        if (await PlacesAsync(viewer, query, grade, underReview, context, cancel) is not { } places)
+            return null;
+        var grades = RatingFigures
+            .GradesOf(query.Year, places.All, context)
+            .ToDictionary(one => one.Id, one => one.Name);
         var found = await ReadAsync(places.Places, query, grade, underReview, cursor, Size + 1, cancel);
-        return new([.. found.Take(Size).Select(one => new RatingView(one.Rating.Person?.Value, one.Rating.Name, context.Organisation(one.Rating.Place), context.OrganisationWords(one.Rating.Place),
-            one.Rating.Grade, grades.GetValueOrDefault(one.Rating.Grade, one.Rating.Grade), one.Rating.Points, one.Rating.DecisionNo, one.Rating.DecidedOn, one.Rating.IsUnderReview))], found.Count > Size ? CursorOf(found[Size - 1]) : null);
+        return new(
+            [
+                .. found
+                    .Take(Size)
+                    .Select(one => new RatingView(
+                        one.Rating.Person?.Value,
+                        one.Rating.Name,
+                        context.Organisation(one.Rating.Place),
+                        context.OrganisationWords(one.Rating.Place),
+                        one.Rating.Grade,
+                        grades.GetValueOrDefault(one.Rating.Grade, one.Rating.Grade),
+                        one.Rating.Points,
+                        one.Rating.DecisionNo,
+                        one.Rating.DecidedOn,
+                        one.Rating.IsUnderReview
+                    )),
+            ],
+            found.Count > Size ? CursorOf(found[Size - 1]) : null
+        );
     }
 
     /// <summary>Members who are excellent in the year and may be due; those of whom the register lacks a year stand there with it.</summary>
-    public async Task<Page<DueAwardView>?> DueAsync(Viewer viewer, RatingQuery query, string? cursor, Language language, CancellationToken cancel = default)
+    public async Task<Page<DueAwardView>?> DueAsync(
+        Viewer viewer,
+        RatingQuery query,
+        string? cursor,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
         var context = views.Context(viewer, language);
-        if (await PlacesAsync(viewer, query, YearsRunning.Best, false, context, cancel) is not { } places) return null;
+        if (await PlacesAsync(viewer, query, YearsRunning.Best, false, context, cancel) is not { } places)
+            return null;
         var needed = context.Rules.At(Run, new DateOnly(query.Year, 12, 31)).Count;
         var looked = await ReadAsync(places.Places, query, YearsRunning.Best, false, cursor, Looked + 1, cancel);
-        var years = await reads.YearsAsync(looked.Take(Looked).Select(one => one.Rating.Person).OfType<PersonId>(), cancel);
+        var years = await reads.YearsAsync(
+            looked.Take(Looked).Select(one => one.Rating.Person).OfType<PersonId>(),
+            cancel
+        );
         var due = new List<DueAwardView>();
         for (var at = 0; at < Math.Min(looked.Count, Looked); at++)
         {
-            if (looked[at].Rating is not { Person: { } person } rating) continue;
+            if (looked[at].Rating is not { Person: { } person } rating)
+                continue;
             var running = YearsRunning.Of(years[person].Years, years[person].LastAward, query.Year, needed);
-            if (running.Standing == AwardStanding.No) continue;
-            due.Add(new(person.Value, rating.Name, context.Organisation(rating.Place), context.OrganisationWords(rating.Place), running.Standing.ToString().ToLowerInvariant(), WordsOf(running, context), running.Years, running.Missing));
-            if (due.Count == Size && at + 1 < looked.Count) return new(due, CursorOf(looked[at]));
+            if (running.Standing == AwardStanding.No)
+                continue;
+            due.Add(
+                new(
+                    person.Value,
+                    rating.Name,
+                    context.Organisation(rating.Place),
+                    context.OrganisationWords(rating.Place),
+                    running.Standing.ToString().ToLowerInvariant(),
+                    WordsOf(running, context),
+                    running.Years,
+                    running.Missing
+                )
+            );
+            if (due.Count == Size && at + 1 < looked.Count)
+                return new(due, CursorOf(looked[at]));
         }
         return new(due, looked.Count > Looked ? CursorOf(looked[Looked - 1]) : null);
     }
 
-    private static string WordsOf(YearsRunning running, ViewContext context) => running.Standing switch
-    {
-        AwardStanding.Incomplete => context.Say($"thiếu kết quả năm {running.Missing}", $"the rating of {running.Missing} is missing"),
-        AwardStanding.Waits => context.Say($"{running.Years} năm liền xuất sắc, đang xem xét lại", $"excellent for {running.Years} years running, under review"),
-        _ => context.Say($"{running.Years} năm liền xuất sắc", $"excellent for {running.Years} years running"),
-    };
+    private static string WordsOf(YearsRunning running, ViewContext context) =>
+        running.Standing switch
+        {
+            AwardStanding.Incomplete => context.Say(
+                $"thiếu kết quả năm {running.Missing}",
+                $"the rating of {running.Missing} is missing"
+            ),
+            AwardStanding.Waits => context.Say(
+                $"{running.Years} năm liền xuất sắc, đang xem xét lại",
+                $"excellent for {running.Years} years running, under review"
+            ),
+            _ => context.Say($"{running.Years} năm liền xuất sắc", $"excellent for {running.Years} years running"),
+        };
 
     /// <summary>The ways of the places that have such ratings, in the order of today's tree, each with how many.</summary>
-    private async Task<((string Path, int Count)[] Places, (string, RatingCount)[] All)?> PlacesAsync(Viewer viewer, RatingQuery query, string? grade, bool underReview, ViewContext context, CancellationToken cancel)
+    private async Task<((string Path, int Count)[] Places, (string, RatingCount)[] All)?> PlacesAsync(
+        Viewer viewer,
+        RatingQuery query,
+        string? grade,
+        bool underReview,
+        ViewContext context,
+        CancellationToken cancel
+    )
     {
-        if (RatingFigures.TopOf(viewer, query, context) is not { } top) return null;
+        if (RatingFigures.TopOf(viewer, query, context) is not { } top)
+            return null;
         var all = await figures.OwnAsync(viewer, query, query.Year, top, context, cancel);
-        return ([.. all.Where(one => (grade is null || one.Count.Grade == grade) && (!underReview || one.Count.UnderReview > 0)).GroupBy(one => one.Path)
-            .Select(place => (Path: place.Key, Count: place.Sum(one => underReview ? one.Count.UnderReview : one.Count.Count), At: context.Organisations.PathAt(place.First().Count.Place, context.Today)))
-            .OrderBy(one => one.At, StringComparer.Ordinal).ThenBy(one => one.Path, StringComparer.Ordinal).Select(one => (one.Path, one.Count))], all);
+        return (
+            [
+                .. all.Where(one =>
+                        (grade is null || one.Count.Grade == grade) && (!underReview || one.Count.UnderReview > 0)
+                    )
+                    .GroupBy(one => one.Path)
+                    .Select(place =>
+                        (
+                            Path: place.Key,
+                            Count: place.Sum(one => underReview ? one.Count.UnderReview : one.Count.Count),
+                            At: context.Organisations.PathAt(place.First().Count.Place, context.Today)
+                        )
+                    )
+                    .OrderBy(one => one.At, StringComparer.Ordinal)
+                    .ThenBy(one => one.Path, StringComparer.Ordinal)
+                    .Select(one => (one.Path, one.Count)),
+            ],
+            all
+        );
     }
 
     /// <summary>Reads as many places at once as it takes; a large one alone, as far as there is room.</summary>
-    private async Task<List<(string Path, StoredRating Rating)>> ReadAsync((string Path, int Count)[] places, RatingQuery query, string? grade, bool underReview, string? cursor, int count, CancellationToken cancel)
+    private async Task<List<(string Path, StoredRating Rating)>> ReadAsync(
+        (string Path, int Count)[] places,
+        RatingQuery query,
+        string? grade,
+        bool underReview,
+        string? cursor,
+        int count,
+        CancellationToken cancel
+    )
     {
-        (string Path, long Id)? from = Cursor.Read(cursor, 2) is [var path, var id] && long.TryParse(id, CultureInfo.InvariantCulture, out var last) ? (path, last) : null;
+        (string Path, long Id)? from =
+            Cursor.Read(cursor, 2) is [var path, var id]
+            && long.TryParse(id, CultureInfo.InvariantCulture, out var last)
+                ? (path, last)
+                : null;
         var found = new List<(string, StoredRating)>();
         // a place that has gone since the last page was read begins the list anew
-        for (var at = from is { } ended ? Math.Max(0, Array.FindIndex(places, place => place.Path == ended.Path)) : 0; at < places.Length && found.Count < count;)
+        for (
+            var at = from is { } ended ? Math.Max(0, Array.FindIndex(places, place => place.Path == ended.Path)) : 0;
+            at < places.Length && found.Count < count;
+
+        )
         {
             var (room, few, sum) = (count - found.Count, 0, 0);
-            for (; at + few < places.Length && sum < room && places[at + few].Count <= Large; few++) sum += places[at + few].Count;
+            for (; at + few < places.Length && sum < room && places[at + few].Count <= Large; few++)
+                sum += places[at + few].Count;
             if (few == 0)
             {
                 var place = places[at++].Path;
-                found.AddRange((await reads.AtAsync(query.Year, place, query.Object, grade, underReview, After(place), room, cancel)).Select(rating => (place, rating)));
+                found.AddRange(
+                    (
+                        await reads.AtAsync(
+                            query.Year,
+                            place,
+                            query.Object,
+                            grade,
+                            underReview,
+                            After(place),
+                            room,
+                            cancel
+                        )
+                    ).Select(rating => (place, rating))
+                );
                 continue;
             }
             string[] some = [.. places.Skip(at).Take(few).Select(place => place.Path)];
             var ratings = await reads.AtAsync(query.Year, some, query.Object, grade, underReview, cancel);
-            found.AddRange(some.SelectMany(place => ratings[place].Where(rating => rating.Id > After(place)).Select(rating => (place, rating))));
+            found.AddRange(
+                some.SelectMany(place =>
+                    ratings[place].Where(rating => rating.Id > After(place)).Select(rating => (place, rating))
+                )
+            );
             at += few;
         }
         return found.Count > count ? found[..count] : found;

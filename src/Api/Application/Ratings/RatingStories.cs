@@ -12,7 +12,13 @@ namespace Procedures.Api.Application.Ratings;
 /// <param name="ByPost">as the holder of a post, beside his rating as a member</param>
 /// <param name="Result">the grade, or why there is none</param>
 /// <param name="Story">plain sentences, the earliest first</param>
-public sealed record RatedYearView(int Year, bool ByPost, string Result, bool IsUnderReview, IReadOnlyList<string> Story);
+public sealed record RatedYearView(
+    int Year,
+    bool ByPost,
+    string Result,
+    bool IsUnderReview,
+    IReadOnlyList<string> Story
+);
 
 /// <summary>Tells how somebody was rated year by year, from what the register noted and, of his latest year, from the votes.</summary>
 public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views views)
@@ -20,10 +26,16 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
     private const string ByPost = "leader";
 
     /// <summary>A person's page with his ratings: who may see the one may read the other.</summary>
-    public async Task<MemberPageView> WithAsync(Viewer viewer, MemberPageView page, Language language, CancellationToken cancel = default)
+    public async Task<MemberPageView> WithAsync(
+        Viewer viewer,
+        MemberPageView page,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
         var noted = await reads.OfPersonAsync(new PersonId(page.Member.Id), cancel);
-        if (noted.Count == 0) return page;
+        if (noted.Count == 0)
+            return page;
         var context = views.Context(viewer, language);
         var years = new List<RatedYearView>();
         foreach (var rows in noted.GroupBy(row => (row.Year, row.Object)))
@@ -32,43 +44,89 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
             foreach (var row in all)
             {
                 // how people voted in earlier years stands in their cases
-                var votes = row.Year == noted[0].Year && IsDecided(row, before) ? await VotesAsync(viewer, page, row, language) : [];
+                var votes =
+                    row.Year == noted[0].Year && IsDecided(row, before)
+                        ? await VotesAsync(viewer, page, row, language)
+                        : [];
                 told.AddRange(Tell(row, before, all.Length == 1, votes, context));
                 before = row;
             }
-            years.Add(new(rows.Key.Year, rows.Key.Object == ByPost, ResultOf(all[^1], context), all[^1].State == RegisterRecord.UnderReview, told));
+            years.Add(
+                new(
+                    rows.Key.Year,
+                    rows.Key.Object == ByPost,
+                    ResultOf(all[^1], context),
+                    all[^1].State == RegisterRecord.UnderReview,
+                    told
+                )
+            );
         }
         return page with { Ratings = years };
     }
 
     /// <summary>What was voted in the case that wrote a row, as far as the viewer may see it.</summary>
-    private async Task<IReadOnlyList<VoteResultView>> VotesAsync(Viewer viewer, MemberPageView page, NotedRating row, Language language) =>
-        page.Cases.FirstOrDefault(one => row.Cause.StartsWith(one.Id, StringComparison.Ordinal)) is { } known && await cases.CaseAsync(viewer, new CaseId(Guid.Parse(known.Id)), language) is { } @case
-            ? [.. @case.Votes.Where(vote => !vote.Lapsed)] : [];
+    private async Task<IReadOnlyList<VoteResultView>> VotesAsync(
+        Viewer viewer,
+        MemberPageView page,
+        NotedRating row,
+        Language language
+    ) =>
+        page.Cases.FirstOrDefault(one => row.Cause.StartsWith(one.Id, StringComparison.Ordinal)) is { } known
+        && await cases.CaseAsync(viewer, new CaseId(Guid.Parse(known.Id)), language) is { } @case
+            ? [.. @case.Votes.Where(vote => !vote.Lapsed)]
+            : [];
 
     /// <summary>The row brings a grade of its own; else it only says how far a review has come.</summary>
     private static bool IsDecided(NotedRating row, NotedRating? before) =>
-        row is { State: null, NotRated: false } && !(before?.State == RegisterRecord.UnderReview && (row.Grade, row.DecisionNo) == (before.Grade, before.DecisionNo));
+        row is { State: null, NotRated: false }
+        && !(
+            before?.State == RegisterRecord.UnderReview
+            && (row.Grade, row.DecisionNo) == (before.Grade, before.DecisionNo)
+        );
 
-    private static IEnumerable<string> Tell(NotedRating row, NotedRating? before, bool alone, IReadOnlyList<VoteResultView> votes, ViewContext context)
+    private static IEnumerable<string> Tell(
+        NotedRating row,
+        NotedRating? before,
+        bool alone,
+        IReadOnlyList<VoteResultView> votes,
+        ViewContext context
+    )
     {
-        if (row.NotRated) yield break;
+        if (row.NotRated)
+            yield break;
         if (!IsDecided(row, before))
         {
             var on = context.Day(row.RecordedOn);
             yield return row.State switch
             {
-                RegisterRecord.UnderReview => context.Say($"{on}: bắt đầu xem xét lại kết quả.", $"{on}: a review of the result begins."),
-                null => context.Say($"{on}: xem xét xong, giữ nguyên kết quả.", $"{on}: the review upholds the result."),
+                RegisterRecord.UnderReview => context.Say(
+                    $"{on}: bắt đầu xem xét lại kết quả.",
+                    $"{on}: a review of the result begins."
+                ),
+                null => context.Say(
+                    $"{on}: xem xét xong, giữ nguyên kết quả.",
+                    $"{on}: the review upholds the result."
+                ),
                 _ => context.Say($"{on}: kết quả không còn hiệu lực.", $"{on}: the result no longer holds."),
             };
             yield break;
         }
-        if (before is null && row.Self is { } self) yield return context.Say($"Tự nhận: {NameOf(self, row.Year, context)}.", $"Own rating: {NameOf(self, row.Year, context)}.");
-        if (before is null && votes.Count == 0 && row.Cell is { } cell) yield return context.Say($"Chi bộ đề nghị: {NameOf(cell, row.Year, context)}.", $"The cell proposed: {NameOf(cell, row.Year, context)}.");
-        foreach (var vote in votes) yield return $"{context.Day(vote.On)}: {vote.Name}. {vote.Words}.";
+        if (before is null && row.Self is { } self)
+            yield return context.Say(
+                $"Tự nhận: {NameOf(self, row.Year, context)}.",
+                $"Own rating: {NameOf(self, row.Year, context)}."
+            );
+        if (before is null && votes.Count == 0 && row.Cell is { } cell)
+            yield return context.Say(
+                $"Chi bộ đề nghị: {NameOf(cell, row.Year, context)}.",
+                $"The cell proposed: {NameOf(cell, row.Year, context)}."
+            );
+        foreach (var vote in votes)
+            yield return $"{context.Day(vote.On)}: {vote.Name}. {vote.Words}.";
 
-        var paper = row.DecisionNo is { } number ? context.Say($"quyết định {number}", $"decision {number}") : context.Say("quyết định", "decision");
+        var paper = row.DecisionNo is { } number
+            ? context.Say($"quyết định {number}", $"decision {number}")
+            : context.Say("quyết định", "decision");
         var decided = $"{context.Day(row.DecidedOn ?? row.RecordedOn)}: {paper}";
         // one sentence beside the result does not say it again
         if (alone && row is { Self: null, Cell: null } && votes.Count == 0)
@@ -76,15 +134,30 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
             yield return decided + ".";
             yield break;
         }
-        var points = row.Points is { } sum ? context.Say($", {sum.ToString("0.##", Vietnamese.Culture)} điểm", $", {sum.ToString("0.##", Vietnamese.Culture)} points") : "";
-        var moved = row.How == GradedVote.ByQuota ? context.Say(", vì mức trên đã đủ chỉ tiêu", ", because the places of the grade above are taken") : "";
-        yield return context.Say($"{decided} {(before is null ? "xếp loại" : "xếp loại lại")} {NameOf(row.Grade, row.Year, context)}{points}{moved}.", $"{decided}, {(before is null ? "rated" : "rated again")} {NameOf(row.Grade, row.Year, context)}{points}{moved}.");
+        var points = row.Points is { } sum
+            ? context.Say(
+                $", {sum.ToString("0.##", Vietnamese.Culture)} điểm",
+                $", {sum.ToString("0.##", Vietnamese.Culture)} points"
+            )
+            : "";
+        var moved =
+            row.How == GradedVote.ByQuota
+                ? context.Say(", vì mức trên đã đủ chỉ tiêu", ", because the places of the grade above are taken")
+                : "";
+        yield return context.Say(
+            $"{decided} {(before is null ? "xếp loại" : "xếp loại lại")} {NameOf(row.Grade, row.Year, context)}{points}{moved}.",
+            $"{decided}, {(before is null ? "rated" : "rated again")} {NameOf(row.Grade, row.Year, context)}{points}{moved}."
+        );
     }
 
     private static string ResultOf(NotedRating row, ViewContext context) =>
-        row.State is { } state && state != RegisterRecord.UnderReview ? context.Say("Không còn hiệu lực", "No longer holds")
-        : row.NotRated ? context.Say("Không xếp loại: ", "Not rated: ") + context.Say(NotRated.NameOf(row.Grade)).ToLowerInvariant()
+        row.State is { } state && state != RegisterRecord.UnderReview
+            ? context.Say("Không còn hiệu lực", "No longer holds")
+        : row.NotRated
+            ? context.Say("Không xếp loại: ", "Not rated: ")
+                + context.Say(NotRated.NameOf(row.Grade)).ToLowerInvariant()
         : NameOf(row.Grade, row.Year, context);
 
-    private static string NameOf(string grade, int year, ViewContext context) => RatingFigures.RuleOf(year, context)?.Find(grade) is { } known ? context.Say(known.Name) : grade;
+    private static string NameOf(string grade, int year, ViewContext context) =>
+        RatingFigures.RuleOf(year, context)?.Find(grade) is { } known ? context.Say(known.Name) : grade;
 }

@@ -11,33 +11,82 @@ internal sealed class RatingTableList(RatingFigures figures) : ITakenList
     public Text Lines { get; } = new("dòng", "lines");
     public Text Name { get; } = new("bảng kết quả xếp loại", "table of ratings");
 
-    public async ValueTask<TakenList?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel)
+    public async ValueTask<TakenList?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
     {
-        var (query, by) = (QueryOf(viewer, filter), filter["by"] is { } asked && RatingFigures.Rows.Any(row => row.Id == asked) ? asked : RatingFigures.ByUnit);
-        if (await figures.OfAsync(viewer, query, by, language, cancel) is not { } table) return null;
+        var (query, by) = (
+            QueryOf(viewer, filter),
+            filter["by"] is { } asked && RatingFigures.Rows.Any(row => row.Id == asked) ? asked : RatingFigures.ByUnit
+        );
+        if (await figures.OfAsync(viewer, query, by, language, cancel) is not { } table)
+            return null;
         string Say(string vi, string en) => language == Language.English ? en : vi;
         string Share(string name) => $"{name} (%)";
-        return new(new(table.Unit.Name),
-        [
-            new(RatingFigures.Rows.First(row => row.Id == by).Name.In(language), 40), new(Say("Đã xếp loại", "Rated"), 12), new(Say("Năm trước", "Year before"), 12),
-            .. table.Grades.SelectMany(grade => grade.IsGrade
-                ? new SheetColumn[] { new(grade.Name, 14), new(Share(grade.Name), 14), new(Say($"{grade.Name}, năm trước (%)", $"{grade.Name}, year before (%)"), 14) }
-                : [new(Say($"Không xếp loại: {grade.Name}", $"Not rated: {grade.Name}"), 16)]),
-            new(Say("Đang xem xét lại", "Under review"), 14),
-        ], table.Rows.Append(table.Total).ToAsyncEnumerable().Select<RatingRowView, SheetValue[]>(row =>
-        [
-            row.Name, row.Rated, row.RatedBefore, .. table.Grades.Zip(row.Grades).SelectMany(one => one.First.IsGrade ? new SheetValue[] { one.Second.Count, SheetValue.Share(one.Second.Count, row.Rated), SheetValue.Share(one.Second.Before, row.RatedBefore) } : [one.Second.Count]), row.UnderReview,
-        ]))
+        return new(
+            new(table.Unit.Name),
+            [
+                new(RatingFigures.Rows.First(row => row.Id == by).Name.In(language), 40),
+                new(Say("Đã xếp loại", "Rated"), 12),
+                new(Say("Năm trước", "Year before"), 12),
+                .. table.Grades.SelectMany(grade =>
+                    grade.IsGrade
+                        ? new SheetColumn[]
+                        {
+                            new(grade.Name, 14),
+                            new(Share(grade.Name), 14),
+                            new(Say($"{grade.Name}, năm trước (%)", $"{grade.Name}, year before (%)"), 14),
+                        }
+                        : [new(Say($"Không xếp loại: {grade.Name}", $"Not rated: {grade.Name}"), 16)]
+                ),
+                new(Say("Đang xem xét lại", "Under review"), 14),
+            ],
+            table
+                .Rows.Append(table.Total)
+                .ToAsyncEnumerable()
+                .Select<RatingRowView, SheetValue[]>(row =>
+                    [
+                        row.Name,
+                        row.Rated,
+                        row.RatedBefore,
+                        .. table
+                            .Grades.Zip(row.Grades)
+                            .SelectMany(one =>
+                                one.First.IsGrade
+                                    ? new SheetValue[]
+                                    {
+                                        one.Second.Count,
+                                        SheetValue.Share(one.Second.Count, row.Rated),
+                                        SheetValue.Share(one.Second.Before, row.RatedBefore),
+                                    }
+                                    : [one.Second.Count]
+                            ),
+                        row.UnderReview,
+                    ]
+                )
+        )
         {
-            Title = TitleOf(query), Narrowed = [WhoseOf(query)],
+            Title = TitleOf(query),
+            Narrowed = [WhoseOf(query)],
         };
     }
 
     /// <summary>By the names of the page's address.</summary>
     internal static RatingQuery QueryOf(Viewer viewer, ListFilter filter) =>
-        new(Math.Clamp(filter.Number("year") ?? viewer.Today.Year, 2, 9998), filter["object"] is { } asked && RatingQuery.Objects.Any(one => one.Id == asked) ? asked : RatingQuery.Member, filter.Number("unit"), filter["only"]);
+        new(
+            Math.Clamp(filter.Number("year") ?? viewer.Today.Year, 2, 9998),
+            filter["object"] is { } asked && RatingQuery.Objects.Any(one => one.Id == asked)
+                ? asked
+                : RatingQuery.Member,
+            filter.Number("unit"),
+            filter["only"]
+        );
 
-    internal static Text TitleOf(RatingQuery query) => new($"Kết quả xếp loại năm {query.Year}", $"Ratings of {query.Year}");
+    internal static Text TitleOf(RatingQuery query) =>
+        new($"Kết quả xếp loại năm {query.Year}", $"Ratings of {query.Year}");
 
     internal static Text WhoseOf(RatingQuery query) => RatingQuery.Objects.First(one => one.Id == query.Object).Name;
 }

@@ -14,13 +14,29 @@ public sealed record GradeCountView(int Count, string? Share, int Before, string
 /// <param name="Unit">it has units below it</param>
 /// <param name="Rated">who has a grade</param>
 /// <param name="Grades">by the columns</param>
-public sealed record RatingRowView(string Id, string Name, bool Unit, int Rated, int RatedBefore, IReadOnlyList<GradeCountView> Grades, int UnderReview);
+public sealed record RatingRowView(
+    string Id,
+    string Name,
+    bool Unit,
+    int Rated,
+    int RatedBefore,
+    IReadOnlyList<GradeCountView> Grades,
+    int UnderReview
+);
 
 /// <summary>Ratings of a year within one's reach, beside the year before.</summary>
 /// <param name="Object">member, leader, collective or organisation</param>
 /// <param name="By">unit, kind, area or level</param>
 /// <param name="Unit">where it is counted</param>
-public sealed record RatingFiguresView(int Year, string Object, string By, OrganisationReference Unit, IReadOnlyList<GradeView> Grades, RatingRowView Total, IReadOnlyList<RatingRowView> Rows)
+public sealed record RatingFiguresView(
+    int Year,
+    string Object,
+    string By,
+    OrganisationReference Unit,
+    IReadOnlyList<GradeView> Grades,
+    RatingRowView Total,
+    IReadOnlyList<RatingRowView> Rows
+)
 {
     /// <summary>Of a committee that decides a list: how its groups stand to their places at the best grade.</summary>
     public IReadOnlyList<GroupPlacesView> Groups { get; init; } = [];
@@ -28,9 +44,29 @@ public sealed record RatingFiguresView(int Year, string Object, string By, Organ
 
 /// <summary>Somebody behind a number.</summary>
 /// <param name="Person">null: an organisation</param>
-public sealed record RatingView(int? Person, string Name, OrganisationReference Organisation, string Above, string Grade, string GradeName, decimal? Points, string? DecisionNo, DateOnly? DecidedOn, bool IsUnderReview);
+public sealed record RatingView(
+    int? Person,
+    string Name,
+    OrganisationReference Organisation,
+    string Above,
+    string Grade,
+    string GradeName,
+    decimal? Points,
+    string? DecisionNo,
+    DateOnly? DecidedOn,
+    bool IsUnderReview
+);
 
 /// <summary>Somebody who may be due for an award for years running.</summary>
 /// <param name="Standing">due, waits or incomplete</param>
 /// <param name="Words">"6 năm liền xuất sắc", "thiếu kết quả năm 2024"</param>
-public sealed record DueAwardView(int Person, string Name, OrganisationReference Cell, string Above, string Standing, string Words, int Years, int? Missing);
+public sealed record DueAwardView(
+    int Person,
+    string Name,
+    OrganisationReference Cell,
+    string Above,
+    string Standing,
+    string Words,
+    int Years,
+    int? Missing
+);

@@ -5,11 +5,12 @@ namespace Procedures.Api.Application.Ratings;
 public static class RatingsRegistration
 {
     /// <summary>The ratings that the register holds.</summary>
-    public static IServiceCollection AddRatings(this IServiceCollection services) => services
-        .AddSingleton<RatingFigures>()
-        .AddSingleton<RatingLists>()
-        .AddSingleton<RatingStories>()
-        .AddSingleton<ITakenList, RatingTableList>()
-        .AddSingleton<ITakenList, RatedList>()
-        .AddSingleton<ITakenList, DueAwardList>();
+    public static IServiceCollection AddRatings(this IServiceCollection services) =>
+        services
+            .AddSingleton<RatingFigures>()
+            .AddSingleton<RatingLists>()
+            .AddSingleton<RatingStories>()
+            .AddSingleton<ITakenList, RatingTableList>()
+            .AddSingleton<ITakenList, RatedList>()
+            .AddSingleton<ITakenList, DueAwardList>();
 }

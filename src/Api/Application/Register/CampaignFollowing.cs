@@ -12,30 +12,62 @@ namespace Procedures.Api.Application.Register;
 /// While a campaign runs, everybody has a case: that keeps nobody from being transferred, excused or suspended. What is noted of a member is then told to his case, which moves
 /// or ends as its drawing says; a drawing that says nothing leaves the case where it is.
 /// </summary>
-public sealed class CampaignFollowing(OpenCaseStore openCases, CaseRunner runner, CaseDryRun looks, ReferenceDataCache registers, CaseClock clock, ILogger<CampaignFollowing> log)
+public sealed class CampaignFollowing(
+    OpenCaseStore openCases,
+    CaseRunner runner,
+    CaseDryRun looks,
+    ReferenceDataCache registers,
+    CaseClock clock,
+    ILogger<CampaignFollowing> log
+)
 {
-    public async Task TellAsync(Viewer viewer, MemberRecord before, MemberRecord after, CancellationToken cancel = default)
+    public async Task TellAsync(
+        Viewer viewer,
+        MemberRecord before,
+        MemberRecord after,
+        CancellationToken cancel = default
+    )
     {
         var ground = GroundOf(before, after);
-        if (ground is null && before.Cell == after.Cell) return;
+        if (ground is null && before.Cell == after.Cell)
+            return;
         var cases = await openCases.SubCasesAboutAsync(after.Id, cancel);
         // the right was asked where the register was changed
-        var by = new Actor(viewer.Person, viewer.Name, viewer.Posts.FirstOrDefault()?.Role, viewer.Posts.FirstOrDefault()?.Organisation, Administrator: true);
+        var by = new Actor(
+            viewer.Person,
+            viewer.Name,
+            viewer.Posts.FirstOrDefault()?.Role,
+            viewer.Posts.FirstOrDefault()?.Organisation,
+            Administrator: true
+        );
         foreach (var (id, state) in await openCases.StatesAsync(cases, cancel))
-            foreach (var command in CommandsFor(state, ground, after, by))
-                if ((await looks.OfferInterruptAsync(state, command, cancel)).Interrupt is not null && await runner.HandleAsync(id, command, cancel: cancel) is RunResult.Refused refused)
-                    log.LogWarning("Case {Case} could not follow the register: {Reason}", id, refused.Refusal.Sentence.En);
+        foreach (var command in CommandsFor(state, ground, after, by))
+            if (
+                (await looks.OfferInterruptAsync(state, command, cancel)).Interrupt is not null
+                && await runner.HandleAsync(id, command, cancel: cancel) is RunResult.Refused refused
+            )
+                log.LogWarning("Case {Case} could not follow the register: {Reason}", id, refused.Refusal.Sentence.En);
     }
 
     private IEnumerable<InterruptCommand> CommandsFor(CaseState @case, string? ground, MemberRecord after, Actor by)
     {
         if (ground is not null)
-            return (registers.Current.Definitions.Find(@case.DefinitionVersion)?.Interrupts ?? []).Where(interrupt => interrupt.ByRegister)
-                .Select(interrupt => new RaiseInterrupt(interrupt.Id, "Theo danh sách đảng viên", clock.Today) { By = by, Data = JsonSerializer.SerializeToElement(new { ground }) });
-        return after.Cell == @case.Organisation ? [] : [new MoveCase(after.Cell, "Chuyển sinh hoạt theo danh sách đảng viên", clock.Today) { By = by }];
+            return (registers.Current.Definitions.Find(@case.DefinitionVersion)?.Interrupts ?? [])
+                .Where(interrupt => interrupt.ByRegister)
+                .Select(interrupt => new RaiseInterrupt(interrupt.Id, "Theo danh sách đảng viên", clock.Today)
+                {
+                    By = by,
+                    Data = JsonSerializer.SerializeToElement(new { ground }),
+                });
+        return after.Cell == @case.Organisation
+            ? []
+            : [new MoveCase(after.Cell, "Chuyển sinh hoạt theo danh sách đảng viên", clock.Today) { By = by }];
     }
 
     /// <summary>Why nothing goes on about him; null: it does.</summary>
     private static string? GroundOf(MemberRecord before, MemberRecord after) =>
-        before.IsMember && !after.IsMember ? "gone" : after.Suspended && !before.Suspended ? "suspended" : after.Exempt && !before.Exempt ? "exempt" : null;
+        before.IsMember && !after.IsMember ? "gone"
+        : after.Suspended && !before.Suspended ? "suspended"
+        : after.Exempt && !before.Exempt ? "exempt"
+        : null;
 }

@@ -8,26 +8,50 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Register;
 
 /// <summary>What a search for members is narrowed to. Sent as a body, so that names of people stay out of addresses and logs.</summary>
-public sealed record MemberQuery(int? Organisation = null, string? State = null, string? Q = null, string? Cursor = null);
+public sealed record MemberQuery(
+    int? Organisation = null,
+    string? State = null,
+    string? Q = null,
+    string? Cursor = null
+);
 
 /// <summary>Reads the register for one viewer: members of his organisations and below.</summary>
 public sealed class MemberQueries(MemberStore members, CaseQueries cases, UserStore protocol, Views views)
 {
     public async Task<Page<MemberView>> SearchAsync(Viewer viewer, MemberQuery query, Language language)
     {
-        var page = await members.ListAsync(viewer.ForReads(), new MemberFilter(query.Organisation is { } at ? new OrganisationId(at) : null, query.Q, query.State, query.Cursor));
+        var page = await members.ListAsync(
+            viewer.ForReads(),
+            new MemberFilter(
+                query.Organisation is { } at ? new OrganisationId(at) : null,
+                query.Q,
+                query.State,
+                query.Cursor
+            )
+        );
         var context = views.Context(viewer, language);
         return new Page<MemberView>([.. page.Items.Select(row => Row(row, context))], page.Next);
     }
 
     /// <summary>The record to be edited; null for whoever may not edit it, or not see it.</summary>
     public async Task<MemberRecord?> EditableAsync(Viewer viewer, PersonId id) =>
-        id != viewer.Person && await members.FindAsync(viewer.ForReads(), id, viewer.Today) is { Record: var record } && MayEdit(viewer, record.Cell) ? record : null;
+        id != viewer.Person
+        && await members.FindAsync(viewer.ForReads(), id, viewer.Today) is { Record: var record }
+        && MayEdit(viewer, record.Cell)
+            ? record
+            : null;
 
     /// <summary>The record as it stands today; null for whoever may not see it.</summary>
-    public async Task<MemberRecord?> SeenAsync(Viewer viewer, PersonId id) => (await members.FindAsync(viewer.ForReads(), id, viewer.Today))?.Record;
+    public async Task<MemberRecord?> SeenAsync(Viewer viewer, PersonId id) =>
+        (await members.FindAsync(viewer.ForReads(), id, viewer.Today))?.Record;
 
-    public bool MayEdit(Viewer viewer, OrganisationId cell) => RegisterRights.MayEditMembersOf(cell, viewer.Person, views.Context(viewer, Language.Vietnamese).Organisations, viewer.Today);
+    public bool MayEdit(Viewer viewer, OrganisationId cell) =>
+        RegisterRights.MayEditMembersOf(
+            cell,
+            viewer.Person,
+            views.Context(viewer, Language.Vietnamese).Organisations,
+            viewer.Today
+        );
 
     /// <summary>Whether he may add members at all; to which cells, the act says.</summary>
     public bool MayAdd(Viewer viewer) => viewer.Posts.Any(post => MayEdit(viewer, post.Organisation));
@@ -35,23 +59,45 @@ public sealed class MemberQueries(MemberStore members, CaseQueries cases, UserSt
     /// <summary>A person with his history and the cases about him that the viewer may see; null when he is out of reach.</summary>
     public async Task<MemberPageView?> MemberAsync(Viewer viewer, PersonId id, Language language)
     {
-        if (await members.FindAsync(viewer.ForReads(), id, viewer.Today) is not { } found) return null;
+        if (await members.FindAsync(viewer.ForReads(), id, viewer.Today) is not { } found)
+            return null;
         var context = views.Context(viewer, language);
         var about = await cases.ListAsync(viewer, new CaseQuery(Subject: id.Value), language);
         var told = ToldOf(found.Record.Cell, context);
-        var restricted = told == SanctionsTold.Nothing ? await members.RestrictedAsync(viewer.ForReads(), found.History) : [];
+        var restricted =
+            told == SanctionsTold.Nothing ? await members.RestrictedAsync(viewer.ForReads(), found.History) : [];
         var acts = found.History.Select(row => RegisterRows.ActOf(row.Cause)).OfType<int>().Distinct().ToArray();
-        var byHand = acts.Length == 0 ? [] : (await protocol.ActsAsync(null, acts)).ToDictionary(row => row.Number, row => RegisterWords.Cause(row, context));
-        return new MemberPageView(View(found.Record, context),
+        var byHand =
+            acts.Length == 0
+                ? []
+                : (await protocol.ActsAsync(null, acts)).ToDictionary(
+                    row => row.Number,
+                    row => RegisterWords.Cause(row, context)
+                );
+        return new MemberPageView(
+            View(found.Record, context),
             // what came of a case of which he may not know is a row only where everybody sees what it did
-            [.. Standing(found.History).Where(row => !restricted.Contains(row.Cause) || MemberStates.HasEnded(row.Record.State)).Select(row => new MemberRowView(row.ValidFrom, row.ValidTo, row.RecordedAt.Day,
-                restricted.Contains(row.Cause) ? "" : RegisterRows.ActOf(row.Cause) is { } act && byHand.TryGetValue(act, out var words) ? words : Cause(row.Cause, about.Items, context.English),
-                MemberStates.NameOf(MemberStates.ToldAs(row.Record.State, told), context.English), context.Organisations.NameOf(row.Cell, context.English)))],
-            about.Items);
+            [
+                .. Standing(found.History)
+                    .Where(row => !restricted.Contains(row.Cause) || MemberStates.HasEnded(row.Record.State))
+                    .Select(row => new MemberRowView(
+                        row.ValidFrom,
+                        row.ValidTo,
+                        row.RecordedAt.Day,
+                        restricted.Contains(row.Cause) ? ""
+                            : RegisterRows.ActOf(row.Cause) is { } act && byHand.TryGetValue(act, out var words) ? words
+                            : Cause(row.Cause, about.Items, context.English),
+                        MemberStates.NameOf(MemberStates.ToldAs(row.Record.State, told), context.English),
+                        context.Organisations.NameOf(row.Cell, context.English)
+                    )),
+            ],
+            about.Items
+        );
     }
 
     /// <summary>How much of the sanctions of a cell's members he is told.</summary>
-    private static SanctionsTold ToldOf(OrganisationId cell, ViewContext context) => SanctionRights.Of(cell, context.Viewer.Person, context.Organisations, context.Today);
+    private static SanctionsTold ToldOf(OrganisationId cell, ViewContext context) =>
+        SanctionRights.Of(cell, context.Viewer.Person, context.Organisations, context.Today);
 
     /// <summary>Of the rows that one step wrote over the same days only the last one stands.</summary>
     private static IEnumerable<MemberRow> Standing(IEnumerable<MemberRow> history) =>
@@ -60,8 +106,10 @@ public sealed class MemberQueries(MemberStore members, CaseQueries cases, UserSt
     /// <summary>Where a row comes from, in words; a case that the viewer may not see is not named.</summary>
     private static string Cause(string cause, IEnumerable<CaseRowView> cases, bool english)
     {
-        if (cause == "import") return english ? "First entry" : "Số liệu ban đầu";
-        if (!cause.Contains('/', StringComparison.Ordinal)) return cause;
+        if (cause == "import")
+            return english ? "First entry" : "Số liệu ban đầu";
+        if (!cause.Contains('/', StringComparison.Ordinal))
+            return cause;
         var number = cases.FirstOrDefault(row => cause.StartsWith(row.Id, StringComparison.Ordinal))?.Number;
         return (english, number) switch
         {
@@ -72,16 +120,56 @@ public sealed class MemberQueries(MemberStore members, CaseQueries cases, UserSt
         };
     }
 
-    private static string StateOf(string state, OrganisationId cell, ViewContext context) => state == MemberStates.Expelled ? MemberStates.ToldAs(state, ToldOf(cell, context)) : state;
+    private static string StateOf(string state, OrganisationId cell, ViewContext context) =>
+        state == MemberStates.Expelled ? MemberStates.ToldAs(state, ToldOf(cell, context)) : state;
 
-    private static MemberView Row(MemberListRow row, ViewContext context) => new(
-        row.Person.Value, row.Name, row.BirthDate, null, StateOf(row.State, row.Cell, context), MemberStates.NameOf(StateOf(row.State, row.Cell, context), context.English), context.Organisation(row.Cell), row.JoinDate, null, row.ProbationEnd, null, null, null,
-        [.. context.Organisations.PostsOf(row.Person, context.Today).Select(post => OrganisationQueries.Post(post, context))], Known(row.BirthKnown), Known(row.JoinKnown));
+    private static MemberView Row(MemberListRow row, ViewContext context) =>
+        new(
+            row.Person.Value,
+            row.Name,
+            row.BirthDate,
+            null,
+            StateOf(row.State, row.Cell, context),
+            MemberStates.NameOf(StateOf(row.State, row.Cell, context), context.English),
+            context.Organisation(row.Cell),
+            row.JoinDate,
+            null,
+            row.ProbationEnd,
+            null,
+            null,
+            null,
+            [
+                .. context
+                    .Organisations.PostsOf(row.Person, context.Today)
+                    .Select(post => OrganisationQueries.Post(post, context)),
+            ],
+            Known(row.BirthKnown),
+            Known(row.JoinKnown)
+        );
 
-    private static MemberView View(MemberRecord record, ViewContext context) => new(
-        record.Id.Value, record.Name, record.BirthDate, record.Sex, StateOf(record.State, record.Cell, context), MemberStates.NameOf(StateOf(record.State, record.Cell, context), context.English), context.Organisation(record.Cell), record.JoinDate, record.DecisionDate,
-        record.ProbationEnd, record.OfficialDate, record.VotingFrom, record.MemberNumber, [.. context.Organisations.PostsOf(record.Id, context.Today).Select(post => OrganisationQueries.Post(post, context))],
-        Known(record.BirthKnown), Known(record.JoinKnown));
+    private static MemberView View(MemberRecord record, ViewContext context) =>
+        new(
+            record.Id.Value,
+            record.Name,
+            record.BirthDate,
+            record.Sex,
+            StateOf(record.State, record.Cell, context),
+            MemberStates.NameOf(StateOf(record.State, record.Cell, context), context.English),
+            context.Organisation(record.Cell),
+            record.JoinDate,
+            record.DecisionDate,
+            record.ProbationEnd,
+            record.OfficialDate,
+            record.VotingFrom,
+            record.MemberNumber,
+            [
+                .. context
+                    .Organisations.PostsOf(record.Id, context.Today)
+                    .Select(post => OrganisationQueries.Post(post, context)),
+            ],
+            Known(record.BirthKnown),
+            Known(record.JoinKnown)
+        );
 
     private static string Known(KnownPart part) => part.ToString().ToLowerInvariant();
 }

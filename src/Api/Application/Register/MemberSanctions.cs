@@ -10,33 +10,93 @@ namespace Procedures.Api.Application.Register;
 /// <param name="DecidedBy">"Ban thường vụ Đảng ủy xã Mẫu"</param>
 /// <param name="Until">its last day; null: it does not lapse</param>
 /// <param name="State">in-force, lapsed, annulled or changed</param>
-public sealed record SanctionView(string Grade, string GradeName, string? DecidedBy, string? DecisionNo, DateOnly? SignedOn, DateOnly From, DateOnly? Until, string State, string StateWords);
+public sealed record SanctionView(
+    string Grade,
+    string GradeName,
+    string? DecidedBy,
+    string? DecisionNo,
+    DateOnly? SignedOn,
+    DateOnly From,
+    DateOnly? Until,
+    string State,
+    string StateWords
+);
 
 /// <summary>Puts somebody's sanctions on his page, for those who are told of them; for everybody else the page is as if there were none.</summary>
 public sealed class MemberSanctions(SanctionStore reads, Views views)
 {
-    public async Task<MemberPageView> WithAsync(Viewer viewer, MemberPageView page, Language language, CancellationToken cancel = default)
+    public async Task<MemberPageView> WithAsync(
+        Viewer viewer,
+        MemberPageView page,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
         var context = views.Context(viewer, language);
         // read for everybody: nobody learns from the time it takes
         var noted = await reads.OfPersonAsync(new PersonId(page.Member.Id), cancel);
-        var told = SanctionRights.Of(new OrganisationId(page.Member.Cell.Id), viewer.Person, context.Organisations, context.Today);
-        return told == SanctionsTold.Nothing ? page : page with { Sanctions = [.. noted.Select(one => (one.Record, After: noted.FirstOrDefault(later => later.Replaces == one.Record.Id)?.Record)).Where(one => IsShown(one.Record, one.After, told, context.Today)).Reverse().Select(one => View(one.Record, one.After, context))] };
+        var told = SanctionRights.Of(
+            new OrganisationId(page.Member.Cell.Id),
+            viewer.Person,
+            context.Organisations,
+            context.Today
+        );
+        return told == SanctionsTold.Nothing
+            ? page
+            : page with
+            {
+                Sanctions =
+                [
+                    .. noted
+                        .Select(one =>
+                            (one.Record, After: noted.FirstOrDefault(later => later.Replaces == one.Record.Id)?.Record)
+                        )
+                        .Where(one => IsShown(one.Record, one.After, told, context.Today))
+                        .Reverse()
+                        .Select(one => View(one.Record, one.After, context)),
+                ],
+            };
     }
 
     /// <summary>A row that only notes when it was announced says nothing new of its own.</summary>
     private static bool IsShown(RegisterRecord sanction, RegisterRecord? after, SanctionsTold told, DateOnly today) =>
-        after is null ? told.MayRead(sanction, today) : told == SanctionsTold.All && Sanctions.GradeOf(after) != Sanctions.GradeOf(sanction);
+        after is null
+            ? told.MayRead(sanction, today)
+            : told == SanctionsTold.All && Sanctions.GradeOf(after) != Sanctions.GradeOf(sanction);
 
     private static SanctionView View(RegisterRecord sanction, RegisterRecord? after, ViewContext context)
     {
         Value At(string value) => Value.At(sanction.Data, value);
-        var place = At("at").Whole is { } at && context.Organisations.Find(new OrganisationId(at)) is { } organisation ? context.Organisations.NameOf(organisation.Id, context.English) : null;
-        var body = At("body").Print() is { Length: > 0 } id ? context.Organisations.Bodies.NameOf(id, context.English) : null;
-        var (state, words) = after is not null ? ("changed", context.Say($"Đã đổi thành {Sanctions.NameOf(Sanctions.GradeOf(after)).Vi.ToLowerInvariant()}", $"Changed to {Sanctions.NameOf(Sanctions.GradeOf(after)).En.ToLowerInvariant()}"))
+        var place =
+            At("at").Whole is { } at && context.Organisations.Find(new OrganisationId(at)) is { } organisation
+                ? context.Organisations.NameOf(organisation.Id, context.English)
+                : null;
+        var body = At("body").Print() is { Length: > 0 } id
+            ? context.Organisations.Bodies.NameOf(id, context.English)
+            : null;
+        var (state, words) =
+            after is not null
+                ? (
+                    "changed",
+                    context.Say(
+                        $"Đã đổi thành {Sanctions.NameOf(Sanctions.GradeOf(after)).Vi.ToLowerInvariant()}",
+                        $"Changed to {Sanctions.NameOf(Sanctions.GradeOf(after)).En.ToLowerInvariant()}"
+                    )
+                )
             : sanction.State == RegisterRecord.Annulled ? ("annulled", context.Say("Đã xóa bỏ", "Annulled"))
-            : Sanctions.IsInForce(sanction, context.Today) ? ("in-force", context.Say("Còn hiệu lực", "In force")) : ("lapsed", context.Say("Đã hết hiệu lực", "Lapsed"));
+            : Sanctions.IsInForce(sanction, context.Today) ? ("in-force", context.Say("Còn hiệu lực", "In force"))
+            : ("lapsed", context.Say("Đã hết hiệu lực", "Lapsed"));
         var grade = Sanctions.GradeOf(sanction);
-        return new(grade, context.Say(Sanctions.NameOf(grade)), string.Join(", ", new[] { body, place }.OfType<string>()) is { Length: > 0 } by ? by : null, At("decisionNo").Print() is { Length: > 0 } number ? number : null, At("signedOn").Day, sanction.From, sanction.To, state, words);
+        return new(
+            grade,
+            context.Say(Sanctions.NameOf(grade)),
+            string.Join(", ", new[] { body, place }.OfType<string>()) is { Length: > 0 } by ? by : null,
+            At("decisionNo").Print() is { Length: > 0 } number ? number : null,
+            At("signedOn").Day,
+            sanction.From,
+            sanction.To,
+            state,
+            words
+        );
     }
 }

@@ -9,30 +9,73 @@ namespace Procedures.Api.Application.Register;
 /// <param name="BirthKnown">day, month or year: how much of the date of birth is known; the rest of it is a first day</param>
 /// <param name="JoinKnown">the same of the join date</param>
 public sealed record MemberView(
-    int Id, string Name, DateOnly? BirthDate, string? Sex, string State, string StateName, OrganisationReference Cell, DateOnly? JoinDate, DateOnly? DecisionDate, DateOnly? ProbationEnd,
-    DateOnly? OfficialDate, DateOnly? VotingFrom, string? MemberNumber, IReadOnlyList<PostView> Posts, string BirthKnown = "day", string JoinKnown = "day")
+    int Id,
+    string Name,
+    DateOnly? BirthDate,
+    string? Sex,
+    string State,
+    string StateName,
+    OrganisationReference Cell,
+    DateOnly? JoinDate,
+    DateOnly? DecisionDate,
+    DateOnly? ProbationEnd,
+    DateOnly? OfficialDate,
+    DateOnly? VotingFrom,
+    string? MemberNumber,
+    IReadOnlyList<PostView> Posts,
+    string BirthKnown = "day",
+    string JoinKnown = "day"
+)
 {
     /// <summary>As it is written: 25/09/1961, 4/1988 or 1961.</summary>
-    [JsonIgnore] public string Born => Written(BirthDate, BirthKnown);
-    [JsonIgnore] public string Joined => Written(JoinDate, JoinKnown);
+    [JsonIgnore]
+    public string Born => Written(BirthDate, BirthKnown);
 
-    private static string Written(DateOnly? first, string known) => first is { } day ? new KnownDay(day, Enum.Parse<KnownPart>(known, ignoreCase: true)).ToString() : "";
+    [JsonIgnore]
+    public string Joined => Written(JoinDate, JoinKnown);
+
+    private static string Written(DateOnly? first, string known) =>
+        first is { } day ? new KnownDay(day, Enum.Parse<KnownPart>(known, ignoreCase: true)).ToString() : "";
 }
 
 /// <summary>A person's page: the record of the day, the rows behind it, and the cases about him that the viewer may see.</summary>
-public sealed record MemberPageView(MemberView Member, IReadOnlyList<MemberRowView> History, IReadOnlyList<CaseRowView> Cases)
+public sealed record MemberPageView(
+    MemberView Member,
+    IReadOnlyList<MemberRowView> History,
+    IReadOnlyList<CaseRowView> Cases
+)
 {
     /// <summary>How he was rated, the latest year first.</summary>
     public IReadOnlyList<RatedYearView> Ratings { get; init; } = [];
+
     /// <summary>His sanctions, the latest first, as far as the viewer is told of them.</summary>
     public IReadOnlyList<SanctionView> Sanctions { get; init; } = [];
 }
 
 /// <summary>A row of the history: what changed from which day, and when it was recorded.</summary>
-public sealed record MemberRowView(DateOnly From, DateOnly? To, DateOnly RecordedOn, string Cause, string StateName, string Cell);
+public sealed record MemberRowView(
+    DateOnly From,
+    DateOnly? To,
+    DateOnly RecordedOn,
+    string Cause,
+    string StateName,
+    string Cell
+);
 
 /// <summary>A case in a list.</summary>
 /// <param name="Waits">what it waits for: "Biểu quyết chi bộ"</param>
 public sealed record CaseRowView(
-    string Id, string Number, string Title, ProcedureReference Procedure, OrganisationReference Organisation, SubjectView Subject, string State, string StateWords, string? Outcome,
-    string? Waits, DeadlineView? Deadline, DateOnly OpenedOn, int Faults);
+    string Id,
+    string Number,
+    string Title,
+    ProcedureReference Procedure,
+    OrganisationReference Organisation,
+    SubjectView Subject,
+    string State,
+    string StateWords,
+    string? Outcome,
+    string? Waits,
+    DeadlineView? Deadline,
+    DateOnly OpenedOn,
+    int Faults
+);

@@ -11,7 +11,12 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Register;
 
 /// <summary>Organisations as the workbook that the import reads again, in the order of the tree, with who is counted there and who leads.</summary>
-internal sealed class OrganisationList(OrganisationQueries organisations, MemberStore members, ReferenceDataCache register, Views views) : ITakenList
+internal sealed class OrganisationList(
+    OrganisationQueries organisations,
+    MemberStore members,
+    ReferenceDataCache register,
+    Views views
+) : ITakenList
 {
     // of all marks those that a list brings
     private static readonly string[] Marks = [OrganisationFlags.EthnicMinority, OrganisationFlags.Border];
@@ -19,29 +24,67 @@ internal sealed class OrganisationList(OrganisationQueries organisations, Member
     public string Id => "organisations";
     public Text Lines { get; } = new("tổ chức đảng", "organisations");
 
-    public ValueTask<TakenList?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel) => new(new TakenList(
-        ListWords.OfWhom(views.Context(viewer, language), filter.Number("parent")),
-        [.. SampleFiles.Organisations, new("Chính thức", 12), new("Dự bị", 12), new("Bí thư", 30)], RowsAsync(viewer, filter, cancel)) { IsReadAgain = true, Narrowed = [.. filter.Searched] });
+    public ValueTask<TakenList?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    ) =>
+        new(
+            new TakenList(
+                ListWords.OfWhom(views.Context(viewer, language), filter.Number("parent")),
+                [.. SampleFiles.Organisations, new("Chính thức", 12), new("Dự bị", 12), new("Bí thư", 30)],
+                RowsAsync(viewer, filter, cancel)
+            )
+            {
+                IsReadAgain = true,
+                Narrowed = [.. filter.Searched],
+            }
+        );
 
-    private async IAsyncEnumerable<SheetValue[]> RowsAsync(Viewer viewer, ListFilter filter, [EnumeratorCancellation] CancellationToken cancel)
+    private async IAsyncEnumerable<SheetValue[]> RowsAsync(
+        Viewer viewer,
+        ListFilter filter,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
         var (directory, today) = (register.Current.Directory, viewer.Today);
         var counted = new Dictionary<OrganisationId, (int Official, int Probationary)>();
         foreach (var (cell, official, probationary) in await members.CountsAsync(cancel))
-            foreach (var unit in directory.Find(cell) is null ? [] : directory.AncestorsAt(cell, today).Prepend(cell))
-            {
-                var sum = counted.GetValueOrDefault(unit);
-                counted[unit] = (sum.Official + official, sum.Probationary + probationary);
-            }
+        foreach (var unit in directory.Find(cell) is null ? [] : directory.AncestorsAt(cell, today).Prepend(cell))
+        {
+            var sum = counted.GetValueOrDefault(unit);
+            counted[unit] = (sum.Official + official, sum.Probationary + probationary);
+        }
         foreach (var id in organisations.Listed(viewer, filter.Number("parent"), filter[ListFilter.Words]))
         {
             var (one, type) = (directory.Get(id), directory.TypeAt(id, today));
             var (official, probationary) = counted.GetValueOrDefault(id);
             yield return
             [
-                one.Code, one.Name, one.NameEn == one.Name ? null : one.NameEn, OrganisationTypes.NameOf(type), directory.ParentAt(id, today) is { } parent && directory.Find(parent) is { } above ? above.Code : null,
-                one.Area is { } area ? OrganisationAreas.NameOf(area) : null, string.Join(", ", Marks.Where(mark => one.HasFlag(mark, today)).Select(mark => OrganisationFlags.NameOf(mark))), one.Founded,
-                official, probationary, string.Join("; ", directory.PostAt(id, OrganisationTypes.IsCell(type) ? Roles.CellSecretary : Roles.CommitteeSecretary, today).Select(post => post.Name)),
+                one.Code,
+                one.Name,
+                one.NameEn == one.Name ? null : one.NameEn,
+                OrganisationTypes.NameOf(type),
+                directory.ParentAt(id, today) is { } parent && directory.Find(parent) is { } above ? above.Code : null,
+                one.Area is { } area ? OrganisationAreas.NameOf(area) : null,
+                string.Join(
+                    ", ",
+                    Marks.Where(mark => one.HasFlag(mark, today)).Select(mark => OrganisationFlags.NameOf(mark))
+                ),
+                one.Founded,
+                official,
+                probationary,
+                string.Join(
+                    "; ",
+                    directory
+                        .PostAt(
+                            id,
+                            OrganisationTypes.IsCell(type) ? Roles.CellSecretary : Roles.CommitteeSecretary,
+                            today
+                        )
+                        .Select(post => post.Name)
+                ),
             ];
         }
     }

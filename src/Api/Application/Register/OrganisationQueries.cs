@@ -9,7 +9,12 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Register;
 
 /// <summary>Reads the tree for one viewer: his own organisations and below; above them the names alone that a case needs.</summary>
-public sealed class OrganisationQueries(ReferenceDataCache register, MemberStore members, UserStore protocol, Views views)
+public sealed class OrganisationQueries(
+    ReferenceDataCache register,
+    MemberStore members,
+    UserStore protocol,
+    Views views
+)
 {
     private const int PageSize = 100;
 
@@ -17,34 +22,66 @@ public sealed class OrganisationQueries(ReferenceDataCache register, MemberStore
     public OrganisationView? One(Viewer viewer, OrganisationId id, Language language)
     {
         var directory = register.Current.Directory;
-        return directory.Find(id) is not null && viewer.Sees(directory.PathAt(id, viewer.Today)) ? View(id, views.Context(viewer, language)) : null;
+        return directory.Find(id) is not null && viewer.Sees(directory.PathAt(id, viewer.Today))
+            ? View(id, views.Context(viewer, language))
+            : null;
     }
 
     /// <summary>What forms show to be edited.</summary>
-    public OrganisationProfile Profile(OrganisationId id, DateOnly today) => OrganisationProfile.Of(register.Current.Directory.Get(id), today);
+    public OrganisationProfile Profile(OrganisationId id, DateOnly today) =>
+        OrganisationProfile.Of(register.Current.Directory.Get(id), today);
 
     public bool MayEdit(Viewer viewer, OrganisationId id) =>
-        register.Current.Directory is var directory && directory.Find(id) is not null && RegisterRights.MayEdit(directory.TypeAt(id, viewer.Today), id, viewer.Person, directory, viewer.Today);
+        register.Current.Directory is var directory
+        && directory.Find(id) is not null
+        && RegisterRights.MayEdit(directory.TypeAt(id, viewer.Today), id, viewer.Person, directory, viewer.Today);
 
     /// <summary>Whether he may add any organisation at all; where, the act says.</summary>
-    public bool MayAdd(Viewer viewer) => viewer.Posts.Any(post => RegisterRights.MayEdit(OrganisationTypes.Cell, post.Organisation, viewer.Person, register.Current.Directory, viewer.Today));
+    public bool MayAdd(Viewer viewer) =>
+        viewer.Posts.Any(post =>
+            RegisterRights.MayEdit(
+                OrganisationTypes.Cell,
+                post.Organisation,
+                viewer.Person,
+                register.Current.Directory,
+                viewer.Today
+            )
+        );
 
-    public IReadOnlyList<Position> PostsAt(OrganisationId id, DateOnly today) => [.. register.Current.Directory.AllPosts.Where(post => post.Organisation == id && post.Covers(today)).OrderBy(post => post.Id)];
+    public IReadOnlyList<Position> PostsAt(OrganisationId id, DateOnly today) =>
+        [
+            .. register
+                .Current.Directory.AllPosts.Where(post => post.Organisation == id && post.Covers(today))
+                .OrderBy(post => post.Id),
+        ];
 
     /// <summary>Who sits in the committee of a cell today; of other organisations nobody is named.</summary>
-    public IReadOnlyList<BodyMember> CellCommittee(OrganisationId id, DateOnly today) => [.. register.Current.Directory.Body(id, Bodies.CellCommittee, today)];
+    public IReadOnlyList<BodyMember> CellCommittee(OrganisationId id, DateOnly today) =>
+        [.. register.Current.Directory.Body(id, Bodies.CellCommittee, today)];
 
     /// <summary>From which day on those elected lead without being ratified yet; null: nobody waits for that.</summary>
     public Task<DateOnly?> UnratifiedAsync(OrganisationId id) => members.UnratifiedAsync(id);
 
     /// <summary>How many seats of a cell's committee are empty today. Whoever left one, why is on no page of the organisation.</summary>
-    public async Task<int> VacantAsync(OrganisationId id, int sitting) => await members.SeatsAsync(id) is { } seats ? Math.Max(0, seats - sitting) : 0;
+    public async Task<int> VacantAsync(OrganisationId id, int sitting) =>
+        await members.SeatsAsync(id) is { } seats ? Math.Max(0, seats - sitting) : 0;
 
     /// <summary>What people did to it by hand, latest first.</summary>
-    public async Task<IReadOnlyList<RegisterEntryView>> HistoryAsync(Viewer viewer, OrganisationId id, Language language)
+    public async Task<IReadOnlyList<RegisterEntryView>> HistoryAsync(
+        Viewer viewer,
+        OrganisationId id,
+        Language language
+    )
     {
         var context = views.Context(viewer, language);
-        return [.. (await protocol.ActsAsync(id, [])).Select(row => new RegisterEntryView(row.At.Day, RegisterWords.Cause(row, context), row.Detail))];
+        return
+        [
+            .. (await protocol.ActsAsync(id, [])).Select(row => new RegisterEntryView(
+                row.At.Day,
+                RegisterWords.Cause(row, context),
+                row.Detail
+            )),
+        ];
     }
 
     /// <summary>As <see cref="One"/>, with the members counted in it and below.</summary>
@@ -65,10 +102,27 @@ public sealed class OrganisationQueries(ReferenceDataCache register, MemberStore
         var directory = register.Current.Directory;
         var words = string.IsNullOrWhiteSpace(q) ? [] : Folded.Of(q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var ids = parent is { } above
-            ? directory.Find(new OrganisationId(above)) is null ? [] : directory.ChildrenAt(new OrganisationId(above), viewer.Today).Where(id => viewer.Sees(directory.PathAt(id, viewer.Today)))
-            : viewer.Posts.Select(post => post.Organisation).Distinct().Where(id => !viewer.Posts.Any(other => other.Organisation != id && directory.IsWithin(id, other.Organisation, viewer.Today)))
-                .Order(TreePlace.OrderIn(directory, viewer.Today)).SelectMany(id => directory.WithinAt(id, viewer.Today));
-        return words.Length == 0 ? ids : ids.Where(id => Folded.Of(directory.NameOf(id)) is var name && words.All(word => name.Contains(word, StringComparison.Ordinal)));
+            ? directory.Find(new OrganisationId(above)) is null
+                ? []
+                : directory
+                    .ChildrenAt(new OrganisationId(above), viewer.Today)
+                    .Where(id => viewer.Sees(directory.PathAt(id, viewer.Today)))
+            : viewer
+                .Posts.Select(post => post.Organisation)
+                .Distinct()
+                .Where(id =>
+                    !viewer.Posts.Any(other =>
+                        other.Organisation != id && directory.IsWithin(id, other.Organisation, viewer.Today)
+                    )
+                )
+                .Order(TreePlace.OrderIn(directory, viewer.Today))
+                .SelectMany(id => directory.WithinAt(id, viewer.Today));
+        return words.Length == 0
+            ? ids
+            : ids.Where(id =>
+                Folded.Of(directory.NameOf(id)) is var name
+                && words.All(word => name.Contains(word, StringComparison.Ordinal))
+            );
     }
 
     /// <summary>Organisations that a form may name, whoever fills it in, by name and path alone: without words those beside and below his own, else all in the province that have them.</summary>
@@ -77,22 +131,52 @@ public sealed class OrganisationQueries(ReferenceDataCache register, MemberStore
         var (context, today) = (views.Context(viewer, language), viewer.Today);
         var directory = context.Organisations;
         // a cell's neighbours are those of its committee
-        OrganisationId Near(OrganisationId own) => OrganisationTypes.IsCell(directory.TypeAt(own, today)) ? directory.ParentAt(own, today) ?? own : own;
+        OrganisationId Near(OrganisationId own) =>
+            OrganisationTypes.IsCell(directory.TypeAt(own, today)) ? directory.ParentAt(own, today) ?? own : own;
         var words = string.IsNullOrWhiteSpace(q) ? [] : Folded.Of(q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        var ids = words.Length == 0
-            ? viewer.Posts.Select(post => Near(post.Organisation)).Distinct().Order(TreePlace.OrderIn(directory, today)).SelectMany(near => directory.WithinAt(near, today)).Distinct()
-            : directory.WithinAt(directory.Root, today).Where(id => Folded.Of(context.OrganisationWords(id)) is var path && words.All(word => path.Contains(word, StringComparison.Ordinal)));
+        var ids =
+            words.Length == 0
+                ? viewer
+                    .Posts.Select(post => Near(post.Organisation))
+                    .Distinct()
+                    .Order(TreePlace.OrderIn(directory, today))
+                    .SelectMany(near => directory.WithinAt(near, today))
+                    .Distinct()
+                : directory
+                    .WithinAt(directory.Root, today)
+                    .Where(id =>
+                        Folded.Of(context.OrganisationWords(id)) is var path
+                        && words.All(word => path.Contains(word, StringComparison.Ordinal))
+                    );
         var (page, next) = PageAfter(ids, cursor, PageSize, directory, today);
-        return new([.. page.Select(id => new NamedOrganisationView(id.Value, directory.NameOf(id, context.English), context.OrganisationWords(id)))], next);
+        return new(
+            [
+                .. page.Select(id => new NamedOrganisationView(
+                    id.Value,
+                    directory.NameOf(id, context.English),
+                    context.OrganisationWords(id)
+                )),
+            ],
+            next
+        );
     }
 
     /// <param name="ids">in the order of the tree</param>
     /// <param name="cursor">the place of the last organisation of the page before</param>
-    public static (IReadOnlyList<OrganisationId> Items, string? Next) PageAfter(IEnumerable<OrganisationId> ids, string? cursor, int size, OrganisationDirectory directory, DateOnly today)
+    public static (IReadOnlyList<OrganisationId> Items, string? Next) PageAfter(
+        IEnumerable<OrganisationId> ids,
+        string? cursor,
+        int size,
+        OrganisationDirectory directory,
+        DateOnly today
+    )
     {
-        if (TreePlace.Read(cursor) is { } last) ids = ids.SkipWhile(id => !TreePlace.Of(id, directory, today).IsAfter(last));
+        if (TreePlace.Read(cursor) is { } last)
+            ids = ids.SkipWhile(id => !TreePlace.Of(id, directory, today).IsAfter(last));
         OrganisationId[] page = [.. ids.Take(size + 1)];
-        return page.Length > size ? (page[..size], TreePlace.Write(TreePlace.Of(page[size - 1], directory, today))) : (page, null);
+        return page.Length > size
+            ? (page[..size], TreePlace.Write(TreePlace.Of(page[size - 1], directory, today)))
+            : (page, null);
     }
 
     /// <summary>Which posts there are.</summary>
@@ -100,21 +184,52 @@ public sealed class OrganisationQueries(ReferenceDataCache register, MemberStore
 
     /// <summary>The posts that people hold at an organisation today.</summary>
     internal static PostView[] Posts(OrganisationId id, ViewContext context) =>
-        [.. context.Organisations.Roles.All.SelectMany(role => context.Organisations.PostAt(id, role, context.Today)).Select(post => Post(post, context))];
+        [
+            .. context
+                .Organisations.Roles.All.SelectMany(role => context.Organisations.PostAt(id, role, context.Today))
+                .Select(post => Post(post, context)),
+        ];
 
     internal static PostView Post(Position post, ViewContext context) =>
-        new(post.Role, context.Role(post.Role), context.Organisation(post.Organisation), post.Person.Value, post.Name, post.From, post.To, context.Organisations.IsAbsent(post.Person, context.Today));
+        new(
+            post.Role,
+            context.Role(post.Role),
+            context.Organisation(post.Organisation),
+            post.Person.Value,
+            post.Name,
+            post.From,
+            post.To,
+            context.Organisations.IsAbsent(post.Person, context.Today)
+        );
 
     private static OrganisationView View(OrganisationId id, ViewContext context)
     {
         var directory = context.Organisations;
         var organisation = directory.Get(id);
         var type = directory.TypeAt(id, context.Today);
-        return new OrganisationView(id.Value, organisation.Code, directory.NameOf(id, context.English), type, OrganisationTypes.NameOf(type, context.English), directory.ParentAt(id, context.Today)?.Value, organisation.Area,
-            [.. organisation.Flags.Where(flag => flag.Covers(context.Today)).Select(flag => flag.Value)], null, directory.ChildrenAt(id, context.Today).Count(),
-            [.. directory.AncestorsAt(id, context.Today).Select(context.Organisation)], context.OrganisationWords(id), Posts(id, context),
-            organisation.Kind, organisation.Kind is { } kind ? OrganisationKinds.NameOf(kind, context.English) : null, organisation.Place, organisation.Symbol,
-            organisation.Term is { } term ? new TermView(term.From, term.Name) : null, organisation.ProvisionalCode, organisation.Founded, organisation.Dissolved);
+        return new OrganisationView(
+            id.Value,
+            organisation.Code,
+            directory.NameOf(id, context.English),
+            type,
+            OrganisationTypes.NameOf(type, context.English),
+            directory.ParentAt(id, context.Today)?.Value,
+            organisation.Area,
+            [.. organisation.Flags.Where(flag => flag.Covers(context.Today)).Select(flag => flag.Value)],
+            null,
+            directory.ChildrenAt(id, context.Today).Count(),
+            [.. directory.AncestorsAt(id, context.Today).Select(context.Organisation)],
+            context.OrganisationWords(id),
+            Posts(id, context),
+            organisation.Kind,
+            organisation.Kind is { } kind ? OrganisationKinds.NameOf(kind, context.English) : null,
+            organisation.Place,
+            organisation.Symbol,
+            organisation.Term is { } term ? new TermView(term.From, term.Name) : null,
+            organisation.ProvisionalCode,
+            organisation.Founded,
+            organisation.Dissolved
+        );
     }
 
     /// <summary>The whole tree with its posts, for pages of administrators.</summary>

@@ -11,9 +11,28 @@ namespace Procedures.Api.Application.Register;
 /// <param name="ProvisionalCode">the code was made up, another may take its place</param>
 /// <param name="Path">"Chi bộ thôn 3, Đảng bộ xã A"</param>
 public sealed record OrganisationView(
-    int Id, string Code, string Name, string Type, string TypeName, int? Parent, string? Area, IReadOnlyList<string> Flags, int? Members, int Children,
-    IReadOnlyList<OrganisationReference> Above, string Path, IReadOnlyList<PostView> Posts, string? Kind = null, string? KindName = null,
-    string? Place = null, string? Symbol = null, TermView? Term = null, bool ProvisionalCode = false, DateOnly? Founded = null, DateOnly? Dissolved = null);
+    int Id,
+    string Code,
+    string Name,
+    string Type,
+    string TypeName,
+    int? Parent,
+    string? Area,
+    IReadOnlyList<string> Flags,
+    int? Members,
+    int Children,
+    IReadOnlyList<OrganisationReference> Above,
+    string Path,
+    IReadOnlyList<PostView> Posts,
+    string? Kind = null,
+    string? KindName = null,
+    string? Place = null,
+    string? Symbol = null,
+    TermView? Term = null,
+    bool ProvisionalCode = false,
+    DateOnly? Founded = null,
+    DateOnly? Dissolved = null
+);
 
 /// <summary>What somebody reads of an organisation outside his reach: how it is called, and what it belongs to.</summary>
 public sealed record NamedOrganisationView(int Id, string Name, string Path);
@@ -22,4 +41,13 @@ public sealed record NamedOrganisationView(int Id, string Name, string Path);
 public sealed record TermView(DateOnly From, string Name);
 
 /// <summary>Somebody's post. <c>Person</c> and <c>Name</c> of the holder.</summary>
-public sealed record PostView(string Role, string Name, OrganisationReference Organisation, int Person, string Holder, DateOnly From, DateOnly? To, bool Absent);
+public sealed record PostView(
+    string Role,
+    string Name,
+    OrganisationReference Organisation,
+    int Person,
+    string Holder,
+    DateOnly From,
+    DateOnly? To,
+    bool Absent
+);

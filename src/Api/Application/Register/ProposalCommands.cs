@@ -12,7 +12,20 @@ namespace Procedures.Api.Application.Register;
 /// <param name="State">open, accepted or declined</param>
 /// <param name="Mine">the viewer is asked to answer it</param>
 /// <param name="Answer">why it was declined</param>
-public sealed record ProposalView(long Id, int Person, string Name, OrganisationReference Cell, string Words, string? Reason, string By, DateOnly On, string State, bool Mine, string? AnsweredBy, string? Answer);
+public sealed record ProposalView(
+    long Id,
+    int Person,
+    string Name,
+    OrganisationReference Cell,
+    string Words,
+    string? Reason,
+    string By,
+    DateOnly On,
+    string State,
+    bool Mine,
+    string? AnsweredBy,
+    string? Answer
+);
 
 /// <summary>
 /// “Đề nghị sửa”: a cell secretary who sees a mistake proposes the right value; the organisation officers above accept or decline it. Accepting is the officer's own
@@ -20,16 +33,23 @@ public sealed record ProposalView(long Id, int Person, string Name, Organisation
 /// </summary>
 public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands acts, CaseClock clock, Views views)
 {
-    internal static readonly Refusal Answered = new("already-done", "Đề nghị này đã được trả lời.", "This proposal has been answered.");
+    internal static readonly Refusal Answered = new(
+        "already-done",
+        "Đề nghị này đã được trả lời.",
+        "This proposal has been answered."
+    );
 
     /// <summary>Whether he proposes corrections of members there, instead of making them.</summary>
-    public bool May(Viewer viewer, OrganisationId cell) => views.Context(viewer, Language.Vietnamese).Organisations is var directory
-        && RegisterRights.MayPropose(cell, viewer.Person, directory, viewer.Today) && !RegisterRights.MayEditMembersOf(cell, viewer.Person, directory, viewer.Today);
+    public bool May(Viewer viewer, OrganisationId cell) =>
+        views.Context(viewer, Language.Vietnamese).Organisations is var directory
+        && RegisterRights.MayPropose(cell, viewer.Person, directory, viewer.Today)
+        && !RegisterRights.MayEditMembersOf(cell, viewer.Person, directory, viewer.Today);
 
     public async Task<RegisterActResult> ProposeAsync(Viewer by, EditMember act)
     {
         var looked = await acts.LookAsync(by, act, proposes: true);
-        if (looked.Refusal is not null) return looked;
+        if (looked.Refusal is not null)
+            return looked;
         await proposals.AddAsync(act, looked.Detail.Vi, by.Person, by.Name, clock.Now);
         return looked;
     }
@@ -37,19 +57,26 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
     /// <summary>What waits for his answer, the oldest first.</summary>
     public async Task<IReadOnlyList<ProposalView>> WaitingAsync(Viewer viewer, Language language) =>
         // nobody else is ever asked
-        viewer.May(PostRight.KeepMembers) || viewer.May(PostRight.KeepRegister) || viewer.Administrator
-            ? [.. ViewsOf(await proposals.OpenAsync(), viewer, language).Where(one => one.Mine)] : [];
+        viewer.May(PostRight.KeepMembers)
+        || viewer.May(PostRight.KeepRegister)
+        || viewer.Administrator
+            ? [.. ViewsOf(await proposals.OpenAsync(), viewer, language).Where(one => one.Mine)]
+            : [];
 
     /// <summary>About one person: what waits for the viewer's answer, and what he has proposed himself.</summary>
-    public async Task<IReadOnlyList<ProposalView>> AboutAsync(Viewer viewer, PersonId person, Language language) => [.. ViewsOf(await proposals.AboutAsync(person, viewer.Person), viewer, language)];
+    public async Task<IReadOnlyList<ProposalView>> AboutAsync(Viewer viewer, PersonId person, Language language) =>
+        [.. ViewsOf(await proposals.AboutAsync(person, viewer.Person), viewer, language)];
 
     /// <summary>Corrects the register as it was proposed.</summary>
     public async Task<RegisterActResult> AcceptAsync(Viewer by, long proposal, Idempotency? idempotency = null) =>
-        await FindAsync(by, proposal) is { } act ? await acts.DoAsync(by, act, idempotency, proposal) : RegisterActResult.No(Refusals.NotFound);
+        await FindAsync(by, proposal) is { } act
+            ? await acts.DoAsync(by, act, idempotency, proposal)
+            : RegisterActResult.No(Refusals.NotFound);
 
     public async Task<Refusal?> DeclineAsync(Viewer by, long proposal, string? reason = null)
     {
-        if (await FindAsync(by, proposal) is null) return Refusals.NotFound;
+        if (await FindAsync(by, proposal) is null)
+            return Refusals.NotFound;
         var why = string.IsNullOrWhiteSpace(reason) ? null : reason.Trim();
         return await proposals.DeclineAsync(proposal, why, by.Person, by.Name, clock.Now) ? null : Answered;
     }
@@ -57,7 +84,8 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
     /// <summary>What would be done; null for whoever may not do it.</summary>
     private async Task<EditMember?> FindAsync(Viewer by, long proposal)
     {
-        if (await proposals.FindAsync(proposal) is not var (act, cell)) return null;
+        if (await proposals.FindAsync(proposal) is not var (act, cell))
+            return null;
         var directory = views.Context(by, Language.Vietnamese).Organisations;
         return RegisterRights.MayEditMembersOf(cell, by.Person, directory, by.Today) ? act : null;
     }
@@ -68,10 +96,27 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
         var context = views.Context(viewer, language);
         foreach (var proposal in stored)
         {
-            var mine = proposal.State == "open" && RegisterRights.AnswersFor(proposal.Cell, proposal.Person, context.Organisations, context.Today).Contains(viewer.Person);
-            if (!mine && proposal.By != viewer.Person) continue;
-            yield return new(proposal.Id, proposal.Person.Value, proposal.Name, context.Organisation(proposal.Cell), proposal.Words, proposal.Act.Reason,
-                proposal.ByName, proposal.At.Day, proposal.State, mine, proposal.AnsweredBy, proposal.Answer);
+            var mine =
+                proposal.State == "open"
+                && RegisterRights
+                    .AnswersFor(proposal.Cell, proposal.Person, context.Organisations, context.Today)
+                    .Contains(viewer.Person);
+            if (!mine && proposal.By != viewer.Person)
+                continue;
+            yield return new(
+                proposal.Id,
+                proposal.Person.Value,
+                proposal.Name,
+                context.Organisation(proposal.Cell),
+                proposal.Words,
+                proposal.Act.Reason,
+                proposal.ByName,
+                proposal.At.Day,
+                proposal.State,
+                mine,
+                proposal.AnsweredBy,
+                proposal.Answer
+            );
         }
     }
 }

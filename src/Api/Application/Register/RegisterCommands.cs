@@ -20,7 +20,14 @@ namespace Procedures.Api.Application.Register;
 /// <param name="Touches">whom and what it touches, in sentences</param>
 /// <param name="Person">whom it is about; of a refusal: who is there already</param>
 /// <param name="Repeated">the same request was answered before; nothing was done again</param>
-public sealed record RegisterActResult(Refusal? Refusal, Text Detail, IReadOnlyList<Text> Touches, PersonId? Person = null, OrganisationId? Organisation = null, bool Repeated = false)
+public sealed record RegisterActResult(
+    Refusal? Refusal,
+    Text Detail,
+    IReadOnlyList<Text> Touches,
+    PersonId? Person = null,
+    OrganisationId? Organisation = null,
+    bool Repeated = false
+)
 {
     /// <summary>The member as he was and as he is now.</summary>
     internal (MemberRecord Before, MemberRecord After)? Changed { get; init; }
@@ -32,7 +39,17 @@ public sealed record RegisterActResult(Refusal? Refusal, Text Detail, IReadOnlyL
 /// Acts on organisations and members by hand, one at a time over all hosts. What is written, the entry in the protocol and the note that open work has to
 /// follow are one commit; then the work follows.
 /// </summary>
-public sealed class RegisterCommands(RegisterEditStore edits, OpenCaseStore openCases, IDatabase database, ReferenceDataCache register, CaseClock clock, CaseDryRun looks, Rerouting rerouting, CampaignFollowing following, CaseRunner runner)
+public sealed class RegisterCommands(
+    RegisterEditStore edits,
+    OpenCaseStore openCases,
+    IDatabase database,
+    ReferenceDataCache register,
+    CaseClock clock,
+    CaseDryRun looks,
+    Rerouting rerouting,
+    CampaignFollowing following,
+    CaseRunner runner
+)
 {
     // above so many open cases nobody waits for the exact number of those whose people change
     private const int MostTried = 200;
@@ -42,13 +59,26 @@ public sealed class RegisterCommands(RegisterEditStore edits, OpenCaseStore open
     public async Task<RegisterActResult> LookAsync(Viewer by, RegisterAct act, bool proposes = false)
     {
         var (result, after) = await RunAsync(by, act, null, write: false, proposes: proposes);
-        if (result.Refusal is not null || after is null || act is not (MoveOrganisation or EndOrganisation or EditOrganisation)) return result;
-        return result with { Touches = [.. result.Touches, .. await TouchedAsync(((OrganisationAct)act).Organisation, after)] };
+        if (
+            result.Refusal is not null
+            || after is null
+            || act is not (MoveOrganisation or EndOrganisation or EditOrganisation)
+        )
+            return result;
+        return result with
+        {
+            Touches = [.. result.Touches, .. await TouchedAsync(((OrganisationAct)act).Organisation, after)],
+        };
     }
 
     /// <summary>Does it. The same request with the same key does it once.</summary>
     /// <param name="proposal">which proposal is followed by it; refused when somebody has answered that already</param>
-    public async Task<RegisterActResult> DoAsync(Viewer by, RegisterAct act, Idempotency? idempotency = null, long? proposal = null)
+    public async Task<RegisterActResult> DoAsync(
+        Viewer by,
+        RegisterAct act,
+        Idempotency? idempotency = null,
+        long? proposal = null
+    )
     {
         var (result, after) = await RunAsync(by, act, idempotency, write: true, proposal);
         if (result.Refusal is null && !result.Repeated && after is not null)
@@ -56,40 +86,99 @@ public sealed class RegisterCommands(RegisterEditStore edits, OpenCaseStore open
             await register.RefreshAsync();
             await rerouting.SoonAsync();
         }
-        if (result is { Refusal: null, Repeated: false, Changed: var (before, now) }) await following.TellAsync(by, before, now);
+        if (result is { Refusal: null, Repeated: false, Changed: var (before, now) })
+            await following.TellAsync(by, before, now);
         return result;
     }
 
-    private async Task<(RegisterActResult Result, OrganisationDirectory? After)> RunAsync(Viewer by, RegisterAct act, Idempotency? idempotency, bool write, long? proposal = null, bool proposes = false)
+    private async Task<(RegisterActResult Result, OrganisationDirectory? After)> RunAsync(
+        Viewer by,
+        RegisterAct act,
+        Idempotency? idempotency,
+        bool write,
+        long? proposal = null,
+        bool proposes = false
+    )
     {
         var done = await DecideAsync(by, act, idempotency, write, proposal, proposes);
-        if (done.Result.Refusal == Refusal.SpeakFirst && act is MemberAct { Person: var person }) await runner.TellOfAttemptAsync(person);
+        if (done.Result.Refusal == Refusal.SpeakFirst && act is MemberAct { Person: var person })
+            await runner.TellOfAttemptAsync(person);
         return done;
     }
 
-    private Task<(RegisterActResult Result, OrganisationDirectory? After)> DecideAsync(Viewer by, RegisterAct act, Idempotency? idempotency, bool write, long? proposal, bool proposes) => database.RunAsync(async session =>
-    {
-        var number = await AuditLog.NextAsync(session);
-        var version = 0L;
-        RegisterActResult? answered = null;
-        List<Query> queries = [ReferenceDataCache.ReadingVersion(read => version = read)];
-        if (idempotency is not null)
-            queries.Add(AuditLog.Answered(idempotency, (hash, person, organisation) => answered = hash == idempotency.BodyHash
-                ? new(null, new(""), [], person, organisation, Repeated: true) : RegisterActResult.No(Idempotency.KeyReused)));
-        if (proposal is { } followed) queries.Add(ProposalStore.ReadingAnswer(followed, () => answered = RegisterActResult.No(ProposalCommands.Answered)));
-        await session.ReadAsync([.. queries]);
-        if (answered is not null) return (answered, null);
-        var current = await register.AtAsync(version, session.ReadAsync);
-        return act switch
-        {
-            MemberAct member => await MemberAsync(session, by, member, current, number, idempotency, write, proposal, proposes),
-            OrganisationAct organisation => await OrganisationAsync(session, by, organisation, current, number, idempotency, write),
-            _ => throw new InvalidOperationException($"Nobody does {act.Name}."),
-        };
-    }, alone: true);
+    private Task<(RegisterActResult Result, OrganisationDirectory? After)> DecideAsync(
+        Viewer by,
+        RegisterAct act,
+        Idempotency? idempotency,
+        bool write,
+        long? proposal,
+        bool proposes
+    ) =>
+        database.RunAsync(
+            async session =>
+            {
+                var number = await AuditLog.NextAsync(session);
+                var version = 0L;
+                RegisterActResult? answered = null;
+                List<Query> queries = [ReferenceDataCache.ReadingVersion(read => version = read)];
+                if (idempotency is not null)
+                    queries.Add(
+                        AuditLog.Answered(idempotency, (hash, person, organisation) =>
+                            answered =
+                                hash == idempotency.BodyHash
+                                    ? new(null, new(""), [], person, organisation, Repeated: true)
+                                    : RegisterActResult.No(Idempotency.KeyReused)
+                        )
+                    );
+                if (proposal is { } followed)
+                    queries.Add(
+                        ProposalStore.ReadingAnswer(followed, () =>
+                            answered = RegisterActResult.No(ProposalCommands.Answered)
+                        )
+                    );
+                await session.ReadAsync([.. queries]);
+                if (answered is not null)
+                    return (answered, null);
+                var current = await register.AtAsync(version, session.ReadAsync);
+                return act switch
+                {
+                    MemberAct member => await MemberAsync(
+                        session,
+                        by,
+                        member,
+                        current,
+                        number,
+                        idempotency,
+                        write,
+                        proposal,
+                        proposes
+                    ),
+                    OrganisationAct organisation => await OrganisationAsync(
+                        session,
+                        by,
+                        organisation,
+                        current,
+                        number,
+                        idempotency,
+                        write
+                    ),
+                    _ => throw new InvalidOperationException($"Nobody does {act.Name}."),
+                };
+            },
+            alone: true
+        );
 
     private async Task<(RegisterActResult, OrganisationDirectory?)> MemberAsync(
-        ITransaction session, Viewer by, MemberAct act, ReferenceData current, int number, Idempotency? idempotency, bool write, long? proposal, bool proposes)
+        ITransaction session,
+        Viewer by,
+        MemberAct act,
+        ReferenceData current,
+        int number,
+        Idempotency? idempotency,
+        bool write,
+        long? proposal,
+        bool proposes
+    )
     {
         var (directory, now) = (current.Directory, clock.Now);
         if (act is AddMember add)
@@ -99,12 +188,23 @@ public sealed class RegisterCommands(RegisterEditStore edits, OpenCaseStore open
             {
                 var same = await RegisterEditStore.FindSameAsync(session, wanted.Name, born);
                 // a member, or somebody who was one, is met as he is; of a sympathiser the history goes on
-                if (same.FirstOrDefault(one => MemberStates.IsMember(one.State) || MemberStates.HasEnded(one.State)) is { Id: var there } && there != default)
+                if (
+                    same.FirstOrDefault(one => MemberStates.IsMember(one.State) || MemberStates.HasEnded(one.State))
+                        is { Id: var there }
+                    && there != default
+                )
                 {
                     var known = (await HistoryAsync(session, there, now))[^1].Record;
-                    return (RegisterActResult.No(MemberActs.There(known, new(directory, now.Day, now, [], null, "")), there), null);
+                    return (
+                        RegisterActResult.No(
+                            MemberActs.There(known, new(directory, now.Day, now, [], null, "")),
+                            there
+                        ),
+                        null
+                    );
                 }
-                if (same.Count > 0) wanted = wanted with { Id = same[0].Id };
+                if (same.Count > 0)
+                    wanted = wanted with { Id = same[0].Id };
             }
             act = add with { Record = wanted };
         }
@@ -112,15 +212,33 @@ public sealed class RegisterCommands(RegisterEditStore edits, OpenCaseStore open
         var open = act.Person == default ? null : await RegisterEditStore.OpenCaseAsync(session, act.Person);
         var facts = new MemberFacts(directory, now.Day, now, history, open, RegisterRows.CauseOf(number));
         var record = (act as AddMember)?.Record ?? facts.Record;
-        if (record is null) return (RegisterActResult.No(Refusals.NotFound), null);
-        if (act.Person == by.Person && !proposes) return (RegisterActResult.No(OwnRecord), null);
-        var cells = new[] { record.Cell, (act as MoveMember)?.To, (act as EditMember)?.Wanted.Cell }.OfType<OrganisationId>().Where(cell => directory.Find(cell) is not null).Distinct();
+        if (record is null)
+            return (RegisterActResult.No(Refusals.NotFound), null);
+        if (act.Person == by.Person && !proposes)
+            return (RegisterActResult.No(OwnRecord), null);
+        var cells = new[] { record.Cell, (act as MoveMember)?.To, (act as EditMember)?.Wanted.Cell }
+            .OfType<OrganisationId>()
+            .Where(cell => directory.Find(cell) is not null)
+            .Distinct();
         foreach (var cell in cells)
-            if (!(proposes ? RegisterRights.MayPropose(cell, by.Person, directory, now.Day) : RegisterRights.MayEditMembersOf(cell, by.Person, directory, now.Day))) return (RegisterActResult.No(cell == record.Cell ? Refusal.NotAllowed : OutOfReach(directory.Get(cell))), null);
+            if (
+                !(
+                    proposes
+                        ? RegisterRights.MayPropose(cell, by.Person, directory, now.Day)
+                        : RegisterRights.MayEditMembersOf(cell, by.Person, directory, now.Day)
+                )
+            )
+                return (
+                    RegisterActResult.No(cell == record.Cell ? Refusal.NotAllowed : OutOfReach(directory.Get(cell))),
+                    null
+                );
         var decision = MemberActs.Decide(act, facts);
-        if (decision.Refusal is { } refusal) return (RegisterActResult.No(refusal), null);
-        if (Leaves(act) && await RegisterEditStore.IsUnderReviewAsync(session, act.Person)) return (RegisterActResult.No(Refusal.SpeakFirst), null);
-        if (!write) return (new(null, decision.Detail, decision.Warnings, act.Person), null);
+        if (decision.Refusal is { } refusal)
+            return (RegisterActResult.No(refusal), null);
+        if (Leaves(act) && await RegisterEditStore.IsUnderReviewAsync(session, act.Person))
+            return (RegisterActResult.No(Refusal.SpeakFirst), null);
+        if (!write)
+            return (new(null, decision.Detail, decision.Warnings, act.Person), null);
 
         var person = act.Person;
         var added = decision.Added;
@@ -129,67 +247,162 @@ public sealed class RegisterCommands(RegisterEditStore edits, OpenCaseStore open
             person = await RegisterEditStore.TakePersonIdAsync(session);
             added = [.. added.Select(row => row with { Record = row.Record with { Id = person } })];
         }
-        var after = decision.Posts.IsEmpty && (directory.NameOf(person) is not { } name || added.IsEmpty || name == added[^1].Record.Name) ? null : directory.Replacing([], decision.Posts);
+        var after =
+            decision.Posts.IsEmpty
+            && (directory.NameOf(person) is not { } name || added.IsEmpty || name == added[^1].Record.Name)
+                ? null
+                : directory.Replacing([], decision.Posts);
         var at = added.IsEmpty ? record.Cell : added[^1].Cell;
-        await session.CommitAsync(
-        [
-            .. RegisterRows.Of(history, added, directory, now), .. decision.Posts.Select(RegisterRows.Of), .. Routing(directory, after), .. proposal is { } followed ? [ProposalStore.Accepting(followed, by.Person, by.Name, now)] : Array.Empty<Call>(),
-            AuditLog.Adding(number, now, by.Person, by.Name, act.Name, new(person, record.Name, Organisation: at, First: act.Since, Other: act.On?.ToString(), Reason: act.Why?.Trim(), Detail: decision.Detail.Vi), idempotency),
+        await session.CommitAsync([
+            .. RegisterRows.Of(history, added, directory, now),
+            .. decision.Posts.Select(RegisterRows.Of),
+            .. Routing(directory, after),
+            .. proposal is { } followed
+                ? [ProposalStore.Accepting(followed, by.Person, by.Name, now)]
+                : Array.Empty<Call>(),
+            AuditLog.Adding(
+                number,
+                now,
+                by.Person,
+                by.Name,
+                act.Name,
+                new(
+                    person,
+                    record.Name,
+                    Organisation: at,
+                    First: act.Since,
+                    Other: act.On?.ToString(),
+                    Reason: act.Why?.Trim(),
+                    Detail: decision.Detail.Vi
+                ),
+                idempotency
+            ),
         ]);
-        return (new(null, decision.Detail, decision.Warnings, person) { Changed = act is AddMember || MemberHistory.AsOf([.. history, .. added], now.Day, now) is not { } changed ? null : (record, changed) }, after);
+        return (
+            new(null, decision.Detail, decision.Warnings, person)
+            {
+                Changed =
+                    act is AddMember || MemberHistory.AsOf([.. history, .. added], now.Day, now) is not { } changed
+                        ? null
+                        : (record, changed),
+            },
+            after
+        );
     }
 
     /// <summary>Nobody is moved, and nobody's membership ends, past a case about him that is open; who has died has died.</summary>
-    private static bool Leaves(MemberAct act) => act is MoveMember or EndMember { State: not MemberStates.Deceased } || act is EditMember edit && edit.Seen.Cell != edit.Wanted.Cell;
+    private static bool Leaves(MemberAct act) =>
+        act is MoveMember or EndMember { State: not MemberStates.Deceased }
+        || act is EditMember edit && edit.Seen.Cell != edit.Wanted.Cell;
 
     private async Task<(RegisterActResult, OrganisationDirectory?)> OrganisationAsync(
-        ITransaction session, Viewer by, OrganisationAct act, ReferenceData current, int number, Idempotency? idempotency, bool write)
+        ITransaction session,
+        Viewer by,
+        OrganisationAct act,
+        ReferenceData current,
+        int number,
+        Idempotency? idempotency,
+        bool write
+    )
     {
         var (directory, now) = (current.Directory, clock.Now);
         var today = now.Day;
-        if (!May(act, by, directory, today)) return (RegisterActResult.No(directory.Find(act.Organisation) is null && act is not FoundOrganisation ? Refusals.NotFound : Refusal.NotAllowed), null);
+        if (!May(act, by, directory, today))
+            return (
+                RegisterActResult.No(
+                    directory.Find(act.Organisation) is null && act is not FoundOrganisation
+                        ? Refusals.NotFound
+                        : Refusal.NotAllowed
+                ),
+                null
+            );
         var from = act.Since is { } since && since > today ? since : today;
         var (members, others, open, known) = await RegisterEditStore.ContentsAsync(session, act.Organisation, from);
         var decision = OrganisationActs.Decide(act, new(directory, today, now, members, others, known));
-        if (decision.Refusal is { } refusal) return (RegisterActResult.No(refusal), null);
+        if (decision.Refusal is { } refusal)
+            return (RegisterActResult.No(refusal), null);
         // nobody would have its case any more
-        if (act is EndOrganisation { Into: null } && open > known) return (RegisterActResult.No(Refusal.SpeakFirst), null);
+        if (act is EndOrganisation { Into: null } && open > known)
+            return (RegisterActResult.No(Refusal.SpeakFirst), null);
         var after = directory.Replacing(decision.Organisations, decision.Posts);
         var one = decision.Organisations[0];
         var result = new RegisterActResult(null, decision.Detail, [], Organisation: one.Id);
-        if (!write) return (result, after);
+        if (!write)
+            return (result, after);
 
         var calls = new List<Call>();
         foreach (var changed in decision.Organisations)
         {
             calls.AddRange(RegisterRows.Of(changed));
-            if (directory.Find(changed.Id) is not null) calls.AddRange(RegisterRows.Moving(directory.PathAt(changed.Id, today), after.PathAt(changed.Id, today)));
+            if (directory.Find(changed.Id) is not null)
+                calls.AddRange(
+                    RegisterRows.Moving(directory.PathAt(changed.Id, today), after.PathAt(changed.Id, today))
+                );
         }
         calls.AddRange(decision.Posts.Select(RegisterRows.Of));
-        if (decision.PeopleGoTo is { } cell) calls.AddRange(await RegisterRows.FollowingAsync(new FactLoader(session.ReadAsync, now), one.Id, cell, act.Since, after, now, RegisterRows.CauseOf(number)));
+        if (decision.PeopleGoTo is { } cell)
+            calls.AddRange(
+                await RegisterRows.FollowingAsync(
+                    new FactLoader(session.ReadAsync, now),
+                    one.Id,
+                    cell,
+                    act.Since,
+                    after,
+                    now,
+                    RegisterRows.CauseOf(number)
+                )
+            );
         calls.AddRange(Routing(directory, after));
-        calls.Add(AuditLog.Adding(number, now, by.Person, by.Name, act.Name, new(PersonName: one.Name, Organisation: one.Id, First: act.Since, Other: act.On?.ToString(), Reason: act.Why?.Trim(), Detail: decision.Detail.Vi), idempotency));
+        calls.Add(
+            AuditLog.Adding(
+                number,
+                now,
+                by.Person,
+                by.Name,
+                act.Name,
+                new(
+                    PersonName: one.Name,
+                    Organisation: one.Id,
+                    First: act.Since,
+                    Other: act.On?.ToString(),
+                    Reason: act.Why?.Trim(),
+                    Detail: decision.Detail.Vi
+                ),
+                idempotency
+            )
+        );
         await session.CommitAsync(calls);
         return (result, after);
     }
 
     private static bool May(OrganisationAct act, Viewer by, OrganisationDirectory directory, DateOnly today)
     {
-        bool Edits(string type, OrganisationId at) => directory.Find(at) is not null && RegisterRights.MayEdit(type, at, by.Person, directory, today);
-        if (act is FoundOrganisation found) return Edits(found.Profile.Type, found.Parent);
-        if (directory.Find(act.Organisation) is not { } one || !Edits(directory.TypeAt(one.Id, today), one.Id)) return false;
+        bool Edits(string type, OrganisationId at) =>
+            directory.Find(at) is not null && RegisterRights.MayEdit(type, at, by.Person, directory, today);
+        if (act is FoundOrganisation found)
+            return Edits(found.Profile.Type, found.Parent);
+        if (directory.Find(act.Organisation) is not { } one || !Edits(directory.TypeAt(one.Id, today), one.Id))
+            return false;
         return act switch
         {
             EditOrganisation edit => Edits(edit.Wanted.Type, one.Id),
             // where it goes is his too, or does not exist: then the decision says so
-            MoveOrganisation move => directory.Find(move.Parent) is null || Edits(directory.TypeAt(one.Id, today), move.Parent),
-            EndOrganisation { Into: { } into } => directory.Find(into) is null || Edits(directory.TypeAt(one.Id, today), into),
+            MoveOrganisation move => directory.Find(move.Parent) is null
+                || Edits(directory.TypeAt(one.Id, today), move.Parent),
+            EndOrganisation { Into: { } into } => directory.Find(into) is null
+                || Edits(directory.TypeAt(one.Id, today), into),
             _ => true,
         };
     }
 
     private IEnumerable<Call> Routing(OrganisationDirectory before, OrganisationDirectory? after) =>
-        after is null ? [] : [ReferenceDataCache.Invalidating(), .. RoutingChange.Between(before, clock.Today, after, clock.Today).Select(ReroutingStore.Adding)];
+        after is null
+            ? []
+            :
+            [
+                ReferenceDataCache.Invalidating(),
+                .. RoutingChange.Between(before, clock.Today, after, clock.Today).Select(ReroutingStore.Adding),
+            ];
 
     /// <summary>"312 đảng viên, 7 hồ sơ đang mở chuyển theo; 2 việc đổi người nhận."</summary>
     private async Task<IEnumerable<Text>> TouchedAsync(OrganisationId moved, OrganisationDirectory after)
@@ -198,28 +411,89 @@ public sealed class RegisterCommands(RegisterEditStore edits, OpenCaseStore open
         var path = current.Directory.PathAt(moved, clock.Today);
         var members = await edits.CountMembersAsync(path);
         var cases = await openCases.WithinAsync(path);
-        if (members + cases.Count == 0) return [];
-        var told = new Text($"{Written(members)} đảng viên, {Written(cases.Count)} hồ sơ đang mở chuyển theo", $"{Written(members)} members and {Written(cases.Count)} open cases go along");
-        if (cases.Count > MostTried) return [new(told.Vi + "; việc đổi người nhận theo tổ chức mới.", told.En + "; work finds its people anew.")];
+        if (members + cases.Count == 0)
+            return [];
+        var told = new Text(
+            $"{Written(members)} đảng viên, {Written(cases.Count)} hồ sơ đang mở chuyển theo",
+            $"{Written(members)} members and {Written(cases.Count)} open cases go along"
+        );
+        if (cases.Count > MostTried)
+            return
+            [
+                new(told.Vi + "; việc đổi người nhận theo tổ chức mới.", told.En + "; work finds its people anew."),
+            ];
         var rerouted = 0;
         foreach (var state in (await openCases.StatesAsync(cases)).Values)
-            if (current.Definitions.Find(state.DefinitionVersion) is { } definition
-                && await looks.TryAsync(state, new RerouteWork("–") { By = Actor.Clock }, current with { Directory = after }, definition) is Accepted accepted)
-                rerouted += accepted.Events.OfType<WorkItemAssigned>().Count(one => !one.Assignees.Select(who => who.Person).SequenceEqual(state.WorkItems[one.WorkItem].Assignees.Select(who => who.Person)));
-        return [rerouted == 0 ? new(told.Vi + ".", told.En + ".") : new($"{told.Vi}; {Written(rerouted)} việc đổi người nhận.", $"{told.En}; {Written(rerouted)} work items go to other people.")];
+            if (
+                current.Definitions.Find(state.DefinitionVersion) is { } definition
+                && await looks.TryAsync(
+                    state,
+                    new RerouteWork("–") { By = Actor.Clock },
+                    current with
+                    {
+                        Directory = after,
+                    },
+                    definition
+                )
+                    is Accepted accepted
+            )
+                rerouted += accepted
+                    .Events.OfType<WorkItemAssigned>()
+                    .Count(one =>
+                        !one
+                            .Assignees.Select(who => who.Person)
+                            .SequenceEqual(state.WorkItems[one.WorkItem].Assignees.Select(who => who.Person))
+                    );
+        return
+        [
+            rerouted == 0
+                ? new(told.Vi + ".", told.En + ".")
+                : new(
+                    $"{told.Vi}; {Written(rerouted)} việc đổi người nhận.",
+                    $"{told.En}; {Written(rerouted)} work items go to other people."
+                ),
+        ];
     }
 
     /// <summary>What follows from the dates given: the end of probation, and the right to vote of a full member.</summary>
     private MemberRecord Complete(MemberRecord record, ReferenceData current)
     {
-        if (record.JoinDate is not { } joined || current.Rules.At("probation", clock.Today, current.Province).Content is not DurationRule { Duration: { Unit: DeadlineUnit.Months, Amount: var months } }) return record;
+        if (
+            record.JoinDate is not { } joined
+            || current.Rules.At("probation", clock.Today, current.Province).Content
+                is not DurationRule { Duration: { Unit: DeadlineUnit.Months, Amount: var months } }
+        )
+            return record;
         var end = joined.AddMonths(months);
-        return record.State == MemberStates.Probationary ? record with { ProbationEnd = record.ProbationEnd ?? end } : record with { VotingFrom = record.VotingFrom ?? record.OfficialDate ?? end };
+        return record.State == MemberStates.Probationary
+            ? record with
+            {
+                ProbationEnd = record.ProbationEnd ?? end,
+            }
+            : record with
+            {
+                VotingFrom = record.VotingFrom ?? record.OfficialDate ?? end,
+            };
     }
 
-    private static async Task<ImmutableArray<MemberRow>> HistoryAsync(ITransaction session, PersonId person, Instant now) => [.. await new FactLoader(session.ReadAsync, now).HistoryAsync(person)];
+    private static async Task<ImmutableArray<MemberRow>> HistoryAsync(
+        ITransaction session,
+        PersonId person,
+        Instant now
+    ) => [.. await new FactLoader(session.ReadAsync, now).HistoryAsync(person)];
 
     private static string Written(int number) => Procedures.Api.Application.Shared.Written.Number(number);
-    private static readonly Refusal OwnRecord = new("own-record", "Đồng chí không sửa được thông tin của chính mình; đề nghị cán bộ khác sửa.", "You cannot edit your own record; ask another officer.");
-    private static Refusal OutOfReach(Organisation cell) => new("out-of-reach", $"{cell.Name} ngoài phạm vi của đồng chí; việc này do cán bộ tổ chức cấp trên ghi.", $"{cell.NameEn} is out of your reach; the officer above notes this.");
+
+    private static readonly Refusal OwnRecord = new(
+        "own-record",
+        "Đồng chí không sửa được thông tin của chính mình; đề nghị cán bộ khác sửa.",
+        "You cannot edit your own record; ask another officer."
+    );
+
+    private static Refusal OutOfReach(Organisation cell) =>
+        new(
+            "out-of-reach",
+            $"{cell.Name} ngoài phạm vi của đồng chí; việc này do cán bộ tổ chức cấp trên ghi.",
+            $"{cell.NameEn} is out of your reach; the officer above notes this."
+        );
 }

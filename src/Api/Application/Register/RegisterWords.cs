@@ -13,31 +13,38 @@ internal static class RegisterWords
     /// <summary>For the protocol; null for an act that is none on the register.</summary>
     public static string? Sentence(AuditLogRow row, ViewContext context)
     {
-        if (What(row.Act) is not { } what) return null;
-        var since = row.FirstDay is { } day ? context.Say($", từ {context.Day(day)}", $", from {context.Day(day)}") : "";
+        if (What(row.Act) is not { } what)
+            return null;
+        var since = row.FirstDay is { } day
+            ? context.Say($", từ {context.Day(day)}", $", from {context.Day(day)}")
+            : "";
         return $"{context.Say(what)}: {row.PersonName}{since}{(row.OtherName is { } paper ? context.Say($", theo {paper}", $", by {paper}") : "")}. {row.Detail}".TrimEnd();
     }
 
     /// <summary>For the history of whom or what it is about.</summary>
     public static string Cause(AuditLogRow row, ViewContext context)
     {
-        var head = $"{context.Say(What(row.Act) ?? new(row.Act))} {context.Say("ngày", "on")} {context.Day(row.At.Day)}, {row.ByName}";
-        return row.Reason is { Length: > 0 } reason ? $"{head}: {reason}" : row.OtherName is { } paper ? $"{head}: {context.Say("theo", "by")} {paper}" : head;
+        var head =
+            $"{context.Say(What(row.Act) ?? new(row.Act))} {context.Say("ngày", "on")} {context.Day(row.At.Day)}, {row.ByName}";
+        return row.Reason is { Length: > 0 } reason ? $"{head}: {reason}"
+            : row.OtherName is { } paper ? $"{head}: {context.Say("theo", "by")} {paper}"
+            : head;
     }
 
-    private static Text? What(string act) => act switch
-    {
-        "register-corrected" => new("Sửa", "Corrected"),
-        "member-added" => new("Thêm đảng viên", "Member added"),
-        "member-changed" or "organisation-changed" => new("Ghi thay đổi", "Changed"),
-        "member-moved" => new("Chuyển sinh hoạt", "Moved to another cell"),
-        "member-recognised" => new("Ghi công nhận chính thức", "Recognised"),
-        "membership-ended" => new("Đưa ra khỏi danh sách", "Membership ended"),
-        "death-noted" => new("Ghi từ trần", "Death noted"),
-        "organisation-founded" => new("Thêm tổ chức", "Organisation added"),
-        "organisation-moved" => new("Chuyển cấp trên", "Moved in the tree"),
-        "organisation-merged" => new("Sáp nhập", "Merged"),
-        "organisation-dissolved" => new("Giải thể", "Dissolved"),
-        _ => null,
-    };
+    private static Text? What(string act) =>
+        act switch
+        {
+            "register-corrected" => new("Sửa", "Corrected"),
+            "member-added" => new("Thêm đảng viên", "Member added"),
+            "member-changed" or "organisation-changed" => new("Ghi thay đổi", "Changed"),
+            "member-moved" => new("Chuyển sinh hoạt", "Moved to another cell"),
+            "member-recognised" => new("Ghi công nhận chính thức", "Recognised"),
+            "membership-ended" => new("Đưa ra khỏi danh sách", "Membership ended"),
+            "death-noted" => new("Ghi từ trần", "Death noted"),
+            "organisation-founded" => new("Thêm tổ chức", "Organisation added"),
+            "organisation-moved" => new("Chuyển cấp trên", "Moved in the tree"),
+            "organisation-merged" => new("Sáp nhập", "Merged"),
+            "organisation-dissolved" => new("Giải thể", "Dissolved"),
+            _ => null,
+        };
 }

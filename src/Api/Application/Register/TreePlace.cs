@@ -10,10 +10,13 @@ namespace Procedures.Api.Application.Register;
 /// </summary>
 internal static class TreePlace
 {
-    public static int[] Of(OrganisationId id, OrganisationDirectory directory, DateOnly day) => [.. directory.AncestorsAt(id, day).Reverse().Append(id).Select(one => one.Value)];
+    public static int[] Of(OrganisationId id, OrganisationDirectory directory, DateOnly day) =>
+        [.. directory.AncestorsAt(id, day).Reverse().Append(id).Select(one => one.Value)];
 
     public static IComparer<OrganisationId> OrderIn(OrganisationDirectory directory, DateOnly day) =>
-        Comparer<OrganisationId>.Create((a, b) => Of(a, directory, day).AsSpan().SequenceCompareTo(Of(b, directory, day)));
+        Comparer<OrganisationId>.Create(
+            (a, b) => Of(a, directory, day).AsSpan().SequenceCompareTo(Of(b, directory, day))
+        );
 
     public static bool IsAfter(this int[] place, int[] other) => place.AsSpan().SequenceCompareTo(other) > 0;
 
@@ -22,11 +25,13 @@ internal static class TreePlace
     /// <summary>Null for what is no place: the first page.</summary>
     public static int[]? Read(string? cursor)
     {
-        if (Cursor.Read(cursor, 1) is not [var way]) return null;
+        if (Cursor.Read(cursor, 1) is not [var way])
+            return null;
         var steps = way.Split('/');
         var place = new int[steps.Length];
         for (var i = 0; i < place.Length; i++)
-            if (!int.TryParse(steps[i], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out place[i])) return null;
+            if (!int.TryParse(steps[i], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out place[i]))
+                return null;
         return place;
     }
 }

@@ -14,114 +14,264 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>Enters what an office writes over what comes with the program. An entry, its line in the protocol and the register's new version are one commit; then running deadlines follow.</summary>
-public sealed class OverrideCommands(IDatabase database, ReferenceDataCache registers, CaseClock clock, OverrideRecounts following)
+public sealed class OverrideCommands(
+    IDatabase database,
+    ReferenceDataCache registers,
+    CaseClock clock,
+    OverrideRecounts following
+)
 {
-    public const string Entered = "own-entered", BackToShipped = "own-shipped";
-    private const int YearsAhead = 5, Longest = 300;
+    public const string Entered = "own-entered",
+        BackToShipped = "own-shipped";
+    private const int YearsAhead = 5,
+        Longest = 300;
 
-    private static readonly Refusal Meanwhile = new("changed-meanwhile", "Có người khác vừa nhập nội dung mới cho mục này. Đề nghị xem lại rồi gửi lại.", "Somebody else has just entered something here. Look at it and send again.");
-    private static readonly Refusal Same = new("nothing-new", "Nội dung này đang có hiệu lực vào ngày đó rồi.", "This is what holds on that day already.");
-    private static readonly Refusal NothingShipped = new("nothing-shipped", "Mục này do đơn vị tự thêm, không có bản kèm hệ thống để trở về.", "The office made this itself: nothing came with the program.");
+    private static readonly Refusal Meanwhile = new(
+        "changed-meanwhile",
+        "Có người khác vừa nhập nội dung mới cho mục này. Đề nghị xem lại rồi gửi lại.",
+        "Somebody else has just entered something here. Look at it and send again."
+    );
+    private static readonly Refusal Same = new(
+        "nothing-new",
+        "Nội dung này đang có hiệu lực vào ngày đó rồi.",
+        "This is what holds on that day already."
+    );
+    private static readonly Refusal NothingShipped = new(
+        "nothing-shipped",
+        "Mục này do đơn vị tự thêm, không có bản kèm hệ thống để trở về.",
+        "The office made this itself: nothing came with the program."
+    );
 
     /// <summary>The form of a thing as it is to be changed on a day, filled in with what holds then.</summary>
     /// <param name="variant">of a new thing</param>
-    public (ImmutableArray<Field> Fields, JsonElement? Filled)? Form(OwnKind kind, string? key, string variant, DateOnly from)
+    public (ImmutableArray<Field> Fields, JsonElement? Filled)? Form(
+        OwnKind kind,
+        string? key,
+        string variant,
+        DateOnly from
+    )
     {
         var look = registers.Current.Look(clock.Today);
-        if (key is null) return kind.New is null ? null : (kind.Form(variant, null, look), null);
-        if (look.Find(kind, key) is not { } thing) return null;
+        if (key is null)
+            return kind.New is null ? null : (kind.Form(variant, null, look), null);
+        if (look.Find(kind, key) is not { } thing)
+            return null;
         var now = (thing.On(from) ?? thing.Shown(from)).Content;
         return (kind.Form(key, now, look), JsonSerializer.SerializeToElement(kind.Fill(key, now, look)));
     }
 
     /// <summary>Reads what somebody wants to enter; nothing is written.</summary>
     /// <param name="key">null: something new</param>
-    internal (OwnEntry? Entry, Refusal? Refusal) Read(Viewer viewer, OwnKind kind, string? key, string variant, OverrideRequest request)
+    internal (OwnEntry? Entry, Refusal? Refusal) Read(
+        Viewer viewer,
+        OwnKind kind,
+        string? key,
+        string variant,
+        OverrideRequest request
+    )
     {
-        if (!viewer.KeepsRules()) return (null, Refusal.NotAllowed);
+        if (!viewer.KeepsRules())
+            return (null, Refusal.NotAllowed);
         var look = registers.Current.Look(clock.Today);
         var thing = key is null ? null : look.Find(kind, key);
-        if (key is null ? kind.New is null : thing is null) return (null, Refusals.NotFound);
+        if (key is null ? kind.New is null : thing is null)
+            return (null, Refusals.NotFound);
         var errors = new Dictionary<string, ImmutableArray<Text>>();
-        if (Day(request.From) is not { } from) return (null, Refusal.At("from", "invalid", new("Đề nghị nhập ngày bắt đầu có hiệu lực, ví dụ 01/09/2026.", "Give the first day on which it holds, e.g. 01/09/2026.")));
-        if (from > clock.Today.AddYears(YearsAhead)) Wrong("from", $"Chỉ nhập được đến {YearsAhead} năm sau hôm nay.", $"Up to {YearsAhead} years ahead.");
+        if (Day(request.From) is not { } from)
+            return (
+                null,
+                Refusal.At(
+                    "from",
+                    "invalid",
+                    new(
+                        "Đề nghị nhập ngày bắt đầu có hiệu lực, ví dụ 01/09/2026.",
+                        "Give the first day on which it holds, e.g. 01/09/2026."
+                    )
+                )
+            );
+        if (from > clock.Today.AddYears(YearsAhead))
+            Wrong("from", $"Chỉ nhập được đến {YearsAhead} năm sau hôm nay.", $"Up to {YearsAhead} years ahead.");
         DateOnly? to = Day(request.To);
-        if (to is null && !string.IsNullOrWhiteSpace(request.To)) Wrong("to", "Không đọc được ngày cuối, ví dụ 31/12/2026.", "The last day cannot be read, e.g. 31/12/2026.");
-        if (to < from) Wrong("to", "Ngày cuối ở trước ngày đầu.", "The last day is before the first.");
-        if (to is null && !request.Open && thing?.NextAfter(from) is { } next) to = next.AddDays(-1);
-        if (string.IsNullOrWhiteSpace(request.Reason)) Wrong("reason", "Đề nghị ghi rõ lý do.", "Give the reason.");
-        if (request.Reason is { Length: > Longest }) Wrong("reason", $"Tối đa {Longest} ký tự.", $"At most {Longest} characters.");
+        if (to is null && !string.IsNullOrWhiteSpace(request.To))
+            Wrong("to", "Không đọc được ngày cuối, ví dụ 31/12/2026.", "The last day cannot be read, e.g. 31/12/2026.");
+        if (to < from)
+            Wrong("to", "Ngày cuối ở trước ngày đầu.", "The last day is before the first.");
+        if (to is null && !request.Open && thing?.NextAfter(from) is { } next)
+            to = next.AddDays(-1);
+        if (string.IsNullOrWhiteSpace(request.Reason))
+            Wrong("reason", "Đề nghị ghi rõ lý do.", "Give the reason.");
+        if (request.Reason is { Length: > Longest })
+            Wrong("reason", $"Tối đa {Longest} ký tự.", $"At most {Longest} characters.");
         var (basis, state) = kind.HasBasis && !request.Shipped ? Basis(request, Wrong) : (null, Confidence.Confirmed);
 
         JsonElement? content = null;
         if (request.Shipped)
         {
-            if (thing is null or { Shipped.IsEmpty: true }) return (null, NothingShipped);
+            if (thing is null or { Shipped.IsEmpty: true })
+                return (null, NothingShipped);
             to = null;
         }
         else
         {
             JsonElement? now = thing is null ? null : (thing.On(from) ?? thing.Shown(from)).Content;
             var form = OwnForm.Read(kind.Form(key ?? variant, now, look), request.Typed ?? default, clock.Today);
-            foreach (var error in form.Errors) Wrong($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
+            foreach (var error in form.Errors)
+                Wrong($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
             if (form.IsValid)
             {
                 var read = kind.Read(key ?? variant, form.Data, now, look);
-                foreach (var error in read.Errors) Wrong($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
+                foreach (var error in read.Errors)
+                    Wrong($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
                 content = read.Content;
                 key ??= read.Content is null ? null : kind.KeyOf(form.Data);
             }
         }
-        if (errors.Count > 0) return (null, Refusal.Invalid(errors.ToImmutableSortedDictionary()));
-        if (thing is null && look.Find(kind, key!) is not null) return (null, Refusal.Invalid(ImmutableSortedDictionary<string, ImmutableArray<Text>>.Empty.Add("from", [new("Đã có một mục cùng tên; đề nghị mở mục đó để sửa.", "There is one of that name already; open it to change it.")])));
-        if (thing?.On(from) is { } holds && (content is { } says ? holds.To == to && holds.Basis == basis && holds.State == state && JsonElement.DeepEquals(holds.Content, says) : holds.Entry is null)) return (null, Same);
-        return (new OwnEntry(look.Layer.Last + 1, kind.Id, key!, from, to, content)
-        {
-            Basis = basis, State = state, Reason = request.Reason!.Trim(), Over = thing?.ShippedAsJson, ByName = viewer.Name, At = clock.Now,
-        }, null);
+        if (errors.Count > 0)
+            return (null, Refusal.Invalid(errors.ToImmutableSortedDictionary()));
+        if (thing is null && look.Find(kind, key!) is not null)
+            return (
+                null,
+                Refusal.Invalid(
+                    ImmutableSortedDictionary<string, ImmutableArray<Text>>.Empty.Add(
+                        "from",
+                        [
+                            new(
+                                "Đã có một mục cùng tên; đề nghị mở mục đó để sửa.",
+                                "There is one of that name already; open it to change it."
+                            ),
+                        ]
+                    )
+                )
+            );
+        if (
+            thing?.On(from) is { } holds
+            && (
+                content is { } says
+                    ? holds.To == to
+                        && holds.Basis == basis
+                        && holds.State == state
+                        && JsonElement.DeepEquals(holds.Content, says)
+                    : holds.Entry is null
+            )
+        )
+            return (null, Same);
+        return (
+            new OwnEntry(look.Layer.Last + 1, kind.Id, key!, from, to, content)
+            {
+                Basis = basis,
+                State = state,
+                Reason = request.Reason!.Trim(),
+                Over = thing?.ShippedAsJson,
+                ByName = viewer.Name,
+                At = clock.Now,
+            },
+            null
+        );
 
-        void Wrong(string path, string vi, string en) => errors[path] = [.. errors.GetValueOrDefault(path, []), new Text(vi, en)];
+        void Wrong(string path, string vi, string en) =>
+            errors[path] = [.. errors.GetValueOrDefault(path, []), new Text(vi, en)];
     }
 
     /// <summary>Enters it from its first day on.</summary>
-    public async Task<(string? Key, Refusal? Refusal)> EnterAsync(Viewer viewer, string kind, string? key, string variant, OverrideRequest request, CancellationToken cancel = default)
+    public async Task<(string? Key, Refusal? Refusal)> EnterAsync(
+        Viewer viewer,
+        string kind,
+        string? key,
+        string variant,
+        OverrideRequest request,
+        CancellationToken cancel = default
+    )
     {
         await registers.RefreshAsync(cancel);
-        if (OwnKinds.Find(kind) is not { } known) return (null, Refusals.NotFound);
+        if (OwnKinds.Find(kind) is not { } known)
+            return (null, Refusals.NotFound);
         var (entry, refusal) = Read(viewer, known, key, variant, request);
-        if (entry is null) return (null, refusal);
+        if (entry is null)
+            return (null, refusal);
         var refused = await AddAsync(viewer, [entry], request.Seen, cancel);
         return refused is null ? (entry.Key, null) : (null, refused);
     }
 
     /// <summary>Notes that somebody has looked at what a later release brought, and stays with what the office wrote.</summary>
-    public async Task<Refusal?> KeepAsync(Viewer viewer, string kind, string key, int entry, CancellationToken cancel = default)
+    public async Task<Refusal?> KeepAsync(
+        Viewer viewer,
+        string kind,
+        string key,
+        int entry,
+        CancellationToken cancel = default
+    )
     {
-        if (!viewer.KeepsRules()) return Refusal.NotAllowed;
+        if (!viewer.KeepsRules())
+            return Refusal.NotAllowed;
         await registers.RefreshAsync(cancel);
         var look = registers.Current.Look(clock.Today);
-        if (OwnKinds.Find(kind) is not { } known || look.Find(known, key) is not { } thing || thing.Standing.FirstOrDefault(one => one.Number == entry) is not { } kept) return Refusals.NotFound;
-        return await AddAsync(viewer, [kept with { Over = thing.ShippedAsJson, ByName = viewer.Name, At = clock.Now }], entry, cancel);
+        if (
+            OwnKinds.Find(kind) is not { } known
+            || look.Find(known, key) is not { } thing
+            || thing.Standing.FirstOrDefault(one => one.Number == entry) is not { } kept
+        )
+            return Refusals.NotFound;
+        return await AddAsync(
+            viewer,
+            [kept with { Over = thing.ShippedAsJson, ByName = viewer.Name, At = clock.Now }],
+            entry,
+            cancel
+        );
     }
 
     /// <summary>All of them or none.</summary>
     /// <param name="seen">the last entry about the first of them that the writer knew; null: he did not look</param>
-    internal async Task<Refusal?> AddAsync(Viewer viewer, IReadOnlyList<OwnEntry> entries, int? seen, CancellationToken cancel)
+    internal async Task<Refusal?> AddAsync(
+        Viewer viewer,
+        IReadOnlyList<OwnEntry> entries,
+        int? seen,
+        CancellationToken cancel
+    )
     {
-        var refusal = await database.RunAsync<Refusal?>(async session =>
-        {
-            // whoever else enters something waits here, and sees this
-            var number = await AuditLog.NextAsync(session, entries.Count);
-            var layer = registers.Current.Own;
-            var later = new List<OwnEntry>();
-            await session.ReadAsync(OverrideStore.After(layer.Last, later.Add));
-            layer = layer.With(later);
-            if (seen is { } known && layer.Entries.LastOrDefault(one => one.Kind == entries[0].Kind && one.Key == entries[0].Key)?.Number is { } last && last != known) return Meanwhile;
-            var numbered = entries.Select((entry, at) => entry with { Number = layer.Last + 1 + at }).ToArray();
-            await session.CommitAsync([.. numbered.SelectMany((entry, at) => new[] { OverrideStore.Adding(entry, viewer.Person), AuditLog.Adding(number + at, clock.Now, viewer.Person, viewer.Name, ActOf(entry), Told(entry)) }), ReferenceDataCache.Invalidating()]);
-            return null;
-        }, alone: true, cancel);
-        if (refusal is not null) return refusal;
+        var refusal = await database.RunAsync<Refusal?>(
+            async session =>
+            {
+                // whoever else enters something waits here, and sees this
+                var number = await AuditLog.NextAsync(session, entries.Count);
+                var layer = registers.Current.Own;
+                var later = new List<OwnEntry>();
+                await session.ReadAsync(OverrideStore.After(layer.Last, later.Add));
+                layer = layer.With(later);
+                if (
+                    seen is { } known
+                    && layer
+                        .Entries.LastOrDefault(one => one.Kind == entries[0].Kind && one.Key == entries[0].Key)
+                        ?.Number
+                        is { } last
+                    && last != known
+                )
+                    return Meanwhile;
+                var numbered = entries.Select((entry, at) => entry with { Number = layer.Last + 1 + at }).ToArray();
+                await session.CommitAsync([
+                    .. numbered.SelectMany(
+                        (entry, at) =>
+                            new[]
+                            {
+                                OverrideStore.Adding(entry, viewer.Person),
+                                AuditLog.Adding(
+                                    number + at,
+                                    clock.Now,
+                                    viewer.Person,
+                                    viewer.Name,
+                                    ActOf(entry),
+                                    Told(entry)
+                                ),
+                            }
+                    ),
+                    ReferenceDataCache.Invalidating(),
+                ]);
+                return null;
+            },
+            alone: true,
+            cancel
+        );
+        if (refusal is not null)
+            return refusal;
         await registers.RefreshAsync(cancel);
         following.Wake();
         return null;
@@ -133,30 +283,89 @@ public sealed class OverrideCommands(IDatabase database, ReferenceDataCache regi
     {
         var (kind, look) = (OwnKinds.Find(entry.Kind)!, registers.Current.Look(clock.Today));
         var content = entry.Content ?? look.Find(kind, entry.Key)?.Shown(entry.From).Content;
-        return new(First: entry.From, Last: entry.To, Other: kind.Name.Vi, Reason: entry.Reason, Detail: content is { } says ? Cut(kind.Words(entry.Key, says, look).Vi) : entry.Key);
+        return new(
+            First: entry.From,
+            Last: entry.To,
+            Other: kind.Name.Vi,
+            Reason: entry.Reason,
+            Detail: content is { } says ? Cut(kind.Words(entry.Key, says, look).Vi) : entry.Key
+        );
     }
 
-    private static string Cut(string words) => words.Length <= Longest ? words : string.Concat(words.AsSpan(0, Longest - 1), "…");
+    private static string Cut(string words) =>
+        words.Length <= Longest ? words : string.Concat(words.AsSpan(0, Longest - 1), "…");
 
     private (LegalBasis? Basis, Confidence State) Basis(OverrideRequest request, Action<string, string, string> wrong)
     {
-        Confidence? state = request.State switch { "confirmed" => Confidence.Confirmed, "reported" => Confidence.Reported, "assumed" => Confidence.Assumed, _ => null };
-        if (state is null) wrong("state", "Đề nghị chọn mức xác nhận.", "Choose how sure it is.");
-        var typed = request.Basis;
-        if (typed is null || new[] { typed.Type, typed.Issuer, typed.Number, typed.Date, typed.Article }.All(string.IsNullOrWhiteSpace))
+        Confidence? state = request.State switch
         {
-            if (state is Confidence.Confirmed or Confidence.Reported) wrong("basis.number", "Đề nghị ghi văn bản; chưa có văn bản thì chọn “Giả định”.", "Give the document; without one choose “Assumed”.");
+            "confirmed" => Confidence.Confirmed,
+            "reported" => Confidence.Reported,
+            "assumed" => Confidence.Assumed,
+            _ => null,
+        };
+        if (state is null)
+            wrong("state", "Đề nghị chọn mức xác nhận.", "Choose how sure it is.");
+        var typed = request.Basis;
+        if (
+            typed is null
+            || new[] { typed.Type, typed.Issuer, typed.Number, typed.Date, typed.Article }.All(
+                string.IsNullOrWhiteSpace
+            )
+        )
+        {
+            if (state is Confidence.Confirmed or Confidence.Reported)
+                wrong(
+                    "basis.number",
+                    "Đề nghị ghi văn bản; chưa có văn bản thì chọn “Giả định”.",
+                    "Give the document; without one choose “Assumed”."
+                );
             return (null, state ?? Confidence.Assumed);
         }
-        if (string.IsNullOrWhiteSpace(typed.Type)) wrong("basis.type", "Đề nghị ghi loại văn bản, ví dụ Quy định.", "Give the type of the document, e.g. Regulation.");
-        if (string.IsNullOrWhiteSpace(typed.Issuer)) wrong("basis.issuer", "Đề nghị ghi cơ quan ban hành.", "Give the issuer.");
-        if (string.IsNullOrWhiteSpace(typed.Number)) wrong("basis.number", "Đề nghị ghi số văn bản.", "Give the number of the document.");
-        if (Day(typed.Date) is not { } issued) wrong("basis.date", "Đề nghị ghi ngày văn bản, ví dụ 26/07/2026.", "Give the date of the document, e.g. 26/07/2026.");
-        else if (issued > clock.Today) wrong("basis.date", "Ngày văn bản ở sau hôm nay.", "The date of the document lies after today.");
-        foreach (var (path, text) in new[] { ("basis.type", typed.Type), ("basis.issuer", typed.Issuer), ("basis.number", typed.Number), ("basis.article", typed.Article) })
-            if (text is { Length: > Longest }) wrong(path, $"Tối đa {Longest} ký tự.", $"At most {Longest} characters.");
-        return (new(typed.Type?.Trim() ?? "", typed.Issuer?.Trim() ?? "", typed.Number?.Trim() ?? "", Day(typed.Date) ?? default, string.IsNullOrWhiteSpace(typed.Article) ? null : typed.Article.Trim(), null), state ?? Confidence.Assumed);
+        if (string.IsNullOrWhiteSpace(typed.Type))
+            wrong(
+                "basis.type",
+                "Đề nghị ghi loại văn bản, ví dụ Quy định.",
+                "Give the type of the document, e.g. Regulation."
+            );
+        if (string.IsNullOrWhiteSpace(typed.Issuer))
+            wrong("basis.issuer", "Đề nghị ghi cơ quan ban hành.", "Give the issuer.");
+        if (string.IsNullOrWhiteSpace(typed.Number))
+            wrong("basis.number", "Đề nghị ghi số văn bản.", "Give the number of the document.");
+        if (Day(typed.Date) is not { } issued)
+            wrong(
+                "basis.date",
+                "Đề nghị ghi ngày văn bản, ví dụ 26/07/2026.",
+                "Give the date of the document, e.g. 26/07/2026."
+            );
+        else if (issued > clock.Today)
+            wrong("basis.date", "Ngày văn bản ở sau hôm nay.", "The date of the document lies after today.");
+        foreach (
+            var (path, text) in new[]
+            {
+                ("basis.type", typed.Type),
+                ("basis.issuer", typed.Issuer),
+                ("basis.number", typed.Number),
+                ("basis.article", typed.Article),
+            }
+        )
+            if (text is { Length: > Longest })
+                wrong(path, $"Tối đa {Longest} ký tự.", $"At most {Longest} characters.");
+        return (
+            new(
+                typed.Type?.Trim() ?? "",
+                typed.Issuer?.Trim() ?? "",
+                typed.Number?.Trim() ?? "",
+                Day(typed.Date) ?? default,
+                string.IsNullOrWhiteSpace(typed.Article) ? null : typed.Article.Trim(),
+                null
+            ),
+            state ?? Confidence.Assumed
+        );
     }
 
-    private static DateOnly? Day(string? text) => DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
+    private static DateOnly? Day(string? text) =>
+        DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+            ? day
+            : null;
 }

@@ -14,7 +14,19 @@ namespace Procedures.Api.Application.Rules;
 /// <param name="Known">it stands here as it is</param>
 /// <param name="Replaces">what was entered here for the same day</param>
 /// <param name="Fault">why it cannot be taken</param>
-public sealed record OverrideLineView(int Id, string Kind, string Key, string Name, DateOnly From, DateOnly? To, string? Words, string? Now, bool Known, string? Replaces, string? Fault);
+public sealed record OverrideLineView(
+    int Id,
+    string Kind,
+    string Key,
+    string Name,
+    DateOnly From,
+    DateOnly? To,
+    string? Words,
+    string? Now,
+    bool Known,
+    string? Replaces,
+    string? Fault
+);
 
 /// <summary>Hands what an office wrote to another installation as one file, and takes such a file, or files of the program that were changed by hand.</summary>
 public sealed class OverrideExchange(ReferenceDataCache registers, CaseClock clock, OverrideCommands acts)
@@ -22,54 +34,117 @@ public sealed class OverrideExchange(ReferenceDataCache registers, CaseClock clo
     /// <summary>More than all templates and rules together, and what a form carries.</summary>
     public const int MostBytes = 3 * 1024 * 1024;
 
-    private static readonly Refusal Unreadable = new("unreadable-file", "Tệp này không phải tệp quy định: cần tệp đã xuất ở trang này, hoặc tệp trong thư mục workflows/rules, workflows/templates.", "This is no file of rules: take one that was exported here, or one of workflows/rules or workflows/templates.");
-    private static readonly Refusal NothingChosen = new("nothing-chosen", "Đề nghị chọn ít nhất một dòng.", "Choose one line at least.");
+    private static readonly Refusal Unreadable = new(
+        "unreadable-file",
+        "Tệp này không phải tệp quy định: cần tệp đã xuất ở trang này, hoặc tệp trong thư mục workflows/rules, workflows/templates.",
+        "This is no file of rules: take one that was exported here, or one of workflows/rules or workflows/templates."
+    );
+    private static readonly Refusal NothingChosen = new(
+        "nothing-chosen",
+        "Đề nghị chọn ít nhất một dòng.",
+        "Choose one line at least."
+    );
 
     /// <summary>Everything that the office wrote, as one file.</summary>
     public (byte[] Content, string Name) AsFile()
     {
         var register = registers.Current;
-        return (Encoding.UTF8.GetBytes(OwnFile.Write(register.Own, register.Directory.NameOf(register.Directory.Root), clock.Today)), $"quy-dinh-{clock.Today:yyyy-MM-dd}.json");
+        return (
+            Encoding.UTF8.GetBytes(
+                OwnFile.Write(register.Own, register.Directory.NameOf(register.Directory.Root), clock.Today)
+            ),
+            $"quy-dinh-{clock.Today:yyyy-MM-dd}.json"
+        );
     }
 
     /// <summary>What a file would bring; nothing is written.</summary>
-    public async Task<(IReadOnlyList<OverrideLineView>? Lines, Refusal? Refusal)> LookAsync(Viewer viewer, string name, string text, Language language, CancellationToken cancel = default)
+    public async Task<(IReadOnlyList<OverrideLineView>? Lines, Refusal? Refusal)> LookAsync(
+        Viewer viewer,
+        string name,
+        string text,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
-        if (!viewer.KeepsRules()) return (null, Refusal.NotAllowed);
+        if (!viewer.KeepsRules())
+            return (null, Refusal.NotAllowed);
         var look = (await registers.RefreshAsync(cancel)).Look(clock.Today);
-        return Read(name, text, look) is { } lines ? ([.. lines.Select((line, at) => View(line, at, look, language))], null) : (null, Unreadable);
+        return Read(name, text, look) is { } lines
+            ? ([.. lines.Select((line, at) => View(line, at, look, language))], null)
+            : (null, Unreadable);
     }
 
     /// <summary>Enters the chosen lines, all of them or none; answers how many.</summary>
     /// <param name="chosen">their places; null: everything that is new and can be taken</param>
     /// <param name="reason">for those that bring none</param>
-    public async Task<(int Taken, Refusal? Refusal)> TakeAsync(Viewer viewer, string name, string text, IReadOnlyCollection<int>? chosen, string? reason, CancellationToken cancel = default)
+    public async Task<(int Taken, Refusal? Refusal)> TakeAsync(
+        Viewer viewer,
+        string name,
+        string text,
+        IReadOnlyCollection<int>? chosen,
+        string? reason,
+        CancellationToken cancel = default
+    )
     {
-        if (!viewer.KeepsRules()) return (0, Refusal.NotAllowed);
+        if (!viewer.KeepsRules())
+            return (0, Refusal.NotAllowed);
         var look = (await registers.RefreshAsync(cancel)).Look(clock.Today);
-        if (Read(name, text, look) is not { } lines) return (0, Unreadable);
-        var taken = lines.Where((line, at) => line is { Fault: null, IsKnown: false } && chosen?.Contains(at) != false).ToArray();
-        if (taken.Length == 0) return (0, NothingChosen);
-        if (string.IsNullOrWhiteSpace(reason) && taken.Any(line => line.Reason.Length == 0)) return (0, Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
-        var refusal = await acts.AddAsync(viewer, [.. taken.Select(line => new OwnEntry(0, line.Kind, line.Key, line.From, line.To, line.Content)
-        {
-            Basis = line.Basis, State = line.State, Reason = string.IsNullOrWhiteSpace(reason) ? line.Reason : reason.Trim(), Over = look.Find(OwnKinds.Find(line.Kind)!, line.Key)?.ShippedAsJson, ByName = viewer.Name, At = clock.Now,
-        })], seen: null, cancel);
+        if (Read(name, text, look) is not { } lines)
+            return (0, Unreadable);
+        var taken = lines
+            .Where((line, at) => line is { Fault: null, IsKnown: false } && chosen?.Contains(at) != false)
+            .ToArray();
+        if (taken.Length == 0)
+            return (0, NothingChosen);
+        if (string.IsNullOrWhiteSpace(reason) && taken.Any(line => line.Reason.Length == 0))
+            return (0, Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
+        var refusal = await acts.AddAsync(
+            viewer,
+            [
+                .. taken.Select(line => new OwnEntry(0, line.Kind, line.Key, line.From, line.To, line.Content)
+                {
+                    Basis = line.Basis,
+                    State = line.State,
+                    Reason = string.IsNullOrWhiteSpace(reason) ? line.Reason : reason.Trim(),
+                    Over = look.Find(OwnKinds.Find(line.Kind)!, line.Key)?.ShippedAsJson,
+                    ByName = viewer.Name,
+                    At = clock.Now,
+                }),
+            ],
+            seen: null,
+            cancel
+        );
         return refusal is null ? (taken.Length, null) : (0, refusal);
     }
 
     /// <summary>Bytes of a file as text, whatever editor wrote it; null: it is none.</summary>
     public static string? TextOf(byte[] bytes)
     {
-        using var reader = new StreamReader(new MemoryStream(bytes), new UTF8Encoding(false, throwOnInvalidBytes: true), detectEncodingFromByteOrderMarks: true);
-        try { return reader.ReadToEnd(); }
-        catch (DecoderFallbackException) { return null; }
+        using var reader = new StreamReader(
+            new MemoryStream(bytes),
+            new UTF8Encoding(false, throwOnInvalidBytes: true),
+            detectEncodingFromByteOrderMarks: true
+        );
+        try
+        {
+            return reader.ReadToEnd();
+        }
+        catch (DecoderFallbackException)
+        {
+            return null;
+        }
     }
 
     private static ImmutableArray<OwnProposal>? Read(string name, string text, OwnLook look)
     {
-        try { return OwnFile.Read(name, text, look); }
-        catch (FormatException) { return null; }
+        try
+        {
+            return OwnFile.Read(name, text, look);
+        }
+        catch (FormatException)
+        {
+            return null;
+        }
     }
 
     private static OverrideLineView View(OwnProposal line, int at, OwnLook look, Language language)
@@ -77,8 +152,22 @@ public sealed class OverrideExchange(ReferenceDataCache registers, CaseClock clo
         var kind = OwnKinds.Find(line.Kind);
         var thing = kind is null ? null : look.Find(kind, line.Key);
         var now = thing?.On(line.From);
-        return new(at, kind?.Name.In(language) ?? line.Kind, line.Key, kind is null || line.Fault is not null ? line.Key : (line.Content ?? now?.Content) is { } named ? kind.NameOf(line.Key, named).In(language) : line.Key, line.From, line.To,
-            kind is not null && line is { Fault: null, Content: { } content } ? kind.Words(line.Key, content, look).In(language) : null, now is null ? null : kind!.Words(line.Key, now.Content, look).In(language),
-            line.IsKnown, line.Replaces is { } replaced ? $"{replaced.ByName}, {replaced.At.InVietnam:dd/MM/yyyy}" : null, line.Fault?.In(language));
+        return new(
+            at,
+            kind?.Name.In(language) ?? line.Kind,
+            line.Key,
+            kind is null || line.Fault is not null ? line.Key
+                : (line.Content ?? now?.Content) is { } named ? kind.NameOf(line.Key, named).In(language)
+                : line.Key,
+            line.From,
+            line.To,
+            kind is not null && line is { Fault: null, Content: { } content }
+                ? kind.Words(line.Key, content, look).In(language)
+                : null,
+            now is null ? null : kind!.Words(line.Key, now.Content, look).In(language),
+            line.IsKnown,
+            line.Replaces is { } replaced ? $"{replaced.ByName}, {replaced.At.InVietnam:dd/MM/yyyy}" : null,
+            line.Fault?.In(language)
+        );
     }
 }

@@ -11,5 +11,13 @@ namespace Procedures.Api.Application.Rules;
 public static class OverrideFields
 {
     public static IReadOnlyList<FieldView> Of(ImmutableArray<Field> fields, JsonElement? filled, ViewContext context) =>
-        FieldViews.Of(fields, FormSources.None with { Values = filled, Shown = field => OwnForm.Shows(field, fields, filled) }, context);
+        FieldViews.Of(
+            fields,
+            FormSources.None with
+            {
+                Values = filled,
+                Shown = field => OwnForm.Shows(field, fields, filled),
+            },
+            context
+        );
 }

@@ -10,41 +10,135 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>Says what an entry would do before it is made: what holds then and what after it, the open cases and deadlines that it reaches, and what the checks would find in the procedures that use it.</summary>
-public sealed class OverridePreviews(ReferenceDataCache registers, CaseClock clock, OverrideCommands acts, OverrideUses uses, OverrideImpactStore reach)
+public sealed class OverridePreviews(
+    ReferenceDataCache registers,
+    CaseClock clock,
+    OverrideCommands acts,
+    OverrideUses uses,
+    OverrideImpactStore reach
+)
 {
-    private const int Shown = 50, MostMoves = 200;
+    private const int Shown = 50,
+        MostMoves = 200;
 
     /// <param name="key">null: something new</param>
-    public async Task<(OverridePreview? Preview, Refusal? Refusal)> OfAsync(Viewer viewer, string kind, string? key, string variant, OverrideRequest request, Language language, CancellationToken cancel = default)
+    public async Task<(OverridePreview? Preview, Refusal? Refusal)> OfAsync(
+        Viewer viewer,
+        string kind,
+        string? key,
+        string variant,
+        OverrideRequest request,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
         var register = await registers.RefreshAsync(cancel);
-        if (OwnKinds.Find(kind) is not { } known) return (null, Refusals.NotFound);
+        if (OwnKinds.Find(kind) is not { } known)
+            return (null, Refusals.NotFound);
         var (entry, refusal) = acts.Read(viewer, known, key, variant, request);
-        if (entry is null) return (null, refusal);
+        if (entry is null)
+            return (null, refusal);
 
         var (look, after) = (register.Look(clock.Today), register.With(entry));
         var (then, first) = (after.Look(clock.Today), entry.From > clock.Today ? entry.From : clock.Today);
         var thing = look.Find(known, entry.Key);
         var later = then.Find(known, entry.Key);
-        var follows = entry.To is { } last ? later?.On(last.AddDays(1)) : later?.Laid.FirstOrDefault(one => one.From > entry.From);
+        var follows = entry.To is { } last
+            ? later?.On(last.AddDays(1))
+            : later?.Laid.FirstOrDefault(one => one.From > entry.From);
         var procedures = await uses.OfAsync(known, entry.Key, cancel);
-        var (cases, there) = procedures.IsEmpty ? ([], 0)
-            : await reach.CasesAsync(viewer.ForReads(), [.. procedures.Select(use => use.Definition.Id)], [.. procedures.SelectMany(use => use.Steps.Select(step => $"{use.Definition.Id}/{step}"))], Shown, cancel);
-        var running = procedures.IsEmpty ? ImmutableDictionary<string, int>.Empty : await reach.RunningAsync(viewer.ForReads(), cancel);
-        var moves = known.CountsBy(entry.Key) is { } rule ? (await reach.MovesAsync(after, [rule], entry.From, clock.Today, cancel)).Where(move => !move.Secret).ToArray() : [];
-        var facts = (Now: ReferenceDataCache.CheckFacts(register, first), After: ReferenceDataCache.CheckFacts(after, first));
-        return (new OverridePreview(
-            Words(thing?.On(entry.From)), Words(later?.On(entry.From)), entry.From, entry.To ?? follows?.From?.AddDays(-1), Words(follows), entry.From < clock.Today,
-            procedures.Sum(use => running.GetValueOrDefault(use.Definition.Id)), there,
-            [.. cases.Select(one => new OverrideCaseView(one.Id.ToString(), one.Number, one.SubjectName, register.Directory.NameOf(one.Organisation, language == Language.English), NameOf(one.Procedure), StepOf(one), known.ChangeFor(one.Organisation, entry.Key, first, look, then)?.In(language)))],
-            moves.Length, [.. moves.OrderByDescending(BecomesOverdue).ThenBy(move => move.To).Take(MostMoves).Select(move => new OverrideMoveView(move.Case.ToString(), move.CaseNumber, move.SubjectName, DeadlineOf(move), move.Statutory, move.From, move.To, BecomesOverdue(move)))],
-            [.. procedures.SelectMany(use => Found(use, facts.Now, facts.After).Select(problem => new OverrideProblemView(use.Definition.Name.In(language), problem.Sentence.In(language), problem.Severity == Severity.Error)))]), null);
+        var (cases, there) = procedures.IsEmpty
+            ? ([], 0)
+            : await reach.CasesAsync(
+                viewer.ForReads(),
+                [.. procedures.Select(use => use.Definition.Id)],
+                [.. procedures.SelectMany(use => use.Steps.Select(step => $"{use.Definition.Id}/{step}"))],
+                Shown,
+                cancel
+            );
+        var running = procedures.IsEmpty
+            ? ImmutableDictionary<string, int>.Empty
+            : await reach.RunningAsync(viewer.ForReads(), cancel);
+        var moves = known.CountsBy(entry.Key) is { } rule
+            ? (await reach.MovesAsync(after, [rule], entry.From, clock.Today, cancel))
+                .Where(move => !move.Secret)
+                .ToArray()
+            : [];
+        var facts = (
+            Now: ReferenceDataCache.CheckFacts(register, first),
+            After: ReferenceDataCache.CheckFacts(after, first)
+        );
+        return (
+            new OverridePreview(
+                Words(thing?.On(entry.From)),
+                Words(later?.On(entry.From)),
+                entry.From,
+                entry.To ?? follows?.From?.AddDays(-1),
+                Words(follows),
+                entry.From < clock.Today,
+                procedures.Sum(use => running.GetValueOrDefault(use.Definition.Id)),
+                there,
+                [
+                    .. cases.Select(one => new OverrideCaseView(
+                        one.Id.ToString(),
+                        one.Number,
+                        one.SubjectName,
+                        register.Directory.NameOf(one.Organisation, language == Language.English),
+                        NameOf(one.Procedure),
+                        StepOf(one),
+                        known.ChangeFor(one.Organisation, entry.Key, first, look, then)?.In(language)
+                    )),
+                ],
+                moves.Length,
+                [
+                    .. moves
+                        .OrderByDescending(BecomesOverdue)
+                        .ThenBy(move => move.To)
+                        .Take(MostMoves)
+                        .Select(move => new OverrideMoveView(
+                            move.Case.ToString(),
+                            move.CaseNumber,
+                            move.SubjectName,
+                            DeadlineOf(move),
+                            move.Statutory,
+                            move.From,
+                            move.To,
+                            BecomesOverdue(move)
+                        )),
+                ],
+                [
+                    .. procedures.SelectMany(use =>
+                        Found(use, facts.Now, facts.After)
+                            .Select(problem => new OverrideProblemView(
+                                use.Definition.Name.In(language),
+                                problem.Sentence.In(language),
+                                problem.Severity == Severity.Error
+                            ))
+                    ),
+                ]
+            ),
+            null
+        );
 
         string? Words(Stretch? one) => one is null ? null : known.Words(entry.Key, one.Content, look).In(language);
         bool BecomesOverdue(DeadlineMove move) => move.To < clock.Today && move.From >= clock.Today;
-        string NameOf(string procedure) => procedures.First(use => use.Definition.Id == procedure).Definition.Name.In(language);
-        string? StepOf(ReachedCase one) => one.Step is { } step ? procedures.First(use => use.Definition.Id == one.Procedure).Definition.Nodes.GetValueOrDefault(step)?.Label.In(language) : null;
-        string DeadlineOf(DeadlineMove move) => register.Definitions.Find(move.DefinitionVersion) is { } drawn ? (drawn.Nodes.GetValueOrDefault(move.Of)?.Label ?? drawn.Spans.FirstOrDefault(span => span.Id == move.Of)?.Name ?? new(move.Of)).In(language) : move.Of;
+        string NameOf(string procedure) =>
+            procedures.First(use => use.Definition.Id == procedure).Definition.Name.In(language);
+        string? StepOf(ReachedCase one) =>
+            one.Step is { } step
+                ? procedures
+                    .First(use => use.Definition.Id == one.Procedure)
+                    .Definition.Nodes.GetValueOrDefault(step)
+                    ?.Label.In(language)
+                : null;
+        string DeadlineOf(DeadlineMove move) =>
+            register.Definitions.Find(move.DefinitionVersion) is { } drawn
+                ? (
+                    drawn.Nodes.GetValueOrDefault(move.Of)?.Label
+                    ?? drawn.Spans.FirstOrDefault(span => span.Id == move.Of)?.Name
+                    ?? new(move.Of)
+                ).In(language)
+                : move.Of;
     }
 
     /// <summary>What the checks find on its first day when it is entered, and do not find there now.</summary>

@@ -13,9 +13,17 @@ namespace Procedures.Api.Application.Rules;
 /// <param name="State">confirmed, reported, assumed</param>
 /// <param name="Only">own: what the office wrote; changed: what a later release changed, too</param>
 /// <param name="Procedure">only what it uses</param>
-public sealed record OverrideFilter(string? Kind = null, string? Query = null, string? State = null, string? Only = null, string? Procedure = null, string? Cursor = null)
+public sealed record OverrideFilter(
+    string? Kind = null,
+    string? Query = null,
+    string? State = null,
+    string? Only = null,
+    string? Procedure = null,
+    string? Cursor = null
+)
 {
-    public const string Own = "own", Changed = "changed";
+    public const string Own = "own",
+        Changed = "changed";
 
     public bool Filters => Query is not null || State is not null || Only is not null || Procedure is not null;
 }
@@ -28,48 +36,98 @@ public sealed class OverrideQueries(ReferenceDataCache registers, OverrideUses u
     public IReadOnlyList<OverrideKindView> Kinds(Language language)
     {
         var register = registers.Current;
-        return [.. OwnKinds.All.Select(kind => new OverrideKindView(kind.Id, kind.Name.In(language), OwnThing.All(kind, register.Shipped, register.Own).Count(), kind.New?.In(language), [.. kind.Variants.Select(one => new OptionView(one.Id, one.Label.In(language)))]))];
+        return
+        [
+            .. OwnKinds.All.Select(kind => new OverrideKindView(
+                kind.Id,
+                kind.Name.In(language),
+                OwnThing.All(kind, register.Shipped, register.Own).Count(),
+                kind.New?.In(language),
+                [.. kind.Variants.Select(one => new OptionView(one.Id, one.Label.In(language)))]
+            )),
+        ];
     }
 
     /// <summary>The procedures by which a list may be narrowed, by name.</summary>
-    public IReadOnlyList<(string Id, string Name)> Procedures(Language language) => [.. registers.Current.Definitions.Published.Select(one => (one.Id, one.Name.In(language))).OrderBy(one => one.Item2, StringComparer.InvariantCultureIgnoreCase)];
+    public IReadOnlyList<(string Id, string Name)> Procedures(Language language) =>
+        [
+            .. registers
+                .Current.Definitions.Published.Select(one => (one.Id, one.Name.In(language)))
+                .OrderBy(one => one.Item2, StringComparer.InvariantCultureIgnoreCase),
+        ];
 
     /// <summary>The things that fit, by kind and key.</summary>
-    public async Task<Page<OverrideItemView>> ListAsync(Viewer viewer, OverrideFilter filter, Language language, CancellationToken cancel = default)
+    public async Task<Page<OverrideItemView>> ListAsync(
+        Viewer viewer,
+        OverrideFilter filter,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
         var look = registers.Current.Look(viewer.Today);
         string[] words = Folded.Of(filter.Query).Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        var after = filter.Cursor?.Split('/', 2) is [var kindThere, var keyThere] ? (Kind: kindThere, Key: keyThere) : default;
+        var after = filter.Cursor?.Split('/', 2) is [var kindThere, var keyThere]
+            ? (Kind: kindThere, Key: keyThere)
+            : default;
         var past = after.Kind is null;
         var found = new List<OwnThing>();
         foreach (var kind in OwnKinds.All.Where(kind => filter.Kind is null || kind.Id == filter.Kind))
         {
-            if (!past && kind.Id != after.Kind) continue;
-            foreach (var thing in look.All(kind).Where(thing => past || string.CompareOrdinal(thing.Key, after.Key) > 0))
+            if (!past && kind.Id != after.Kind)
+                continue;
+            foreach (
+                var thing in look.All(kind).Where(thing => past || string.CompareOrdinal(thing.Key, after.Key) > 0)
+            )
             {
-                if (!Fits(thing, filter, words, look, language) || filter.Procedure is { } asked && !(await uses.OfAsync(kind, thing.Key, cancel)).Any(use => use.Definition.Id == asked)) continue;
+                if (
+                    !Fits(thing, filter, words, look, language)
+                    || filter.Procedure is { } asked
+                        && !(await uses.OfAsync(kind, thing.Key, cancel)).Any(use => use.Definition.Id == asked)
+                )
+                    continue;
                 found.Add(thing);
-                if (found.Count > Size) break;
+                if (found.Count > Size)
+                    break;
             }
             past = true;
-            if (found.Count > Size) break;
+            if (found.Count > Size)
+                break;
         }
-        var running = found.Count == 0 ? ImmutableDictionary<string, int>.Empty : await reach.RunningAsync(viewer.ForReads(), cancel);
+        var running =
+            found.Count == 0
+                ? ImmutableDictionary<string, int>.Empty
+                : await reach.RunningAsync(viewer.ForReads(), cancel);
         var items = new List<OverrideItemView>();
-        foreach (var thing in found.Take(Size)) items.Add(await ItemAsync(thing, viewer.Today, running, language, cancel));
+        foreach (var thing in found.Take(Size))
+            items.Add(await ItemAsync(thing, viewer.Today, running, language, cancel));
         return new(items, found.Count > Size ? $"{found[Size - 1].Kind.Id}/{found[Size - 1].Key}" : null);
     }
 
     /// <summary>Null: there is no such thing.</summary>
-    public async Task<OverrideDetailView?> FindAsync(Viewer viewer, string kind, string key, Language language, CancellationToken cancel = default)
+    public async Task<OverrideDetailView?> FindAsync(
+        Viewer viewer,
+        string kind,
+        string key,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
         var look = registers.Current.Look(viewer.Today);
-        if (OwnKinds.Find(kind) is not { } known || look.Find(known, key) is not { } thing) return null;
+        if (OwnKinds.Find(kind) is not { } known || look.Find(known, key) is not { } thing)
+            return null;
         return new(
             await ItemAsync(thing, viewer.Today, await reach.RunningAsync(viewer.ForReads(), cancel), language, cancel),
             [.. thing.Laid.Reverse().Select(one => StretchView(thing, one, look, language))],
-            [.. look.Layer.Entries.Where(entry => entry.Kind == known.Id && entry.Key == key).Reverse().Select(entry => EntryView(thing, entry, look, language))],
-            viewer.KeepsRules(), !thing.Shipped.IsEmpty, OverrideTables.Of(known, key, thing.Shown(viewer.Today).Content, look, language));
+            [
+                .. look
+                    .Layer.Entries.Where(entry => entry.Kind == known.Id && entry.Key == key)
+                    .Reverse()
+                    .Select(entry => EntryView(thing, entry, look, language)),
+            ],
+            viewer.KeepsRules(),
+            !thing.Shipped.IsEmpty,
+            OverrideTables.Of(known, key, thing.Shown(viewer.Today).Content, look, language)
+        );
     }
 
     /// <summary>What the office wrote and a later release has changed as well, with what came with the program then and now.</summary>
@@ -78,49 +136,120 @@ public sealed class OverrideQueries(ReferenceDataCache registers, OverrideUses u
         var look = registers.Current.Look(viewer.Today);
         return
         [
-            .. OwnKinds.All.SelectMany(look.All).Where(thing => thing.ChangedByBoth(viewer.Today)).Select(thing =>
-            {
-                var own = thing.Own(viewer.Today)!;
-                return new OverrideChangedView(thing.Kind.Id, thing.Kind.Name.In(language), thing.Key, Name(thing, viewer.Today, language), StretchView(thing, thing.Laid.First(one => one.Entry?.Number == own.Number), look, language),
-                    [.. OwnThing.Remembered(own).Select(one => StretchView(thing, one, look, language))], [.. thing.Shipped.Select(one => StretchView(thing, one, look, language))], own.Number)
+            .. OwnKinds
+                .All.SelectMany(look.All)
+                .Where(thing => thing.ChangedByBoth(viewer.Today))
+                .Select(thing =>
                 {
-                    TextBefore = OwnThing.Remembered(own) is [.., var before] ? thing.Kind.LongText(before.Content) : null, TextNow = thing.Shipped is [.., var now] ? thing.Kind.LongText(now.Content) : null,
-                };
-            }),
+                    var own = thing.Own(viewer.Today)!;
+                    return new OverrideChangedView(
+                        thing.Kind.Id,
+                        thing.Kind.Name.In(language),
+                        thing.Key,
+                        Name(thing, viewer.Today, language),
+                        StretchView(thing, thing.Laid.First(one => one.Entry?.Number == own.Number), look, language),
+                        [.. OwnThing.Remembered(own).Select(one => StretchView(thing, one, look, language))],
+                        [.. thing.Shipped.Select(one => StretchView(thing, one, look, language))],
+                        own.Number
+                    )
+                    {
+                        TextBefore = OwnThing.Remembered(own) is [.., var before]
+                            ? thing.Kind.LongText(before.Content)
+                            : null,
+                        TextNow = thing.Shipped is [.., var now] ? thing.Kind.LongText(now.Content) : null,
+                    };
+                }),
         ];
     }
 
     private static bool Fits(OwnThing thing, OverrideFilter filter, string[] words, OwnLook look, Language language)
     {
         var shown = thing.Shown(look.Today);
-        if (filter.State is { } state && (!thing.Kind.HasBasis || StateOf(shown.State) != state)) return false;
-        if (filter.Only == OverrideFilter.Own && thing.Own(look.Today) is null || filter.Only == OverrideFilter.Changed && !thing.ChangedByBoth(look.Today)) return false;
-        if (words.Length == 0) return true;
-        var text = Folded.Of($"{thing.Key} {thing.Kind.NameOf(thing.Key, shown.Content).In(language)} {thing.Kind.Words(thing.Key, shown.Content, look).In(language)} {thing.Kind.Short(thing.Key, shown.Content)?.In(language)} {shown.Basis?.InFull}");
+        if (filter.State is { } state && (!thing.Kind.HasBasis || StateOf(shown.State) != state))
+            return false;
+        if (
+            filter.Only == OverrideFilter.Own && thing.Own(look.Today) is null
+            || filter.Only == OverrideFilter.Changed && !thing.ChangedByBoth(look.Today)
+        )
+            return false;
+        if (words.Length == 0)
+            return true;
+        var text = Folded.Of(
+            $"{thing.Key} {thing.Kind.NameOf(thing.Key, shown.Content).In(language)} {thing.Kind.Words(thing.Key, shown.Content, look).In(language)} {thing.Kind.Short(thing.Key, shown.Content)?.In(language)} {shown.Basis?.InFull}"
+        );
         return words.All(word => text.Contains(word, StringComparison.Ordinal));
     }
 
-    private async Task<OverrideItemView> ItemAsync(OwnThing thing, DateOnly today, IReadOnlyDictionary<string, int> running, Language language, CancellationToken cancel)
+    private async Task<OverrideItemView> ItemAsync(
+        OwnThing thing,
+        DateOnly today,
+        IReadOnlyDictionary<string, int> running,
+        Language language,
+        CancellationToken cancel
+    )
     {
         var shown = thing.Shown(today);
-        return new(thing.Kind.Id, thing.Key, Name(thing, today, language), thing.Kind.Short(thing.Key, shown.Content)?.In(language), shown.From, shown.To, BasisOf(shown), thing.Kind.HasBasis ? StateOf(shown.State) : null,
-            thing.Own(today) is not null, thing.ChangedByBoth(today),
-            [.. (await uses.OfAsync(thing.Kind, thing.Key, cancel)).Select(use => new OverrideUseView(use.Definition.Id, use.Definition.Name.In(language),
-                [.. use.Steps.Select(step => use.Definition.Nodes[step].Label.In(language))], [.. use.Places.Select(place => place.Paper?.In(language)).OfType<string>().Distinct()], running.GetValueOrDefault(use.Definition.Id)))]);
+        return new(
+            thing.Kind.Id,
+            thing.Key,
+            Name(thing, today, language),
+            thing.Kind.Short(thing.Key, shown.Content)?.In(language),
+            shown.From,
+            shown.To,
+            BasisOf(shown),
+            thing.Kind.HasBasis ? StateOf(shown.State) : null,
+            thing.Own(today) is not null,
+            thing.ChangedByBoth(today),
+            [
+                .. (await uses.OfAsync(thing.Kind, thing.Key, cancel)).Select(use => new OverrideUseView(
+                    use.Definition.Id,
+                    use.Definition.Name.In(language),
+                    [.. use.Steps.Select(step => use.Definition.Nodes[step].Label.In(language))],
+                    [.. use.Places.Select(place => place.Paper?.In(language)).OfType<string>().Distinct()],
+                    running.GetValueOrDefault(use.Definition.Id)
+                )),
+            ]
+        );
     }
 
-    private static string Name(OwnThing thing, DateOnly today, Language language) => thing.Kind.NameOf(thing.Key, thing.Shown(today).Content).In(language);
+    private static string Name(OwnThing thing, DateOnly today, Language language) =>
+        thing.Kind.NameOf(thing.Key, thing.Shown(today).Content).In(language);
 
-    private static OverridePeriodView StretchView(OwnThing thing, Stretch one, OwnLook look, Language language) => new(
-        one.From, one.To, thing.Kind.Words(thing.Key, one.Content, look).In(language), thing.Kind.Short(thing.Key, one.Content)?.In(language), BasisOf(one), thing.Kind.HasBasis ? StateOf(one.State) : null,
-        one.Note ?? one.Basis?.Note ?? thing.Kind.NoteOf(one.Content), one.Covers(look.Today), one.Content, one.Entry is { } entry ? EntryView(thing, entry, look, language) : null);
+    private static OverridePeriodView StretchView(OwnThing thing, Stretch one, OwnLook look, Language language) =>
+        new(
+            one.From,
+            one.To,
+            thing.Kind.Words(thing.Key, one.Content, look).In(language),
+            thing.Kind.Short(thing.Key, one.Content)?.In(language),
+            BasisOf(one),
+            thing.Kind.HasBasis ? StateOf(one.State) : null,
+            one.Note ?? one.Basis?.Note ?? thing.Kind.NoteOf(one.Content),
+            one.Covers(look.Today),
+            one.Content,
+            one.Entry is { } entry ? EntryView(thing, entry, look, language) : null
+        );
 
     private static OverrideEntryView EntryView(OwnThing thing, OwnEntry entry, OwnLook look, Language language) =>
-        new(entry.Number, entry.From, entry.To, entry.Content is { } content ? thing.Kind.Words(thing.Key, content, look).In(language) : null, entry.Reason, entry.ByName, entry.At.InVietnam);
+        new(
+            entry.Number,
+            entry.From,
+            entry.To,
+            entry.Content is { } content ? thing.Kind.Words(thing.Key, content, look).In(language) : null,
+            entry.Reason,
+            entry.ByName,
+            entry.At.InVietnam
+        );
 
-    private static string? BasisOf(Stretch one) => one.Basis is { } basis ? $"{basis.Type}, {basis.Issuer}: {basis.Citation}" : null;
+    private static string? BasisOf(Stretch one) =>
+        one.Basis is { } basis ? $"{basis.Type}, {basis.Issuer}: {basis.Citation}" : null;
 
-    internal static string StateOf(Confidence state) => state switch { Confidence.Confirmed => "confirmed", Confidence.Reported => "reported", Confidence.Assumed => "assumed" };
+    internal static string StateOf(Confidence state) =>
+        state switch
+        {
+            Confidence.Confirmed => "confirmed",
+            Confidence.Reported => "reported",
+            Confidence.Assumed => "assumed",
+        };
 
     /// <summary>A mail as it comes with the program; null when there is none of that name.</summary>
     public MailTemplate? ShippedMail(string key) => registers.Current.Shipped.Mails.GetValueOrDefault(key);
@@ -130,7 +259,16 @@ public sealed class OverrideQueries(ReferenceDataCache registers, OverrideUses u
 /// <param name="Own">what the office wrote, which holds</param>
 /// <param name="Before">what came with the program when it was written</param>
 /// <param name="Now">what comes with it now</param>
-public sealed record OverrideChangedView(string Kind, string KindName, string Key, string Name, OverridePeriodView Own, IReadOnlyList<OverridePeriodView> Before, IReadOnlyList<OverridePeriodView> Now, int Entry)
+public sealed record OverrideChangedView(
+    string Kind,
+    string KindName,
+    string Key,
+    string Name,
+    OverridePeriodView Own,
+    IReadOnlyList<OverridePeriodView> Before,
+    IReadOnlyList<OverridePeriodView> Now,
+    int Entry
+)
 {
     /// <summary>Of long texts, the two that came with the program, to be compared line by line.</summary>
     public string? TextBefore { get; init; }

@@ -12,12 +12,20 @@ namespace Procedures.Api.Application.Rules;
 /// Counts the running deadlines again that a new rule reaches, each case a step of its own with a line in its history. How far it has come is a setting of the installation: whichever
 /// host goes on finds what is left, and a case that has been recounted gives the same day again.
 /// </summary>
-public sealed class OverrideRecounts(ReferenceDataCache registers, OverrideImpactStore reach, SettingStore settings, CaseRunner runner, CaseClock clock, ILogger<OverrideRecounts> log) : WorkBeside
+public sealed class OverrideRecounts(
+    ReferenceDataCache registers,
+    OverrideImpactStore reach,
+    SettingStore settings,
+    CaseRunner runner,
+    CaseClock clock,
+    ILogger<OverrideRecounts> log
+) : WorkBeside
 {
     private const string Followed = "own-followed";
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
 
-    private readonly SemaphoreSlim entered = new(1), oneAtATime = new(1);
+    private readonly SemaphoreSlim entered = new(1),
+        oneAtATime = new(1);
 
     public void Wake() => entered.Release();
 
@@ -58,14 +66,27 @@ public sealed class OverrideRecounts(ReferenceDataCache registers, OverrideImpac
     private async Task<int> FollowAsync(CancellationToken cancel)
     {
         var register = await registers.RefreshAsync(cancel);
-        var done = int.TryParse(await settings.GetAsync(Followed, cancel), CultureInfo.InvariantCulture, out var number) ? number : 0;
-        var later = register.Own.Entries.Where(entry => entry.Number > done).Select(entry => (entry.From, Kind: OwnKinds.Find(entry.Kind), entry)).Select(one => (one.From, Rule: one.Kind?.CountsBy(one.entry.Key), one.Kind, one.entry)).ToArray();
-        if (later.Length == 0) return 0;
+        var done = int.TryParse(await settings.GetAsync(Followed, cancel), CultureInfo.InvariantCulture, out var number)
+            ? number
+            : 0;
+        var later = register
+            .Own.Entries.Where(entry => entry.Number > done)
+            .Select(entry => (entry.From, Kind: OwnKinds.Find(entry.Kind), entry))
+            .Select(one => (one.From, Rule: one.Kind?.CountsBy(one.entry.Key), one.Kind, one.entry))
+            .ToArray();
+        if (later.Length == 0)
+            return 0;
         var recounted = 0;
         foreach (var (from, rule, kind, entry) in later.Where(one => one.Rule is not null))
         {
-            var words = entry.Content is { } content ? kind!.Words(entry.Key, content, register.Look(clock.Today)).Vi : rule!;
-            foreach (var @case in (await reach.MovesAsync(register, [rule!], from, clock.Today, cancel)).Select(move => move.Case).Distinct())
+            var words = entry.Content is { } content
+                ? kind!.Words(entry.Key, content, register.Look(clock.Today)).Vi
+                : rule!;
+            foreach (
+                var @case in (await reach.MovesAsync(register, [rule!], from, clock.Today, cancel))
+                    .Select(move => move.Case)
+                    .Distinct()
+            )
             {
                 await RecountAsync(@case, words, cancel);
                 recounted++;
@@ -79,7 +100,11 @@ public sealed class OverrideRecounts(ReferenceDataCache registers, OverrideImpac
     {
         try
         {
-            await runner.HandleAsync(@case, new RecountDeadlines($"Quy định mới: {words}") { By = Actor.Clock }, cancel: cancel);
+            await runner.HandleAsync(
+                @case,
+                new RecountDeadlines($"Quy định mới: {words}") { By = Actor.Clock },
+                cancel: cancel
+            );
         }
 #pragma warning disable CA1031 // one case that cannot go on must not hold up all others
         catch (Exception e) when (e is not OperationCanceledException)

@@ -7,32 +7,67 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>The rows that a thing holds beside its sentence: grades, criteria, reminders.</summary>
-public sealed record OverrideTableView(string Label, IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<string>> Rows);
+public sealed record OverrideTableView(
+    string Label,
+    IReadOnlyList<string> Columns,
+    IReadOnlyList<IReadOnlyList<string>> Rows
+);
 
 /// <summary>Shows the rows of a thing as its form asks for them, in words.</summary>
 internal static class OverrideTables
 {
-    public static IReadOnlyList<OverrideTableView> Of(OwnKind kind, string key, JsonElement content, OwnLook look, Language language)
+    public static IReadOnlyList<OverrideTableView> Of(
+        OwnKind kind,
+        string key,
+        JsonElement content,
+        OwnLook look,
+        Language language
+    )
     {
-        if (!kind.TellsRows) return [];
+        if (!kind.TellsRows)
+            return [];
         var filled = kind.Fill(key, content, look);
-        return [.. kind.Form(key, content, look).Where(field => field.Type == FieldType.Repeat && filled[field.Id] is JsonArray { Count: > 0 }).Select(field => Table(field, (JsonArray)filled[field.Id]!, language))];
+        return
+        [
+            .. kind.Form(key, content, look)
+                .Where(field => field.Type == FieldType.Repeat && filled[field.Id] is JsonArray { Count: > 0 })
+                .Select(field => Table(field, (JsonArray)filled[field.Id]!, language)),
+        ];
     }
 
     private static OverrideTableView Table(Field field, JsonArray rows, Language language)
     {
-        var cells = rows.Select(row => field.Fields.Select(column => Words(column, row?[column.Id], language)).ToArray()).ToArray();
+        var cells = rows.Select(row =>
+                field.Fields.Select(column => Words(column, row?[column.Id], language)).ToArray()
+            )
+            .ToArray();
         // a column that is empty, or says what the first one says, tells nothing
-        int[] told = [.. Enumerable.Range(0, field.Fields.Length).Where(column => cells.Any(row => row[column].Length > 0 && (column == 0 || row[column] != row[0])))];
-        return new(field.Label.In(language), [.. told.Select(column => field.Fields[column].Label.In(language))], [.. cells.Select(row => (IReadOnlyList<string>)[.. told.Select(column => row[column])])]);
+        int[] told =
+        [
+            .. Enumerable
+                .Range(0, field.Fields.Length)
+                .Where(column => cells.Any(row => row[column].Length > 0 && (column == 0 || row[column] != row[0]))),
+        ];
+        return new(
+            field.Label.In(language),
+            [.. told.Select(column => field.Fields[column].Label.In(language))],
+            [.. cells.Select(row => (IReadOnlyList<string>)[.. told.Select(column => row[column])])]
+        );
     }
 
-    private static string Words(Field field, JsonNode? value, Language language) => value switch
-    {
-        null => "",
-        JsonArray many => string.Join(", ", many.Select(one => Words(field, one, language))),
-        _ when value.GetValueKind() is JsonValueKind.True or JsonValueKind.False => value.GetValue<bool>() ? new Text("có", "yes").In(language) : new Text("không", "no").In(language),
-        _ when value.GetValueKind() == JsonValueKind.Number => Value.From(JsonSerializer.SerializeToElement(value)).Print(),
-        _ => value.ToString() is var word && field.Options.FirstOrDefault(option => option.Id == word) is { } chosen ? (chosen.Short ?? chosen.Label).In(language) : value.ToString(),
-    };
+    private static string Words(Field field, JsonNode? value, Language language) =>
+        value switch
+        {
+            null => "",
+            JsonArray many => string.Join(", ", many.Select(one => Words(field, one, language))),
+            _ when value.GetValueKind() is JsonValueKind.True or JsonValueKind.False => value.GetValue<bool>()
+                ? new Text("có", "yes").In(language)
+                : new Text("không", "no").In(language),
+            _ when value.GetValueKind() == JsonValueKind.Number => Value
+                .From(JsonSerializer.SerializeToElement(value))
+                .Print(),
+            _ => value.ToString() is var word && field.Options.FirstOrDefault(option => option.Id == word) is { } chosen
+                ? (chosen.Short ?? chosen.Label).In(language)
+                : value.ToString(),
+        };
 }

@@ -18,15 +18,32 @@ public sealed record UsingProcedure(Drawing Drawing, ImmutableArray<UsedAt> Plac
 /// <summary>Where the procedures in force, also those that wait for an order to be switched on, use what an office may write over. Read again when one of them, or the office's own layer, has changed.</summary>
 public sealed class OverrideUses(ReferenceDataCache registers, DefinitionVersionStore versions)
 {
-    private sealed record Known(string Of, ImmutableArray<Drawing> Drawings, ConcurrentDictionary<(OwnKind Kind, string Key), ImmutableArray<UsingProcedure>> Uses);
+    private sealed record Known(
+        string Of,
+        ImmutableArray<Drawing> Drawings,
+        ConcurrentDictionary<(OwnKind Kind, string Key), ImmutableArray<UsingProcedure>> Uses
+    );
 
     private volatile Known? known;
 
     /// <summary>The procedures that use a thing, in the order of their names.</summary>
-    public async Task<ImmutableArray<UsingProcedure>> OfAsync(OwnKind kind, string key, CancellationToken cancel = default)
+    public async Task<ImmutableArray<UsingProcedure>> OfAsync(
+        OwnKind kind,
+        string key,
+        CancellationToken cancel = default
+    )
     {
         var now = await KnownAsync(cancel);
-        return now.Uses.GetOrAdd((kind, key), one => [.. now.Drawings.Select(drawing => new UsingProcedure(drawing, [.. one.Kind.UsedIn(drawing, one.Key).Distinct()])).Where(use => !use.Places.IsEmpty)]);
+        return now.Uses.GetOrAdd((kind, key), one =>
+            [
+                .. now
+                    .Drawings.Select(drawing => new UsingProcedure(
+                        drawing,
+                        [.. one.Kind.UsedIn(drawing, one.Key).Distinct()]
+                    ))
+                    .Where(use => !use.Places.IsEmpty),
+            ]
+        );
     }
 
     private async Task<Known> KnownAsync(CancellationToken cancel)
@@ -34,9 +51,19 @@ public sealed class OverrideUses(ReferenceDataCache registers, DefinitionVersion
         var register = registers.Current;
         Definition[] drawn = [.. register.Definitions.Drawn];
         var of = $"{register.Own.Last} {string.Join(' ', drawn.Select(one => one.VersionId))}";
-        if (known is { } same && same.Of == of) return same;
+        if (known is { } same && same.Of == of)
+            return same;
         var texts = await versions.JsonAsync(drawn.Select(one => one.VersionId), cancel);
         var facts = ReferenceDataCache.CheckFacts(register, null);
-        return known = new(of, [.. drawn.Where(one => texts.ContainsKey(one.VersionId)).OrderBy(one => one.Name.Vi, StringComparer.InvariantCultureIgnoreCase).Select(one => new Drawing(WorkflowDocument.Parse(texts[one.VersionId]), facts))], new());
+        return known = new(
+            of,
+            [
+                .. drawn
+                    .Where(one => texts.ContainsKey(one.VersionId))
+                    .OrderBy(one => one.Name.Vi, StringComparer.InvariantCultureIgnoreCase)
+                    .Select(one => new Drawing(WorkflowDocument.Parse(texts[one.VersionId]), facts)),
+            ],
+            new()
+        );
     }
 }

@@ -9,7 +9,13 @@ namespace Procedures.Api.Application.Rules;
 /// Carries a calendar's change into the cases: block by block, each case a step of its own with a line in its history. What has been recounted gives the
 /// same day again and is left alone, so that it may be run twice, by several hosts at once, or go on after a host has died.
 /// </summary>
-public sealed class Recounts(CalendarStore store, ReferenceDataCache registers, CaseRunner runner, CaseClock clock, ILogger<Recounts> log) : IDisposable
+public sealed class Recounts(
+    CalendarStore store,
+    ReferenceDataCache registers,
+    CaseRunner runner,
+    CaseClock clock,
+    ILogger<Recounts> log
+) : IDisposable
 {
     private const int Block = 100;
     private const int AtOnce = 8;
@@ -23,7 +29,8 @@ public sealed class Recounts(CalendarStore store, ReferenceDataCache registers, 
         try
         {
             var recounted = 0;
-            foreach (var change in await store.RunningAsync(cancel)) recounted += await RunAsync(change, cancel);
+            foreach (var change in await store.RunningAsync(cancel))
+                recounted += await RunAsync(change, cancel);
             return recounted;
         }
         finally
@@ -38,14 +45,30 @@ public sealed class Recounts(CalendarStore store, ReferenceDataCache registers, 
         while (true)
         {
             var register = await registers.RefreshAsync(cancel);
-            var moves = await store.MovesAsync(change.Organisation, change.Day, register.Calendars, register.Directory, clock.Today, cancel);
+            var moves = await store.MovesAsync(
+                change.Organisation,
+                change.Day,
+                register.Calendars,
+                register.Directory,
+                clock.Today,
+                cancel
+            );
             // a step that was under way with the old calendar may have written since; a case that cannot be recounted is tried once
-            var left = moves.Where(move => !tried.Contains(move.Case)).GroupBy(move => move.Case).Select(moved => (Case: moved.Key, Shown: moved.Any(move => !move.Secret))).ToList();
-            if (left.Count == 0) break;
+            var left = moves
+                .Where(move => !tried.Contains(move.Case))
+                .GroupBy(move => move.Case)
+                .Select(moved => (Case: moved.Key, Shown: moved.Any(move => !move.Secret)))
+                .ToList();
+            if (left.Count == 0)
+                break;
             var shown = left.Count(one => one.Shown);
             foreach (var block in left.Chunk(Block))
             {
-                await Parallel.ForEachAsync(block, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel }, async (one, stop) => await RecountAsync(one.Case, change, stop));
+                await Parallel.ForEachAsync(
+                    block,
+                    new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
+                    async (one, stop) => await RecountAsync(one.Case, change, stop)
+                );
                 tried.UnionWith(block.Select(one => one.Case));
                 shown -= block.Count(one => one.Shown);
                 await store.ProgressAsync(change.Id, shown, done: false, cancel);

@@ -16,14 +16,46 @@ public sealed class MailTrial(AccessMails mails, IMailTransport transport, Accou
     public async Task<string?> AddressOfAsync(Viewer viewer) => (await accounts.OfAsync(viewer.Person))?.Email;
 
     /// <param name="address">his own; kept in the register when it is new. Null: the one that stands there</param>
-    public async Task<(MailTrialView? View, Refusal? Refusal)> SendAsync(Viewer viewer, string? address, Language language)
+    public async Task<(MailTrialView? View, Refusal? Refusal)> SendAsync(
+        Viewer viewer,
+        string? address,
+        Language language
+    )
     {
-        if (!IsConfigured) return (null, new("no-mail-server", "Chưa có máy chủ thư. Đề nghị đặt Smtp:Host trong cấu hình của máy chủ.", "There is no mail server. Set Smtp:Host in the configuration of the host."));
-        if (await accounts.OfAsync(viewer.Person) is not { } account) return (null, Refusal.NotAllowed);
+        if (!IsConfigured)
+            return (
+                null,
+                new(
+                    "no-mail-server",
+                    "Chưa có máy chủ thư. Đề nghị đặt Smtp:Host trong cấu hình của máy chủ.",
+                    "There is no mail server. Set Smtp:Host in the configuration of the host."
+                )
+            );
+        if (await accounts.OfAsync(viewer.Person) is not { } account)
+            return (null, Refusal.NotAllowed);
         var to = string.IsNullOrWhiteSpace(address) ? account.Email : address.Trim();
-        if (!Mailbox.IsAddress(to)) return (null, Refusal.At("address", "invalid", new("Đề nghị nhập thư điện tử của đồng chí, ví dụ binh@tinhuy.example.", "Give your own address, e.g. binh@tinhuy.example.")));
-        if (to != account.Email) await accounts.SaveAsync(account with { Email = to });
+        if (!Mailbox.IsAddress(to))
+            return (
+                null,
+                Refusal.At(
+                    "address",
+                    "invalid",
+                    new(
+                        "Đề nghị nhập thư điện tử của đồng chí, ví dụ binh@tinhuy.example.",
+                        "Give your own address, e.g. binh@tinhuy.example."
+                    )
+                )
+            );
+        if (to != account.Email)
+            await accounts.SaveAsync(account with { Email = to });
         var answer = await mails.TryAsync(to!, viewer.Name, language);
-        return (new MailTrialView(to!, answer.Verdict == MailVerdict.Accepted, answer.Code > 0 ? $"{answer.Code} {answer.Text}" : answer.Text), null);
+        return (
+            new MailTrialView(
+                to!,
+                answer.Verdict == MailVerdict.Accepted,
+                answer.Code > 0 ? $"{answer.Code} {answer.Text}" : answer.Text
+            ),
+            null
+        );
     }
 }

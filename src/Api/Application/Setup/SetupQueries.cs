@@ -15,12 +15,32 @@ namespace Procedures.Api.Application.Setup;
 /// <param name="State">how far it is, as the register says</param>
 /// <param name="Address">the page where it is done; null: nothing is left to do there</param>
 /// <param name="Minutes">how long it takes a commune, and a province</param>
-public sealed record SetupStepView(string Id, string Name, string State, bool Done, string? Address, string? Button, string? Minutes);
+public sealed record SetupStepView(
+    string Id,
+    string Name,
+    string State,
+    bool Done,
+    string? Address,
+    string? Button,
+    string? Minutes
+);
 
 /// <summary>Leads the first administrator through the first day, until all is done or he wants to go on later. What is done the register says, not a tick.</summary>
-public sealed class SetupQueries(SettingStore settings, ReferenceDataCache register, MemberStore members, PostQueries posts, FirstDayStore firstDays, PaperBookStore books, CaseStore cases, Views views)
+public sealed class SetupQueries(
+    SettingStore settings,
+    ReferenceDataCache register,
+    MemberStore members,
+    PostQueries posts,
+    FirstDayStore firstDays,
+    PaperBookStore books,
+    CaseStore cases,
+    Views views
+)
 {
-    internal const string Setting = "begin", Open = "open", Later = "later", Finished = "done";
+    internal const string Setting = "begin",
+        Open = "open",
+        Later = "later",
+        Finished = "done";
 
     /// <summary>Whether the administrator's inbox leads to the page: in an installation that was begun by <c>create-administrator</c> and has not come through.</summary>
     public async Task<bool> LeadsAsync() => await settings.GetAsync(Setting) == Open;
@@ -39,24 +59,93 @@ public sealed class SetupQueries(SettingStore settings, ReferenceDataCache regis
         string N(int number) => Written.Number(number);
         SetupStepView[] lines =
         [
-            new("server", context.Say("Máy chủ, người quản trị", "Server and administrator"), viewer.UserName, true, null, null, null),
-            new("password", context.Say("Mật khẩu của đồng chí", "Your password"), context.Say("Đã đặt", "Chosen"), true, null, null, null),
-            new("province", context.Say("Tỉnh của đồng chí", "Your province"), root.Code == "000" ? context.Say("Tên, mã, nơi ghi trên văn bản; gửi thư thử", "Name, code, place on papers; a trial mail") : $"{root.Code} {root.Name}",
-                root.Code != "000", "/administration/province", context.Say("Ghi tên, mã tỉnh", "Name the province"), "3"),
-            new("organisations", context.Say("Tổ chức đảng", "Organisations"), below.Length == 0 ? context.Say("Nhập từ tệp Excel, hoặc thêm từng tổ chức", "From an Excel file, or one by one")
-                : context.Say($"{N(directory.ChildrenAt(directory.Root, today).Count())} đảng bộ trực thuộc, {N(below.Count(one => OrganisationTypes.IsGrassroots(directory.TypeAt(one.Id, today))))} tổ chức cơ sở đảng",
-                    $"{N(directory.ChildrenAt(directory.Root, today).Count())} directly below, {N(below.Count(one => OrganisationTypes.IsGrassroots(directory.TypeAt(one.Id, today))))} grassroots organisations"),
-                below.Length > 0, Pages.Organisations, context.Say("Nhập tổ chức đảng", "Take in the organisations"), "5–15"),
-            new("members", context.Say("Đảng viên", "Members"), counted == 0 ? context.Say("Nhập từ tệp của cơ sở dữ liệu đảng viên", "From the export of the member database") : context.Say($"{N(counted)} đảng viên", $"{N(counted)} members"),
-                counted > 0, Pages.Members, context.Say("Nhập đảng viên", "Take in the members"), "5–20"),
-            new("posts", context.Say("Chức danh, tài khoản", "Posts and accounts"), counted == 0 ? context.Say("Ai là bí thư, cán bộ tổ chức của từng đơn vị", "Who is secretary, who organisation officer")
-                : context.Say($"{N(ready)}/{N(held.All)} chức danh đã có người và tài khoản", $"{N(ready)} of {N(held.All)} posts have a holder and an account"),
-                counted > 0 && held.Open == 0, "/administration/posts?state=open", context.Say("Giao chức danh, tài khoản", "Give posts and accounts"), "8–60"),
-            new("papers", context.Say("Sổ văn bản", "Numbers of papers"), context.Say("Số cuối đã dùng của từng loại văn bản", "The last number used of each kind of paper"),
-                await books.AnyAsync(), "/administration/paper-books", context.Say("Ghi số cuối đã dùng", "Give the last numbers used"), "3"),
+            new(
+                "server",
+                context.Say("Máy chủ, người quản trị", "Server and administrator"),
+                viewer.UserName,
+                true,
+                null,
+                null,
+                null
+            ),
+            new(
+                "password",
+                context.Say("Mật khẩu của đồng chí", "Your password"),
+                context.Say("Đã đặt", "Chosen"),
+                true,
+                null,
+                null,
+                null
+            ),
+            new(
+                "province",
+                context.Say("Tỉnh của đồng chí", "Your province"),
+                root.Code == "000"
+                    ? context.Say(
+                        "Tên, mã, nơi ghi trên văn bản; gửi thư thử",
+                        "Name, code, place on papers; a trial mail"
+                    )
+                    : $"{root.Code} {root.Name}",
+                root.Code != "000",
+                "/administration/province",
+                context.Say("Ghi tên, mã tỉnh", "Name the province"),
+                "3"
+            ),
+            new(
+                "organisations",
+                context.Say("Tổ chức đảng", "Organisations"),
+                below.Length == 0
+                    ? context.Say("Nhập từ tệp Excel, hoặc thêm từng tổ chức", "From an Excel file, or one by one")
+                    : context.Say(
+                        $"{N(directory.ChildrenAt(directory.Root, today).Count())} đảng bộ trực thuộc, {N(below.Count(one => OrganisationTypes.IsGrassroots(directory.TypeAt(one.Id, today))))} tổ chức cơ sở đảng",
+                        $"{N(directory.ChildrenAt(directory.Root, today).Count())} directly below, {N(below.Count(one => OrganisationTypes.IsGrassroots(directory.TypeAt(one.Id, today))))} grassroots organisations"
+                    ),
+                below.Length > 0,
+                Pages.Organisations,
+                context.Say("Nhập tổ chức đảng", "Take in the organisations"),
+                "5–15"
+            ),
+            new(
+                "members",
+                context.Say("Đảng viên", "Members"),
+                counted == 0
+                    ? context.Say("Nhập từ tệp của cơ sở dữ liệu đảng viên", "From the export of the member database")
+                    : context.Say($"{N(counted)} đảng viên", $"{N(counted)} members"),
+                counted > 0,
+                Pages.Members,
+                context.Say("Nhập đảng viên", "Take in the members"),
+                "5–20"
+            ),
+            new(
+                "posts",
+                context.Say("Chức danh, tài khoản", "Posts and accounts"),
+                counted == 0
+                    ? context.Say(
+                        "Ai là bí thư, cán bộ tổ chức của từng đơn vị",
+                        "Who is secretary, who organisation officer"
+                    )
+                    : context.Say(
+                        $"{N(ready)}/{N(held.All)} chức danh đã có người và tài khoản",
+                        $"{N(ready)} of {N(held.All)} posts have a holder and an account"
+                    ),
+                counted > 0 && held.Open == 0,
+                "/administration/posts?state=open",
+                context.Say("Giao chức danh, tài khoản", "Give posts and accounts"),
+                "8–60"
+            ),
+            new(
+                "papers",
+                context.Say("Sổ văn bản", "Numbers of papers"),
+                context.Say("Số cuối đã dùng của từng loại văn bản", "The last number used of each kind of paper"),
+                await books.AnyAsync(),
+                "/administration/paper-books",
+                context.Say("Ghi số cuối đã dùng", "Give the last numbers used"),
+                "3"
+            ),
             await ProceduresAsync(viewer, context),
         ];
-        if (lines.All(line => line.Done) && await LeadsAsync()) await settings.SetAsync(Setting, Finished);
+        if (lines.All(line => line.Done) && await LeadsAsync())
+            await settings.SetAsync(Setting, Finished);
         return lines;
     }
 
@@ -66,13 +155,28 @@ public sealed class SetupQueries(SettingStore settings, ReferenceDataCache regis
         var daily = register.Current.Definitions.Published.Where(one => one.Start.OpensByItself).ToArray();
         var missing = daily.Where(one => !days.ContainsKey(one.Id)).ToArray();
         var opened = (await cases.ListAsync(viewer.ForReads(), new CaseFilter(Size: 1))).Items.Length > 0;
-        var state = missing.Length > 0 ? context.Say("Chưa có ngày áp dụng: hệ thống chưa tự mở hồ sơ nào", "No first day yet: nothing opens by itself")
-            : opened ? context.Say("Đã có hồ sơ", "There are cases") : context.Say("Bí thư chi bộ đăng nhập, nhấn “Lập hồ sơ”", "A cell secretary signs in and starts a case");
-        return new("procedures", context.Say("Quy trình, hồ sơ đầu tiên", "Procedures, the first case"), state, missing.Length == 0 && opened, "/administration/first-days", context.Say("Chọn ngày áp dụng", "Choose the first day"), "5–10");
+        var state =
+            missing.Length > 0
+                ? context.Say(
+                    "Chưa có ngày áp dụng: hệ thống chưa tự mở hồ sơ nào",
+                    "No first day yet: nothing opens by itself"
+                )
+            : opened ? context.Say("Đã có hồ sơ", "There are cases")
+            : context.Say("Bí thư chi bộ đăng nhập, nhấn “Lập hồ sơ”", "A cell secretary signs in and starts a case");
+        return new(
+            "procedures",
+            context.Say("Quy trình, hồ sơ đầu tiên", "Procedures, the first case"),
+            state,
+            missing.Length == 0 && opened,
+            "/administration/first-days",
+            context.Say("Chọn ngày áp dụng", "Choose the first day"),
+            "5–10"
+        );
     }
 
     private static class Pages
     {
-        public const string Organisations = "/organisations/import", Members = "/members/import";
+        public const string Organisations = "/organisations/import",
+            Members = "/members/import";
     }
 }

@@ -3,10 +3,11 @@ namespace Procedures.Api.Application.Setup;
 public static class SetupRegistration
 {
     /// <summary>The first day of an office.</summary>
-    public static IServiceCollection AddSetup(this IServiceCollection services) => services
-        .AddSingleton<SetupQueries>()
-        .AddSingleton<FirstDayCommands>()
-        .AddSingleton<SwitchCommands>()
-        .AddSingleton<PaperBookCommands>()
-        .AddSingleton<MailTrial>();
+    public static IServiceCollection AddSetup(this IServiceCollection services) =>
+        services
+            .AddSingleton<SetupQueries>()
+            .AddSingleton<FirstDayCommands>()
+            .AddSingleton<SwitchCommands>()
+            .AddSingleton<PaperBookCommands>()
+            .AddSingleton<MailTrial>();
 }

@@ -19,15 +19,24 @@ public sealed record SwitchView(string Procedure, string Name, string? Number, D
 public sealed class SwitchCommands
 {
     private const int Longest = 60;
-    private static readonly Refusal NoKey = new("no-backup-key", "Máy chủ chưa có khóa mã hóa bản sao lưu (Backup:Key) nên chưa bật được quy trình có hồ sơ hạn chế. Đề nghị người quản trị máy chủ đặt khóa trước.",
-        "The server has no key for its backups (Backup:Key), so a procedure with restricted cases cannot be switched on. Set the key first.");
+    private static readonly Refusal NoKey = new(
+        "no-backup-key",
+        "Máy chủ chưa có khóa mã hóa bản sao lưu (Backup:Key) nên chưa bật được quy trình có hồ sơ hạn chế. Đề nghị người quản trị máy chủ đặt khóa trước.",
+        "The server has no key for its backups (Backup:Key), so a procedure with restricted cases cannot be switched on. Set the key first."
+    );
 
     private readonly IDatabase database;
     private readonly ReferenceDataCache register;
     private readonly CaseClock clock;
     private readonly bool lacksBackupKey;
 
-    public SwitchCommands(IDatabase database, ReferenceDataCache register, CaseClock clock, BackupKey key, DemoMode demo)
+    public SwitchCommands(
+        IDatabase database,
+        ReferenceDataCache register,
+        CaseClock clock,
+        BackupKey key,
+        DemoMode demo
+    )
     {
         (this.database, this.register, this.clock) = (database, register, clock);
         // a demo has no secrets, and no nightly backup that would fail
@@ -38,38 +47,103 @@ public sealed class SwitchCommands
     public IReadOnlyList<SwitchView> List(Language language)
     {
         var definitions = register.Current.Definitions;
-        return [.. definitions.Drawn.Where(one => definitions.Switches.ContainsKey(one.Id)).Select(one => (one, Order: definitions.Switches[one.Id])).Select(each => new SwitchView(each.one.Id, each.one.Name.In(language), each.Order?.Number, each.Order?.Date, each.one.About?.In(language)))];
+        return
+        [
+            .. definitions
+                .Drawn.Where(one => definitions.Switches.ContainsKey(one.Id))
+                .Select(one => (one, Order: definitions.Switches[one.Id]))
+                .Select(each => new SwitchView(
+                    each.one.Id,
+                    each.one.Name.In(language),
+                    each.Order?.Number,
+                    each.Order?.Date,
+                    each.one.About?.In(language)
+                )),
+        ];
     }
 
     /// <summary>One order may switch on several procedures: all of them or none.</summary>
-    public async Task<Refusal?> SwitchOnAsync(ActingUser by, IReadOnlyCollection<string> procedures, string? number, DateOnly? date)
+    public async Task<Refusal?> SwitchOnAsync(
+        ActingUser by,
+        IReadOnlyCollection<string> procedures,
+        string? number,
+        DateOnly? date
+    )
     {
-        if (!by.Administrator) return Refusal.NotAllowed;
-        if (procedures.Count == 0) return Refusal.At("procedures", "missing", new("Đề nghị chọn quy trình cần bật.", "Choose the procedures to switch on."));
-        if (string.IsNullOrWhiteSpace(number) || number.Trim().Length > Longest) return Refusal.At("number", "invalid", new("Đề nghị ghi số quyết định, ví dụ 12-QĐ/TU.", "Give the number of the decision, e.g. 12-QĐ/TU."));
-        if (date is not { } on) return Refusal.At("date", "invalid", new("Đề nghị ghi ngày quyết định, ví dụ 05/02/2026.", "Give the date of the decision, e.g. 05/02/2026."));
-        if (on > clock.Today) return Refusal.At("date", "invalid", new($"Ngày {on:dd/MM/yyyy} ở sau hôm nay ({clock.Today:dd/MM/yyyy}).", $"{on:dd/MM/yyyy} is after today ({clock.Today:dd/MM/yyyy})."));
+        if (!by.Administrator)
+            return Refusal.NotAllowed;
+        if (procedures.Count == 0)
+            return Refusal.At(
+                "procedures",
+                "missing",
+                new("Đề nghị chọn quy trình cần bật.", "Choose the procedures to switch on.")
+            );
+        if (string.IsNullOrWhiteSpace(number) || number.Trim().Length > Longest)
+            return Refusal.At(
+                "number",
+                "invalid",
+                new("Đề nghị ghi số quyết định, ví dụ 12-QĐ/TU.", "Give the number of the decision, e.g. 12-QĐ/TU.")
+            );
+        if (date is not { } on)
+            return Refusal.At(
+                "date",
+                "invalid",
+                new("Đề nghị ghi ngày quyết định, ví dụ 05/02/2026.", "Give the date of the decision, e.g. 05/02/2026.")
+            );
+        if (on > clock.Today)
+            return Refusal.At(
+                "date",
+                "invalid",
+                new(
+                    $"Ngày {on:dd/MM/yyyy} ở sau hôm nay ({clock.Today:dd/MM/yyyy}).",
+                    $"{on:dd/MM/yyyy} is after today ({clock.Today:dd/MM/yyyy})."
+                )
+            );
         var order = new SwitchOrder(number.Trim(), on);
-        var refusal = await database.RunAsync<Refusal?>(async session =>
-        {
-            string[] asked = [.. procedures.Distinct().Order(StringComparer.Ordinal)];
-            var first = await AuditLog.NextAsync(session, asked.Length);
-            var switches = new Dictionary<string, SwitchOrder?>();
-            await session.ReadAsync(SwitchStore.All(switches));
-            var calls = new List<Call>();
-            foreach (var (at, procedure) in asked.Index())
+        var refusal = await database.RunAsync<Refusal?>(
+            async session =>
             {
-                if (!switches.TryGetValue(procedure, out var before) || register.Current.Definitions.LatestDrawn(procedure) is not { } definition) return Refusals.NotFound;
-                // a backup with restricted cases in it is encrypted or is not made
-                if (definition.Class.IsNeedToKnow() && lacksBackupKey) return NoKey;
-                if (before is not null)
-                    return Refusal.At("procedures", "already-on", new($"{definition.Name.Vi} đã bật theo quyết định số {before.Number} ngày {before.Date:dd/MM/yyyy}.", $"{definition.Name.En} was switched on by decision {before.Number} of {before.Date:dd/MM/yyyy}."));
-                calls.Add(SwitchStore.Setting(procedure, order));
-                calls.Add(AuditLog.Adding(first + at, clock.Now, by.Person, by.Name, "procedure-switched-on", new(First: on, Other: definition.Name.Vi, Detail: order.Number)));
-            }
-            await session.CommitAsync([.. calls, ReferenceDataCache.Invalidating()]);
-            return null;
-        }, alone: true);
+                string[] asked = [.. procedures.Distinct().Order(StringComparer.Ordinal)];
+                var first = await AuditLog.NextAsync(session, asked.Length);
+                var switches = new Dictionary<string, SwitchOrder?>();
+                await session.ReadAsync(SwitchStore.All(switches));
+                var calls = new List<Call>();
+                foreach (var (at, procedure) in asked.Index())
+                {
+                    if (
+                        !switches.TryGetValue(procedure, out var before)
+                        || register.Current.Definitions.LatestDrawn(procedure) is not { } definition
+                    )
+                        return Refusals.NotFound;
+                    // a backup with restricted cases in it is encrypted or is not made
+                    if (definition.Class.IsNeedToKnow() && lacksBackupKey)
+                        return NoKey;
+                    if (before is not null)
+                        return Refusal.At(
+                            "procedures",
+                            "already-on",
+                            new(
+                                $"{definition.Name.Vi} đã bật theo quyết định số {before.Number} ngày {before.Date:dd/MM/yyyy}.",
+                                $"{definition.Name.En} was switched on by decision {before.Number} of {before.Date:dd/MM/yyyy}."
+                            )
+                        );
+                    calls.Add(SwitchStore.Setting(procedure, order));
+                    calls.Add(
+                        AuditLog.Adding(
+                            first + at,
+                            clock.Now,
+                            by.Person,
+                            by.Name,
+                            "procedure-switched-on",
+                            new(First: on, Other: definition.Name.Vi, Detail: order.Number)
+                        )
+                    );
+                }
+                await session.CommitAsync([.. calls, ReferenceDataCache.Invalidating()]);
+                return null;
+            },
+            alone: true
+        );
         await register.RefreshAsync();
         return refusal;
     }

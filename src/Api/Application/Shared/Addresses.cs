@@ -7,12 +7,17 @@ public static class Addresses
 {
     /// <summary>An address of this host for coming back to; anything else leads to the inbox.</summary>
     public static string Local(string? address) =>
-        address is ['/', ..] and not ['/', '/', ..] and not ['/', '\\', ..] && !address.Any(char.IsControl) ? address : "/work";
+        address is ['/', ..] and not ['/', '/', ..] and not ['/', '\\', ..] && !address.Any(char.IsControl)
+            ? address
+            : "/work";
 
     public static string With(string path, params (string Name, string? Value)[] parameters)
     {
-        var pairs = parameters.Where(parameter => !string.IsNullOrEmpty(parameter.Value))
-            .Select(parameter => $"{UrlEncoder.Default.Encode(parameter.Name)}={UrlEncoder.Default.Encode(parameter.Value!)}");
+        var pairs = parameters
+            .Where(parameter => !string.IsNullOrEmpty(parameter.Value))
+            .Select(parameter =>
+                $"{UrlEncoder.Default.Encode(parameter.Name)}={UrlEncoder.Default.Encode(parameter.Value!)}"
+            );
         var query = string.Join('&', pairs);
         return query.Length == 0 ? path : $"{path}?{query}";
     }

@@ -9,14 +9,20 @@ public static class Written
     private static readonly TimeSpan Here = TimeSpan.FromHours(7);
 
     public static string Date(DateOnly date) => date.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
+
     public static string Iso(DateOnly date) => date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-    public static string Moment(DateTimeOffset at) => at.ToOffset(Here).ToString("HH:mm dd/MM/yyyy", CultureInfo.InvariantCulture);
+
+    public static string Moment(DateTimeOffset at) =>
+        at.ToOffset(Here).ToString("HH:mm dd/MM/yyyy", CultureInfo.InvariantCulture);
 
     /// <summary>"Đã lưu nháp 14:05"; of another day with its date.</summary>
     public static string Saved(DateTimeOffset at, Language language, DateOnly? today = null)
     {
         var moment = at.ToOffset(Here);
-        var when = today is { } day && DateOnly.FromDateTime(moment.DateTime) != day ? $"{moment:HH:mm, dd/MM}" : $"{moment:HH:mm}";
+        var when =
+            today is { } day && DateOnly.FromDateTime(moment.DateTime) != day
+                ? $"{moment:HH:mm, dd/MM}"
+                : $"{moment:HH:mm}";
         return language == Language.English ? $"Draft saved {when}" : $"Đã lưu nháp {when}";
     }
 
@@ -26,9 +32,19 @@ public static class Written
     public static string Points(decimal points) => points.ToString("#,0.##", Vietnamese);
 
     /// <summary>"thứ Hai 05/01", as sentences say a day.</summary>
-    public static string Day(DateOnly date, Language language) => language == Language.English
-        ? date.ToString("dddd dd/MM", CultureInfo.GetCultureInfo("en-GB"))
-        : $"{Weekdays[(int)date.DayOfWeek]} {date:dd/MM}";
+    public static string Day(DateOnly date, Language language) =>
+        language == Language.English
+            ? date.ToString("dddd dd/MM", CultureInfo.GetCultureInfo("en-GB"))
+            : $"{Weekdays[(int)date.DayOfWeek]} {date:dd/MM}";
 
-    private static readonly string[] Weekdays = ["Chủ nhật", "thứ Hai", "thứ Ba", "thứ Tư", "thứ Năm", "thứ Sáu", "thứ Bảy"];
+    private static readonly string[] Weekdays =
+    [
+        "Chủ nhật",
+        "thứ Hai",
+        "thứ Ba",
+        "thứ Tư",
+        "thứ Năm",
+        "thứ Sáu",
+        "thứ Bảy",
+    ];
 }

@@ -6,7 +6,18 @@ using Procedures.Api.Storage.Running;
 namespace Procedures.Api.Application.Timers;
 
 /// <summary>Goes from one due instant to the next, so that everything happens on its own day, in order; then sends what has been written.</summary>
-internal sealed class ClockAdvance(IDatabase database, CaseClock clock, SettingStore settings, DueDeadlineStore deadlines, Rerouting rerouting, DailyOpenings openings, MorningMails mornings, DueWork work, IEnumerable<IPassingDays> others, OutboxSender outbox) : IClockAdvance, IDisposable
+internal sealed class ClockAdvance(
+    IDatabase database,
+    CaseClock clock,
+    SettingStore settings,
+    DueDeadlineStore deadlines,
+    Rerouting rerouting,
+    DailyOpenings openings,
+    MorningMails mornings,
+    DueWork work,
+    IEnumerable<IPassingDays> others,
+    OutboxSender outbox
+) : IClockAdvance, IDisposable
 {
     // what was now when somebody asked is a little past when it comes to be done
     private static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
@@ -17,7 +28,8 @@ internal sealed class ClockAdvance(IDatabase database, CaseClock clock, SettingS
 
     public async Task<ClockRun> MoveToAsync(Instant to, CancellationToken cancel = default)
     {
-        if (to + Tick < clock.Now) throw new ArgumentOutOfRangeException(nameof(to), "The clock does not go back.");
+        if (to + Tick < clock.Now)
+            throw new ArgumentOutOfRangeException(nameof(to), "The clock does not go back.");
         await oneAtATime.WaitAsync(cancel);
         try
         {
@@ -42,7 +54,14 @@ internal sealed class ClockAdvance(IDatabase database, CaseClock clock, SettingS
             }
             await MoveAsync(to, cancel);
             sent += await outbox.SendDueAsync(cancel);
-            return new ClockRun(clock.Now, run.Deadlines, run.Reminders, run.Opened, run.Rerouted, sent.Sent + sent.Kept);
+            return new ClockRun(
+                clock.Now,
+                run.Deadlines,
+                run.Reminders,
+                run.Opened,
+                run.Rerouted,
+                sent.Sent + sent.Kept
+            );
         }
         finally
         {
@@ -52,21 +71,30 @@ internal sealed class ClockAdvance(IDatabase database, CaseClock clock, SettingS
 
     private async Task<Instant?> NextAsync(Instant to, CancellationToken cancel)
     {
-        var stops = new List<Instant> { await rerouting.NextAsync(cancel) ?? clock.Now, await openings.NextAsync(cancel) ?? clock.Now, await mornings.NextAsync(cancel) ?? clock.Now };
+        var stops = new List<Instant>
+        {
+            await rerouting.NextAsync(cancel) ?? clock.Now,
+            await openings.NextAsync(cancel) ?? clock.Now,
+            await mornings.NextAsync(cancel) ?? clock.Now,
+        };
         foreach (var other in others)
-            if (await other.NextAsync(clock.Now, cancel) is { } stop) stops.Add(stop);
+            if (await other.NextAsync(clock.Now, cancel) is { } stop)
+                stops.Add(stop);
         var daily = stops.Min();
-        if (daily > to) return await deadlines.NextAsync(to, cancel);
+        if (daily > to)
+            return await deadlines.NextAsync(to, cancel);
         return await deadlines.NextAsync(daily, cancel) ?? daily;
     }
 
     private async Task LetPassAsync(CancellationToken cancel)
     {
-        foreach (var other in others) await other.RunDueAsync(clock.Now, cancel);
+        foreach (var other in others)
+            await other.RunDueAsync(clock.Now, cancel);
     }
 
     // the clock ticks on between two stops, so that the next may already be behind it
-    private Task MoveAsync(Instant to, CancellationToken cancel) => to > clock.Now ? clock.MoveToAsync(to, settings, cancel) : Task.CompletedTask;
+    private Task MoveAsync(Instant to, CancellationToken cancel) =>
+        to > clock.Now ? clock.MoveToAsync(to, settings, cancel) : Task.CompletedTask;
 
     public void Dispose() => oneAtATime.Dispose();
 }

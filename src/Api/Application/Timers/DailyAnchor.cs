@@ -19,13 +19,16 @@ public sealed class DailyAnchor(AnchorStore anchors, ScheduleStore schedules, IL
     public async Task RunDueAsync(Instant now, CancellationToken cancel = default)
     {
         var due = await NextAsync(cancel);
-        if (due > now) return;
+        if (due > now)
+            return;
         var midnight = Instant.StartOf((now + -Settled).Day);
         if (await anchors.TakeAsync(midnight, cancel) is { } anchor)
             // how many entries a day had would tell of those that only a circle may know
             log.LogInformation("Anchor of {Day:yyyy-MM-dd}: {Code}", anchor.Day, anchor.Code);
         var next = Instant.StartOf(midnight.Day.AddDays(1)) + Settled;
-        if (due is { } was) await schedules.MoveAsync(Schedule, was, next, cancel);
-        else await schedules.AddAsync(Schedule, next, cancel);
+        if (due is { } was)
+            await schedules.MoveAsync(Schedule, was, next, cancel);
+        else
+            await schedules.AddAsync(Schedule, next, cancel);
     }
 }

@@ -18,7 +18,17 @@ namespace Procedures.Api.Application.Timers;
 /// holds and whose day has come, once per member and the values that the procedure names. Who was imported, or whose day passed while the host was down,
 /// is found like everybody else. What recurs is opened by <see cref="PeriodOpenings"/>. Before a procedure's first day (<see cref="FirstDayStore"/>), and without one, it opens nothing.
 /// </summary>
-public sealed class DailyOpenings(IDatabase database, CaseRunner runner, ReferenceDataCache registers, DueWorkStore reads, ScheduleStore schedules, FirstDayStore firstDays, PeriodOpenings periods, Suggesting suggesting, ILogger<DailyOpenings> log)
+public sealed class DailyOpenings(
+    IDatabase database,
+    CaseRunner runner,
+    ReferenceDataCache registers,
+    DueWorkStore reads,
+    ScheduleStore schedules,
+    FirstDayStore firstDays,
+    PeriodOpenings periods,
+    Suggesting suggesting,
+    ILogger<DailyOpenings> log
+)
 {
     internal const string Schedule = "daily-openings";
     private const int Block = 500;
@@ -32,37 +42,56 @@ public sealed class DailyOpenings(IDatabase database, CaseRunner runner, Referen
     public async Task<int> RunDueAsync(Instant now, CancellationToken cancel = default)
     {
         var due = await NextAsync(cancel);
-        if (due > now) return 0;
+        if (due > now)
+            return 0;
         var register = await registers.RefreshAsync(cancel);
         var begun = (await firstDays.AllAsync(cancel)).Where(one => one.Value <= now.Day).ToDictionary();
         var opened = 0;
         foreach (var definition in register.Definitions.Published.Where(one => begun.ContainsKey(one.Id)))
         {
-            if (definition.Start.Daily is { } daily) opened += await OpenAsync(definition, daily, register, now.Day, cancel);
-            if (definition.Start.Openings.Any(opening => opening.Suggest is null)) opened += await OpenPeriodsAsync(definition, begun[definition.Id], now, cancel);
+            if (definition.Start.Daily is { } daily)
+                opened += await OpenAsync(definition, daily, register, now.Day, cancel);
+            if (definition.Start.Openings.Any(opening => opening.Suggest is null))
+                opened += await OpenPeriodsAsync(definition, begun[definition.Id], now, cancel);
         }
         // nobody is surprised by what he may leave undone: these need no first day
-        foreach (var definition in register.Definitions.Published.Where(one => one.Start.Openings.Any(opening => opening.Suggest is not null))) await suggesting.RunAsync(definition, now, cancel);
-        if (opened >= Block) await database.MeasureAsync(cancel);
+        foreach (
+            var definition in register.Definitions.Published.Where(one =>
+                one.Start.Openings.Any(opening => opening.Suggest is not null)
+            )
+        )
+            await suggesting.RunAsync(definition, now, cancel);
+        if (opened >= Block)
+            await database.MeasureAsync(cancel);
         // Only now: a host that dies before does it again, and the keys in the database keep it from opening anything twice.
         var today = Instant.StartOf(now.Day) + Morning;
         var next = now < today ? today : Instant.StartOf(now.Day.AddDays(1)) + Morning;
-        if (due is { } was) await schedules.MoveAsync(Schedule, was, next, cancel);
-        else await schedules.AddAsync(Schedule, next, cancel);
+        if (due is { } was)
+            await schedules.MoveAsync(Schedule, was, next, cancel);
+        else
+            await schedules.AddAsync(Schedule, next, cancel);
         return opened;
     }
 
     /// <summary>How many cases a procedure would open on the morning of a day, as the register stands now.</summary>
     public async Task<int> ForecastAsync(Definition definition, DateOnly day, CancellationToken cancel = default)
     {
-        var count = definition.Start.Openings.All(opening => opening.Suggest is not null) ? 0 : await periods.CountAsync(definition, day, day, cancel);
+        var count = definition.Start.Openings.All(opening => opening.Suggest is not null)
+            ? 0
+            : await periods.CountAsync(definition, day, day, cancel);
         if (definition.Start.Daily is { } daily)
-            await foreach (var _ in DueAsync(definition, daily, await registers.RefreshAsync(cancel), day, cancel)) count++;
+            await foreach (var _ in DueAsync(definition, daily, await registers.RefreshAsync(cancel), day, cancel))
+                count++;
         return count;
     }
 
     /// <summary>A rule that has no value today keeps back its own procedure alone.</summary>
-    private async Task<int> OpenPeriodsAsync(Definition definition, DateOnly since, Instant now, CancellationToken cancel)
+    private async Task<int> OpenPeriodsAsync(
+        Definition definition,
+        DateOnly since,
+        Instant now,
+        CancellationToken cancel
+    )
     {
         try
         {
@@ -75,34 +104,63 @@ public sealed class DailyOpenings(IDatabase database, CaseRunner runner, Referen
         }
     }
 
-    private async IAsyncEnumerable<MemberRecord> DueAsync(Definition definition, DailyStart daily, ReferenceData register, DateOnly today, [EnumeratorCancellation] CancellationToken cancel)
+    private async IAsyncEnumerable<MemberRecord> DueAsync(
+        Definition definition,
+        DailyStart daily,
+        ReferenceData register,
+        DateOnly today,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
-        await foreach (var record in reads.MembersWithoutOpenCaseAsync(definition.Id, StateAskedBy(daily.Members), today, cancel))
-            if (await IsDueAsync(definition, daily, record, register, today, cancel)) yield return record;
+        await foreach (
+            var record in reads.MembersWithoutOpenCaseAsync(definition.Id, StateAskedBy(daily.Members), today, cancel)
+        )
+            if (await IsDueAsync(definition, daily, record, register, today, cancel))
+                yield return record;
     }
 
-    private async Task<int> OpenAsync(Definition definition, DailyStart daily, ReferenceData register, DateOnly today, CancellationToken cancel)
+    private async Task<int> OpenAsync(
+        Definition definition,
+        DailyStart daily,
+        ReferenceData register,
+        DateOnly today,
+        CancellationToken cancel
+    )
     {
         var opened = 0;
         var block = new List<OpenCase>(Block);
         await foreach (var record in DueAsync(definition, daily, register, today, cancel))
         {
-            block.Add(new OpenCase(CaseIds.New(), record.Cell, SubjectValues.Of(record), NothingGiven) { By = Actor.Clock });
-            if (block.Count < Block) continue;
+            block.Add(
+                new OpenCase(CaseIds.New(), record.Cell, SubjectValues.Of(record), NothingGiven) { By = Actor.Clock }
+            );
+            if (block.Count < Block)
+                continue;
             opened += await OpenAsync(definition, block, cancel);
             block.Clear();
         }
         return opened + (block.Count > 0 ? await OpenAsync(definition, block, cancel) : 0);
     }
 
-    private async Task<bool> IsDueAsync(Definition definition, DailyStart daily, MemberRecord record, ReferenceData register, DateOnly today, CancellationToken cancel)
+    private async Task<bool> IsDueAsync(
+        Definition definition,
+        DailyStart daily,
+        MemberRecord record,
+        ReferenceData register,
+        DateOnly today,
+        CancellationToken cancel
+    )
     {
         var subject = SubjectValues.Of(record);
         var values = new SubjectValues(subject, register, today);
-        if (!daily.Members.Holds(values) || daily.On.Of(values).Day is not { } day || day > today) return false;
-        if (daily.Once.IsDefault) return true;
+        if (!daily.Members.Holds(values) || daily.On.Of(values).Day is not { } day || day > today)
+            return false;
+        if (daily.Once.IsDefault)
+            return true;
         var earlier = await reads.SubjectsOfAsync(definition.Id, record.Id, cancel);
-        return !earlier.Any(past => daily.Once.All(path => Same(values.At(path), new SubjectValues(past, register, today).At(path))));
+        return !earlier.Any(past =>
+            daily.Once.All(path => Same(values.At(path), new SubjectValues(past, register, today).At(path)))
+        );
     }
 
     private async Task<int> OpenAsync(Definition definition, List<OpenCase> block, CancellationToken cancel)
@@ -110,21 +168,34 @@ public sealed class DailyOpenings(IDatabase database, CaseRunner runner, Referen
         var opened = 0;
         foreach (var (result, asked) in (await runner.OpenManyAsync(definition.Id, block, cancel)).Zip(block))
         {
-            if (result is RunResult.Done) opened++;
+            if (result is RunResult.Done)
+                opened++;
             // somebody else was quicker: that is as it should be; anything else an administrator may want to know
             else if (result is RunResult.Refused { Other: null } refused)
-                log.LogWarning("No case of {Procedure} was opened for person {Person} in organisation {Organisation}: {Reason}", definition.Id, asked.Subject.Person, asked.Organisation, refused.Refusal.Sentence.En);
+                log.LogWarning(
+                    "No case of {Procedure} was opened for person {Person} in organisation {Organisation}: {Reason}",
+                    definition.Id,
+                    asked.Subject.Person,
+                    asked.Organisation,
+                    refused.Refusal.Sentence.En
+                );
         }
         return opened;
     }
 
     /// <summary>The state of the register that the condition asks for, so that not the whole register has to be read; null when it asks for none.</summary>
-    internal static string? StateAskedBy(Condition condition) => condition switch
-    {
-        Compare { Field: PathTerm { Path: "subject.state" }, Operator: Operator.Is, Value: LiteralTerm { Value: var state } } => state.Print() is { Length: > 0 } name ? name : null,
-        All all => all.Conditions.Select(StateAskedBy).FirstOrDefault(state => state is not null),
-        _ => null,
-    };
+    internal static string? StateAskedBy(Condition condition) =>
+        condition switch
+        {
+            Compare
+            {
+                Field: PathTerm { Path: "subject.state" },
+                Operator: Operator.Is,
+                Value: LiteralTerm { Value: var state }
+            } => state.Print() is { Length: > 0 } name ? name : null,
+            All all => all.Conditions.Select(StateAskedBy).FirstOrDefault(state => state is not null),
+            _ => null,
+        };
 
     private static bool Same(Value a, Value b) => a.Print() == b.Print();
 }

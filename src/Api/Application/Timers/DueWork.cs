@@ -12,16 +12,27 @@ public sealed record DueRun(int Deadlines, int Reminders, int Opened, int Rerout
 {
     public static readonly DueRun Nothing = new(0, 0, 0, 0);
 
-    public static DueRun operator +(DueRun a, DueRun b) => new(a.Deadlines + b.Deadlines, a.Reminders + b.Reminders, a.Opened + b.Opened, a.Rerouted + b.Rerouted);
+    public static DueRun operator +(DueRun a, DueRun b) =>
+        new(a.Deadlines + b.Deadlines, a.Reminders + b.Reminders, a.Opened + b.Opened, a.Rerouted + b.Rerouted);
 }
 
 /// <summary>
 /// Acts on everything that fell due. The tables are the truth: it may be called late, twice, or by several hosts at once, and each deadline is acted
 /// on once.
 /// </summary>
-public sealed class DueWork(CaseRunner runner, DueDeadlineStore deadlines, Rerouting rerouting, DailyOpenings openings, MorningMails digests, DailyAnchor anchor, NightlyCount count, ILogger<DueWork> log)
+public sealed class DueWork(
+    CaseRunner runner,
+    DueDeadlineStore deadlines,
+    Rerouting rerouting,
+    DailyOpenings openings,
+    MorningMails digests,
+    DailyAnchor anchor,
+    NightlyCount count,
+    ILogger<DueWork> log
+)
 {
     private const int InHand = 1_000;
+
     // enough to keep the disk busy, few enough that people's own steps get through
     private const int AtOnce = 8;
 
@@ -43,7 +54,10 @@ public sealed class DueWork(CaseRunner runner, DueDeadlineStore deadlines, Rerou
     private async Task<DueRun> PassAllAsync(Instant now, CancellationToken cancel)
     {
         var run = DueRun.Nothing;
-        while (!cancel.IsCancellationRequested && await deadlines.ClaimAsync(now, InHand, cancel) is { IsEmpty: false } due) run += await PassAsync(due, cancel);
+        while (
+            !cancel.IsCancellationRequested && await deadlines.ClaimAsync(now, InHand, cancel) is { IsEmpty: false } due
+        )
+            run += await PassAsync(due, cancel);
         // last: what passed this morning stands in them, and what a reminder told is not told again
         await digests.RunDueAsync(now, cancel);
         return run;
@@ -51,19 +65,27 @@ public sealed class DueWork(CaseRunner runner, DueDeadlineStore deadlines, Rerou
 
     private async Task<DueRun> PassAsync(ImmutableArray<DueDeadline> due, CancellationToken cancel)
     {
-        int passed = 0, reminded = 0;
+        int passed = 0,
+            reminded = 0;
         // deadlines of one case one after the other, in their order; the cases beside each other
-        await Parallel.ForEachAsync(due.GroupBy(one => one.Case), new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel }, async (ofCase, stop) =>
-        {
-            foreach (var one in ofCase)
+        await Parallel.ForEachAsync(
+            due.GroupBy(one => one.Case),
+            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
+            async (ofCase, stop) =>
             {
-                if (!await PassAsync(one, stop)) continue;
-                Measures.DeadlinePassed();
-                // a deadline's own moments begin a day; its reminders leave in the morning
-                if (one.At == Instant.StartOf(one.At.Day)) Interlocked.Increment(ref passed);
-                else Interlocked.Increment(ref reminded);
+                foreach (var one in ofCase)
+                {
+                    if (!await PassAsync(one, stop))
+                        continue;
+                    Measures.DeadlinePassed();
+                    // a deadline's own moments begin a day; its reminders leave in the morning
+                    if (one.At == Instant.StartOf(one.At.Day))
+                        Interlocked.Increment(ref passed);
+                    else
+                        Interlocked.Increment(ref reminded);
+                }
             }
-        });
+        );
         return new(passed, reminded, 0, 0);
     }
 
@@ -72,13 +94,20 @@ public sealed class DueWork(CaseRunner runner, DueDeadlineStore deadlines, Rerou
     {
         try
         {
-            return await runner.HandleAsync(due.Case, new TimePassed(due.Deadline) { By = Actor.Clock }, cancel: cancel) is RunResult.Done;
+            return await runner.HandleAsync(due.Case, new TimePassed(due.Deadline) { By = Actor.Clock }, cancel: cancel)
+                is RunResult.Done;
         }
 #pragma warning disable CA1031 // one case that cannot go on must not hold up the deadlines of all others
         catch (Exception e) when (e is not OperationCanceledException)
 #pragma warning restore CA1031
         {
-            log.LogError(e, "Deadline {Deadline} of case {Case}, due {At}, could not be acted on; it is tried again.", due.Deadline, due.Case, due.At);
+            log.LogError(
+                e,
+                "Deadline {Deadline} of case {Case}, due {At}, could not be acted on; it is tried again.",
+                due.Deadline,
+                due.Case,
+                due.At
+            );
             return false;
         }
     }

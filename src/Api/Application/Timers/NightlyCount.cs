@@ -13,7 +13,13 @@ namespace Procedures.Api.Application.Timers;
 public sealed record Uncounted(PersonId Person, string Name, DateOnly Day);
 
 /// <summary>Looks every night whether each member is counted by exactly one cell on each day. Steps, acts by hand and imports refuse what would break it; administrators see what is found all the same.</summary>
-public sealed class NightlyCount(MemberHistoryStore histories, ReferenceDataCache registers, ScheduleStore schedules, SettingStore settings, ILogger<NightlyCount> log)
+public sealed class NightlyCount(
+    MemberHistoryStore histories,
+    ReferenceDataCache registers,
+    ScheduleStore schedules,
+    SettingStore settings,
+    ILogger<NightlyCount> log
+)
 {
     internal const string Schedule = "nightly-count";
     private const string Found = "uncounted";
@@ -22,31 +28,47 @@ public sealed class NightlyCount(MemberHistoryStore histories, ReferenceDataCach
 
     /// <summary>What the last night found, at most a hundred people.</summary>
     public async Task<ImmutableArray<Uncounted>> FoundAsync(CancellationToken cancel = default) =>
-        await settings.GetAsync(Found, cancel) is { } json ? JsonSerializer.Deserialize<ImmutableArray<Uncounted>>(json, CaseJson.Options) : [];
+        await settings.GetAsync(Found, cancel) is { } json
+            ? JsonSerializer.Deserialize<ImmutableArray<Uncounted>>(json, CaseJson.Options)
+            : [];
 
     /// <summary>Nothing when it is not yet time.</summary>
     public async Task RunDueAsync(Instant now, CancellationToken cancel = default)
     {
         var due = await schedules.NextDueAsync(Schedule, cancel);
-        if (due > now) return;
+        if (due > now)
+            return;
         var found = await RunAsync(now, cancel);
-        if (!found.IsEmpty) log.LogError("{Count} members are counted by no cell on some day, the first being person {Person} on {Day:yyyy-MM-dd}.", found.Length, found[0].Person, found[0].Day);
+        if (!found.IsEmpty)
+            log.LogError(
+                "{Count} members are counted by no cell on some day, the first being person {Person} on {Day:yyyy-MM-dd}.",
+                found.Length,
+                found[0].Person,
+                found[0].Day
+            );
         await settings.SetAsync(Found, JsonSerializer.Serialize(found.Take(Shown), CaseJson.Options), cancel);
         var tonight = Instant.StartOf(now.Day) + Hour;
         var next = now < tonight ? tonight : Instant.StartOf(now.Day.AddDays(1)) + Hour;
-        if (due is { } was) await schedules.MoveAsync(Schedule, was, next, cancel);
-        else await schedules.AddAsync(Schedule, next, cancel);
+        if (due is { } was)
+            await schedules.MoveAsync(Schedule, was, next, cancel);
+        else
+            await schedules.AddAsync(Schedule, next, cancel);
     }
 
     internal async Task<ImmutableArray<Uncounted>> RunAsync(Instant now, CancellationToken cancel = default)
     {
         var directory = (await registers.RefreshAsync(cancel)).Directory;
         var found = ImmutableArray.CreateBuilder<Uncounted>();
-        await histories.ForEachAsync(history =>
-        {
-            if (Counted.FirstDayWithout(history, directory, now) is { } day) found.Add(new(history[0].Person, "", day));
-        }, cancel);
-        for (var at = 0; at < found.Count; at++) found[at] = found[at] with { Name = await histories.NameAsync(found[at].Person, cancel) };
+        await histories.ForEachAsync(
+            history =>
+            {
+                if (Counted.FirstDayWithout(history, directory, now) is { } day)
+                    found.Add(new(history[0].Person, "", day));
+            },
+            cancel
+        );
+        for (var at = 0; at < found.Count; at++)
+            found[at] = found[at] with { Name = await histories.NameAsync(found[at].Person, cancel) };
         return found.ToImmutable();
     }
 }

@@ -15,7 +15,14 @@ namespace Procedures.Api.Application.Timers;
 /// Opens the cases of a period for every organisation or member in scope, in blocks. Each is written with the key of its occasion: a host that dies in the middle leaves
 /// whole blocks behind, and the next run opens the others.
 /// </summary>
-public sealed class PeriodOpenings(IDatabase database, CaseRunner runner, ReferenceDataCache registers, DueWorkStore members, OpeningStore reads, ILogger<PeriodOpenings> log)
+public sealed class PeriodOpenings(
+    IDatabase database,
+    CaseRunner runner,
+    ReferenceDataCache registers,
+    DueWorkStore members,
+    OpeningStore reads,
+    ILogger<PeriodOpenings> log
+)
 {
     // small: officials are at work on the morning on which thousands of meetings open, and each of their steps waits for a block
     private const int Block = 8;
@@ -23,7 +30,12 @@ public sealed class PeriodOpenings(IDatabase database, CaseRunner runner, Refere
 
     /// <param name="since">the procedure's first day</param>
     /// <returns>how many were opened</returns>
-    public async Task<int> RunAsync(Definition definition, DateOnly since, Instant now, CancellationToken cancel = default)
+    public async Task<int> RunAsync(
+        Definition definition,
+        DateOnly since,
+        Instant now,
+        CancellationToken cancel = default
+    )
     {
         var opened = 0;
         var noted = new Dictionary<FactKey, object?>();
@@ -31,7 +43,8 @@ public sealed class PeriodOpenings(IDatabase database, CaseRunner runner, Refere
         await foreach (var due in DueAsync(definition, since, now, noted, cancel))
         {
             block.Add(due);
-            if (block.Count < Block) continue;
+            if (block.Count < Block)
+                continue;
             opened += await OpenAsync(definition, block, noted, cancel);
             block.Clear();
         }
@@ -39,15 +52,27 @@ public sealed class PeriodOpenings(IDatabase database, CaseRunner runner, Refere
     }
 
     /// <summary>How many it would open on the morning of a day, as the register stands now.</summary>
-    public async Task<int> CountAsync(Definition definition, DateOnly since, DateOnly day, CancellationToken cancel = default)
+    public async Task<int> CountAsync(
+        Definition definition,
+        DateOnly since,
+        DateOnly day,
+        CancellationToken cancel = default
+    )
     {
         var count = 0;
-        await foreach (var _ in DueAsync(definition, since, Instant.StartOf(day), [], cancel)) count++;
+        await foreach (var _ in DueAsync(definition, since, Instant.StartOf(day), [], cancel))
+            count++;
         return count;
     }
 
     /// <param name="noted">is given what was read of all organisations, for whoever opens their cases</param>
-    private async IAsyncEnumerable<OpenCase> DueAsync(Definition definition, DateOnly since, Instant now, Dictionary<FactKey, object?> noted, [EnumeratorCancellation] CancellationToken cancel)
+    private async IAsyncEnumerable<OpenCase> DueAsync(
+        Definition definition,
+        DateOnly since,
+        Instant now,
+        Dictionary<FactKey, object?> noted,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
         var register = await registers.RefreshAsync(cancel);
         var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), now);
@@ -56,37 +81,78 @@ public sealed class PeriodOpenings(IDatabase database, CaseRunner runner, Refere
             var had = await HadAsync(definition, ofOrganisations: true, register, now, cancel);
             Organisation[] asked = [.. register.Directory.All.Where(one => !had.All(one.Id.Value))];
             if (asked.Length > 0)
-                foreach (var (key, value) in await reads.NotedAsync(register.Directory, cancel)) noted[key] = value;
+                foreach (var (key, value) in await reads.NotedAsync(register.Directory, cancel))
+                    noted[key] = value;
             var facts = Facts(register, noted);
             foreach (var one in asked)
-                foreach (var occasion in await OccasionsAsync(facts, new Subject(Subject.OrganisationKind, null, one.Id, one.Name), one.Id, period => had.Of(period, one.Id.Value)))
-                    yield return new OpenCase(CaseIds.New(), one.Id, new Subject(Subject.OrganisationKind, null, one.Id, one.Name), NothingGiven) { By = Actor.Clock, Occasion = occasion };
+            foreach (
+                var occasion in await OccasionsAsync(
+                    facts,
+                    new Subject(Subject.OrganisationKind, null, one.Id, one.Name),
+                    one.Id,
+                    period => had.Of(period, one.Id.Value)
+                )
+            )
+                yield return new OpenCase(
+                    CaseIds.New(),
+                    one.Id,
+                    new Subject(Subject.OrganisationKind, null, one.Id, one.Name),
+                    NothingGiven
+                )
+                {
+                    By = Actor.Clock,
+                    Occasion = occasion,
+                };
         }
         if (Own(definition).Any(opening => !opening.OfOrganisations))
         {
             var had = await HadAsync(definition, ofOrganisations: false, register, now, cancel);
             await foreach (var record in AskedAsync(definition, register.Directory, had, loader, now.Day, cancel))
-                foreach (var occasion in await OccasionsAsync(Facts(register, noted), SubjectValues.Of(record), record.Cell, period => had.Of(period, record.Id.Value)))
-                    yield return new OpenCase(CaseIds.New(), record.Cell, SubjectValues.Of(record), NothingGiven) { By = Actor.Clock, Occasion = occasion };
+            foreach (
+                var occasion in await OccasionsAsync(
+                    Facts(register, noted),
+                    SubjectValues.Of(record),
+                    record.Cell,
+                    period => had.Of(period, record.Id.Value)
+                )
+            )
+                yield return new OpenCase(CaseIds.New(), record.Cell, SubjectValues.Of(record), NothingGiven)
+                {
+                    By = Actor.Clock,
+                    Occasion = occasion,
+                };
         }
 
-        async Task<IReadOnlyList<Occasion>> OccasionsAsync(Facts facts, Subject subject, OrganisationId organisation, Func<string, bool> had)
+        async Task<IReadOnlyList<Occasion>> OccasionsAsync(
+            Facts facts,
+            Subject subject,
+            OrganisationId organisation,
+            Func<string, bool> had
+        )
         {
             while (true)
             {
                 var due = Openings.Due(definition, facts, subject, organisation, now, since, had);
-                if (due.Needs.IsEmpty) return due.Occasions;
+                if (due.Needs.IsEmpty)
+                    return due.Occasions;
                 await loader.AddAsync(facts, due.Needs);
             }
         }
     }
 
     /// <summary>Who has had his case of the periods around today. He is not asked about again; where other values than the period count, they are looked up when the block is written.</summary>
-    private async Task<Had> HadAsync(Definition definition, bool ofOrganisations, ReferenceData register, Instant now, CancellationToken cancel)
+    private async Task<Had> HadAsync(
+        Definition definition,
+        bool ofOrganisations,
+        ReferenceData register,
+        Instant now,
+        CancellationToken cancel
+    )
     {
         var (near, open) = Openings.Periods(definition, ofOrganisations, register.Facts(), now);
         var opened = new Dictionary<string, HashSet<int>>();
-        foreach (var period in near) opened.Add(period, await reads.OpenedAsync(definition.Id, period, ofOrganisations, cancel));
+        foreach (var period in near)
+            opened.Add(period, await reads.OpenedAsync(definition.Id, period, ofOrganisations, cancel));
         return new(opened, open);
     }
 
@@ -100,56 +166,101 @@ public sealed class PeriodOpenings(IDatabase database, CaseRunner runner, Refere
     }
 
     /// <summary>Whom the openings may mean: where all of them ask for posts, who holds one; the whole register is not read for some hundred leaders.</summary>
-    private async IAsyncEnumerable<MemberRecord> AskedAsync(Definition definition, OrganisationDirectory directory, Had had, FactLoader loader, DateOnly today, [EnumeratorCancellation] CancellationToken cancel)
+    private async IAsyncEnumerable<MemberRecord> AskedAsync(
+        Definition definition,
+        OrganisationDirectory directory,
+        Had had,
+        FactLoader loader,
+        DateOnly today,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
-        if (had.Open is { IsEmpty: true }) yield break;
-        var posts = Own(definition).Where(opening => !opening.OfOrganisations).Select(opening => PostsAskedBy(opening.Scope)).ToArray();
+        if (had.Open is { IsEmpty: true })
+            yield break;
+        var posts = Own(definition)
+            .Where(opening => !opening.OfOrganisations)
+            .Select(opening => PostsAskedBy(opening.Scope))
+            .ToArray();
         if (posts.Length > 0 && posts.All(asked => asked is not null))
         {
             var roles = posts.SelectMany(asked => asked!).Distinct().ToArray();
-            foreach (var person in directory.All.SelectMany(one => roles.SelectMany(role => directory.PostAt(one.Id, role, today))).Select(post => post.Person).Distinct().Where(person => !had.All(person.Value)))
-                if (await loader.LoadAsync(new MemberFact(person, today)) is MemberRecord record) yield return record;
+            foreach (
+                var person in directory
+                    .All.SelectMany(one => roles.SelectMany(role => directory.PostAt(one.Id, role, today)))
+                    .Select(post => post.Person)
+                    .Distinct()
+                    .Where(person => !had.All(person.Value))
+            )
+                if (await loader.LoadAsync(new MemberFact(person, today)) is MemberRecord record)
+                    yield return record;
             yield break;
         }
         foreach (var state in StatesAsked(definition))
-            await foreach (var record in members.MembersAsync(state, today, cancel))
-                if (!had.All(record.Id.Value)) yield return record;
+        await foreach (var record in members.MembersAsync(state, today, cancel))
+            if (!had.All(record.Id.Value))
+                yield return record;
     }
 
     /// <summary>The posts of which a condition asks for one; null when it asks for none.</summary>
-    private static string[]? PostsAskedBy(Condition condition) => condition switch
-    {
-        Compare { Field: PathTerm { Path: "subject.posts" }, Operator: Operator.In, Value: LiteralTerm { Value: var roles } } => [.. roles.Items.Select(role => role.Print())],
-        All all => all.Conditions.Select(PostsAskedBy).FirstOrDefault(posts => posts is not null),
-        _ => null,
-    };
+    private static string[]? PostsAskedBy(Condition condition) =>
+        condition switch
+        {
+            Compare
+            {
+                Field: PathTerm { Path: "subject.posts" },
+                Operator: Operator.In,
+                Value: LiteralTerm { Value: var roles }
+            } => [.. roles.Items.Select(role => role.Print())],
+            All all => all.Conditions.Select(PostsAskedBy).FirstOrDefault(posts => posts is not null),
+            _ => null,
+        };
 
     /// <summary>Which members to look through, each once, whichever openings mean him: those of every state asked for, or everybody when one opening asks for none.</summary>
     private static string?[] StatesAsked(Definition definition)
     {
-        string?[] states = [.. Own(definition).Where(opening => !opening.OfOrganisations).Select(opening => DailyOpenings.StateAskedBy(opening.Scope)).Distinct()];
+        string?[] states =
+        [
+            .. Own(definition)
+                .Where(opening => !opening.OfOrganisations)
+                .Select(opening => DailyOpenings.StateAskedBy(opening.Scope))
+                .Distinct(),
+        ];
         return states.Contains(null) ? [null] : states;
     }
 
     /// <summary>What is only suggested is not opened here.</summary>
-    private static IEnumerable<Opening> Own(Definition definition) => definition.Start.Openings.Where(opening => opening.Suggest is null);
+    private static IEnumerable<Opening> Own(Definition definition) =>
+        definition.Start.Openings.Where(opening => opening.Suggest is null);
 
     private static Facts Facts(ReferenceData register, Dictionary<FactKey, object?> noted)
     {
         var facts = register.Facts();
-        foreach (var (key, value) in noted) facts.Add(key, value);
+        foreach (var (key, value) in noted)
+            facts.Add(key, value);
         return facts;
     }
 
-    private async Task<int> OpenAsync(Definition definition, List<OpenCase> block, Dictionary<FactKey, object?> noted, CancellationToken cancel)
+    private async Task<int> OpenAsync(
+        Definition definition,
+        List<OpenCase> block,
+        Dictionary<FactKey, object?> noted,
+        CancellationToken cancel
+    )
     {
         var opened = 0;
         foreach (var (result, asked) in (await runner.OpenManyAsync(definition.Id, block, noted, cancel)).Zip(block))
         {
-            if (result is RunResult.Done) opened++;
+            if (result is RunResult.Done)
+                opened++;
             // somebody else was quicker: that is as it should be
             else if (result is RunResult.Refused { Other: null } refused)
-                log.LogWarning("No case of {Procedure} was opened for {Subject} in organisation {Organisation}: {Reason}", definition.Id, asked.Subject.Person?.ToString() ?? "itself", asked.Organisation, refused.Refusal.Sentence.En);
+                log.LogWarning(
+                    "No case of {Procedure} was opened for {Subject} in organisation {Organisation}: {Reason}",
+                    definition.Id,
+                    asked.Subject.Person?.ToString() ?? "itself",
+                    asked.Organisation,
+                    refused.Refusal.Sentence.En
+                );
         }
         return opened;
     }

@@ -14,11 +14,20 @@ namespace Procedures.Api.Application.Timers;
 /// ended, a tree that is another today. Besides, right after every change that an administrator makes. It may be called late, twice or by several hosts:
 /// a case gets an entry only when its work goes to somebody else.
 /// </summary>
-public sealed class Rerouting(CaseRunner runner, ReferenceDataCache registers, ReroutingStore pending, ScheduleStore schedules, UnitPathStore paths, CaseClock clock, ILogger<Rerouting> log) : IWorkRouter, IDisposable
+public sealed class Rerouting(
+    CaseRunner runner,
+    ReferenceDataCache registers,
+    ReroutingStore pending,
+    ScheduleStore schedules,
+    UnitPathStore paths,
+    CaseClock clock,
+    ILogger<Rerouting> log
+) : IWorkRouter, IDisposable
 {
     internal const string Schedule = "rerouting";
     internal const int Block = 500;
     private const int AtOnce = 4;
+
     // a reason is read in one go; who wants all looks into the protocol
     private const int MostReasons = 3;
     private static readonly TimeSpan Early = TimeSpan.FromHours(5);
@@ -44,7 +53,13 @@ public sealed class Rerouting(CaseRunner runner, ReferenceDataCache registers, R
             {
                 var directory = (await registers.RefreshAsync(cancel)).Directory;
                 // work was last routed by the day before the one that is due: hosts may have been down since
-                await pending.AddDayAsync(Schedule, was, next, RoutingChange.Between(directory, was.Day.AddDays(-1), directory, now.Day), cancel);
+                await pending.AddDayAsync(
+                    Schedule,
+                    was,
+                    next,
+                    RoutingChange.Between(directory, was.Day.AddDays(-1), directory, now.Day),
+                    cancel
+                );
             }
             else
             {
@@ -87,15 +102,33 @@ public sealed class Rerouting(CaseRunner runner, ReferenceDataCache registers, R
                 var reasons = new Dictionary<CaseId, List<string>>();
                 var moved = new HashSet<CaseId>();
                 foreach (var change in changes)
-                    foreach (var id in await pending.CasesAsync(change.Change, directory, clock.Today, cancel))
-                    {
-                        if (change.Change.Kind == RoutingChangeKind.Member) moved.Add(id);
-                        if (!reasons.TryGetValue(id, out var sentences)) reasons.Add(id, sentences = []);
-                        if (sentences.Count < MostReasons && !sentences.Contains(change.Change.Reason.Vi)) sentences.Add(change.Change.Reason.Vi);
-                    }
-                var blocks = reasons.Select(one => (one.Key, (Command)new RerouteWork(string.Join(' ', one.Value)) { By = Actor.Clock, Moved = moved.Contains(one.Key) })).Chunk(Block);
-                await Parallel.ForEachAsync(blocks, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
-                    async (block, stop) => Interlocked.Add(ref rerouted, await FollowAsync(block, stop)));
+                foreach (var id in await pending.CasesAsync(change.Change, directory, clock.Today, cancel))
+                {
+                    if (change.Change.Kind == RoutingChangeKind.Member)
+                        moved.Add(id);
+                    if (!reasons.TryGetValue(id, out var sentences))
+                        reasons.Add(id, sentences = []);
+                    if (sentences.Count < MostReasons && !sentences.Contains(change.Change.Reason.Vi))
+                        sentences.Add(change.Change.Reason.Vi);
+                }
+                var blocks = reasons
+                    .Select(one =>
+                        (
+                            one.Key,
+                            (Command)
+                                new RerouteWork(string.Join(' ', one.Value))
+                                {
+                                    By = Actor.Clock,
+                                    Moved = moved.Contains(one.Key),
+                                }
+                        )
+                    )
+                    .Chunk(Block);
+                await Parallel.ForEachAsync(
+                    blocks,
+                    new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
+                    async (block, stop) => Interlocked.Add(ref rerouted, await FollowAsync(block, stop))
+                );
                 await pending.RemoveAsync(changes, cancel);
             }
             return rerouted;
@@ -117,7 +150,8 @@ public sealed class Rerouting(CaseRunner runner, ReferenceDataCache registers, R
         {
             log.LogWarning(e, "A block of {Cases} cases is routed again one by one.", block.Length);
             var written = 0;
-            foreach (var one in block) written += await FollowAsync([one], cancel);
+            foreach (var one in block)
+                written += await FollowAsync([one], cancel);
             return written;
         }
         catch (Exception e) when (e is not OperationCanceledException && !DatabaseFaults.IsAway(e))
@@ -132,7 +166,11 @@ public sealed class Rerouting(CaseRunner runner, ReferenceDataCache registers, R
     {
         foreach (var (result, asked) in results.Zip(block))
             if (result is RunResult.Refused refused && refused.Refusal != Refusal.CaseClosed)
-                log.LogWarning("The work of case {Case} was not routed again: {Reason}", asked.Case, refused.Refusal.Code);
+                log.LogWarning(
+                    "The work of case {Case} was not routed again: {Reason}",
+                    asked.Case,
+                    refused.Refusal.Code
+                );
         return results.Count(result => result is RunResult.Done { Wrote: true });
     }
 

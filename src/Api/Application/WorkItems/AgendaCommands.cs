@@ -19,67 +19,138 @@ public sealed record Completion(ActResult Result, IReadOnlyList<UnrecordedLine> 
 /// <summary>Completes work. A meeting takes the work that was ticked on its agenda into the same commit: each is an ordinary completion of its own case.</summary>
 public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
 {
-    public async Task<Completion> CompleteAsync(Viewer viewer, WorkItemKey key, CompleteRequest request, Language language, Idempotency? idempotency = null)
+    public async Task<Completion> CompleteAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        CompleteRequest request,
+        Language language,
+        Idempotency? idempotency = null
+    )
     {
         var (lines, unrecorded) = await LinesAsync(viewer, key, request, language);
-        var (result, refusals) = await acts.CompleteWithAsync(viewer, key, request, [.. lines.Select(line => (KeyOf(line.Line), line.Request))], idempotency);
-        if (!result.IsDone) return new(result, []);
+        var (result, refusals) = await acts.CompleteWithAsync(
+            viewer,
+            key,
+            request,
+            [.. lines.Select(line => (KeyOf(line.Line), line.Request))],
+            idempotency
+        );
+        if (!result.IsDone)
+            return new(result, []);
         foreach (var ((line, _), refusal) in lines.Zip(refusals))
-            if (refusal is not null) unrecorded.Add(new(KeyOf(line), line.Item, refusal));
+            if (refusal is not null)
+                unrecorded.Add(new(KeyOf(line), line.Item, refusal));
         return new(result, unrecorded);
     }
 
     /// <summary>Completes with what the draft holds: a confirmation page posts nothing but the draft's version.</summary>
-    public async Task<Completion> CompleteDraftAsync(Viewer viewer, WorkItemKey key, int draftVersion, Language language) =>
+    public async Task<Completion> CompleteDraftAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        int draftVersion,
+        Language language
+    ) =>
         await acts.DraftedAsync(viewer, key, draftVersion) is { } request
             ? await CompleteAsync(viewer, key, request, language)
             : new(ActResult.No(Refusal.StaleVersion), []);
 
     /// <summary>Why ticked lines could not be recorded, by the path of their row.</summary>
-    public async Task<IReadOnlyList<(string Path, Text Sentence)>> WrongAsync(Viewer viewer, WorkItemView meeting, JsonElement data, Language language)
+    public async Task<IReadOnlyList<(string Path, Text Sentence)>> WrongAsync(
+        Viewer viewer,
+        WorkItemView meeting,
+        JsonElement data,
+        Language language
+    )
     {
         var wrong = new List<(string, Text)>();
         foreach (var (row, line, note) in Ticked(meeting, data))
-            if (await work.WorkItemAsync(viewer, KeyOf(line), language) is { Mine: true } open && await acts.CheckAsync(viewer, KeyOf(line), AgendaLines.Completion(open, data, note)) is { } refusal)
-                wrong.AddRange(refusal.Errors.Count == 0 ? [(PathOf(row), refusal.Sentence)] : refusal.Errors.SelectMany(error => error.Value).Distinct().Select(sentence => (PathOf(row), sentence)));
+            if (
+                await work.WorkItemAsync(viewer, KeyOf(line), language) is { Mine: true } open
+                && await acts.CheckAsync(viewer, KeyOf(line), AgendaLines.Completion(open, data, note)) is { } refusal
+            )
+                wrong.AddRange(
+                    refusal.Errors.Count == 0
+                        ? [(PathOf(row), refusal.Sentence)]
+                        : refusal
+                            .Errors.SelectMany(error => error.Value)
+                            .Distinct()
+                            .Select(sentence => (PathOf(row), sentence))
+                );
         return wrong;
     }
 
     /// <summary>Work with a page of its own starts there with what the meeting says; what somebody has typed already is left alone.</summary>
     public async Task PrepareAsync(Viewer viewer, WorkItemView meeting, string id, JsonElement data, Language language)
     {
-        if (meeting.Lines.FirstOrDefault(line => line.Id == id) is not { } line || await work.WorkItemAsync(viewer, KeyOf(line), language) is not { Mine: true, DraftVersion: null } open) return;
+        if (
+            meeting.Lines.FirstOrDefault(line => line.Id == id) is not { } line
+            || await work.WorkItemAsync(viewer, KeyOf(line), language) is not { Mine: true, DraftVersion: null } open
+        )
+            return;
         var start = AgendaLines.Fill(open, data);
         // of a vote, how many are there to vote
-        if (open.Vote is not null && meeting.Sheet?.Numbers.FirstOrDefault(number => number.Id == VoteSheetFields.Present) is { Value: > 0 } present) start[VoteSheetFields.Present] = present.Value;
+        if (
+            open.Vote is not null
+            && meeting.Sheet?.Numbers.FirstOrDefault(number => number.Id == VoteSheetFields.Present)
+                is { Value: > 0 } present
+        )
+            start[VoteSheetFields.Present] = present.Value;
         await acts.SaveDraftAsync(viewer, KeyOf(line), new DraftRequest(JsonSerializer.SerializeToElement(start), 0));
     }
 
-    private static IEnumerable<(int Row, AgendaLineView Line, string? Note)> Ticked(WorkItemView meeting, JsonElement data)
+    private static IEnumerable<(int Row, AgendaLineView Line, string? Note)> Ticked(
+        WorkItemView meeting,
+        JsonElement data
+    )
     {
         foreach (var (at, row) in Value.At(data, MeetingFields.Lines).Items.Index())
-            if (row is ObjectValue { Json: var typed } && Value.At(typed, MeetingFields.Done).YesNo == true
-                && meeting.Lines.FirstOrDefault(line => !line.IsAlone && line.Item == Value.At(typed, MeetingFields.Item).Print()) is { } line)
-                yield return (at, line, Value.At(typed, MeetingFields.Note) is { IsEmpty: false } note ? note.Print() : null);
+            if (
+                row is ObjectValue { Json: var typed }
+                && Value.At(typed, MeetingFields.Done).YesNo == true
+                && meeting.Lines.FirstOrDefault(line =>
+                    !line.IsAlone && line.Item == Value.At(typed, MeetingFields.Item).Print()
+                )
+                    is { } line
+            )
+                yield return (
+                    at,
+                    line,
+                    Value.At(typed, MeetingFields.Note) is { IsEmpty: false } note ? note.Print() : null
+                );
     }
 
     private static string PathOf(int row) => $"{MeetingFields.Lines}[{row}].{MeetingFields.Note}";
 
-    private static WorkItemKey KeyOf(AgendaLineView line) => WorkItemKey.TryParse(line.Id, out var key) ? key : throw new InvalidOperationException($"{line.Id} is no work item.");
+    private static WorkItemKey KeyOf(AgendaLineView line) =>
+        WorkItemKey.TryParse(line.Id, out var key)
+            ? key
+            : throw new InvalidOperationException($"{line.Id} is no work item.");
 
     /// <summary>The ticked lines with what completes each, and those that are no longer the viewer's to do.</summary>
-    private async Task<(List<(AgendaLineView Line, CompleteRequest Request)> Lines, List<UnrecordedLine> Unrecorded)> LinesAsync(
-        Viewer viewer, WorkItemKey key, CompleteRequest request, Language language)
+    private async Task<(
+        List<(AgendaLineView Line, CompleteRequest Request)> Lines,
+        List<UnrecordedLine> Unrecorded
+    )> LinesAsync(Viewer viewer, WorkItemKey key, CompleteRequest request, Language language)
     {
         var lines = new List<(AgendaLineView, CompleteRequest)>();
         var unrecorded = new List<UnrecordedLine>();
         // only a meeting has lines, and one that was held has no outcome to choose
-        if (request.Data is not { ValueKind: JsonValueKind.Object } data || !data.TryGetProperty(MeetingFields.Lines, out _)) return (lines, unrecorded);
-        if (!string.IsNullOrWhiteSpace(request.Outcome) || await work.WorkItemAsync(viewer, key, language) is not { } meeting) return (lines, unrecorded);
+        if (
+            request.Data is not { ValueKind: JsonValueKind.Object } data
+            || !data.TryGetProperty(MeetingFields.Lines, out _)
+        )
+            return (lines, unrecorded);
+        if (
+            !string.IsNullOrWhiteSpace(request.Outcome)
+            || await work.WorkItemAsync(viewer, key, language) is not { } meeting
+        )
+            return (lines, unrecorded);
         foreach (var (_, line, note) in Ticked(meeting, data).DistinctBy(ticked => ticked.Line.Id))
         {
-            if (await work.WorkItemAsync(viewer, KeyOf(line), language) is { Mine: true } open) lines.Add((line, AgendaLines.Completion(open, data, note)));
-            else unrecorded.Add(new(KeyOf(line), line.Item, Refusal.NotYours));
+            if (await work.WorkItemAsync(viewer, KeyOf(line), language) is { Mine: true } open)
+                lines.Add((line, AgendaLines.Completion(open, data, note)));
+            else
+                unrecorded.Add(new(KeyOf(line), line.Item, Refusal.NotYours));
         }
         return (lines, unrecorded);
     }

@@ -16,12 +16,16 @@ public sealed record AgendaLineView(string Id, string Item, FieldView? Asks, boo
 {
     /// <summary>Name of the one paper that it needs: who ticks the line has it.</summary>
     public string? Paper { get; init; }
+
     /// <summary>Which of several answers the tick gives; null: there is only one.</summary>
     public string? Answer { get; init; }
+
     /// <summary>What the meeting hears of it: the text to be read out, the answer that came.</summary>
     public IReadOnlyList<ToTellView> ToTell { get; init; } = [];
+
     /// <summary>Nothing has to be said that the meeting may not have meant.</summary>
-    [JsonIgnore] public bool IsPlain => this is { Asks: null, Paper: null, Answer: null };
+    [JsonIgnore]
+    public bool IsPlain => this is { Asks: null, Paper: null, Answer: null };
 }
 
 /// <summary>Words that stand in the form of work on the agenda already.</summary>
@@ -38,21 +42,58 @@ internal static class AgendaLines
 
     // by the ids that every meeting has
     private static readonly string[] Same =
-        [MeetingFields.Place, MeetingFields.Chair, MeetingFields.MinutesTaker, MeetingFields.MinutesKeptAt, MeetingFields.EndedOn, MeetingFields.Roll, MeetingFields.Rest, MeetingFields.Length];
+    [
+        MeetingFields.Place,
+        MeetingFields.Chair,
+        MeetingFields.MinutesTaker,
+        MeetingFields.MinutesKeptAt,
+        MeetingFields.EndedOn,
+        MeetingFields.Roll,
+        MeetingFields.Rest,
+        MeetingFields.Length,
+    ];
 
     public static AgendaLineView Of(WorkItemView work)
     {
-        var left = work.Form.Fields.Where(field => field is { Required: true, Shown: true, ReadOnly: false, Value: null } && !IsSaid(work, field)).ToArray();
+        var left = work
+            .Form.Fields.Where(field =>
+                field is { Required: true, Shown: true, ReadOnly: false, Value: null } && !IsSaid(work, field)
+            )
+            .ToArray();
         var asks = left is [{ Type: "text" or "longText" or "number" } only] ? only : null;
         var papers = Lacking(work);
         // a meeting may not speak of what only a circle knows
-        FieldView[] known = work.IsRestricted ? [] : [.. work.Form.Fields.Where(field => field is { ReadOnly: true, Shown: true, Private: false, Type: not "file", ValueWords.Length: > 0 })];
+        FieldView[] known = work.IsRestricted
+            ? []
+            :
+            [
+                .. work.Form.Fields.Where(field =>
+                    field is { ReadOnly: true, Shown: true, Private: false, Type: not "file", ValueWords.Length: > 0 }
+                ),
+            ];
         // the cell knows its own name: a line about it is called by what it is about
-        var about = work.Case.Subject is { Kind: Subject.OrganisationKind, About: null } own && own.Id == work.Case.Organisation.Id ? known.FirstOrDefault(field => field is { Type: "text", ValueWords.Length: <= MostInName }) : null;
-        return new AgendaLineView(work.Id, $"{work.Step.Name}: {about?.ValueWords ?? work.Case.Subject.Name} ({work.Case.Number})", asks, work.IsRestricted || left.Length + papers.Length > (asks is null && left.Length > 0 ? 0 : 1) || !IsStraight(work))
+        var about =
+            work.Case.Subject is { Kind: Subject.OrganisationKind, About: null } own
+            && own.Id == work.Case.Organisation.Id
+                ? known.FirstOrDefault(field => field is { Type: "text", ValueWords.Length: <= MostInName })
+                : null;
+        return new AgendaLineView(
+            work.Id,
+            $"{work.Step.Name}: {about?.ValueWords ?? work.Case.Subject.Name} ({work.Case.Number})",
+            asks,
+            work.IsRestricted
+                || left.Length + papers.Length > (asks is null && left.Length > 0 ? 0 : 1)
+                || !IsStraight(work)
+        )
         {
-            Paper = papers is [var paper] ? paper.Name : null, Answer = work is { FindsOutcome: false, Outcomes: [var first, _, ..] } ? first.Label : null,
-            ToTell = [.. known.Where(field => field != about).Select(field => new ToTellView(field.Label, field.ValueWords!, field.Type == "longText"))],
+            Paper = papers is [var paper] ? paper.Name : null,
+            Answer = work is { FindsOutcome: false, Outcomes: [var first, _, ..] } ? first.Label : null,
+            ToTell =
+            [
+                .. known
+                    .Where(field => field != about)
+                    .Select(field => new ToTellView(field.Label, field.ValueWords!, field.Type == "longText")),
+            ],
         };
     }
 
@@ -62,9 +103,11 @@ internal static class AgendaLines
     {
         var data = new JsonObject();
         foreach (var field in work.Form.Fields.Where(field => !field.ReadOnly))
-            if ((Said(work, field, meeting) ?? field.Value) is { } value) data[field.Id] = JsonNode.Parse(value.GetRawText());
+            if ((Said(work, field, meeting) ?? field.Value) is { } value)
+                data[field.Id] = JsonNode.Parse(value.GetRawText());
         // it was no meeting of its own
-        if (work.Form.Fields.Any(field => field.Id == MeetingFields.Combined)) data[MeetingFields.Combined] = true;
+        if (work.Form.Fields.Any(field => field.Id == MeetingFields.Combined))
+            data[MeetingFields.Combined] = true;
         return data;
     }
 
@@ -72,24 +115,56 @@ internal static class AgendaLines
     public static CompleteRequest Completion(WorkItemView work, JsonElement meeting, string? note)
     {
         var data = Fill(work, meeting);
-        if (Of(work).Asks is { } asks) data[asks.Id] = note;
+        if (Of(work).Asks is { } asks)
+            data[asks.Id] = note;
         var papers = Lacking(work).ToDictionary(line => line.Code, _ => new DossierTickRequest(DossierState.Checked));
-        return new CompleteRequest(work.FindsOutcome ? null : work.Outcomes[0].Id, JsonSerializer.SerializeToElement(data), papers, null, null, work.Version) { OnSheet = true };
+        return new CompleteRequest(
+            work.FindsOutcome ? null : work.Outcomes[0].Id,
+            JsonSerializer.SerializeToElement(data),
+            papers,
+            null,
+            null,
+            work.Version
+        )
+        {
+            OnSheet = true,
+        };
     }
 
-    private static bool IsSaid(WorkItemView work, FieldView field) => field.Id == work.EventDate || field.Id == MeetingFields.Combined || Same.Contains(field.Id);
+    private static bool IsSaid(WorkItemView work, FieldView field) =>
+        field.Id == work.EventDate || field.Id == MeetingFields.Combined || Same.Contains(field.Id);
 
     private static JsonElement? Said(WorkItemView work, FieldView field, JsonElement meeting)
     {
-        var said = field.Id == work.EventDate ? MeetingFields.MeetingDate : Same.Contains(field.Id) ? field.Id : null;
-        return said is not null && meeting.ValueKind == JsonValueKind.Object && meeting.TryGetProperty(said, out var value) && value.ValueKind != JsonValueKind.Null ? value : null;
+        var said =
+            field.Id == work.EventDate ? MeetingFields.MeetingDate
+            : Same.Contains(field.Id) ? field.Id
+            : null;
+        return
+            said is not null
+            && meeting.ValueKind == JsonValueKind.Object
+            && meeting.TryGetProperty(said, out var value)
+            && value.ValueKind != JsonValueKind.Null
+            ? value
+            : null;
     }
 
     /// <summary>Papers that the usual way on needs, and that nobody has checked.</summary>
     private static DossierLineView[] Lacking(WorkItemView work) =>
-        work.FindsOutcome || work.Outcomes is not [var first, ..] ? [] : [.. work.Dossier.Where(line => line.State != DossierState.Checked && first.DossierNeeded.Contains(line.Code))];
+        work.FindsOutcome || work.Outcomes is not [var first, ..]
+            ? []
+            :
+            [
+                .. work.Dossier.Where(line =>
+                    line.State != DossierState.Checked && first.DossierNeeded.Contains(line.Code)
+                ),
+            ];
 
     /// <summary>There is one usual way on, which needs neither a choice nor a reason.</summary>
-    private static bool IsStraight(WorkItemView work) => work.FindsOutcome
-        || work.Outcomes is [var first, ..] && (work.Outcomes.Count == 1 || !work.Decides) && !first.CommentRequired && first.ReturnsTo.Count == 0;
+    private static bool IsStraight(WorkItemView work) =>
+        work.FindsOutcome
+        || work.Outcomes is [var first, ..]
+            && (work.Outcomes.Count == 1 || !work.Decides)
+            && !first.CommentRequired
+            && first.ReturnsTo.Count == 0;
 }

@@ -10,61 +10,137 @@ namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>One of many work items that are completed together.</summary>
 /// <param name="Data">what is its own; laid over what all of them share, like its own outcome and comment</param>
-public sealed record BulkCompletionItem(string? Id, int? Version = null, JsonElement? Data = null, IReadOnlyDictionary<string, DossierTickRequest>? Dossier = null, string? Outcome = null, string? Comment = null);
+public sealed record BulkCompletionItem(
+    string? Id,
+    int? Version = null,
+    JsonElement? Data = null,
+    IReadOnlyDictionary<string, DossierTickRequest>? Dossier = null,
+    string? Outcome = null,
+    string? Comment = null
+);
 
 /// <summary>Identical steps of many cases, done with one outcome.</summary>
 /// <param name="Data">the fields that all of them share</param>
-public sealed record CompleteManyRequest(IReadOnlyList<BulkCompletionItem>? Items, string? Outcome = null, JsonElement? Data = null, string? Comment = null);
+public sealed record CompleteManyRequest(
+    IReadOnlyList<BulkCompletionItem>? Items,
+    string? Outcome = null,
+    JsonElement? Data = null,
+    string? Comment = null
+);
 
 /// <summary>What came of one of many.</summary>
 /// <param name="Code">why not; null when it was done</param>
 /// <param name="Errors">sentences by path</param>
-public sealed record BulkRowView(string Id, bool Done, string? Code, string? Sentence, IReadOnlyDictionary<string, IReadOnlyList<string>>? Errors);
+public sealed record BulkRowView(
+    string Id,
+    bool Done,
+    string? Code,
+    string? Sentence,
+    IReadOnlyDictionary<string, IReadOnlyList<string>>? Errors
+);
 
 public sealed record BulkView(IReadOnlyList<BulkRowView> Items);
 
 /// <summary>Does the same to many work items. Each is an ordinary act in its own case: one that is refused leaves the others alone, and sent twice it is done once.</summary>
 public sealed class BulkCommands(WorkItemCommands acts)
 {
-    public static readonly Refusal TooMany = Refusal.At("items", "too-many",
-        new($"Mỗi lần làm được từ 1 đến {PickedItems.Most} việc. Đồng chí chọn lại.", $"From 1 to {PickedItems.Most} items can be done at once."));
+    public static readonly Refusal TooMany = Refusal.At(
+        "items",
+        "too-many",
+        new(
+            $"Mỗi lần làm được từ 1 đến {PickedItems.Most} việc. Đồng chí chọn lại.",
+            $"From 1 to {PickedItems.Most} items can be done at once."
+        )
+    );
 
     /// <summary>Lends them to a colleague.</summary>
-    public Task<BulkView> HandOverAsync(Viewer viewer, IReadOnlyList<string> items, PersonId to, string? reason, Idempotency? idempotency, Language language) =>
-        EachAsync(items, idempotency, language, (key, _, own) => acts.DelegateAsync(viewer, key, to, reason, own));
+    public Task<BulkView> HandOverAsync(
+        Viewer viewer,
+        IReadOnlyList<string> items,
+        PersonId to,
+        string? reason,
+        Idempotency? idempotency,
+        Language language
+    ) => EachAsync(items, idempotency, language, (key, _, own) => acts.DelegateAsync(viewer, key, to, reason, own));
 
     /// <summary>Takes them out of the queue.</summary>
-    public Task<BulkView> ClaimAsync(Viewer viewer, IReadOnlyList<string> items, Idempotency? idempotency, Language language) =>
-        EachAsync(items, idempotency, language, (key, _, own) => acts.ClaimAsync(viewer, key, own));
+    public Task<BulkView> ClaimAsync(
+        Viewer viewer,
+        IReadOnlyList<string> items,
+        Idempotency? idempotency,
+        Language language
+    ) => EachAsync(items, idempotency, language, (key, _, own) => acts.ClaimAsync(viewer, key, own));
 
     /// <summary>Gives back what he has taken, to the queue or to who lent it, and takes back what he has lent.</summary>
-    public Task<BulkView> ReleaseAsync(Viewer viewer, IReadOnlyList<string> items, Idempotency? idempotency, Language language) =>
-        EachAsync(items, idempotency, language, (key, _, own) => acts.ReleaseAsync(viewer, key, own));
+    public Task<BulkView> ReleaseAsync(
+        Viewer viewer,
+        IReadOnlyList<string> items,
+        Idempotency? idempotency,
+        Language language
+    ) => EachAsync(items, idempotency, language, (key, _, own) => acts.ReleaseAsync(viewer, key, own));
 
-    public Task<BulkView> CompleteAsync(Viewer viewer, CompleteManyRequest request, Idempotency? idempotency, Language language) =>
-        EachAsync([.. (request.Items ?? []).Select(item => item.Id ?? "")], idempotency, language, (key, at, own) => acts.CompleteAsync(viewer, key, Of(request, request.Items![at]), own));
+    public Task<BulkView> CompleteAsync(
+        Viewer viewer,
+        CompleteManyRequest request,
+        Idempotency? idempotency,
+        Language language
+    ) =>
+        EachAsync([.. (request.Items ?? []).Select(item => item.Id ?? "")], idempotency, language, (key, at, own) =>
+            acts.CompleteAsync(viewer, key, Of(request, request.Items![at]), own)
+        );
 
     /// <summary>The ordinary completion of one of them.</summary>
-    public static CompleteRequest Of(CompleteManyRequest many, BulkCompletionItem item) => new(item.Outcome ?? many.Outcome, Over(many.Data, item.Data), item.Dossier, item.Comment ?? many.Comment, null, item.Version) { OnSheet = true };
+    public static CompleteRequest Of(CompleteManyRequest many, BulkCompletionItem item) =>
+        new(
+            item.Outcome ?? many.Outcome,
+            Over(many.Data, item.Data),
+            item.Dossier,
+            item.Comment ?? many.Comment,
+            null,
+            item.Version
+        )
+        {
+            OnSheet = true,
+        };
 
     /// <summary>The fields of one, over those of the other.</summary>
     public static JsonElement? Over(JsonElement? shared, JsonElement? own)
     {
-        if (own is not { ValueKind: JsonValueKind.Object } mine) return shared;
-        if (shared is not { ValueKind: JsonValueKind.Object } all) return own;
+        if (own is not { ValueKind: JsonValueKind.Object } mine)
+            return shared;
+        if (shared is not { ValueKind: JsonValueKind.Object } all)
+            return own;
         var data = JsonNode.Parse(all.GetRawText())!.AsObject();
-        foreach (var field in mine.EnumerateObject()) data[field.Name] = JsonNode.Parse(field.Value.GetRawText());
+        foreach (var field in mine.EnumerateObject())
+            data[field.Name] = JsonNode.Parse(field.Value.GetRawText());
         return JsonSerializer.SerializeToElement(data);
     }
 
-    private static async Task<BulkView> EachAsync(IReadOnlyList<string> items, Idempotency? idempotency, Language language, Func<WorkItemKey, int, Idempotency?, Task<ActResult>> act)
+    private static async Task<BulkView> EachAsync(
+        IReadOnlyList<string> items,
+        Idempotency? idempotency,
+        Language language,
+        Func<WorkItemKey, int, Idempotency?, Task<ActResult>> act
+    )
     {
         var rows = new List<BulkRowView>(items.Count);
         for (var at = 0; at < items.Count; at++)
         {
-            var result = WorkItemKey.TryParse(items[at], out var key) ? await act(key, at, idempotency is null ? null : idempotency with { Key = $"{idempotency.Key} {key}" }) : ActResult.No(Refusals.NotFound);
-            rows.Add(new(items[at], result.IsDone, result.Refusal?.Code, result.Refusal?.Sentence.In(language),
-                result.Refusal?.Errors.ToDictionary(error => error.Key, error => (IReadOnlyList<string>)[.. error.Value.Select(sentence => sentence.In(language))])));
+            var result = WorkItemKey.TryParse(items[at], out var key)
+                ? await act(key, at, idempotency is null ? null : idempotency with { Key = $"{idempotency.Key} {key}" })
+                : ActResult.No(Refusals.NotFound);
+            rows.Add(
+                new(
+                    items[at],
+                    result.IsDone,
+                    result.Refusal?.Code,
+                    result.Refusal?.Sentence.In(language),
+                    result.Refusal?.Errors.ToDictionary(
+                        error => error.Key,
+                        error => (IReadOnlyList<string>)[.. error.Value.Select(sentence => sentence.In(language))]
+                    )
+                )
+            );
         }
         return new(rows);
     }

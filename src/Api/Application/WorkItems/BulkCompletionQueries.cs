@@ -17,32 +17,68 @@ namespace Procedures.Api.Application.WorkItems;
 /// <param name="Outcomes">one of them holds for every row that chooses none</param>
 /// <param name="Trouble">why this step is not done together; null when it is</param>
 public sealed record BulkCompletionView(
-    IReadOnlyList<string> Steps, IReadOnlyList<FieldView> Shared, IReadOnlyList<FieldView> Own, IReadOnlyList<OutcomeView> Outcomes, DraftChoice? Draft, IReadOnlyList<BulkCompletionRowView> Rows, string? Trouble)
+    IReadOnlyList<string> Steps,
+    IReadOnlyList<FieldView> Shared,
+    IReadOnlyList<FieldView> Own,
+    IReadOnlyList<OutcomeView> Outcomes,
+    DraftChoice? Draft,
+    IReadOnlyList<BulkCompletionRowView> Rows,
+    string? Trouble
+)
 {
     /// <summary>The drawn sheet; null: the work was ticked.</summary>
     public SheetKey? Sheet { get; init; }
+
     /// <summary>What the sitting is for: the name of its campaign; null: the sheet belongs to none.</summary>
     public string? Campaign { get; init; }
+
     /// <summary>What the sheet is called as a whole; null: by its steps.</summary>
     public string? Name { get; init; }
+
     /// <summary>Whose sheet it is; null: the work was ticked.</summary>
     public string? Organisation { get; init; }
+
     /// <summary>The sheets of the same sitting to which work has come, this one among them.</summary>
     public IReadOnlyList<SheetPartView> Parts { get; init; } = [];
+
     /// <summary>The rows as they are filled in.</summary>
-    public IReadOnlyList<BulkLineView> Lines { get; init { field = value; places = null; } } = [.. Rows.Select(row => new BulkLineView([row]))];
+    public IReadOnlyList<BulkLineView> Lines
+    {
+        get;
+        init
+        {
+            field = value;
+            places = null;
+        }
+    } = [.. Rows.Select(row => new BulkLineView([row]))];
 
     /// <summary>What can be answered for all rows at one tap.</summary>
-    public IReadOnlyList<string> Same => [.. Lines.Where(line => line is { IsOpen: true, IsAlone: false })
-        .SelectMany(line => (line.Item!.Together?.Same ?? []).Where(same => same.Set.EnumerateObject().Any(answer => HasPlace(line, answer.Name)))).Select(same => same.Label).Distinct()];
+    public IReadOnlyList<string> Same =>
+        [
+            .. Lines
+                .Where(line => line is { IsOpen: true, IsAlone: false })
+                .SelectMany(line =>
+                    (line.Item!.Together?.Same ?? []).Where(same =>
+                        same.Set.EnumerateObject().Any(answer => HasPlace(line, answer.Name))
+                    )
+                )
+                .Select(same => same.Label)
+                .Distinct(),
+        ];
 
     /// <summary>Whether a row can be answered there: rows and files have no room on a sheet.</summary>
-    public bool HasPlace(BulkLineView line, string field) => Own.Any(own => own.Id == field) || line.More.Any(more => more.Id == field);
+    public bool HasPlace(BulkLineView line, string field) =>
+        Own.Any(own => own.Id == field) || line.More.Any(more => more.Id == field);
 
     private Dictionary<WorkItemKey, BulkLineView>? places;
 
     /// <summary>The line in which a row stands.</summary>
-    public BulkLineView LineOf(BulkCompletionRowView row) => (places ??= Lines.SelectMany(line => line.Rows.Select(one => (one.Key, line))).ToDictionary(one => one.Key, one => one.line))[row.Key];
+    public BulkLineView LineOf(BulkCompletionRowView row) =>
+        (
+            places ??= Lines
+                .SelectMany(line => line.Rows.Select(one => (one.Key, line)))
+                .ToDictionary(one => one.Key, one => one.line)
+        )[row.Key];
 }
 
 /// <summary>A part of a sitting: one sheet of an organisation in a campaign.</summary>
@@ -63,7 +99,8 @@ public sealed record BulkCompletionRowView(WorkItemKey Key, WorkItemView? Item, 
     public bool IsOpen => PutOff is null && Item is { Mine: true, State: "open" or "claimed" or "confirm" };
 
     /// <summary>Papers of the dossier that still have to be checked.</summary>
-    public IReadOnlyList<DossierLineView> Papers => Item is null ? [] : [.. Item.Dossier.Where(line => line.State != "checked")];
+    public IReadOnlyList<DossierLineView> Papers =>
+        Item is null ? [] : [.. Item.Dossier.Where(line => line.State != "checked")];
 }
 
 /// <summary>One line of the sheet: a row, or several that are done at once.</summary>
@@ -72,14 +109,25 @@ public sealed record BulkLineView(IReadOnlyList<BulkCompletionRowView> Rows)
     /// <summary>By which its inputs are called.</summary>
     public WorkItemKey Key => Rows[0].Key;
     public bool IsOpen => Rows.Any(row => row.IsOpen);
+
     /// <summary>The work that it shows: of several the first that is open.</summary>
-    public WorkItemView? Item => (Rows.FirstOrDefault(row => row.IsOpen) ?? Rows.FirstOrDefault(row => row.Item is not null))?.Item;
+    public WorkItemView? Item =>
+        (Rows.FirstOrDefault(row => row.IsOpen) ?? Rows.FirstOrDefault(row => row.Item is not null))?.Item;
+
     /// <summary>Fields that open below it.</summary>
     public IReadOnlyList<FieldView> More { get; init; } = [];
+
     /// <summary>What it may choose for itself; none: what holds for all.</summary>
     public IReadOnlyList<OutcomeView> Outcomes { get; init; } = [];
+
     /// <summary>The one that is meant while it chooses none: the usual way of work that is no decision.</summary>
-    public OutcomeView? Straight => Item is { FindsOutcome: false, Decides: false } ? Outcomes is [var first, ..] ? first : null : null;
+    public OutcomeView? Straight =>
+        Item is { FindsOutcome: false, Decides: false }
+            ? Outcomes is [var first, ..]
+                ? first
+                : null
+            : null;
+
     /// <summary>It asks for more than a sheet has room for, and is done on its own page.</summary>
     public bool IsAlone { get; init; }
 
@@ -93,81 +141,196 @@ public sealed record BulkStepView(string Name, IReadOnlyList<WorkItemKey> Items)
 /// Reads work items as one sheet. Where the drawing does not say what stands where, what people write about the case itself (a number, a name, a person) has a column
 /// of its own; a date, a choice or a longer text holds for all. Votes, papers with a number and forms with rows then have sheets of their own.
 /// </summary>
-public sealed class BulkCompletionQueries(WorkItemQueries work, InboxStore inbox, SheetStore sheets, QuotaLists lists, DefinitionStore definitions, Views views)
+public sealed class BulkCompletionQueries(
+    WorkItemQueries work,
+    InboxStore inbox,
+    SheetStore sheets,
+    QuotaLists lists,
+    DefinitionStore definitions,
+    Views views
+)
 {
     /// <summary>More columns than these do not fit beside each other: then each case has its own page.</summary>
     private const int MostColumns = 4;
 
-    public async Task<(IReadOnlyList<BulkStepView> Steps, BulkCompletionView? Sheet)> ReadAsync(Viewer viewer, IReadOnlyList<WorkItemKey> items, Language language)
+    public async Task<(IReadOnlyList<BulkStepView> Steps, BulkCompletionView? Sheet)> ReadAsync(
+        Viewer viewer,
+        IReadOnlyList<WorkItemKey> items,
+        Language language
+    )
     {
         var rows = await RowsAsync(viewer, items, language);
-        if (rows.Where(row => row.Item is not null).Select(row => row.Item!.Together?.Key).Distinct().ToArray() is [{ } only] && SheetKey.Read(only) is { } sheet) return ([], DrawnSheet.Of(sheet, rows, language));
-        var steps = rows.Where(row => row.Item is not null).GroupBy(row => (row.Item!.Case.Procedure, row.Item.Step.Id))
-            .Select(group => new BulkStepView(group.First().Item!.Step.Name, [.. group.Select(row => row.Key)])).ToArray();
+        if (
+            rows.Where(row => row.Item is not null).Select(row => row.Item!.Together?.Key).Distinct().ToArray()
+                is [{ } only]
+            && SheetKey.Read(only) is { } sheet
+        )
+            return ([], DrawnSheet.Of(sheet, rows, language));
+        var steps = rows.Where(row => row.Item is not null)
+            .GroupBy(row => (row.Item!.Case.Procedure, row.Item.Step.Id))
+            .Select(group => new BulkStepView(group.First().Item!.Step.Name, [.. group.Select(row => row.Key)]))
+            .ToArray();
         return (steps, steps.Length == 1 ? Sheet(rows, language) : null);
     }
 
     /// <summary>A drawn sheet of one organisation, as far as the viewer has its rows.</summary>
     /// <param name="items">rows that were on it when it was sent; none: those that wait now</param>
-    public async Task<BulkCompletionView> ReadAsync(Viewer viewer, SheetKey sheet, IReadOnlyList<WorkItemKey> items, Language language)
+    public async Task<BulkCompletionView> ReadAsync(
+        Viewer viewer,
+        SheetKey sheet,
+        IReadOnlyList<WorkItemKey> items,
+        Language language
+    )
     {
-        var open = (await work.OnSheetAsync(viewer, sheet, language)).ToDictionary(item => WorkItemKey.Parse(item.Id, null));
+        var open = (await work.OnSheetAsync(viewer, sheet, language)).ToDictionary(item =>
+            WorkItemKey.Parse(item.Id, null)
+        );
         var gone = await GoneAsync(viewer, [.. items.Where(key => !open.ContainsKey(key))], language);
-        BulkCompletionRowView[] rows = items.Count > 0 ? [.. items.Select(key => gone.GetValueOrDefault(key) ?? new(key, open[key], null))]
-            : [.. open.OrderBy(pair => NameOrder.Of(pair.Value.Case.Subject.Name), StringComparer.Ordinal).Select(pair => new BulkCompletionRowView(pair.Key, pair.Value, null))];
+        BulkCompletionRowView[] rows =
+            items.Count > 0
+                ? [.. items.Select(key => gone.GetValueOrDefault(key) ?? new(key, open[key], null))]
+                :
+                [
+                    .. open.OrderBy(pair => NameOrder.Of(pair.Value.Case.Subject.Name), StringComparer.Ordinal)
+                        .Select(pair => new BulkCompletionRowView(pair.Key, pair.Value, null)),
+                ];
         return DrawnSheet.Of(sheet, rows, language) with
         {
-            Parts = await PartsAsync(viewer, sheet, language), Campaign = sheet.Campaign is { } campaign && rows.Length > 0 ? await inbox.CampaignNameAsync(campaign) : null,
-            Organisation = views.Context(viewer, language).Organisations.NameOf(sheet.Organisation, language == Language.English),
-            Name = definitions.Published.SelectMany(drawn => drawn.Nodes.Values.OfType<HumanStep>()).FirstOrDefault(step => step.Together?.Sheet == sheet.Sheet && step.Together.Name is not null)?.Together!.Name?.In(language),
+            Parts = await PartsAsync(viewer, sheet, language),
+            Campaign =
+                sheet.Campaign is { } campaign && rows.Length > 0 ? await inbox.CampaignNameAsync(campaign) : null,
+            Organisation = views
+                .Context(viewer, language)
+                .Organisations.NameOf(sheet.Organisation, language == Language.English),
+            Name = definitions
+                .Published.SelectMany(drawn => drawn.Nodes.Values.OfType<HumanStep>())
+                .FirstOrDefault(step => step.Together?.Sheet == sheet.Sheet && step.Together.Name is not null)
+                ?.Together!.Name?.In(language),
         };
     }
 
     /// <summary>What else the same organisation does in the campaign: the parts of one sitting. None where the sheet stands alone.</summary>
     private async Task<IReadOnlyList<SheetPartView>> PartsAsync(Viewer viewer, SheetKey sheet, Language language)
     {
-        if (sheet is not { Campaign: { } campaign, On: null }) return [];
+        if (sheet is not { Campaign: { } campaign, On: null })
+            return [];
         var context = views.Context(viewer, language);
-        var names = definitions.Published.SelectMany(drawn => drawn.Nodes.Values.OfType<HumanStep>()).Where(step => step.Together is not null).GroupBy(step => step.Together!.Sheet)
-            .ToDictionary(steps => sheet with { Sheet = steps.Key }, steps => steps.Select(step => step.Together!.Name).FirstOrDefault(name => name is not null) ?? steps.First().Label);
-        var parts = await sheets.ProgressAsync(campaign, context.Organisations.PathAt(sheet.Organisation, context.Today), names.Keys);
-        return [.. parts.Select(part => new SheetPartView(part.Sheet.ToString(), context.Say(names[part.Sheet]), part.All, part.Open))];
+        var names = definitions
+            .Published.SelectMany(drawn => drawn.Nodes.Values.OfType<HumanStep>())
+            .Where(step => step.Together is not null)
+            .GroupBy(step => step.Together!.Sheet)
+            .ToDictionary(
+                steps => sheet with { Sheet = steps.Key },
+                steps =>
+                    steps.Select(step => step.Together!.Name).FirstOrDefault(name => name is not null)
+                    ?? steps.First().Label
+            );
+        var parts = await sheets.ProgressAsync(
+            campaign,
+            context.Organisations.PathAt(sheet.Organisation, context.Today),
+            names.Keys
+        );
+        return
+        [
+            .. parts.Select(part => new SheetPartView(
+                part.Sheet.ToString(),
+                context.Say(names[part.Sheet]),
+                part.All,
+                part.Open
+            )),
+        ];
     }
 
     /// <summary>Where the sitting goes on for who has written all that waited; null: nowhere.</summary>
     public async Task<SheetPartView?> NextAsync(Viewer viewer, BulkCompletionView sheet)
     {
         foreach (var part in sheet.Parts.Where(part => part.Open > 0))
-            if (SheetKey.Read(part.Key) is { } key && await inbox.HasAsync(viewer.ForReads(), key)) return part;
+            if (SheetKey.Read(part.Key) is { } key && await inbox.HasAsync(viewer.ForReads(), key))
+                return part;
         return null;
     }
 
     /// <summary>How the rows of a drawn sheet stand to their quota, with the others of their list; null: nobody counts them.</summary>
     /// <param name="sheet">with what was typed in its fields</param>
     /// <param name="isDecided">whether a row is decided with the sheet</param>
-    public async Task<SheetQuota?> QuotaAsync(Viewer viewer, BulkCompletionView sheet, Func<BulkCompletionRowView, bool> isDecided, Language language)
+    public async Task<SheetQuota?> QuotaAsync(
+        Viewer viewer,
+        BulkCompletionView sheet,
+        Func<BulkCompletionRowView, bool> isDecided,
+        Language language
+    )
     {
-        if (sheet.Sheet is not { } key) return null;
+        if (sheet.Sheet is not { } key)
+            return null;
         var context = views.Context(viewer, language);
-        OwnRow[] voted = [.. sheet.Rows.Where(row => row is { IsOpen: true, Item.Together.Quota: not null } && row.Item.Form.Fields.Any(field => field.Ballot is not null))
-            .Select(row => new OwnRow(row.Key, row.Item!.Version, row.Item.Step.Id, row.Item.Together!.Quota!.Row.Ballot))];
-        QuotaRow[] others = voted.Length == 0 ? [] : [.. (await lists.BesideAsync(key, voted, CaseCommands.Actor(viewer, key.Organisation, context), context)).Values];
+        OwnRow[] voted =
+        [
+            .. sheet
+                .Rows.Where(row =>
+                    row is { IsOpen: true, Item.Together.Quota: not null }
+                    && row.Item.Form.Fields.Any(field => field.Ballot is not null)
+                )
+                .Select(row => new OwnRow(
+                    row.Key,
+                    row.Item!.Version,
+                    row.Item.Step.Id,
+                    row.Item.Together!.Quota!.Row.Ballot
+                )),
+        ];
+        QuotaRow[] others =
+            voted.Length == 0
+                ? []
+                :
+                [
+                    .. (
+                        await lists.BesideAsync(
+                            key,
+                            voted,
+                            CaseCommands.Actor(viewer, key.Organisation, context),
+                            context
+                        )
+                    ).Values,
+                ];
         return SheetQuota.Of(sheet, isDecided, others, language);
     }
 
     /// <summary>Rows that were on the sheet when it was sent. Most of them are done or wait for a second person, and are read together; of others there is more to tell.</summary>
-    private async Task<Dictionary<WorkItemKey, BulkCompletionRowView>> GoneAsync(Viewer viewer, IReadOnlyList<WorkItemKey> items, Language language)
+    private async Task<Dictionary<WorkItemKey, BulkCompletionRowView>> GoneAsync(
+        Viewer viewer,
+        IReadOnlyList<WorkItemKey> items,
+        Language language
+    )
     {
         var context = views.Context(viewer, language);
         var gone = new Dictionary<WorkItemKey, BulkCompletionRowView>(items.Count);
-        foreach (var (state, item, isDone, by) in await sheets.GoneAsync(viewer.ForReads(), [.. items.Select(key => (key.Case, key.Item))]))
+        foreach (
+            var (state, item, isDone, by) in await sheets.GoneAsync(
+                viewer.ForReads(),
+                [.. items.Select(key => (key.Case, key.Item))]
+            )
+        )
             if (isDone is not null || item.Pending is not null)
-                gone.Add(new(state.Id, item.Id), new(new(state.Id, item.Id), WorkItemViews.Gone(state, item, isDone, views.Definition(state), context), by) { DoneByName = by is { } person ? context.NameOf(person) : null });
-        foreach (var row in await RowsAsync(viewer, [.. items.Where(key => !gone.ContainsKey(key))], language)) gone.Add(row.Key, row);
+                gone.Add(
+                    new(state.Id, item.Id),
+                    new(
+                        new(state.Id, item.Id),
+                        WorkItemViews.Gone(state, item, isDone, views.Definition(state), context),
+                        by
+                    )
+                    {
+                        DoneByName = by is { } person ? context.NameOf(person) : null,
+                    }
+                );
+        foreach (var row in await RowsAsync(viewer, [.. items.Where(key => !gone.ContainsKey(key))], language))
+            gone.Add(row.Key, row);
         return gone;
     }
 
-    private async Task<List<BulkCompletionRowView>> RowsAsync(Viewer viewer, IReadOnlyList<WorkItemKey> items, Language language)
+    private async Task<List<BulkCompletionRowView>> RowsAsync(
+        Viewer viewer,
+        IReadOnlyList<WorkItemKey> items,
+        Language language
+    )
     {
         var context = views.Context(viewer, language);
         var rows = new List<BulkCompletionRowView>(items.Count);
@@ -184,19 +347,55 @@ public sealed class BulkCompletionQueries(WorkItemQueries work, InboxStore inbox
     {
         var open = rows.Where(row => row.IsOpen).Select(row => row.Item!).ToArray();
         var first = open.FirstOrDefault() ?? rows.First(row => row.Item is not null).Item!;
-        var fields = first.Form.Fields.Where(field => field.Shown && !field.ReadOnly && open.All(item => item.Form.Fields.Any(same => same.Id == field.Id && same.Shown))).ToArray();
+        var fields = first
+            .Form.Fields.Where(field =>
+                field.Shown
+                && !field.ReadOnly
+                && open.All(item => item.Form.Fields.Any(same => same.Id == field.Id && same.Shown))
+            )
+            .ToArray();
         bool IsOwn(FieldView field) => field.Type is "text" or "number" or "member" or "organisation" && !IsSame(field);
-        bool IsSame(FieldView field) => open.Length > 1 && Values(field) is [not null, ..] values && values.Distinct().Count() == 1;
-        string?[] Values(FieldView field) => [.. open.Select(item => item.Form.Fields.First(same => same.Id == field.Id).Value?.GetRawText())];
-        FieldView Once(FieldView field) => field with { Value = Values(field).OfType<string>().Distinct().ToArray() is [var only] ? JsonDocument.Parse(only).RootElement : null };
+        bool IsSame(FieldView field) =>
+            open.Length > 1 && Values(field) is [not null, ..] values && values.Distinct().Count() == 1;
+        string?[] Values(FieldView field) =>
+            [.. open.Select(item => item.Form.Fields.First(same => same.Id == field.Id).Value?.GetRawText())];
+        FieldView Once(FieldView field) =>
+            field with
+            {
+                Value = Values(field).OfType<string>().Distinct().ToArray() is [var only]
+                    ? JsonDocument.Parse(only).RootElement
+                    : null,
+            };
 
         FieldView[] usable = [.. fields.Where(field => field.Type is not ("repeat" or "file"))];
         FieldView[] own = [.. usable.Where(IsOwn)];
         // a final outcome is looked at once more, case by case; what goes back has a reason of its own
-        OutcomeView[] outcomes = [.. first.Outcomes.Where(outcome => !outcome.Final && outcome.ReturnsTo.Count == 0 && open.All(item => item.Outcomes.Any(same => same.Id == outcome.Id)))];
-        var alone = first.StandsAlone || first.Sheet?.Part is not null || own.Length > MostColumns || fields.Any(field => field.Required && field.Type is "repeat" or "file")
+        OutcomeView[] outcomes =
+        [
+            .. first.Outcomes.Where(outcome =>
+                !outcome.Final
+                && outcome.ReturnsTo.Count == 0
+                && open.All(item => item.Outcomes.Any(same => same.Id == outcome.Id))
+            ),
+        ];
+        var alone =
+            first.StandsAlone
+            || first.Sheet?.Part is not null
+            || own.Length > MostColumns
+            || fields.Any(field => field.Required && field.Type is "repeat" or "file")
             || (first.Outcomes.Count > 0 && outcomes.Length == 0);
-        var trouble = alone && open.Length > 0 ? new Text("Bước này phải ghi riêng từng hồ sơ.", "This step is done case by case.").In(language) : null;
-        return new([first.Step.Name], [.. usable.Except(own).Select(Once)], own, outcomes, open.Select(item => item.Draft).FirstOrDefault(draft => draft is not null), rows, trouble);
+        var trouble =
+            alone && open.Length > 0
+                ? new Text("Bước này phải ghi riêng từng hồ sơ.", "This step is done case by case.").In(language)
+                : null;
+        return new(
+            [first.Step.Name],
+            [.. usable.Except(own).Select(Once)],
+            own,
+            outcomes,
+            open.Select(item => item.Draft).FirstOrDefault(draft => draft is not null),
+            rows,
+            trouble
+        );
     }
 }

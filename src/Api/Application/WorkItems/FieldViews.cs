@@ -12,7 +12,13 @@ namespace Procedures.Api.Application.WorkItems;
 /// <param name="Examples">an object by field id; null outside the demo</param>
 /// <param name="OptionsOf">the choices of a field whose options come from the register or an earlier form, by its path ("sponsors.member")</param>
 /// <param name="Shown">whether the form as it is filled asks for a field; only conditional ones are asked about</param>
-internal sealed record FormSources(JsonElement? Values, JsonElement? Examples, Func<string, IReadOnlyList<OptionView>> OptionsOf, Func<Field, bool> Shown, string Path = "")
+internal sealed record FormSources(
+    JsonElement? Values,
+    JsonElement? Examples,
+    Func<string, IReadOnlyList<OptionView>> OptionsOf,
+    Func<Field, bool> Shown,
+    string Path = ""
+)
 {
     public static readonly FormSources None = new(null, null, _ => [], _ => true);
 
@@ -31,67 +37,191 @@ internal static class FieldViews
 {
     public static IReadOnlyList<FieldView> Of(ImmutableArray<Field> fields, FormSources sources, ViewContext context)
     {
-        if (fields.All(field => field.ShownWhen is null)) return [.. fields.Select(field => Of(field, sources, context))];
-        HashSet<string> typed = ["outcome", "terms", .. fields.Where(field => !field.ReadOnly).Select(field => field.Id)];
-        return [.. fields.Select(field => Of(field, sources, context) with { Follows = field.ShownWhen?.References.Any(reference => !reference.IsRule && reference.Name.Split('.').Any(typed.Contains)) == true })];
+        if (fields.All(field => field.ShownWhen is null))
+            return [.. fields.Select(field => Of(field, sources, context))];
+        HashSet<string> typed =
+        [
+            "outcome",
+            "terms",
+            .. fields.Where(field => !field.ReadOnly).Select(field => field.Id),
+        ];
+        return
+        [
+            .. fields.Select(field =>
+                Of(field, sources, context) with
+                {
+                    Follows =
+                        field.ShownWhen?.References.Any(reference =>
+                            !reference.IsRule && reference.Name.Split('.').Any(typed.Contains)
+                        ) == true,
+                }
+            ),
+        ];
     }
 
     private static FieldView Of(Field field, FormSources sources, ViewContext context)
     {
         var value = At(field.ReadOnly ? sources.Given ?? sources.Values : sources.Values, field.Id);
         var options = Options(field, sources, context);
-        var inside = field.Type == FieldType.Repeat ? Of(field.Fields, sources with { Values = null, Given = null, Examples = FirstRow(At(sources.Examples, field.Id)), Shown = _ => true, Demanded = _ => false, Path = field.Id + "." }, context) : null;
-        if (inside is not null && value is { ValueKind: JsonValueKind.Array } rows) inside = [.. field.Fields.Zip(inside, (column, view) => column.Type is FieldType.Member or FieldType.Organisation ? view with { Named = NamedIn(rows, column, view, sources, context) } : view)];
+        var inside =
+            field.Type == FieldType.Repeat
+                ? Of(
+                    field.Fields,
+                    sources with
+                    {
+                        Values = null,
+                        Given = null,
+                        Examples = FirstRow(At(sources.Examples, field.Id)),
+                        Shown = _ => true,
+                        Demanded = _ => false,
+                        Path = field.Id + ".",
+                    },
+                    context
+                )
+                : null;
+        if (inside is not null && value is { ValueKind: JsonValueKind.Array } rows)
+            inside =
+            [
+                .. field.Fields.Zip(inside, (column, view) =>
+                    column.Type is FieldType.Member or FieldType.Organisation
+                        ? view with
+                        {
+                            Named = NamedIn(rows, column, view, sources, context),
+                        }
+                        : view
+                ),
+            ];
         return new FieldView
         {
-            Id = field.Id, Type = TypeName(field.Type), Label = context.Say(field.Label), Required = field.Required || field.RequiredWhen is not null && sources.Demanded(field), Conditional = field.ShownWhen is not null,
-            Shown = field.ShownWhen is null || sources.Shown(field), Help = field.Help is { } help ? context.Say(help) : null, Options = options, OptionsFrom = field.OptionsFrom,
-            Min = field.Min, Max = field.Max, Whole = field.Whole, MinItems = field.MinItems, MaxItems = field.MaxItems, Fields = inside, Future = field.Future, ReadOnly = field.ReadOnly, Private = field.Private,
+            Id = field.Id,
+            Type = TypeName(field.Type),
+            Label = context.Say(field.Label),
+            Required = field.Required || field.RequiredWhen is not null && sources.Demanded(field),
+            Conditional = field.ShownWhen is not null,
+            Shown = field.ShownWhen is null || sources.Shown(field),
+            Help = field.Help is { } help ? context.Say(help) : null,
+            Options = options,
+            OptionsFrom = field.OptionsFrom,
+            Min = field.Min,
+            Max = field.Max,
+            Whole = field.Whole,
+            MinItems = field.MinItems,
+            MaxItems = field.MaxItems,
+            Fields = inside,
+            Future = field.Future,
+            ReadOnly = field.ReadOnly,
+            Private = field.Private,
             Origin = sources.Path.Length == 0 ? sources.OriginOf(field.Id, value) : null,
-            Value = value, ValueWords = value is { } given ? Print(field, given, options, sources, context) : null, Example = At(sources.Examples, field.Id),
+            Value = value,
+            ValueWords = value is { } given ? Print(field, given, options, sources, context) : null,
+            Example = At(sources.Examples, field.Id),
         };
     }
 
     public static string TypeName(FieldType type) => JsonNamingPolicy.CamelCase.ConvertName(type.ToString());
 
-    private static IReadOnlyList<OptionView>? Options(Field field, FormSources sources, ViewContext context) => field switch
-    {
-        { Options.IsEmpty: false } => [.. field.Options.Select(option => OptionView.Of(option, context))],
-        { OptionsFrom: { } from } when RuleChoices.RuleOf(from) is { } rule => [.. RuleChoices.Of(context.Rules.TryAt(rule, context.Today, out var value) ? value : null).Select(option => OptionView.Of(option, context))],
-        { OptionsFrom: not null } => sources.OptionsOf(sources.Path + field.Id),
-        { Type: FieldType.Choice or FieldType.MultiChoice } => [],
-        _ => null,
-    };
+    private static IReadOnlyList<OptionView>? Options(Field field, FormSources sources, ViewContext context) =>
+        field switch
+        {
+            { Options.IsEmpty: false } => [.. field.Options.Select(option => OptionView.Of(option, context))],
+            { OptionsFrom: { } from } when RuleChoices.RuleOf(from) is { } rule =>
+            [
+                .. RuleChoices
+                    .Of(context.Rules.TryAt(rule, context.Today, out var value) ? value : null)
+                    .Select(option => OptionView.Of(option, context)),
+            ],
+            { OptionsFrom: not null } => sources.OptionsOf(sources.Path + field.Id),
+            { Type: FieldType.Choice or FieldType.MultiChoice } => [],
+            _ => null,
+        };
 
     internal static JsonElement? At(JsonElement? from, string id) =>
-        from is { ValueKind: JsonValueKind.Object } form && form.TryGetProperty(id, out var value) && value.ValueKind is not (JsonValueKind.Null or JsonValueKind.Undefined) ? value : null;
+        from is { ValueKind: JsonValueKind.Object } form
+        && form.TryGetProperty(id, out var value)
+        && value.ValueKind is not (JsonValueKind.Null or JsonValueKind.Undefined)
+            ? value
+            : null;
 
-    private static JsonElement? FirstRow(JsonElement? rows) => rows is { ValueKind: JsonValueKind.Array } list && list.GetArrayLength() > 0 ? list[0] : null;
+    private static JsonElement? FirstRow(JsonElement? rows) =>
+        rows is { ValueKind: JsonValueKind.Array } list && list.GetArrayLength() > 0 ? list[0] : null;
 
-    private static Dictionary<string, string> NamedIn(JsonElement rows, Field column, FieldView view, FormSources sources, ViewContext context) =>
-        rows.EnumerateArray().Select(row => At(row, column.Id)).OfType<JsonElement>().DistinctBy(Plain).ToDictionary(Plain, id => Print(column, id, view.Options, sources, context));
+    private static Dictionary<string, string> NamedIn(
+        JsonElement rows,
+        Field column,
+        FieldView view,
+        FormSources sources,
+        ViewContext context
+    ) =>
+        rows.EnumerateArray()
+            .Select(row => At(row, column.Id))
+            .OfType<JsonElement>()
+            .DistinctBy(Plain)
+            .ToDictionary(Plain, id => Print(column, id, view.Options, sources, context));
 
     /// <summary>A value as a sentence shows it.</summary>
-    private static string Print(Field field, JsonElement value, IReadOnlyList<OptionView>? options, FormSources sources, ViewContext context) => field.Type switch
-    {
-        FieldType.Date => Value.From(value).Day is { } day ? context.Day(day) : Plain(value),
-        FieldType.Number => Value.From(value).Number is { } number ? number.ToString(IsYear(field) ? "0" : "#,0.##", context.English ? CultureInfo.InvariantCulture : Vietnamese.Culture) : Plain(value),
-        FieldType.YesNo => value.ValueKind == JsonValueKind.True ? context.Say("Có", "Yes") : context.Say("Không", "No"),
-        FieldType.Choice => Label(Plain(value), options),
-        FieldType.MultiChoice => value.ValueKind == JsonValueKind.Array ? string.Join(", ", value.EnumerateArray().Select(each => Label(Plain(each), options))) : Label(Plain(value), options),
-        FieldType.Member => Value.From(value).Number is { } id ? Person((int)id, options, context) : Plain(value),
-        FieldType.Organisation => Value.From(value).Number is { } id ? context.Organisations.NameOf(new OrganisationId((int)id), context.English) : Plain(value),
-        FieldType.File => value.ValueKind == JsonValueKind.Array ? context.Say($"{value.GetArrayLength()} tệp", $"{value.GetArrayLength()} files") : Plain(value),
-        FieldType.Repeat => value.ValueKind == JsonValueKind.Array ? Rows(field, value, sources, context) : "",
-        FieldType.Scores => Value.At(value, Scores.Sum).Number is { } sum ? sum.ToString("#,0.##", context.English ? CultureInfo.InvariantCulture : Vietnamese.Culture) : "",
-        FieldType.Text or FieldType.LongText => Plain(value),
-    };
+    private static string Print(
+        Field field,
+        JsonElement value,
+        IReadOnlyList<OptionView>? options,
+        FormSources sources,
+        ViewContext context
+    ) =>
+        field.Type switch
+        {
+            FieldType.Date => Value.From(value).Day is { } day ? context.Day(day) : Plain(value),
+            FieldType.Number => Value.From(value).Number is { } number
+                ? number.ToString(
+                    IsYear(field) ? "0" : "#,0.##",
+                    context.English ? CultureInfo.InvariantCulture : Vietnamese.Culture
+                )
+                : Plain(value),
+            FieldType.YesNo => value.ValueKind == JsonValueKind.True
+                ? context.Say("Có", "Yes")
+                : context.Say("Không", "No"),
+            FieldType.Choice => Label(Plain(value), options),
+            FieldType.MultiChoice => value.ValueKind == JsonValueKind.Array
+                ? string.Join(", ", value.EnumerateArray().Select(each => Label(Plain(each), options)))
+                : Label(Plain(value), options),
+            FieldType.Member => Value.From(value).Number is { } id ? Person((int)id, options, context) : Plain(value),
+            FieldType.Organisation => Value.From(value).Number is { } id
+                ? context.Organisations.NameOf(new OrganisationId((int)id), context.English)
+                : Plain(value),
+            FieldType.File => value.ValueKind == JsonValueKind.Array
+                ? context.Say($"{value.GetArrayLength()} tệp", $"{value.GetArrayLength()} files")
+                : Plain(value),
+            FieldType.Repeat => value.ValueKind == JsonValueKind.Array ? Rows(field, value, sources, context) : "",
+            FieldType.Scores => Value.At(value, Scores.Sum).Number is { } sum
+                ? sum.ToString("#,0.##", context.English ? CultureInfo.InvariantCulture : Vietnamese.Culture)
+                : "",
+            FieldType.Text or FieldType.LongText => Plain(value),
+        };
 
     /// <summary>A number that can only be a year is written without the point of thousands.</summary>
     private static bool IsYear(Field field) => field is { Min: >= 1000, Max: < 10000 };
 
-    private static string Rows(Field field, JsonElement rows, FormSources sources, ViewContext context) => string.Join("; ", rows.EnumerateArray().Select(row =>
-        string.Join(", ", Of(field.Fields, sources with { Values = row, Given = null, Examples = null, Path = field.Id + "." }, context).Select(inside => inside.ValueWords).Where(words => !string.IsNullOrEmpty(words)))));
+    private static string Rows(Field field, JsonElement rows, FormSources sources, ViewContext context) =>
+        string.Join(
+            "; ",
+            rows.EnumerateArray()
+                .Select(row =>
+                    string.Join(
+                        ", ",
+                        Of(
+                                field.Fields,
+                                sources with
+                                {
+                                    Values = row,
+                                    Given = null,
+                                    Examples = null,
+                                    Path = field.Id + ".",
+                                },
+                                context
+                            )
+                            .Select(inside => inside.ValueWords)
+                            .Where(words => !string.IsNullOrEmpty(words))
+                    )
+                )
+        );
 
     private static string Person(int id, IReadOnlyList<OptionView>? options, ViewContext context)
     {
@@ -99,7 +229,9 @@ internal static class FieldViews
         return options?.FirstOrDefault(option => option.Id == text)?.Label ?? context.NameOf(new PersonId(id));
     }
 
-    private static string Label(string id, IReadOnlyList<OptionView>? options) => options?.FirstOrDefault(option => option.Id == id)?.Label ?? id;
+    private static string Label(string id, IReadOnlyList<OptionView>? options) =>
+        options?.FirstOrDefault(option => option.Id == id)?.Label ?? id;
 
-    private static string Plain(JsonElement value) => value.ValueKind == JsonValueKind.String ? value.GetString() ?? "" : value.ToString();
+    private static string Plain(JsonElement value) =>
+        value.ValueKind == JsonValueKind.String ? value.GetString() ?? "" : value.ToString();
 }

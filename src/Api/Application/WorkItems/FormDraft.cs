@@ -9,12 +9,24 @@ namespace Procedures.Api.Application.WorkItems;
 /// What somebody has typed so far: the form's fields, and beside them the outcome, the step to return to, the comment and the dossier lines, kept under
 /// names that no field can have. <c>Version</c> is the draft's own; <c>ItemVersion</c> that of the work item it was typed for.
 /// </summary>
-public sealed record FormDraft(JsonElement Data, string? Outcome, string? ReturnTo, string? Comment, int Version, int ItemVersion)
+public sealed record FormDraft(
+    JsonElement Data,
+    string? Outcome,
+    string? ReturnTo,
+    string? Comment,
+    int Version,
+    int ItemVersion
+)
 {
-    private const string OutcomeKey = "$outcome", ReturnToKey = "$returnTo", CommentKey = "$comment", DossierKey = "$dossier", ItemKey = "$item";
+    private const string OutcomeKey = "$outcome",
+        ReturnToKey = "$returnTo",
+        CommentKey = "$comment",
+        DossierKey = "$dossier",
+        ItemKey = "$item";
 
     /// <summary>Lines that were typed and not yet ticked.</summary>
     public IReadOnlyDictionary<string, TypedLine> Dossier { get; init; } = ImmutableDictionary<string, TypedLine>.Empty;
+
     /// <summary>When it was saved, in real time; null when it is only shown.</summary>
     public Instant? At { get; init; }
 
@@ -27,20 +39,36 @@ public sealed record FormDraft(JsonElement Data, string? Outcome, string? Return
             data.Remove(key);
             return node;
         }
-        var (outcome, returnTo, comment, item) = ((string?)Take(OutcomeKey), (string?)Take(ReturnToKey), (string?)Take(CommentKey), (int?)Take(ItemKey) ?? 0);
+        var (outcome, returnTo, comment, item) = (
+            (string?)Take(OutcomeKey),
+            (string?)Take(ReturnToKey),
+            (string?)Take(CommentKey),
+            (int?)Take(ItemKey) ?? 0
+        );
         var dossier = Take(DossierKey)?.Deserialize<Dictionary<string, TypedLine>>(JsonSerializerOptions.Web) ?? [];
-        return new FormDraft(JsonSerializer.SerializeToElement(data), outcome, returnTo, comment, stored.Version, item) { Dossier = dossier, At = stored.At };
+        return new FormDraft(JsonSerializer.SerializeToElement(data), outcome, returnTo, comment, stored.Version, item)
+        {
+            Dossier = dossier,
+            At = stored.At,
+        };
     }
 
     /// <param name="itemVersion">of the work item, where the request does not say for which it was typed</param>
     public static JsonElement Write(DraftRequest request, int itemVersion)
     {
-        var node = request.Data is { ValueKind: JsonValueKind.Object } given ? JsonNode.Parse(given.GetRawText())!.AsObject() : [];
-        foreach (var reserved in node.Select(pair => pair.Key).Where(key => key.StartsWith('$')).ToArray()) node.Remove(reserved);
-        if (!string.IsNullOrEmpty(request.Outcome)) node[OutcomeKey] = request.Outcome;
-        if (!string.IsNullOrEmpty(request.ReturnTo)) node[ReturnToKey] = request.ReturnTo;
-        if (!string.IsNullOrEmpty(request.Comment)) node[CommentKey] = request.Comment;
-        if (request.Dossier is { Count: > 0 } lines) node[DossierKey] = JsonSerializer.SerializeToNode(lines, JsonSerializerOptions.Web);
+        var node = request.Data is { ValueKind: JsonValueKind.Object } given
+            ? JsonNode.Parse(given.GetRawText())!.AsObject()
+            : [];
+        foreach (var reserved in node.Select(pair => pair.Key).Where(key => key.StartsWith('$')).ToArray())
+            node.Remove(reserved);
+        if (!string.IsNullOrEmpty(request.Outcome))
+            node[OutcomeKey] = request.Outcome;
+        if (!string.IsNullOrEmpty(request.ReturnTo))
+            node[ReturnToKey] = request.ReturnTo;
+        if (!string.IsNullOrEmpty(request.Comment))
+            node[CommentKey] = request.Comment;
+        if (request.Dossier is { Count: > 0 } lines)
+            node[DossierKey] = JsonSerializer.SerializeToNode(lines, JsonSerializerOptions.Web);
         node[ItemKey] = request.ItemVersion ?? itemVersion;
         return JsonSerializer.SerializeToElement(node);
     }

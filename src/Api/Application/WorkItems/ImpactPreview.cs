@@ -12,32 +12,62 @@ public sealed class ImpactPreview(OpenCaseStore openCases)
 {
     internal async Task<IReadOnlyList<string>> OfAsync(IReadOnlyList<RegisterEffect> effects, ViewContext context)
     {
-        if (effects.Count == 0) return [];
+        if (effects.Count == 0)
+            return [];
         var founded = effects.OfType<OrganisationFounded>().FirstOrDefault();
         var sentences = new List<Text>();
         foreach (var moved in effects.OfType<MovedToCell>().GroupBy(effect => effect.Cell))
         {
-            var to = context.Organisations.Find(moved.Key) is null ? founded?.Name ?? "" : context.Organisations.NameOf(moved.Key, context.English);
-            sentences.Add(new($"{Written(moved.Count())} đảng viên về {to} từ {context.Day(moved.First().From)}.", $"{Written(moved.Count())} members go to {to} on {context.Day(moved.First().From)}."));
+            var to = context.Organisations.Find(moved.Key) is null
+                ? founded?.Name ?? ""
+                : context.Organisations.NameOf(moved.Key, context.English);
+            sentences.Add(
+                new(
+                    $"{Written(moved.Count())} đảng viên về {to} từ {context.Day(moved.First().From)}.",
+                    $"{Written(moved.Count())} members go to {to} on {context.Day(moved.First().From)}."
+                )
+            );
         }
-        foreach (var effect in effects.Where(effect => effect is OrganisationFounded or OrganisationChanged or PostGiven { Role: not null } or SeatsSet)) sentences.Add(RegisterSentences.Of(effect, context));
+        foreach (
+            var effect in effects.Where(effect =>
+                effect is OrganisationFounded or OrganisationChanged or PostGiven { Role: not null } or SeatsSet
+            )
+        )
+            sentences.Add(RegisterSentences.Of(effect, context));
         foreach (var ended in effects.OfType<OrganisationDissolved>())
         {
             sentences.Add(RegisterSentences.Of(ended, context));
-            if (ended.Organisation is { } at) sentences.AddRange(await OpenInAsync(at, ended, context));
+            if (ended.Organisation is { } at)
+                sentences.AddRange(await OpenInAsync(at, ended, context));
         }
         return [.. sentences.Select(sentence => context.Say(sentence))];
     }
 
-    private async Task<IEnumerable<Text>> OpenInAsync(OrganisationId organisation, OrganisationDissolved ended, ViewContext context)
+    private async Task<IEnumerable<Text>> OpenInAsync(
+        OrganisationId organisation,
+        OrganisationDissolved ended,
+        ViewContext context
+    )
     {
         var (open, ofCampaigns) = await openCases.CountAtAsync(organisation);
         var posts = context.Organisations.AllPostsAt(organisation).Count(post => post.IsOpenAt(ended.From));
         return
         [
-            .. posts == 0 ? Array.Empty<Text>() : [new($"{Written(posts)} chức danh ở đó kết thúc.", $"{Written(posts)} posts there end.")],
-            .. open == 0 ? Array.Empty<Text>() : [new($"{Written(open)} hồ sơ đang mở chuyển theo.", $"{Written(open)} open cases go along.")],
-            .. ofCampaigns == 0 ? Array.Empty<Text>() : [new($"{Written(ofCampaigns)} hồ sơ thuộc các đợt đang chạy; nơi phát động được đề nghị điều chỉnh phạm vi.", $"{Written(ofCampaigns)} of them belong to campaigns; whoever launched these is asked to adjust the scope.")],
+            .. posts == 0
+                ? Array.Empty<Text>()
+                : [new($"{Written(posts)} chức danh ở đó kết thúc.", $"{Written(posts)} posts there end.")],
+            .. open == 0
+                ? Array.Empty<Text>()
+                : [new($"{Written(open)} hồ sơ đang mở chuyển theo.", $"{Written(open)} open cases go along.")],
+            .. ofCampaigns == 0
+                ? Array.Empty<Text>()
+                :
+                [
+                    new(
+                        $"{Written(ofCampaigns)} hồ sơ thuộc các đợt đang chạy; nơi phát động được đề nghị điều chỉnh phạm vi.",
+                        $"{Written(ofCampaigns)} of them belong to campaigns; whoever launched these is asked to adjust the scope."
+                    ),
+                ],
         ];
     }
 

@@ -9,38 +9,93 @@ namespace Procedures.Api.Application.WorkItems;
 /// <summary>Somebody's work as a workbook: the tab that he looks at, in its order, what stands on shared sheets row by row.</summary>
 internal sealed class InboxExport(InboxQueries inbox, Views views) : ITakenList
 {
-    private const string Late = "late", Week = "week", Returned = "returned", Draft = "draft";
+    private const string Late = "late",
+        Week = "week",
+        Returned = "returned",
+        Draft = "draft";
 
     public string Id => "work";
     public Text Lines { get; } = new("việc", "work items");
 
-    public ValueTask<TakenList?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel)
+    public ValueTask<TakenList?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
     {
         var context = views.Context(viewer, language);
-        var query = new InboxQuery(filter["box"], filter[ListFilter.Words], filter["only"], filter["step"], filter.Number("organisation"), filter["sort"], null, null, Paged.Size);
-        return new(new TakenList(new(viewer.Name),
-            [
-                new(context.Say("Việc", "Work"), 34), new(context.Say("Đối tượng", "Subject"), 30), new(context.Say("Quy trình", "Procedure"), 30), new(context.Say("Tổ chức", "Organisation"), 36), new(context.Say("Số hồ sơ", "Case"), 16),
-                new(context.Say("Nhận từ", "Since"), 12), new(context.Say("Hạn", "Due"), 12), new(context.Say("Còn lại (ngày làm việc)", "Working days left"), 12), new(context.Say("Người được giao", "With"), 36), new(context.Say("Xong ngày", "Done"), 12),
-            ], Paged.AllAsync(async cursor => await inbox.InboxAsync(viewer, query with { Cursor = cursor }, language) is var page ? new Page<InboxRowView>(page.Items, page.Next) : null, cancel).Select<InboxRowView, SheetValue[]>(row =>
-            [
-                row.Part is { } part ? $"{row.Step.Name}: {part}" : row.Step.Name, row.Case.Subject.Name, row.Case.ProcedureName, context.OrganisationWords(new(row.Case.Organisation.Id)), row.Case.Number,
-                row.OpenedOn, row.Deadline?.Due, row.Deadline?.DaysLeft, ListWords.Holders(row.Assignees), row.DoneOn,
-            ]))
-        {
-            Narrowed =
-            [
-                query.Box switch
-                {
-                    InboxQueries.Queue => new("hàng đợi của đơn vị", "the post's queue"),
-                    InboxQueries.Waiting => new("chờ người khác", "waiting for others"),
-                    InboxQueries.Returned => new("bị trả lại", "returned"),
-                    InboxQueries.Done => new("đã xong", "done"),
-                    _ => new("của tôi", "mine"),
-                },
-                .. query.Only switch { Late => [new("quá hạn", "late")], Week => [new("đến hạn trong tuần", "due this week")], Returned => [new("bị trả lại", "returned")], Draft => [new("có bản nháp", "with a draft")], _ => Array.Empty<Text>() },
-                .. filter.Searched,
-            ],
-        });
+        var query = new InboxQuery(
+            filter["box"],
+            filter[ListFilter.Words],
+            filter["only"],
+            filter["step"],
+            filter.Number("organisation"),
+            filter["sort"],
+            null,
+            null,
+            Paged.Size
+        );
+        return new(
+            new TakenList(
+                new(viewer.Name),
+                [
+                    new(context.Say("Việc", "Work"), 34),
+                    new(context.Say("Đối tượng", "Subject"), 30),
+                    new(context.Say("Quy trình", "Procedure"), 30),
+                    new(context.Say("Tổ chức", "Organisation"), 36),
+                    new(context.Say("Số hồ sơ", "Case"), 16),
+                    new(context.Say("Nhận từ", "Since"), 12),
+                    new(context.Say("Hạn", "Due"), 12),
+                    new(context.Say("Còn lại (ngày làm việc)", "Working days left"), 12),
+                    new(context.Say("Người được giao", "With"), 36),
+                    new(context.Say("Xong ngày", "Done"), 12),
+                ],
+                Paged
+                    .AllAsync(
+                        async cursor =>
+                            await inbox.InboxAsync(viewer, query with { Cursor = cursor }, language) is var page
+                                ? new Page<InboxRowView>(page.Items, page.Next)
+                                : null,
+                        cancel
+                    )
+                    .Select<InboxRowView, SheetValue[]>(row =>
+                        [
+                            row.Part is { } part ? $"{row.Step.Name}: {part}" : row.Step.Name,
+                            row.Case.Subject.Name,
+                            row.Case.ProcedureName,
+                            context.OrganisationWords(new(row.Case.Organisation.Id)),
+                            row.Case.Number,
+                            row.OpenedOn,
+                            row.Deadline?.Due,
+                            row.Deadline?.DaysLeft,
+                            ListWords.Holders(row.Assignees),
+                            row.DoneOn,
+                        ]
+                    )
+            )
+            {
+                Narrowed =
+                [
+                    query.Box switch
+                    {
+                        InboxQueries.Queue => new("hàng đợi của đơn vị", "the post's queue"),
+                        InboxQueries.Waiting => new("chờ người khác", "waiting for others"),
+                        InboxQueries.Returned => new("bị trả lại", "returned"),
+                        InboxQueries.Done => new("đã xong", "done"),
+                        _ => new("của tôi", "mine"),
+                    },
+                    .. query.Only switch
+                    {
+                        Late => [new("quá hạn", "late")],
+                        Week => [new("đến hạn trong tuần", "due this week")],
+                        Returned => [new("bị trả lại", "returned")],
+                        Draft => [new("có bản nháp", "with a draft")],
+                        _ => Array.Empty<Text>(),
+                    },
+                    .. filter.Searched,
+                ],
+            }
+        );
     }
 }

@@ -9,37 +9,52 @@ namespace Procedures.Api.Application.WorkItems;
 /// Where a row stands in an inbox: before all that is due, new or named later. The next page begins after the place of the last row shown, so that
 /// nothing is skipped when rows before it are done meanwhile.
 /// </summary>
-internal readonly record struct InboxPlace(long First, long Second, string Name, Guid Case, int Item) : IComparable<InboxPlace>
+internal readonly record struct InboxPlace(long First, long Second, string Name, Guid Case, int Item)
+    : IComparable<InboxPlace>
 {
-    public const string ByDue = "due", ByNew = "new", ByName = "name";
+    public const string ByDue = "due",
+        ByNew = "new",
+        ByName = "name";
 
-    public static InboxPlace Of(InboxEntry row, string? sort) => sort switch
-    {
-        ByNew => new(-row.OpenedAt.Milliseconds, 0, "", row.Case.Value, row.WorkItem),
-        ByName => new(0, 0, NameOrder.Of(row.SubjectName), row.Case.Value, row.WorkItem),
-        _ => new(row.Due?.DayNumber ?? int.MaxValue, row.OpenedAt.Milliseconds, "", row.Case.Value, row.WorkItem),
-    };
+    public static InboxPlace Of(InboxEntry row, string? sort) =>
+        sort switch
+        {
+            ByNew => new(-row.OpenedAt.Milliseconds, 0, "", row.Case.Value, row.WorkItem),
+            ByName => new(0, 0, NameOrder.Of(row.SubjectName), row.Case.Value, row.WorkItem),
+            _ => new(row.Due?.DayNumber ?? int.MaxValue, row.OpenedAt.Milliseconds, "", row.Case.Value, row.WorkItem),
+        };
 
     public int CompareTo(InboxPlace other)
     {
         var order = First.CompareTo(other.First);
-        if (order == 0) order = Second.CompareTo(other.Second);
-        if (order == 0) order = string.CompareOrdinal(Name, other.Name);
-        if (order == 0) order = Case.CompareTo(other.Case);
+        if (order == 0)
+            order = Second.CompareTo(other.Second);
+        if (order == 0)
+            order = string.CompareOrdinal(Name, other.Name);
+        if (order == 0)
+            order = Case.CompareTo(other.Case);
         return order == 0 ? Item.CompareTo(other.Item) : order;
     }
 
     public static bool operator <(InboxPlace a, InboxPlace b) => a.CompareTo(b) < 0;
+
     public static bool operator >(InboxPlace a, InboxPlace b) => a.CompareTo(b) > 0;
+
     public static bool operator <=(InboxPlace a, InboxPlace b) => a.CompareTo(b) <= 0;
+
     public static bool operator >=(InboxPlace a, InboxPlace b) => a.CompareTo(b) >= 0;
 
     /// <summary>A cursor stands in addresses, where no name belongs: it is looked up again by its case.</summary>
     public string Write() => Cursor.Write(First, Second, Case, Item);
 
     public static InboxPlace? Read(string? cursor) =>
-        Cursor.Read(cursor, 4) is [var first, var second, var id, var item] && long.TryParse(first, CultureInfo.InvariantCulture, out var one) && long.TryParse(second, CultureInfo.InvariantCulture, out var two)
-        && Guid.TryParse(id, out var @case) && int.TryParse(item, CultureInfo.InvariantCulture, out var number) ? new(one, two, "", @case, number) : null;
+        Cursor.Read(cursor, 4) is [var first, var second, var id, var item]
+        && long.TryParse(first, CultureInfo.InvariantCulture, out var one)
+        && long.TryParse(second, CultureInfo.InvariantCulture, out var two)
+        && Guid.TryParse(id, out var @case)
+        && int.TryParse(item, CultureInfo.InvariantCulture, out var number)
+            ? new(one, two, "", @case, number)
+            : null;
 
     public InboxPlace Named(string name) => this with { Name = NameOrder.Of(name) };
 }

@@ -12,7 +12,11 @@ namespace Procedures.Api.Application.WorkItems;
 /// <summary>Reads the inbox of one viewer.</summary>
 public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore definitions)
 {
-    public const string Mine = "mine", Queue = "queue", Waiting = "waiting", Returned = "returned", Done = "done";
+    public const string Mine = "mine",
+        Queue = "queue",
+        Waiting = "waiting",
+        Returned = "returned",
+        Done = "done";
 
     /// <summary>One tab with the counts of all; an unknown box is "mine".</summary>
     /// <param name="people">whether the rows name who has them</param>
@@ -30,38 +34,85 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
         if (box == InboxBox.Done)
         {
             var done = await inbox.DoneAsync(viewer.ForReads(), query.Q, query.Cursor, query.Size);
-            return new InboxView(id, Tabs(done.Counts, context), [.. done.Items.Select(row => Row(row, [], context))], done.Next) { Total = string.IsNullOrWhiteSpace(query.Q) ? done.Counts.Done : done.Items.Length };
+            return new InboxView(
+                id,
+                Tabs(done.Counts, context),
+                [.. done.Items.Select(row => Row(row, [], context))],
+                done.Next
+            )
+            {
+                Total = string.IsNullOrWhiteSpace(query.Q) ? done.Counts.Done : done.Items.Length,
+            };
         }
         var open = await inbox.ReadAsync(viewer.ForReads(), box);
         var shown = InboxArrangement.Of(open.Items, query, await AfterAsync(viewer, query), DefinitionOf, context);
-        var assignees = people ? await inbox.AssigneesAsync(shown.Rows.Select(row => (row.Case, row.WorkItem))) : Enumerable.Empty<InboxAssignee>().ToLookup(_ => default((CaseId, int)));
-        return new InboxView(id, Tabs(open.Counts, context), [.. shown.Rows.Select(row => Row(row, [.. assignees[(row.Case, row.WorkItem)]], context))], shown.Next)
+        var assignees = people
+            ? await inbox.AssigneesAsync(shown.Rows.Select(row => (row.Case, row.WorkItem)))
+            : Enumerable.Empty<InboxAssignee>().ToLookup(_ => default((CaseId, int)));
+        return new InboxView(
+            id,
+            Tabs(open.Counts, context),
+            [.. shown.Rows.Select(row => Row(row, [.. assignees[(row.Case, row.WorkItem)]], context))],
+            shown.Next
+        )
         {
-            Total = shown.Total, Only = shown.Only, Groups = shown.Groups, Sheets = await SheetsAsync(shown.Sheets, context),
+            Total = shown.Total,
+            Only = shown.Only,
+            Groups = shown.Groups,
+            Sheets = await SheetsAsync(shown.Sheets, context),
         };
     }
 
     /// <summary>The open work of an organisation on a shared sheet, as far as the viewer has it: what is on the agenda when it meets. What was put off to a later day is on the sheet alone.</summary>
-    internal async Task<(IReadOnlyList<InboxSheetView> Sheets, IReadOnlyList<(WorkItemKey Key, SheetKey Sheet)> Work)> AgendaAsync(string sheet, OrganisationId organisation, ViewContext context)
+    internal async Task<(
+        IReadOnlyList<InboxSheetView> Sheets,
+        IReadOnlyList<(WorkItemKey Key, SheetKey Sheet)> Work
+    )> AgendaAsync(string sheet, OrganisationId organisation, ViewContext context)
     {
         var scope = context.Viewer.ForReads();
-        var open = (await inbox.ReadAsync(scope, InboxBox.Mine)).Items.Concat((await inbox.ReadAsync(scope, InboxBox.Queue)).Items);
-        var onAgenda = open.Where(row => row.Sheet is { } key && key.Sheet == sheet && key.Organisation == organisation);
-        var sheets = onAgenda.GroupBy(row => row.Sheet!.Value).Select(rows => rows.OrderBy(row => InboxPlace.Of(row, null)).ToArray()).OrderBy(rows => InboxPlace.Of(rows[0], null)).ToArray();
+        var open = (await inbox.ReadAsync(scope, InboxBox.Mine)).Items.Concat(
+            (await inbox.ReadAsync(scope, InboxBox.Queue)).Items
+        );
+        var onAgenda = open.Where(row =>
+            row.Sheet is { } key && key.Sheet == sheet && key.Organisation == organisation
+        );
+        var sheets = onAgenda
+            .GroupBy(row => row.Sheet!.Value)
+            .Select(rows => rows.OrderBy(row => InboxPlace.Of(row, null)).ToArray())
+            .OrderBy(rows => InboxPlace.Of(rows[0], null))
+            .ToArray();
         var notPutOff = sheets.Where(rows => rows[0].Sheet!.Value.On is not { } day || day <= context.Today);
-        var work = notPutOff.SelectMany(rows => rows).Select(row => (new WorkItemKey(row.Case, row.WorkItem), row.Sheet!.Value));
+        var work = notPutOff
+            .SelectMany(rows => rows)
+            .Select(row => (new WorkItemKey(row.Case, row.WorkItem), row.Sheet!.Value));
         return (await SheetsAsync(sheets, context), [.. work]);
     }
 
-    private async Task<IReadOnlyList<InboxSheetView>> SheetsAsync(IReadOnlyList<InboxEntry[]> sheets, ViewContext context)
+    private async Task<IReadOnlyList<InboxSheetView>> SheetsAsync(
+        IReadOnlyList<InboxEntry[]> sheets,
+        ViewContext context
+    )
     {
         var result = new List<InboxSheetView>(sheets.Count);
-        var campaigns = await inbox.CampaignNamesAsync(sheets.Select(rows => rows[0].Sheet!.Value.Campaign).OfType<CaseId>());
+        var campaigns = await inbox.CampaignNamesAsync(
+            sheets.Select(rows => rows[0].Sheet!.Value.Campaign).OfType<CaseId>()
+        );
         foreach (var rows in sheets)
         {
-            var sheet = SheetOf(rows, context) with { Campaign = rows[0].Sheet!.Value.Campaign is { } campaign ? campaigns.GetValueOrDefault(campaign) : null };
+            var sheet = SheetOf(rows, context) with
+            {
+                Campaign = rows[0].Sheet!.Value.Campaign is { } campaign ? campaigns.GetValueOrDefault(campaign) : null,
+            };
             // several parts of one sitting are called by what they are for
-            result.Add(sheet.Campaign is { } name && rows.Any(row => row.Sheet != rows[0].Sheet) ? sheet with { Name = name, Campaign = null } : sheet);
+            result.Add(
+                sheet.Campaign is { } name && rows.Any(row => row.Sheet != rows[0].Sheet)
+                    ? sheet with
+                    {
+                        Name = name,
+                        Campaign = null,
+                    }
+                    : sheet
+            );
         }
         return result;
     }
@@ -71,69 +122,113 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
         var first = rows[0];
         var key = first.Sheet!.Value;
         var steps = rows.Select(row => Words.Step(row.Step, DefinitionOf(row), context).Name).Distinct();
-        return new InboxSheetView(Key: key.ToString(), Name: string.Join(", ", steps), Organisation: context.Organisation(key.Organisation), Count: rows.DistinctBy(row => row.Case).Count(),
-            Deadline: DeadlineOf(first, context), On: key.On)
+        return new InboxSheetView(
+            Key: key.ToString(),
+            Name: string.Join(", ", steps),
+            Organisation: context.Organisation(key.Organisation),
+            Count: rows.DistinctBy(row => row.Case).Count(),
+            Deadline: DeadlineOf(first, context),
+            On: key.On
+        )
         {
-            OfMeeting = definitions.Published.Any(drawn => drawn.Nodes.Values.OfType<HumanStep>().Any(step => step.Agenda == key.Sheet)),
+            OfMeeting = definitions.Published.Any(drawn =>
+                drawn.Nodes.Values.OfType<HumanStep>().Any(step => step.Agenda == key.Sheet)
+            ),
         };
     }
 
     private async Task<InboxPlace?> AfterAsync(Viewer viewer, InboxQuery query)
     {
-        if (InboxPlace.Read(query.Cursor) is not { } place) return null;
-        if (query.Sort != InboxPlace.ByName) return place;
+        if (InboxPlace.Read(query.Cursor) is not { } place)
+            return null;
+        if (query.Sort != InboxPlace.ByName)
+            return place;
         // a cursor stands in an address, so it holds no name
         var name = await inbox.SubjectNameAsync(viewer.ForReads(), new CaseId(place.Case));
         return name is null ? null : place.Named(name);
     }
 
     private static InboxTabView[] Tabs(InboxCounts counts, ViewContext context) =>
-    [
-        new(Mine, context.Say("Của tôi", "Mine"), counts.Mine), new(Queue, context.Say("Hàng đợi của đơn vị", "My post's queue"), counts.Queue),
-        new(Waiting, context.Say("Chờ người khác", "Waiting for others"), counts.Waiting), new(Returned, context.Say("Bị trả lại", "Returned"), counts.Returned),
-        new(Done, context.Say("Đã xong", "Done"), counts.Done),
-    ];
+        [
+            new(Mine, context.Say("Của tôi", "Mine"), counts.Mine),
+            new(Queue, context.Say("Hàng đợi của đơn vị", "My post's queue"), counts.Queue),
+            new(Waiting, context.Say("Chờ người khác", "Waiting for others"), counts.Waiting),
+            new(Returned, context.Say("Bị trả lại", "Returned"), counts.Returned),
+            new(Done, context.Say("Đã xong", "Done"), counts.Done),
+        ];
 
     private InboxRowView Row(InboxEntry row, IReadOnlyList<InboxAssignee> assignees, ViewContext context)
     {
         var definition = DefinitionOf(row);
         var people = assignees.Select(assignee => ViewOf(assignee, context)).ToArray();
         return new InboxRowView(
-            Id: new WorkItemKey(row.Case, row.WorkItem).ToString(), Version: row.Version, Case: CaseOf(row, definition, context), Step: Words.Step(row.Step, definition, context),
-            Why: ReasonOf(row, assignees, context), State: StateOf(row), Assignees: people, Deadline: row.DoneAt is null ? DeadlineOf(row, context) : null,
-            ClaimedBy: row.ClaimedBy is { } claimer ? people.FirstOrDefault(person => person.Person == claimer.Value) : null,
-            Returned: row.Returned ? new ReturnedView(From: "", By: "", Reason: "", On: row.OpenedAt.Day) : null, OpenedOn: row.OpenedAt.Day, DoneOn: row.DoneAt?.Day,
-            DraftOn: row.DraftAt?.Day) { InPlace = row.How is not (null or Holder.AsHolder), Part = Words.Part(row.Step, row.Part, definition, context) };
+            Id: new WorkItemKey(row.Case, row.WorkItem).ToString(),
+            Version: row.Version,
+            Case: CaseOf(row, definition, context),
+            Step: Words.Step(row.Step, definition, context),
+            Why: ReasonOf(row, assignees, context),
+            State: StateOf(row),
+            Assignees: people,
+            Deadline: row.DoneAt is null ? DeadlineOf(row, context) : null,
+            ClaimedBy: row.ClaimedBy is { } claimer
+                ? people.FirstOrDefault(person => person.Person == claimer.Value)
+                : null,
+            Returned: row.Returned ? new ReturnedView(From: "", By: "", Reason: "", On: row.OpenedAt.Day) : null,
+            OpenedOn: row.OpenedAt.Day,
+            DoneOn: row.DoneAt?.Day,
+            DraftOn: row.DraftAt?.Day
+        )
+        {
+            InPlace = row.How is not (null or Holder.AsHolder),
+            Part = Words.Part(row.Step, row.Part, definition, context),
+        };
     }
 
     private Definition DefinitionOf(InboxEntry row) => definitions.Get(row.Procedure, row.DefinitionVersion);
 
-    private DeadlineView? DeadlineOf(InboxEntry row, ViewContext context) => DeadlineViews.OfRow(row.Due, row.Statutory, row.Step, row.Organisation, DefinitionOf(row), context);
+    private DeadlineView? DeadlineOf(InboxEntry row, ViewContext context) =>
+        DeadlineViews.OfRow(row.Due, row.Statutory, row.Step, row.Organisation, DefinitionOf(row), context);
 
     private static AssigneeView ViewOf(InboxAssignee assignee, ViewContext context)
     {
         var organisation = context.Organisations.NameOf(assignee.Organisation, context.English);
-        return new AssigneeView(assignee.UserName, assignee.Name, context.Role(assignee.Role), organisation, assignee.How, assignee.Person.Value);
+        return new AssigneeView(
+            assignee.UserName,
+            assignee.Name,
+            context.Role(assignee.Role),
+            organisation,
+            assignee.How,
+            assignee.Person.Value
+        );
     }
 
     private static CaseReference CaseOf(InboxEntry row, Definition definition, ViewContext context)
     {
         var procedureName = context.Say(definition.Name);
-        return new CaseReference(Id: row.Case.ToString(), Number: row.Number, Title: $"{procedureName} · {row.SubjectName}", Procedure: definition.Id, ProcedureName: procedureName,
-            Subject: new SubjectView(definition.SubjectKind, null, row.SubjectName), Organisation: context.Organisation(row.Organisation));
+        return new CaseReference(
+            Id: row.Case.ToString(),
+            Number: row.Number,
+            Title: $"{procedureName} · {row.SubjectName}",
+            Procedure: definition.Id,
+            ProcedureName: procedureName,
+            Subject: new SubjectView(definition.SubjectKind, null, row.SubjectName),
+            Organisation: context.Organisation(row.Organisation)
+        );
     }
 
     /// <summary>Why the row is in this inbox: the viewer's post, or the posts that it waits for.</summary>
     private static string ReasonOf(InboxEntry row, IReadOnlyList<InboxAssignee> assignees, ViewContext context)
     {
-        if (row.Role is { } role) return Why.Of(role, row.How ?? "", context);
+        if (row.Role is { } role)
+            return Why.Of(role, row.How ?? "", context);
         return row.DoneAt is null ? Why.Waiting(assignees.Select(assignee => assignee.Role), context) : "";
     }
 
-    private static string StateOf(InboxEntry row) => row switch
-    {
-        { DoneAt: not null } => "done",
-        { ClaimedBy: not null } => "claimed",
-        _ => "open",
-    };
+    private static string StateOf(InboxEntry row) =>
+        row switch
+        {
+            { DoneAt: not null } => "done",
+            { ClaimedBy: not null } => "claimed",
+            _ => "open",
+        };
 }

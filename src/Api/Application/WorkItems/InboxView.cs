@@ -11,7 +11,16 @@ namespace Procedures.Api.Application.WorkItems;
 /// <param name="Sort">due (late first), new or name</param>
 /// <param name="Group">step or organisation: says how many items each has</param>
 public sealed record InboxQuery(
-    string? Box = null, string? Q = null, string? Only = null, string? Step = null, int? Organisation = null, string? Sort = null, string? Group = null, string? Cursor = null, int Size = 50)
+    string? Box = null,
+    string? Q = null,
+    string? Only = null,
+    string? Step = null,
+    int? Organisation = null,
+    string? Sort = null,
+    string? Group = null,
+    string? Cursor = null,
+    int Size = 50
+)
 {
     /// <summary>What stands on one shared sheet is one line in <see cref="InboxView.Sheets"/>, not so many items.</summary>
     public bool Sheets { get; init; }
@@ -20,7 +29,12 @@ public sealed record InboxQuery(
 /// <summary>The inbox: one tab's rows with the counts of all tabs.</summary>
 /// <param name="Box">mine, queue, waiting, returned or done</param>
 /// <param name="Next">cursor of the next page, null on the last</param>
-public sealed record InboxView(string Box, IReadOnlyList<InboxTabView> Tabs, IReadOnlyList<InboxRowView> Items, string? Next)
+public sealed record InboxView(
+    string Box,
+    IReadOnlyList<InboxTabView> Tabs,
+    IReadOnlyList<InboxRowView> Items,
+    string? Next
+)
 {
     /// <summary>How many items the filters let through, on all pages. In the box "done" those of this page.</summary>
     public int Total { get; init; }
@@ -40,10 +54,18 @@ public sealed record InboxView(string Box, IReadOnlyList<InboxTabView> Tabs, IRe
 /// <param name="Count">rows that wait</param>
 /// <param name="Deadline">that of its most urgent row</param>
 /// <param name="On">the day to which these rows were put off</param>
-public sealed record InboxSheetView(string Key, string Name, OrganisationReference Organisation, int Count, DeadlineView? Deadline, DateOnly? On)
+public sealed record InboxSheetView(
+    string Key,
+    string Name,
+    OrganisationReference Organisation,
+    int Count,
+    DeadlineView? Deadline,
+    DateOnly? On
+)
 {
     /// <summary>Name of the campaign to which its rows belong; null: to none.</summary>
     public string? Campaign { get; init; }
+
     /// <summary>It is the agenda of a meeting, and is recorded with that.</summary>
     public bool OfMeeting { get; init; }
 }
@@ -61,8 +83,20 @@ public sealed record InboxGroupView(string Key, string Name, int Count);
 /// <param name="DoneOn">when it was done, in the box "done"</param>
 /// <param name="DraftOn">the day on which the viewer last kept what he has typed into it</param>
 public sealed record InboxRowView(
-    string Id, int Version, CaseReference Case, StepReference Step, string Why, string State, IReadOnlyList<AssigneeView> Assignees, DeadlineView? Deadline, AssigneeView? ClaimedBy,
-    ReturnedView? Returned, DateOnly OpenedOn, DateOnly? DoneOn, DateOnly? DraftOn = null)
+    string Id,
+    int Version,
+    CaseReference Case,
+    StepReference Step,
+    string Why,
+    string State,
+    IReadOnlyList<AssigneeView> Assignees,
+    DeadlineView? Deadline,
+    AssigneeView? ClaimedBy,
+    ReturnedView? Returned,
+    DateOnly OpenedOn,
+    DateOnly? DoneOn,
+    DateOnly? DraftOn = null
+)
 {
     /// <summary>He has it in the place of another or by name, not through a post of his own.</summary>
     public bool InPlace { get; init; }

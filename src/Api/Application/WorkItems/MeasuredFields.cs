@@ -10,25 +10,78 @@ internal static class MeasuredFields
 {
     public static FieldView Of(FieldView field, Offer offer, ViewContext context) =>
         offer.Scores.TryGetValue(field.Id, out var scores) ? field with { Scores = Scores(scores, context) }
-        : field is { Id: GradedFields.Votes, Type: "repeat" } && offer.Sheet?.Ballot is { } ballot ? field with { Ballot = Ballot(ballot, context) }
+        : field is { Id: GradedFields.Votes, Type: "repeat" } && offer.Sheet?.Ballot is { } ballot
+            ? field with
+            {
+                Ballot = Ballot(ballot, context),
+            }
         : field;
 
-    private static BallotView Ballot(OfferedBallot ballot, ViewContext context) => new(ballot.Base, ballot.Needed, ballot.PresentNeeded,
-        [.. ballot.Grades.Select(grade => new BallotGradeView(grade.Id, context.Say(grade.Name), context.Say(grade.Short), CanEnd(grade.Accumulates, grade.Decides), grade.Needed, grade.Barred is { } why ? context.Say(why) : null) { Decides = grade.Decides })])
-    {
-        One = context.Say(ballot.One ?? new Text("mức", "grade")), Question = ballot.Question is { } question ? context.Say(question) : null,
-    };
+    private static BallotView Ballot(OfferedBallot ballot, ViewContext context) =>
+        new(
+            ballot.Base,
+            ballot.Needed,
+            ballot.PresentNeeded,
+            [
+                .. ballot.Grades.Select(grade => new BallotGradeView(
+                    grade.Id,
+                    context.Say(grade.Name),
+                    context.Say(grade.Short),
+                    CanEnd(grade.Accumulates, grade.Decides),
+                    grade.Needed,
+                    grade.Barred is { } why ? context.Say(why) : null
+                )
+                {
+                    Decides = grade.Decides,
+                }),
+            ]
+        )
+        {
+            One = context.Say(ballot.One ?? new Text("mức", "grade")),
+            Question = ballot.Question is { } question ? context.Say(question) : null,
+        };
 
-    internal static string CanEnd(Accumulates accumulates, bool decides) => accumulates switch
-    {
-        Accumulates.Always => BallotGradeView.Ends,
-        Accumulates.Deciding => decides ? BallotGradeView.Ends : BallotGradeView.GoesUp,
-        Accumulates.Never => BallotGradeView.FlowsDown,
-    };
+    internal static string CanEnd(Accumulates accumulates, bool decides) =>
+        accumulates switch
+        {
+            Accumulates.Always => BallotGradeView.Ends,
+            Accumulates.Deciding => decides ? BallotGradeView.Ends : BallotGradeView.GoesUp,
+            Accumulates.Never => BallotGradeView.FlowsDown,
+        };
 
-    internal static ScoresView Scores(OfferedScores scores, ViewContext context) => new(scores.By,
-        [.. scores.Lines.Select(line => new ScoreLineView(line.Id, line.Group, context.Say(line.Label), line.Max, line.Step, line.Kind, line.Points))],
-        [.. scores.Bands.Select(band => new BandView(band.Id, context.Say(band.Name), band.From, band.Barred is { } why ? context.Say(why) : null))],
-        [.. scores.Before.Select(column => new ScoredBeforeView(context.Say(column.Name), column.Sum, scores.Bands.FirstOrDefault(band => band.Id == column.Grade) is { } grade ? context.Say(grade.Name) : null))],
-        scores.Sum, scores.Ceiling, scores.Chosen);
+    internal static ScoresView Scores(OfferedScores scores, ViewContext context) =>
+        new(
+            scores.By,
+            [
+                .. scores.Lines.Select(line => new ScoreLineView(
+                    line.Id,
+                    line.Group,
+                    context.Say(line.Label),
+                    line.Max,
+                    line.Step,
+                    line.Kind,
+                    line.Points
+                )),
+            ],
+            [
+                .. scores.Bands.Select(band => new BandView(
+                    band.Id,
+                    context.Say(band.Name),
+                    band.From,
+                    band.Barred is { } why ? context.Say(why) : null
+                )),
+            ],
+            [
+                .. scores.Before.Select(column => new ScoredBeforeView(
+                    context.Say(column.Name),
+                    column.Sum,
+                    scores.Bands.FirstOrDefault(band => band.Id == column.Grade) is { } grade
+                        ? context.Say(grade.Name)
+                        : null
+                )),
+            ],
+            scores.Sum,
+            scores.Ceiling,
+            scores.Chosen
+        );
 }

@@ -10,13 +10,21 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>Builds the view of one open work item for one viewer, part by part.</summary>
-internal sealed class OpenWorkItem(CaseState @case, WorkItem item, Definition definition, Offer offer, ViewContext context)
+internal sealed class OpenWorkItem(
+    CaseState @case,
+    WorkItem item,
+    Definition definition,
+    Offer offer,
+    ViewContext context
+)
 {
     // the offer's step has the fields of the part that is due
     private readonly HumanStep step = offer.Step ?? definition.Step(item.Step);
 
     /// <summary>Null: the work is not assigned to the viewer.</summary>
-    private readonly Assignee? assignment = item.Assignees.FirstOrDefault(assignee => assignee.Person == context.Viewer.Person);
+    private readonly Assignee? assignment = item.Assignees.FirstOrDefault(assignee =>
+        assignee.Person == context.Viewer.Person
+    );
 
     private PersonId Viewer => context.Viewer.Person;
 
@@ -40,7 +48,9 @@ internal sealed class OpenWorkItem(CaseState @case, WorkItem item, Definition de
             Version = item.Version,
             Case = CaseViews.Reference(@case, definition, context),
             Step = Words.Step(item.Step, definition, context),
-            Why = entersOnBehalf ? Why.Of(Roles.OrganisationOfficer, Holder.OnBehalf, context) : Why.Of(item.Assignees, AwaitsConfirmation, context),
+            Why = entersOnBehalf
+                ? Why.Of(Roles.OrganisationOfficer, Holder.OnBehalf, context)
+                : Why.Of(item.Assignees, AwaitsConfirmation, context),
             State = WorkItemViews.StateOf(item),
             Mine = assignment is not null && isFreeOrOwn,
             OnBehalf = entersOnBehalf || assignment?.How == Holder.OnBehalf,
@@ -64,18 +74,26 @@ internal sealed class OpenWorkItem(CaseState @case, WorkItem item, Definition de
             Act = Say(ButtonLabel),
             Together = SharedRow(),
             ToConfirm = EnteredByFirstPerson(sources),
-            Prints = (!step.IsConfirmed || AwaitsConfirmation) && definition.Papers.Any(paper => paper.Of.Contains(step.Id)),
+            Prints =
+                (!step.IsConfirmed || AwaitsConfirmation) && definition.Papers.Any(paper => paper.Of.Contains(step.Id)),
             EventDate = step.EventDate,
             MayWarn = step.Checks.Any(check => check.Warns),
             IsRestricted = Projection.ClassOf(item.Step, @case.Class, definition).IsNeedToKnow(),
             DraftIsStale = draft is not null && draft.ItemVersion != item.Version,
-            Draft = draft is null ? null : new DraftChoice(draft.Outcome, draft.ReturnTo, draft.Comment, draft.Dossier, draft.At?.InVietnam),
+            Draft = draft is null
+                ? null
+                : new DraftChoice(draft.Outcome, draft.ReturnTo, draft.Comment, draft.Dossier, draft.At?.InVietnam),
             DraftVersion = draft?.Version,
         };
     }
 
     private FormSources Sources(FormDraft? draft, bool demo) =>
-        new(Values: draft?.Data ?? offer.Prefill, Examples: demo && !AwaitsConfirmation ? offer.Examples : null, OptionsOf: Options, Shown: field => !offer.NotAsked.Contains(field.Id))
+        new(
+            Values: draft?.Data ?? offer.Prefill,
+            Examples: demo && !AwaitsConfirmation ? offer.Examples : null,
+            OptionsOf: Options,
+            Shown: field => !offer.NotAsked.Contains(field.Id)
+        )
         {
             Demanded = field => offer.Demanded.Contains(field.Id),
             Given = offer.Prefill,
@@ -83,20 +101,31 @@ internal sealed class OpenWorkItem(CaseState @case, WorkItem item, Definition de
         };
 
     private IReadOnlyList<OptionView> Options(string path) =>
-        offer.Options.TryGetValue(path, out var options) ? [.. options.Select(option => OptionView.Of(option, context))] : [];
+        offer.Options.TryGetValue(path, out var options)
+            ? [.. options.Select(option => OptionView.Of(option, context))]
+            : [];
 
     /// <summary>Names the meeting that a value was taken from, until somebody types another value.</summary>
     private string? OriginOf(string field, JsonElement? value)
     {
-        if (offer.Meeting is not { } meeting || value is not { } shown) return null;
-        var isUnchanged = meeting.Sheet.TryGetProperty(field, out var taken) && Value.From(taken).Print() == Value.From(shown).Print();
-        return isUnchanged ? context.Say($"Lấy từ phiên họp cùng ngày, hồ sơ {meeting.CaseNumber}", $"From the same day's meeting, case {meeting.CaseNumber}") : null;
+        if (offer.Meeting is not { } meeting || value is not { } shown)
+            return null;
+        var isUnchanged =
+            meeting.Sheet.TryGetProperty(field, out var taken)
+            && Value.From(taken).Print() == Value.From(shown).Print();
+        return isUnchanged
+            ? context.Say(
+                $"Lấy từ phiên họp cùng ngày, hồ sơ {meeting.CaseNumber}",
+                $"From the same day's meeting, case {meeting.CaseNumber}"
+            )
+            : null;
     }
 
     private FormView Form(FormSources sources)
     {
         // the second person reads a sheet and types nothing
-        if (AwaitsConfirmation) return new FormView([]);
+        if (AwaitsConfirmation)
+            return new FormView([]);
         var fields = PrivateFields.Visible(step.Fields, SeesPrivateFields);
         return new FormView([.. FieldViews.Of(fields, sources, context).Select(WithRules)]);
     }
@@ -104,64 +133,110 @@ internal sealed class OpenWorkItem(CaseState @case, WorkItem item, Definition de
     private FieldView WithRules(FieldView field)
     {
         var drawn = step.Field(field.Id);
-        return MeasuredFields.Of(field, offer, context) with { OnlyWith = drawn is null ? null : step.OnlyWith(drawn), RequiredWithIt = drawn?.RequiredWhen is not null };
+        return MeasuredFields.Of(field, offer, context) with
+        {
+            OnlyWith = drawn is null ? null : step.OnlyWith(drawn),
+            RequiredWithIt = drawn?.RequiredWhen is not null,
+        };
     }
 
     private VoteToConfirmView? EnteredByFirstPerson(FormSources sources)
     {
-        if (item.Pending is not { } pending) return null;
+        if (item.Pending is not { } pending)
+            return null;
         var sheet = FieldViews.Of(step.Fields, sources with { Values = offer.Prefill, Examples = null }, context);
         return new VoteToConfirmView(pending.EnteredByName, sheet, pending.Comment);
     }
 
     /// <summary>The papers that the step asks for. It does not ask for a paper that it makes itself.</summary>
     private IEnumerable<DossierLineView> Dossier() =>
-        step.Dossier.Where(line => !step.Outcomes.Any(outcome => definition.Makes(step, outcome.Id, line.Code)))
-            .Select(line => definition.DossierLine(line.Code)).OfType<DossierLine>()
-            .Select(line => DossierViews.Line(line, @case, context)).Where(line => !step.Decides || line.State != DossierState.Checked);
+        step
+            .Dossier.Where(line => !step.Outcomes.Any(outcome => definition.Makes(step, outcome.Id, line.Code)))
+            .Select(line => definition.DossierLine(line.Code))
+            .OfType<DossierLine>()
+            .Select(line => DossierViews.Line(line, @case, context))
+            .Where(line => !step.Decides || line.State != DossierState.Checked);
 
     private IEnumerable<OutcomeView> Outcomes(IReadOnlySet<string> hidden)
     {
-        if (offer is { FindsOutcome: true, Outcomes.IsEmpty: false }) yield return ComputedOutcome();
+        if (offer is { FindsOutcome: true, Outcomes.IsEmpty: false })
+            yield return ComputedOutcome();
         foreach (var offered in offer.Outcomes)
         {
             // only the person who does the step learns that it can end in a need-to-know way
-            if (!offered.Outcome.Class.IsNeedToKnow() || MayDoWork) yield return OutcomeOf(offered, hidden);
+            if (!offered.Outcome.Class.IsNeedToKnow() || MayDoWork)
+                yield return OutcomeOf(offered, hidden);
         }
     }
 
     /// <summary>The outcome that nobody chooses, because it follows from the form. It has the name of the button.</summary>
     private OutcomeView ComputedOutcome() =>
-        new(OutcomeView.Found, context.Say(ButtonLabel ?? new Text("Ghi kết quả", "Record the result")), context.Say("Theo nội dung ghi ở trên.", "As entered above."), false, [], false, []);
+        new(
+            OutcomeView.Found,
+            context.Say(ButtonLabel ?? new Text("Ghi kết quả", "Record the result")),
+            context.Say("Theo nội dung ghi ở trên.", "As entered above."),
+            false,
+            [],
+            false,
+            []
+        );
 
     private OutcomeView OutcomeOf(OfferedOutcome offered, IReadOnlySet<string> hidden)
     {
         var outcome = offered.Outcome;
-        var returnsTo = offered.ReturnsTo.Where(to => !hidden.Contains(to)).Select(to => new ReturnStepView(to, Words.Step(to, definition, context).Name));
+        var returnsTo = offered
+            .ReturnsTo.Where(to => !hidden.Contains(to))
+            .Select(to => new ReturnStepView(to, Words.Step(to, definition, context).Name));
         var papers = step.Dossier.Where(line => line.Outcomes.Contains(outcome.Id)).Select(line => line.Code);
-        return new OutcomeView(outcome.Id, context.Say(outcome.Label), ConsequenceOf(outcome, hidden), outcome.CommentRequired, [.. returnsTo], outcome.Final, [.. papers]);
+        return new OutcomeView(
+            outcome.Id,
+            context.Say(outcome.Label),
+            ConsequenceOf(outcome, hidden),
+            outcome.CommentRequired,
+            [.. returnsTo],
+            outcome.Final,
+            [.. papers]
+        );
     }
 
     private string ConsequenceOf(Outcome outcome, IReadOnlySet<string> hidden)
     {
-        if (!AwaitsConfirmation || outcome.Consequence is not null) return Consequences.Of(step, outcome, definition, hidden, context);
+        if (!AwaitsConfirmation || outcome.Consequence is not null)
+            return Consequences.Of(step, outcome, definition, hidden, context);
         return outcome.Id == "dispute"
-            ? context.Say("Phiếu kiểm trở lại người đã nhập, kèm lý do.", "The sheet goes back to the one who entered it, with the reason.")
-            : context.Say("Kết quả được tính từ số phiếu và ghi vào hồ sơ; không sửa được nữa.", "The result is computed from the counts and written into the case; it cannot be changed any more.");
+            ? context.Say(
+                "Phiếu kiểm trở lại người đã nhập, kèm lý do.",
+                "The sheet goes back to the one who entered it, with the reason."
+            )
+            : context.Say(
+                "Kết quả được tính từ số phiếu và ghi vào hồ sơ; không sửa được nữa.",
+                "The result is computed from the counts and written into the case; it cannot be changed any more."
+            );
     }
 
     private DeadlineView? OwnDeadline() =>
-        item.Deadline is { } id && @case.Deadlines.TryGetValue(id, out var deadline) ? DeadlineViews.Of(deadline, @case, definition, context) : null;
+        item.Deadline is { } id && @case.Deadlines.TryGetValue(id, out var deadline)
+            ? DeadlineViews.Of(deadline, @case, definition, context)
+            : null;
 
     /// <summary>The statutory deadline over several steps that this step meets.</summary>
     private DeadlineView? SpanThatEndsHere() =>
-        definition.Spans.Where(span => span.Until.Contains(step.Id)).Select(span => @case.Deadlines.Values.FirstOrDefault(deadline => deadline.IsSpan && deadline.Of == span.Id)).OfType<Deadline>()
-            .Select(deadline => DeadlineViews.Of(deadline, @case, definition, context)).FirstOrDefault();
+        definition
+            .Spans.Where(span => span.Until.Contains(step.Id))
+            .Select(span =>
+                @case.Deadlines.Values.FirstOrDefault(deadline => deadline.IsSpan && deadline.Of == span.Id)
+            )
+            .OfType<Deadline>()
+            .Select(deadline => DeadlineViews.Of(deadline, @case, definition, context))
+            .FirstOrDefault();
 
     private SharedRowView? SharedRow()
     {
-        if (WorkItemViews.Row(step, item, offer.Marks, offer.Sheet?.Quota, context) is not { } row) return null;
-        var sameForAll = step.Together!.Same.Zip(offer.Same, (same, values) => new SameForAllView(context.Say(same.Label), values));
+        if (WorkItemViews.Row(step, item, offer.Marks, offer.Sheet?.Quota, context) is not { } row)
+            return null;
+        var sameForAll = step.Together!.Same.Zip(offer.Same, (same, values) =>
+            new SameForAllView(context.Say(same.Label), values)
+        );
         return row with { Same = [.. sameForAll] };
     }
 
@@ -170,8 +245,10 @@ internal sealed class OpenWorkItem(CaseState @case, WorkItem item, Definition de
     {
         var isAboutViewer = @case.Subject.Person == Viewer;
         var isStepOfCell = step.Who.Any(who => who.Of == "cell" || who.Person is not null);
-        if (isAboutViewer || !isStepOfCell) return false;
-        if (context.Organisations.Place("grassroots", @case.Organisation, context.Today) is not { } grassroots) return false;
+        if (isAboutViewer || !isStepOfCell)
+            return false;
+        if (context.Organisations.Place("grassroots", @case.Organisation, context.Today) is not { } grassroots)
+            return false;
         var officers = context.Organisations.Holders(Roles.OrganisationOfficer, grassroots, context.Today);
         return officers.Any(officer => officer.Person == Viewer);
     }

@@ -28,9 +28,21 @@ public static class PickedItems
     /// <summary>Empty for what is none of ours.</summary>
     public static IReadOnlyList<WorkItemKey> Read(string? text)
     {
-        if (string.IsNullOrEmpty(text) || !Base64Url.IsValid(text)) return [];
+        if (string.IsNullOrEmpty(text) || !Base64Url.IsValid(text))
+            return [];
         var bytes = Base64Url.DecodeFromChars(text);
-        return bytes.Length % Size != 0 ? []
-            : [.. bytes.Chunk(Size).Take(Most).Select(one => new WorkItemKey(new CaseId(new Guid(one.AsSpan(0, 16), bigEndian: true)), BinaryPrimitives.ReadUInt16BigEndian(one.AsSpan(16)))).Distinct()];
+        return bytes.Length % Size != 0
+            ? []
+            :
+            [
+                .. bytes
+                    .Chunk(Size)
+                    .Take(Most)
+                    .Select(one => new WorkItemKey(
+                        new CaseId(new Guid(one.AsSpan(0, 16), bigEndian: true)),
+                        BinaryPrimitives.ReadUInt16BigEndian(one.AsSpan(16))
+                    ))
+                    .Distinct(),
+            ];
     }
 }

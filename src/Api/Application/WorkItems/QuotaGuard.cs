@@ -14,50 +14,83 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun looks, Turns turns, 
 {
     /// <summary>Nobody else takes a place of the same list between counting and writing.</summary>
     /// <param name="write">is told why each command must not be written; null where it may</param>
-    public async Task<T> WriteAsync<T>(IReadOnlyList<(CaseState Case, Command Command)> commands, ViewContext context, Func<IReadOnlyList<Refusal?>, Task<T>> write)
+    public async Task<T> WriteAsync<T>(
+        IReadOnlyList<(CaseState Case, Command Command)> commands,
+        ViewContext context,
+        Func<IReadOnlyList<Refusal?>, Task<T>> write
+    )
     {
         var rows = await CountedAsync(commands);
-        return rows is [var first, ..] ? await turns.TakeAsync($"quota {first.List}", async () => await write(await RefusalsAsync(commands, rows, context))) : await write(new Refusal?[commands.Count]);
+        return rows is [var first, ..]
+            ? await turns.TakeAsync($"quota {first.List}", async () =>
+                await write(await RefusalsAsync(commands, rows, context))
+            )
+            : await write(new Refusal?[commands.Count]);
     }
 
     /// <summary>Why each cannot have the grade that this would give it; null: the quota has nothing against it.</summary>
-    public async Task<IReadOnlyList<Refusal?>> RefusalsOfAsync(IReadOnlyList<(CaseState Case, Command Command)> commands, ViewContext context) => await RefusalsAsync(commands, await CountedAsync(commands), context);
+    public async Task<IReadOnlyList<Refusal?>> RefusalsOfAsync(
+        IReadOnlyList<(CaseState Case, Command Command)> commands,
+        ViewContext context
+    ) => await RefusalsAsync(commands, await CountedAsync(commands), context);
 
     /// <summary>An example is one that is accepted.</summary>
     public async Task<Offer> WithinAsync(Offer offer, CaseState @case, WorkItem item, Actor by, ViewContext context)
     {
-        if (!IsCounted(@case, item) || (await OverAsync(await CountedAsync([(0, new SheetDryRun(@case, item, by, offer.Examples))]), context)).Count == 0) return offer;
+        if (
+            !IsCounted(@case, item)
+            || (
+                await OverAsync(await CountedAsync([(0, new SheetDryRun(@case, item, by, offer.Examples))]), context)
+            ).Count == 0
+        )
+            return offer;
         var examples = JsonNode.Parse(offer.Examples.GetRawText())!;
         examples[GradedFields.Down] = true;
         return offer with { Examples = JsonSerializer.SerializeToElement(examples) };
     }
 
-    private bool IsCounted(CaseState @case, WorkItem item) => item is { Pending: null, Together: not null } && views.Definition(@case).Step(item.Step) is GradedVote { Quota: not null };
+    private bool IsCounted(CaseState @case, WorkItem item) =>
+        item is { Pending: null, Together: not null }
+        && views.Definition(@case).Step(item.Step) is GradedVote { Quota: not null };
 
-    private Task<Counted[]> CountedAsync(IReadOnlyList<(CaseState Case, Command Command)> commands) => CountedAsync(
-    [
-        .. from one in commands.Index()
-           let completion = one.Item.Command as CompleteWorkItem
-           let item = completion is null ? null : one.Item.Case.WorkItems.GetValueOrDefault(completion.WorkItem)
-           where item is not null && IsCounted(one.Item.Case, item)
-           select (one.Index, new SheetDryRun(one.Item.Case, item, completion.By, completion.Data)),
-    ]);
+    private Task<Counted[]> CountedAsync(IReadOnlyList<(CaseState Case, Command Command)> commands) =>
+        CountedAsync([
+            .. from one in commands.Index()
+            let completion = one.Item.Command as CompleteWorkItem
+            let item = completion is null ? null : one.Item.Case.WorkItems.GetValueOrDefault(completion.WorkItem)
+            where item is not null && IsCounted(one.Item.Case, item)
+            select (one.Index, new SheetDryRun(one.Item.Case, item, completion.By, completion.Data)),
+        ]);
 
     /// <summary>The rows as the engine grades them; none where nobody asks for a place that can be refused.</summary>
     private async Task<Counted[]> CountedAsync(IReadOnlyList<(int At, SheetDryRun Look)> asked)
     {
-        if (asked.Count == 0) return [];
+        if (asked.Count == 0)
+            return [];
         var lines = await looks.RowsAsync([.. asked.Select(one => one.Look)]);
-        Counted[] rows = [.. asked.Zip(lines).Where(one => one.Second.Quota is not null).Select(one => new Counted(one.First.At, one.First.Look, one.Second.Quota!))];
+        Counted[] rows =
+        [
+            .. asked
+                .Zip(lines)
+                .Where(one => one.Second.Quota is not null)
+                .Select(one => new Counted(one.First.At, one.First.Look, one.Second.Quota!)),
+        ];
         return rows.Any(row => row.AsksForPlace) ? rows : [];
     }
 
-    private async Task<Refusal?[]> RefusalsAsync(IReadOnlyList<(CaseState Case, Command Command)> commands, Counted[] rows, ViewContext context)
+    private async Task<Refusal?[]> RefusalsAsync(
+        IReadOnlyList<(CaseState Case, Command Command)> commands,
+        Counted[] rows,
+        ViewContext context
+    )
     {
         var (refusals, over) = (new Refusal?[commands.Count], await OverAsync(rows, context));
-        if (over.Count == 0) return refusals;
+        if (over.Count == 0)
+            return refusals;
         // what else is wrong with a row is said first; it is held back all the same, since an earlier row of the sheet may mend that
-        foreach (var ((at, why), other) in over.Zip(await looks.RefusalsOfAsync([.. over.Select(one => commands[one.At])])))
+        foreach (
+            var ((at, why), other) in over.Zip(await looks.RefusalsOfAsync([.. over.Select(one => commands[one.At])]))
+        )
             refusals[at] = other ?? Refusal.At(GradedFields.Down, "over-quota", why);
         return refusals;
     }
@@ -65,16 +98,46 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun looks, Turns turns, 
     private async Task<List<(int At, Text Why)>> OverAsync(Counted[] rows, ViewContext context)
     {
         var over = new List<(int, Text)>();
-        if (rows.Length == 0) return over;
+        if (rows.Length == 0)
+            return over;
         var others = await lists.BesideAsync(rows[0].List, [.. rows.Select(row => row.Own)], rows[0].Look.By, context);
-        foreach (var alike in rows.Where(row => !others.ContainsKey(row.Own.Place)).GroupBy(row => row.Quota.Row.Ballot))
+        foreach (
+            var alike in rows.Where(row => !others.ContainsKey(row.Own.Place)).GroupBy(row => row.Quota.Row.Ballot)
+        )
         {
-            if (alike.FirstOrDefault(row => row.AsksForPlace) is not { Look: var look, Quota: var quota }) continue;
-            if ((await looks.OfferAsync(look.Case, look.Item.Id, look.By, look.Typed)).Sheet?.Ballot is not { } ballot || ballot.Grades.SkipWhile(grade => grade.Id != quota.Grade).ToArray() is not [var best, _, ..]) continue;
+            if (alike.FirstOrDefault(row => row.AsksForPlace) is not { Look: var look, Quota: var quota })
+                continue;
+            if (
+                (await looks.OfferAsync(look.Case, look.Item.Id, look.By, look.Typed)).Sheet?.Ballot is not { } ballot
+                || ballot.Grades.SkipWhile(grade => grade.Id != quota.Grade).ToArray() is not [var best, _, ..]
+            )
+                continue;
             var own = alike.ToDictionary(row => $"{row.At}");
-            var all = own.Select(row => row.Value.Quota.Row with { Key = row.Key, TakesNoPlace = QuotaLists.IsDown(row.Value.Look.Typed) }).Concat(others.Values.Where(row => row.Ballot == alike.Key));
-            foreach (var group in QuotaCounting.Count(quota.Cap, [.. ballot.Grades.Select(grade => grade.Id)], quota.Grade, quota.Groups, all, ballot.Needed))
-                over.AddRange(group.Over.Concat(group.Tied).Select(key => own[key]).Where(row => row.AsksForPlace).Select(row => (row.At, group.Refusal(best.Short)!)));
+            var all = own.Select(row =>
+                    row.Value.Quota.Row with
+                    {
+                        Key = row.Key,
+                        TakesNoPlace = QuotaLists.IsDown(row.Value.Look.Typed),
+                    }
+                )
+                .Concat(others.Values.Where(row => row.Ballot == alike.Key));
+            foreach (
+                var group in QuotaCounting.Count(
+                    quota.Cap,
+                    [.. ballot.Grades.Select(grade => grade.Id)],
+                    quota.Grade,
+                    quota.Groups,
+                    all,
+                    ballot.Needed
+                )
+            )
+                over.AddRange(
+                    group
+                        .Over.Concat(group.Tied)
+                        .Select(key => own[key])
+                        .Where(row => row.AsksForPlace)
+                        .Select(row => (row.At, group.Refusal(best.Short)!))
+                );
         }
         return over;
     }

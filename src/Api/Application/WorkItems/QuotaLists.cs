@@ -24,25 +24,56 @@ public sealed record OwnRow(WorkItemKey Key, int Version, string Step, string Ba
 public sealed class QuotaLists(SheetStore sheets, CaseDryRun looks)
 {
     /// <summary>An own row is among them when it has changed since it was read.</summary>
-    public async Task<IReadOnlyDictionary<(CaseId Case, string Step), QuotaRow>> BesideAsync(SheetKey sheet, IReadOnlyList<OwnRow> own, Actor by, ViewContext context)
+    public async Task<IReadOnlyDictionary<(CaseId Case, string Step), QuotaRow>> BesideAsync(
+        SheetKey sheet,
+        IReadOnlyList<OwnRow> own,
+        Actor by,
+        ViewContext context
+    )
     {
-        var (read, ballots) = (own.Select(row => (row.Key.Case, row.Key.Item, row.Version)).ToHashSet(), own.GroupBy(row => row.Ballot).ToDictionary(alike => alike.Key, alike => alike.First().Key.Case));
-        var found = await sheets.OthersAsync(sheet, context.Organisations.PathAt(sheet.Organisation, context.Today), ballots.Values, read);
+        var (read, ballots) = (
+            own.Select(row => (row.Key.Case, row.Key.Item, row.Version)).ToHashSet(),
+            own.GroupBy(row => row.Ballot).ToDictionary(alike => alike.Key, alike => alike.First().Key.Case)
+        );
+        var found = await sheets.OthersAsync(
+            sheet,
+            context.Organisations.PathAt(sheet.Organisation, context.Today),
+            ballots.Values,
+            read
+        );
         var rows = new Dictionary<(CaseId, string), QuotaRow>();
-        if (found.Count == 0) return rows;
+        if (found.Count == 0)
+            return rows;
 
-        var items = found.Select(one => (one.State, one.Step, Item: one.State.WorkItems.Values.FirstOrDefault(item => item.Step == one.Step))).ToLookup(one => one.Item is not null);
-        SheetDryRun[] open = [.. items[true].Select(one => new SheetDryRun(one.State, one.Item!, by, one.Item!.Pending is { } entered ? JsonElement.Parse(entered.Data) : null))];
-        foreach (var (look, line) in open.Zip(await looks.RowsAsync(open))) Add(look.Case, look.Item.Step, line, look.Typed is null || IsDown(look.Typed));
+        var items = found
+            .Select(one =>
+                (one.State, one.Step, Item: one.State.WorkItems.Values.FirstOrDefault(item => item.Step == one.Step))
+            )
+            .ToLookup(one => one.Item is not null);
+        SheetDryRun[] open =
+        [
+            .. items[true]
+                .Select(one => new SheetDryRun(
+                    one.State,
+                    one.Item!,
+                    by,
+                    one.Item!.Pending is { } entered ? JsonElement.Parse(entered.Data) : null
+                )),
+        ];
+        foreach (var (look, line) in open.Zip(await looks.RowsAsync(open)))
+            Add(look.Case, look.Item.Step, line, look.Typed is null || IsDown(look.Typed));
         (CaseState State, string Step)[] decided = [.. items[false].Select(one => (one.State, one.Step))];
-        foreach (var (one, line) in decided.Zip(await looks.DecidedAsync(decided, by))) Add(one.State, one.Step, line, false);
+        foreach (var (one, line) in decided.Zip(await looks.DecidedAsync(decided, by)))
+            Add(one.State, one.Step, line, false);
         return rows;
 
         void Add(CaseState @case, string step, OfferedLine line, bool takesNoPlace)
         {
-            if (line.Quota?.Row is { } row && ballots.ContainsKey(row.Ballot)) rows[(@case.Id, step)] = row with { Fixed = true, TakesNoPlace = takesNoPlace };
+            if (line.Quota?.Row is { } row && ballots.ContainsKey(row.Ballot))
+                rows[(@case.Id, step)] = row with { Fixed = true, TakesNoPlace = takesNoPlace };
         }
     }
 
-    internal static bool IsDown(JsonElement? typed) => typed is { } data && Value.At(data, GradedFields.Down).YesNo == true;
+    internal static bool IsDown(JsonElement? typed) =>
+        typed is { } data && Value.At(data, GradedFields.Down).YesNo == true;
 }

@@ -13,51 +13,110 @@ public sealed record SheetRowRequest(WorkItemKey Key, CompleteRequest? Completio
 /// Writes the rows of a shared sheet. Each is an ordinary act in its own case, in their order: one that is refused leaves the others alone, and sent twice it is done once. They are read
 /// together and share commits, so that a list of thousands takes seconds.
 /// </summary>
-public sealed class SheetCommands(SheetStore sheets, CaseRunner runner, CaseDryRun looks, WorkItemCommands acts, QuotaGuard quota, Views views)
+public sealed class SheetCommands(
+    SheetStore sheets,
+    CaseRunner runner,
+    CaseDryRun looks,
+    WorkItemCommands acts,
+    QuotaGuard quota,
+    Views views
+)
 {
     /// <summary>Why each row was not written; null where it was.</summary>
-    public async Task<IReadOnlyList<Refusal?>> WriteAsync(Viewer viewer, SheetKey sheet, IReadOnlyList<SheetRowRequest> rows)
+    public async Task<IReadOnlyList<Refusal?>> WriteAsync(
+        Viewer viewer,
+        SheetKey sheet,
+        IReadOnlyList<SheetRowRequest> rows
+    )
     {
         var (refusals, commands) = await CommandsAsync(viewer, sheet, rows);
-        var written = await quota.WriteAsync([.. commands.Select(one => (one.Case, one.Command))], views.Context(viewer, Language.Vietnamese), async over =>
-        {
-            var within = commands.Where((_, at) => over[at] is null).ToArray();
-            var results = await runner.HandleInOrderAsync([.. within.Select(one => (one.Case.Id, one.Command))]);
-            return commands.Zip(over).Where(one => one.Second is not null).Concat(within.Zip(results.Select(result => CaseCommands.Result(result).Refusal)));
-        });
-        foreach (var (one, refusal) in written) refusals[one.At] = refusal;
+        var written = await quota.WriteAsync(
+            [.. commands.Select(one => (one.Case, one.Command))],
+            views.Context(viewer, Language.Vietnamese),
+            async over =>
+            {
+                var within = commands.Where((_, at) => over[at] is null).ToArray();
+                var results = await runner.HandleInOrderAsync([.. within.Select(one => (one.Case.Id, one.Command))]);
+                return commands
+                    .Zip(over)
+                    .Where(one => one.Second is not null)
+                    .Concat(within.Zip(results.Select(result => CaseCommands.Result(result).Refusal)));
+            }
+        );
+        foreach (var (one, refusal) in written)
+            refusals[one.At] = refusal;
         // done or taken meanwhile: the act itself says what became of it
         foreach (var at in Missing(refusals, commands))
-            refusals[at] = rows[at] is { PutOff: { } off } row ? (await acts.PutOffAsync(viewer, row.Key, off)).Refusal : (await acts.CompleteAsync(viewer, rows[at].Key, rows[at].Completion!)).Refusal;
+            refusals[at] = rows[at] is { PutOff: { } off } row
+                ? (await acts.PutOffAsync(viewer, row.Key, off)).Refusal
+                : (await acts.CompleteAsync(viewer, rows[at].Key, rows[at].Completion!)).Refusal;
         return refusals;
     }
 
     /// <summary>Why each row would not be written now; null where it would. Nothing is done.</summary>
-    public async Task<IReadOnlyList<Refusal?>> CheckAsync(Viewer viewer, SheetKey sheet, IReadOnlyList<SheetRowRequest> rows)
+    public async Task<IReadOnlyList<Refusal?>> CheckAsync(
+        Viewer viewer,
+        SheetKey sheet,
+        IReadOnlyList<SheetRowRequest> rows
+    )
     {
         var (refusals, commands) = await CommandsAsync(viewer, sheet, rows);
         (CaseState, Command)[] asked = [.. commands.Select(one => (one.Case, one.Command))];
-        foreach (var (one, refusal, over) in commands.Zip(await looks.RefusalsOfAsync(asked), await quota.RefusalsOfAsync(asked, views.Context(viewer, Language.Vietnamese)))) refusals[one.At] = refusal ?? over;
-        foreach (var at in Missing(refusals, commands)) refusals[at] = Refusal.AlreadyDone;
+        foreach (
+            var (one, refusal, over) in commands.Zip(
+                await looks.RefusalsOfAsync(asked),
+                await quota.RefusalsOfAsync(asked, views.Context(viewer, Language.Vietnamese))
+            )
+        )
+            refusals[one.At] = refusal ?? over;
+        foreach (var at in Missing(refusals, commands))
+            refusals[at] = Refusal.AlreadyDone;
         return refusals;
     }
 
-    private async Task<(Refusal?[] Refusals, List<(int At, CaseState Case, Command Command)> Commands)> CommandsAsync(Viewer viewer, SheetKey sheet, IReadOnlyList<SheetRowRequest> rows)
+    private async Task<(Refusal?[] Refusals, List<(int At, CaseState Case, Command Command)> Commands)> CommandsAsync(
+        Viewer viewer,
+        SheetKey sheet,
+        IReadOnlyList<SheetRowRequest> rows
+    )
     {
-        var open = rows.Count == 0 ? [] : (await sheets.ReadAsync(viewer.ForReads(), sheet)).ToDictionary(row => new WorkItemKey(row.State.Id, row.Item.Id));
+        var open =
+            rows.Count == 0
+                ? []
+                : (await sheets.ReadAsync(viewer.ForReads(), sheet)).ToDictionary(row => new WorkItemKey(
+                    row.State.Id,
+                    row.Item.Id
+                ));
         var context = views.Context(viewer, Language.Vietnamese);
         var refusals = new Refusal?[rows.Count];
         var commands = new List<(int, CaseState, Command)>(rows.Count);
         foreach (var (at, row) in rows.Index())
         {
-            if (row.Completion is { } completion && (refusals[at] = WorkItemCommands.Wrong(completion)) is not null || !open.TryGetValue(row.Key, out var found)) continue;
+            if (
+                row.Completion is { } completion && (refusals[at] = WorkItemCommands.Wrong(completion)) is not null
+                || !open.TryGetValue(row.Key, out var found)
+            )
+                continue;
             var by = WorkItemCommands.Actor(viewer, found.State, found.Item, context);
-            commands.Add((at, found.State, row.PutOff is { } off ? WorkItemCommands.Command(row.Key, off, by) : WorkItemCommands.Command(row.Key, row.Completion!, by)));
+            commands.Add(
+                (
+                    at,
+                    found.State,
+                    row.PutOff is { } off
+                        ? WorkItemCommands.Command(row.Key, off, by)
+                        : WorkItemCommands.Command(row.Key, row.Completion!, by)
+                )
+            );
         }
         return (refusals, commands);
     }
 
     /// <summary>Rows that are not on the sheet any more.</summary>
     private static int[] Missing(Refusal?[] refusals, List<(int At, CaseState Case, Command Command)> commands) =>
-        [.. Enumerable.Range(0, refusals.Length).Except(commands.Select(one => one.At)).Where(at => refusals[at] is null)];
+        [
+            .. Enumerable
+                .Range(0, refusals.Length)
+                .Except(commands.Select(one => one.At))
+                .Where(at => refusals[at] is null),
+        ];
 }

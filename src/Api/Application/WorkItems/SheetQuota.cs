@@ -10,7 +10,13 @@ namespace Procedures.Api.Application.WorkItems;
 /// <param name="Refuses">while somebody is over it the sheet is not decided; else it only informs</param>
 /// <param name="Grades">ids, best first</param>
 /// <param name="Field">the field of a row in which its grade stands; null: its votes say it</param>
-public sealed record SheetQuota(OfferedQuota Drawn, bool Refuses, IReadOnlyList<OptionView> Grades, string? Field, IReadOnlyList<SheetQuotaGroup> Groups)
+public sealed record SheetQuota(
+    OfferedQuota Drawn,
+    bool Refuses,
+    IReadOnlyList<OptionView> Grades,
+    string? Field,
+    IReadOnlyList<SheetQuotaGroup> Groups
+)
 {
     /// <summary>Rows of the same list that are not on this sheet: they count, and nobody changes them here.</summary>
     public IReadOnlyList<QuotaRow> Others { get; init; } = [];
@@ -21,25 +27,61 @@ public sealed record SheetQuota(OfferedQuota Drawn, bool Refuses, IReadOnlyList<
     /// <param name="sheet">with what was typed in its fields</param>
     /// <param name="isDecided">whether a row is decided with the sheet; one that is not takes no place yet</param>
     /// <param name="others">see <see cref="Others"/></param>
-    public static SheetQuota? Of(BulkCompletionView sheet, Func<BulkCompletionRowView, bool> isDecided, IReadOnlyList<QuotaRow> others, Language language)
+    public static SheetQuota? Of(
+        BulkCompletionView sheet,
+        Func<BulkCompletionRowView, bool> isDecided,
+        IReadOnlyList<QuotaRow> others,
+        Language language
+    )
     {
-        BulkCompletionRowView[] rows = [.. sheet.Lines.SelectMany(line => line.Rows).Where(row => row is { IsOpen: true, Item.Together.Quota: not null })];
-        if (rows.FirstOrDefault()?.Item is not { } first) return null;
+        BulkCompletionRowView[] rows =
+        [
+            .. sheet
+                .Lines.SelectMany(line => line.Rows)
+                .Where(row => row is { IsOpen: true, Item.Together.Quota: not null }),
+        ];
+        if (rows.FirstOrDefault()?.Item is not { } first)
+            return null;
         var drawn = first.Together!.Quota!;
         var ballot = first.Form.Fields.Select(field => field.Ballot).FirstOrDefault(one => one is not null);
         // where nobody votes the grade is chosen
-        var field = first.Form.Fields.FirstOrDefault(one => one.Type == "choice" && one.Options?.Any(option => option.Id == drawn.Grade) == true);
-        OptionView[] grades = ballot is not null ? [.. ballot.Grades.Select(grade => new OptionView(grade.Id, grade.Short))] : [.. field?.Options ?? []];
-        if (grades.All(grade => grade.Id != drawn.Grade)) return null;
+        var field = first.Form.Fields.FirstOrDefault(one =>
+            one.Type == "choice" && one.Options?.Any(option => option.Id == drawn.Grade) == true
+        );
+        OptionView[] grades = ballot is not null
+            ? [.. ballot.Grades.Select(grade => new OptionView(grade.Id, grade.Short))]
+            : [.. field?.Options ?? []];
+        if (grades.All(grade => grade.Id != drawn.Grade))
+            return null;
         ImmutableArray<string> order = [.. grades.Select(grade => grade.Id)];
         var counted = rows.Select(row => RowOf(row, field?.Id, isDecided(row)));
-        var groups = QuotaCounting.Count(drawn.Cap, order, drawn.Grade, drawn.Groups, counted.Concat(others), ballot?.Needed ?? 0);
+        var groups = QuotaCounting.Count(
+            drawn.Cap,
+            order,
+            drawn.Grade,
+            drawn.Groups,
+            counted.Concat(others),
+            ballot?.Needed ?? 0
+        );
         var quota = new SheetQuota(drawn, drawn.Refuses, grades, field?.Id, []);
         var (best, lower) = (new Text(quota.Grade.Label), new Text(quota.Lower.Label));
         return quota with
         {
             Others = others,
-            Groups = [.. groups.Select(group => new SheetQuotaGroup(group.Name, group.Words(best, lower).In(language), group.Refusal(best)?.In(language), [.. group.Over], [.. group.Tied], group.Move.In(language)) { IsGraded = group.Base > 0 })],
+            Groups =
+            [
+                .. groups.Select(group => new SheetQuotaGroup(
+                    group.Name,
+                    group.Words(best, lower).In(language),
+                    group.Refusal(best)?.In(language),
+                    [.. group.Over],
+                    [.. group.Tied],
+                    group.Move.In(language)
+                )
+                {
+                    IsGraded = group.Base > 0,
+                }),
+            ],
         };
     }
 
@@ -49,11 +91,19 @@ public sealed record SheetQuota(OfferedQuota Drawn, bool Refuses, IReadOnlyList<
         var own = row.Item!.Together!.Quota!.Row;
         return own with
         {
-            Key = row.Key.ToString(), Grade = Word(chosen) is { Length: > 0 } typed ? typed : own.Grade, TieFor = int.TryParse(Word(GradedFields.TieFor), CultureInfo.InvariantCulture, out var votes) ? votes : null,
+            Key = row.Key.ToString(),
+            Grade = Word(chosen) is { Length: > 0 } typed ? typed : own.Grade,
+            TieFor = int.TryParse(Word(GradedFields.TieFor), CultureInfo.InvariantCulture, out var votes)
+                ? votes
+                : null,
             TakesNoPlace = Word(GradedFields.Down) == "true" || !isDecided,
         };
 
-        string? Word(string? field) => field is null ? null : row.Item.Form.Fields.FirstOrDefault(one => one.Id == field)?.Value is not { } value ? null : value.ValueKind == JsonValueKind.String ? value.GetString() : value.GetRawText();
+        string? Word(string? field) =>
+            field is null ? null
+            : row.Item.Form.Fields.FirstOrDefault(one => one.Id == field)?.Value is not { } value ? null
+            : value.ValueKind == JsonValueKind.String ? value.GetString()
+            : value.GetRawText();
     }
 }
 
@@ -62,7 +112,14 @@ public sealed record SheetQuota(OfferedQuota Drawn, bool Refuses, IReadOnlyList<
 /// <param name="Over">rows that get none of the places</param>
 /// <param name="Tied">rows between which the body has to choose</param>
 /// <param name="Move">"Đưa 2 đơn vị xuống mức dưới"</param>
-public sealed record SheetQuotaGroup(string Name, string Words, string? Refusal, IReadOnlyList<string> Over, IReadOnlyList<string> Tied, string Move)
+public sealed record SheetQuotaGroup(
+    string Name,
+    string Words,
+    string? Refusal,
+    IReadOnlyList<string> Over,
+    IReadOnlyList<string> Tied,
+    string Move
+)
 {
     /// <summary>Somebody has a grade that counts.</summary>
     public bool IsGraded { get; init; }

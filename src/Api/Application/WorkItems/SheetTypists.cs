@@ -13,8 +13,11 @@ public sealed class SheetTypists(SheetStore sheets, TimeProvider time)
     public async Task<string?> SayAsync(PersonId but, SheetKey sheet, Language language)
     {
         var others = await sheets.TypistsAsync(but, sheet, Instant.From(time.GetUtcNow() - ASitting));
-        if (others.Count == 0) return null;
+        if (others.Count == 0)
+            return null;
         var names = string.Join(", ", others.Select(other => $"{other.Name} ({other.At.InVietnam:HH:mm})"));
-        return language == Language.English ? $"Also typing into this sheet: {names}." : $"Cùng đang ghi phiếu này: đồng chí {names}.";
+        return language == Language.English
+            ? $"Also typing into this sheet: {names}."
+            : $"Cùng đang ghi phiếu này: đồng chí {names}.";
     }
 }

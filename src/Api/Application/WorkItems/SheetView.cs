@@ -7,19 +7,58 @@ namespace Procedures.Api.Application.WorkItems;
 /// <summary>What stands beside the form of a step, whatever its kind: the part that is due, what is done of it, numbers, lists and the result so far.</summary>
 /// <param name="Part">null: the step is done in one go</param>
 /// <param name="Result">what it comes to as far as it is filled in; null: nothing can be said yet</param>
-public sealed record SheetView(PartView? Part, IReadOnlyList<FinishedPartView> Finished, IReadOnlyList<SheetNumberView> Numbers, IReadOnlyList<SheetRowsView> Rows, string? Result)
+public sealed record SheetView(
+    PartView? Part,
+    IReadOnlyList<FinishedPartView> Finished,
+    IReadOnlyList<SheetNumberView> Numbers,
+    IReadOnlyList<SheetRowsView> Rows,
+    string? Result
+)
 {
     internal static SheetView? Of(CaseState @case, Offer offer, ViewContext context)
     {
-        if (offer.Sheet is null && offer.Part is null) return null;
+        if (offer.Sheet is null && offer.Part is null)
+            return null;
         var step = offer.Step!;
         return new(
             offer.Part is { } part ? new PartView(part.Id, context.Say(part.Label)) : null,
-            [.. (@case.Parts?.GetValueOrDefault(step.Id)?.Finished ?? []).Where(done => done.Voided is null).Select(done =>
-                new FinishedPartView(done.Part, context.Say(step.Outcome(done.Part)?.Label ?? new(done.Part)), done.EventDate, done.By == default ? context.Say("Hệ thống", "System") : context.NameOf(done.By), done.Number, done.Words is { } words ? context.Say(words) : null, step.Parts.All(one => one.Id != done.Part || !one.Stands)))],
-            [.. (offer.Sheet?.Numbers ?? []).Select(number => new SheetNumberView(number.Id, context.Say(number.Label), number.Value))],
-            [.. (offer.Sheet?.Rows ?? []).Select(list => new SheetRowsView(list.Id, context.Say(list.Label), [.. list.Rows.OrderBy(row => NameOrder.Of(row.Name), StringComparer.Ordinal).Select(row => new SheetRowView(row.Name, row.Note is { } note ? context.Say(note) : null, row.Person?.Value))]))],
-            offer.Sheet?.Result is { } result ? context.Say(result) : null);
+            [
+                .. (@case.Parts?.GetValueOrDefault(step.Id)?.Finished ?? [])
+                    .Where(done => done.Voided is null)
+                    .Select(done => new FinishedPartView(
+                        done.Part,
+                        context.Say(step.Outcome(done.Part)?.Label ?? new(done.Part)),
+                        done.EventDate,
+                        done.By == default ? context.Say("Hệ thống", "System") : context.NameOf(done.By),
+                        done.Number,
+                        done.Words is { } words ? context.Say(words) : null,
+                        step.Parts.All(one => one.Id != done.Part || !one.Stands)
+                    )),
+            ],
+            [
+                .. (offer.Sheet?.Numbers ?? []).Select(number => new SheetNumberView(
+                    number.Id,
+                    context.Say(number.Label),
+                    number.Value
+                )),
+            ],
+            [
+                .. (offer.Sheet?.Rows ?? []).Select(list => new SheetRowsView(
+                    list.Id,
+                    context.Say(list.Label),
+                    [
+                        .. list
+                            .Rows.OrderBy(row => NameOrder.Of(row.Name), StringComparer.Ordinal)
+                            .Select(row => new SheetRowView(
+                                row.Name,
+                                row.Note is { } note ? context.Say(note) : null,
+                                row.Person?.Value
+                            )),
+                    ]
+                )),
+            ],
+            offer.Sheet?.Result is { } result ? context.Say(result) : null
+        );
     }
 }
 
@@ -27,7 +66,15 @@ public sealed record PartView(string Id, string Name);
 
 /// <param name="Entry">names it when it is voided</param>
 /// <param name="MayBeVoided">nobody has gone on with it yet</param>
-public sealed record FinishedPartView(string Id, string Name, DateOnly On, string By, int Entry, string? Words, bool MayBeVoided);
+public sealed record FinishedPartView(
+    string Id,
+    string Name,
+    DateOnly On,
+    string By,
+    int Entry,
+    string? Words,
+    bool MayBeVoided
+);
 
 public sealed record SheetNumberView(string Id, string Label, decimal Value)
 {

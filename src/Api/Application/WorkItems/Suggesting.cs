@@ -17,7 +17,14 @@ namespace Procedures.Api.Application.WorkItems;
 /// Every morning: finds the cases that a procedure suggests and nobody has opened, for every organisation or member of the register. What is noted of members is read a
 /// block at a time; nobody is looked at on days on which nothing can be due, or while nothing has been noted since the last morning.
 /// </summary>
-public sealed class Suggesting(IDatabase database, SuggestionStore suggestions, ReferenceDataCache registers, DueWorkStore members, OpeningStore reads, ILogger<Suggesting> log)
+public sealed class Suggesting(
+    IDatabase database,
+    SuggestionStore suggestions,
+    ReferenceDataCache registers,
+    DueWorkStore members,
+    OpeningStore reads,
+    ILogger<Suggesting> log
+)
 {
     private const int Block = 500;
 
@@ -31,12 +38,19 @@ public sealed class Suggesting(IDatabase database, SuggestionStore suggestions, 
         {
             var register = await registers.RefreshAsync(cancel);
             var periods = Openings.PeriodsToSuggest(definition, register.Facts(), now);
-            var looksAtAbsences = LookedAt(definition).Any(path => path.StartsWith($"records.{RecordKinds.Absence}", StringComparison.Ordinal));
+            var looksAtAbsences = LookedAt(definition)
+                .Any(path => path.StartsWith($"records.{RecordKinds.Absence}", StringComparison.Ordinal));
             var last = await suggestions.LastNotedAsync(looksAtAbsences, cancel);
-            var state = $"{definition.VersionId} {register.Version} {last.Record} {last.MemberRow} {now.Day:yyyy-MM} {periods}";
-            var isSame = mornings.TryGetValue(definition.Id, out var before) && before.State == state && periods is not null;
-            if (isSame) await suggestions.KeepAsync(definition.Id, before.Day, now.Day, cancel);
-            var count = isSame ? before.Count : periods is "" ? 0 : await FindAsync(definition, register, now, cancel);
+            var state =
+                $"{definition.VersionId} {register.Version} {last.Record} {last.MemberRow} {now.Day:yyyy-MM} {periods}";
+            var isSame =
+                mornings.TryGetValue(definition.Id, out var before) && before.State == state && periods is not null;
+            if (isSame)
+                await suggestions.KeepAsync(definition.Id, before.Day, now.Day, cancel);
+            var count =
+                isSame ? before.Count
+                : periods is "" ? 0
+                : await FindAsync(definition, register, now, cancel);
             mornings[definition.Id] = (state, now.Day, count);
             await suggestions.DropOldAsync(definition.Id, now.Day, cancel);
             return count;
@@ -48,37 +62,76 @@ public sealed class Suggesting(IDatabase database, SuggestionStore suggestions, 
         }
     }
 
-    private async Task<int> FindAsync(Definition definition, ReferenceData register, Instant now, CancellationToken cancel)
+    private async Task<int> FindAsync(
+        Definition definition,
+        ReferenceData register,
+        Instant now,
+        CancellationToken cancel
+    )
     {
         var (count, suggested) = (0, definition.Start.Openings.Where(opening => opening.Suggest is not null).ToArray());
         var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), now);
-        var places = suggested.Any(opening => opening.OfOrganisations) ? await reads.NotedAsync(register.Directory, cancel) : [];
+        var places = suggested.Any(opening => opening.OfOrganisations)
+            ? await reads.NotedAsync(register.Directory, cancel)
+            : [];
         if (suggested.Any(opening => opening.OfOrganisations))
-            count += await KeepAsync([.. register.Directory.All.Where(one => one.Exists(now.Day)).Select(one => (new Subject(Subject.OrganisationKind, null, one.Id, one.Name), one.Id))], places);
-        string?[] states = [.. suggested.Where(opening => !opening.OfOrganisations).Select(opening => DailyOpenings.StateAskedBy(opening.Scope)).Distinct()];
+            count += await KeepAsync(
+                [
+                    .. register
+                        .Directory.All.Where(one => one.Exists(now.Day))
+                        .Select(one => (new Subject(Subject.OrganisationKind, null, one.Id, one.Name), one.Id)),
+                ],
+                places
+            );
+        string?[] states =
+        [
+            .. suggested
+                .Where(opening => !opening.OfOrganisations)
+                .Select(opening => DailyOpenings.StateAskedBy(opening.Scope))
+                .Distinct(),
+        ];
         foreach (var state in states.Contains(null) ? [null] : states)
         {
             var block = new List<MemberRecord>(Block);
             await foreach (var record in members.MembersAsync(state, now.Day, cancel))
             {
                 block.Add(record);
-                if (block.Count < Block) continue;
+                if (block.Count < Block)
+                    continue;
                 count += await KeepAsync(Subjects(block), await NotedAsync(definition, block, now, cancel));
                 block.Clear();
             }
-            if (block.Count > 0) count += await KeepAsync(Subjects(block), await NotedAsync(definition, block, now, cancel));
+            if (block.Count > 0)
+                count += await KeepAsync(Subjects(block), await NotedAsync(definition, block, now, cancel));
         }
         return count;
 
-        async Task<int> KeepAsync(IReadOnlyCollection<(Subject Subject, OrganisationId Place)> subjects, Dictionary<FactKey, object?> noted)
+        async Task<int> KeepAsync(
+            IReadOnlyCollection<(Subject Subject, OrganisationId Place)> subjects,
+            Dictionary<FactKey, object?> noted
+        )
         {
             var found = new List<FoundSuggestion>();
             var facts = register.Facts();
-            foreach (var (key, value) in noted) facts.Add(key, value);
+            foreach (var (key, value) in noted)
+                facts.Add(key, value);
             foreach (var (subject, place) in subjects)
-                foreach (var suggestion in await SuggestedAsync(facts, subject, place))
-                    found.Add(new(suggestions.KeyOf(subject, suggestion.Occasion), subject.Person, place, PostOf(suggestion, register.Directory, now.Day)));
-            if (found.Count > 0) await suggestions.PutAsync(definition.Id, found.DistinctBy(one => Convert.ToHexString(one.Key)), now.Day, cancel);
+            foreach (var suggestion in await SuggestedAsync(facts, subject, place))
+                found.Add(
+                    new(
+                        suggestions.KeyOf(subject, suggestion.Occasion),
+                        subject.Person,
+                        place,
+                        PostOf(suggestion, register.Directory, now.Day)
+                    )
+                );
+            if (found.Count > 0)
+                await suggestions.PutAsync(
+                    definition.Id,
+                    found.DistinctBy(one => Convert.ToHexString(one.Key)),
+                    now.Day,
+                    cancel
+                );
             return found.Count;
         }
 
@@ -87,31 +140,59 @@ public sealed class Suggesting(IDatabase database, SuggestionStore suggestions, 
             while (true)
             {
                 var due = Openings.Suggested(definition, facts, subject, place, now, DateOnly.MinValue);
-                if (due.Needs.IsEmpty) return due.Suggestions;
+                if (due.Needs.IsEmpty)
+                    return due.Suggestions;
                 await loader.AddAsync(facts, due.Needs);
             }
         }
     }
 
-    private static IReadOnlyCollection<(Subject, OrganisationId)> Subjects(IEnumerable<MemberRecord> block) => [.. block.Select(record => (SubjectValues.Of(record), record.Cell))];
+    private static IReadOnlyCollection<(Subject, OrganisationId)> Subjects(IEnumerable<MemberRecord> block) =>
+        [.. block.Select(record => (SubjectValues.Of(record), record.Cell))];
 
     /// <summary>Where nobody holds the post, whoever stands in for it is told.</summary>
     private static Suggestion PostOf(Suggestion suggestion, OrganisationDirectory directory, DateOnly today) =>
-        directory.Holders(suggestion.Role, suggestion.At, today) is [{ How: not Holder.AsSubstitute } holder, ..] ? suggestion with { Role = holder.Role, At = holder.Organisation } : suggestion;
+        directory.Holders(suggestion.Role, suggestion.At, today) is [{ How: not Holder.AsSubstitute } holder, ..]
+            ? suggestion with
+            {
+                Role = holder.Role,
+                At = holder.Organisation,
+            }
+            : suggestion;
 
     private static HashSet<string> LookedAt(Definition definition) =>
-        [.. definition.Start.Openings.SelectMany(opening => opening.Scope.References).Concat(definition.Terms.Values.SelectMany(term => term.References)).Select(reference => reference.Name)];
+        [
+            .. definition
+                .Start.Openings.SelectMany(opening => opening.Scope.References)
+                .Concat(definition.Terms.Values.SelectMany(term => term.References))
+                .Select(reference => reference.Name),
+        ];
 
     /// <summary>What the procedure looks at of these members' records; who has none has none.</summary>
-    private async Task<Dictionary<FactKey, object?>> NotedAsync(Definition definition, List<MemberRecord> block, Instant now, CancellationToken cancel)
+    private async Task<Dictionary<FactKey, object?>> NotedAsync(
+        Definition definition,
+        List<MemberRecord> block,
+        Instant now,
+        CancellationToken cancel
+    )
     {
         var looked = LookedAt(definition);
         var noted = new Dictionary<FactKey, object?>();
-        foreach (var record in block) noted[new MemberFact(record.Id, now.Day)] = record;
-        foreach (var kind in RecordKinds.All.Select(kind => kind.Id).Where(kind => looked.Any(path => path == $"records.{kind}" || path.StartsWith($"records.{kind}.", StringComparison.Ordinal))))
+        foreach (var record in block)
+            noted[new MemberFact(record.Id, now.Day)] = record;
+        foreach (
+            var kind in RecordKinds
+                .All.Select(kind => kind.Id)
+                .Where(kind =>
+                    looked.Any(path =>
+                        path == $"records.{kind}" || path.StartsWith($"records.{kind}.", StringComparison.Ordinal)
+                    )
+                )
+        )
         {
             var rows = await suggestions.RecordsAsync(kind, [.. block.Select(record => record.Id)], cancel);
-            foreach (var (person, records) in rows) noted[new RecordsFact(kind, person, null)] = records.ToImmutableArray();
+            foreach (var (person, records) in rows)
+                noted[new RecordsFact(kind, person, null)] = records.ToImmutableArray();
         }
         return noted;
     }

@@ -12,21 +12,44 @@ internal static class VoteViews
     public static VoteView Of(OfferedVote vote, ViewContext context)
     {
         var names = vote.Base.Counted.OrderBy(voter => NameOrder.Of(voter.Name), StringComparer.Ordinal);
-        var who = vote.Committee ? context.Say("tổng số ủy viên", "all members of the body") : context.Say("đảng viên chính thức", "official members");
+        var who = vote.Committee
+            ? context.Say("tổng số ủy viên", "all members of the body")
+            : context.Say("đảng viên chính thức", "official members");
         var threshold = vote.Threshold.Threshold.Threshold;
         var quorum = vote.Quorum.Threshold.Threshold;
         var basis = context.Say(vote.Threshold.ViWithSource, vote.Threshold.EnWithSource);
         var size = vote.Base.Size;
         return new VoteView(
-            Base: size, Counted: [.. names.Select(voter => new CountedView(voter.Member.Value, voter.Name))],
-            Excluded: [.. vote.Base.Excluded.Select(voter => new ExcludedView(voter.Member.Value, voter.Name, context.Say(ExclusionReasons.Vi(voter.Reason), ExclusionReasons.En(voter.Reason))))],
-            Quorum: vote.QuorumNeeded, Needed: vote.Needed, Threshold: $"{context.Say(threshold.Vi, threshold.En)} {who}", Basis: basis,
+            Base: size,
+            Counted: [.. names.Select(voter => new CountedView(voter.Member.Value, voter.Name))],
+            Excluded:
+            [
+                .. vote.Base.Excluded.Select(voter => new ExcludedView(
+                    voter.Member.Value,
+                    voter.Name,
+                    context.Say(ExclusionReasons.Vi(voter.Reason), ExclusionReasons.En(voter.Reason))
+                )),
+            ],
+            Quorum: vote.QuorumNeeded,
+            Needed: vote.Needed,
+            Threshold: $"{context.Say(threshold.Vi, threshold.En)} {who}",
+            Basis: basis,
             Body: $"{context.Organisations.Bodies.NameOf(vote.Body, context.English)}, {context.Organisations.NameOf(vote.Organisation, context.English)}",
-            Words: context.Say($"Cần {vote.Needed}/{size} phiếu ({threshold.Vi} {who} – {Source(vote.Threshold, context)})", $"Needs {vote.Needed} of {size} votes ({threshold.En} of {who} – {Source(vote.Threshold, context)})"),
-            Committee: vote.Committee, QuorumWords: context.Say($"Cần có mặt ít nhất {vote.QuorumNeeded}/{size} ({quorum.Vi}{Assumed(vote.Quorum, context)})", $"At least {vote.QuorumNeeded} of {size} must be present ({quorum.En}{Assumed(vote.Quorum, context)})"));
+            Words: context.Say(
+                $"Cần {vote.Needed}/{size} phiếu ({threshold.Vi} {who} – {Source(vote.Threshold, context)})",
+                $"Needs {vote.Needed} of {size} votes ({threshold.En} of {who} – {Source(vote.Threshold, context)})"
+            ),
+            Committee: vote.Committee,
+            QuorumWords: context.Say(
+                $"Cần có mặt ít nhất {vote.QuorumNeeded}/{size} ({quorum.Vi}{Assumed(vote.Quorum, context)})",
+                $"At least {vote.QuorumNeeded} of {size} must be present ({quorum.En}{Assumed(vote.Quorum, context)})"
+            )
+        );
     }
 
-    private static string Source(RuleValue rule, ViewContext context) => rule.Basis?.ToString() ?? context.Say("giả định, chờ xác nhận", "assumed, to be confirmed");
+    private static string Source(RuleValue rule, ViewContext context) =>
+        rule.Basis?.ToString() ?? context.Say("giả định, chờ xác nhận", "assumed, to be confirmed");
 
-    private static string Assumed(RuleValue rule, ViewContext context) => rule.State == Confidence.Assumed ? context.Say("; giả định", "; assumed") : "";
+    private static string Assumed(RuleValue rule, ViewContext context) =>
+        rule.State == Confidence.Assumed ? context.Say("; giả định", "; assumed") : "";
 }

@@ -12,10 +12,18 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-public sealed record CompleteRequest(string? Outcome, JsonElement? Data, IReadOnlyDictionary<string, DossierTickRequest>? Dossier, string? Comment, string? ReturnTo, int? Version)
+public sealed record CompleteRequest(
+    string? Outcome,
+    JsonElement? Data,
+    IReadOnlyDictionary<string, DossierTickRequest>? Dossier,
+    string? Comment,
+    string? ReturnTo,
+    int? Version
+)
 {
     /// <summary>It is sent as a row of a sheet.</summary>
-    [JsonIgnore] public bool OnSheet { get; init; }
+    [JsonIgnore]
+    public bool OnSheet { get; init; }
 }
 
 /// <param name="Version">of the work item as it was seen; null: as it is now</param>
@@ -25,23 +33,53 @@ public sealed record PutOffRequest(string? Reason, DateOnly? NewDate, int? Versi
 /// <param name="Dossier">lines typed and not yet ticked</param>
 /// <param name="ItemVersion">of the work item the form was shown with; null: as it is now</param>
 public sealed record DraftRequest(
-    JsonElement? Data, int? Version = null, string? Outcome = null, string? ReturnTo = null, string? Comment = null, IReadOnlyDictionary<string, TypedLine>? Dossier = null, int? ItemVersion = null);
+    JsonElement? Data,
+    int? Version = null,
+    string? Outcome = null,
+    string? ReturnTo = null,
+    string? Comment = null,
+    IReadOnlyDictionary<string, TypedLine>? Dossier = null,
+    int? ItemVersion = null
+);
 
 /// <summary>The draft as it is kept now; or why it was not saved, and what another page has saved instead.</summary>
 public sealed record DraftSaving(Draft? Saved, Refusal? Refusal = null, Draft? Other = null);
 
 /// <summary>Acts on work items for pages and the API alike.</summary>
-public sealed class WorkItemCommands(CaseRunner runner, CaseDryRun looks, CaseStore cases, DraftStore drafts, QuotaGuard quota, Views views)
+public sealed class WorkItemCommands(
+    CaseRunner runner,
+    CaseDryRun looks,
+    CaseStore cases,
+    DraftStore drafts,
+    QuotaGuard quota,
+    Views views
+)
 {
-    public Task<ActResult> CompleteAsync(Viewer viewer, WorkItemKey key, CompleteRequest request, Idempotency? idempotency = null) =>
-        Wrong(request) is { } wrong ? Task.FromResult(ActResult.No(wrong)) : DoAsync(viewer, key, by => Command(key, request, by), idempotency);
+    public Task<ActResult> CompleteAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        CompleteRequest request,
+        Idempotency? idempotency = null
+    ) =>
+        Wrong(request) is { } wrong
+            ? Task.FromResult(ActResult.No(wrong))
+            : DoAsync(viewer, key, by => Command(key, request, by), idempotency);
 
     /// <summary>Completes a work item and others with it, in one commit. When the first is refused, nothing is done.</summary>
     /// <returns>what came of the first, and why each of the others was refused; null where it was completed</returns>
     internal async Task<(ActResult Result, IReadOnlyList<Refusal?> Refusals)> CompleteWithAsync(
-        Viewer viewer, WorkItemKey key, CompleteRequest request, IReadOnlyList<(WorkItemKey Key, CompleteRequest Request)> others, Idempotency? idempotency)
+        Viewer viewer,
+        WorkItemKey key,
+        CompleteRequest request,
+        IReadOnlyList<(WorkItemKey Key, CompleteRequest Request)> others,
+        Idempotency? idempotency
+    )
     {
-        if (others.Count == 0 || Wrong(request) is not null || await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } first)
+        if (
+            others.Count == 0
+            || Wrong(request) is not null
+            || await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } first
+        )
             return (await CompleteAsync(viewer, key, request, idempotency), []);
 
         var context = views.Context(viewer, Language.Vietnamese);
@@ -56,131 +94,262 @@ public sealed class WorkItemCommands(CaseRunner runner, CaseDryRun looks, CaseSt
             }
             var completion = Command(other.Key, other.Request, Actor(viewer, open.State, open.Item, context));
             refusals[index] = (await quota.RefusalsOfAsync([(open.State, completion)], context))[0];
-            if (refusals[index] is null) companions.Add((index, other.Key.Case, completion));
+            if (refusals[index] is null)
+                companions.Add((index, other.Key.Case, completion));
         }
 
         var command = Command(key, request, Actor(viewer, first.State, first.Item, context));
-        var (result, results) = await runner.HandleWithAsync(key.Case, command, [.. companions.Select(companion => (companion.Case, companion.Command))], idempotency);
-        foreach (var (companion, answer) in companions.Zip(results)) refusals[companion.Index] = CaseCommands.Result(answer).Refusal;
+        var (result, results) = await runner.HandleWithAsync(
+            key.Case,
+            command,
+            [.. companions.Select(companion => (companion.Case, companion.Command))],
+            idempotency
+        );
+        foreach (var (companion, answer) in companions.Zip(results))
+            refusals[companion.Index] = CaseCommands.Result(answer).Refusal;
         return (CaseCommands.Result(result), refusals);
     }
 
     /// <summary>Why completing would be refused now; null when it would be accepted. Nothing is done: the check-answers page comes only when the answers are right.</summary>
-    public async Task<Refusal?> CheckAsync(Viewer viewer, WorkItemKey key, CompleteRequest request) => (await TryAsync(viewer, key, request)).Refusal;
+    public async Task<Refusal?> CheckAsync(Viewer viewer, WorkItemKey key, CompleteRequest request) =>
+        (await TryAsync(viewer, key, request)).Refusal;
 
     /// <summary>What completing would do now, or why it would be refused. Nothing is done.</summary>
-    public async Task<(Accepted? Accepted, Refusal? Refusal)> TryAsync(Viewer viewer, WorkItemKey key, CompleteRequest request)
+    public async Task<(Accepted? Accepted, Refusal? Refusal)> TryAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        CompleteRequest request
+    )
     {
-        if (Wrong(request) is { } wrong) return (null, wrong);
-        if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open) return (null, Refusal.AlreadyDone);
+        if (Wrong(request) is { } wrong)
+            return (null, wrong);
+        if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open)
+            return (null, Refusal.AlreadyDone);
         var context = views.Context(viewer, Language.Vietnamese);
         var command = Command(key, request, Actor(viewer, open.State, open.Item, context));
-        if (await quota.RefusalsOfAsync([(open.State, command)], context) is [{ } over]) return (null, over);
+        if (await quota.RefusalsOfAsync([(open.State, command)], context) is [{ } over])
+            return (null, over);
         var decision = await looks.TryAsync(open.State, command);
         return (decision as Accepted, (decision as Refused)?.Refusal);
     }
 
     /// <summary>Whose open work completing would end, as far as the viewer may know of it.</summary>
-    public async Task<IReadOnlyList<EndedWorkView>> EndsAsync(Viewer viewer, WorkItemKey key, CompleteRequest request, Language language)
+    public async Task<IReadOnlyList<EndedWorkView>> EndsAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        CompleteRequest request,
+        Language language
+    )
     {
-        if ((await TryAsync(viewer, key, request)).Accepted is not { } accepted || await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open) return [];
-        return EndedWorkView.Of(accepted, open.State, key.Item, open.Case.Drawing, viewer, views.Context(viewer, language));
+        if (
+            (await TryAsync(viewer, key, request)).Accepted is not { } accepted
+            || await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open
+        )
+            return [];
+        return EndedWorkView.Of(
+            accepted,
+            open.State,
+            key.Item,
+            open.Case.Drawing,
+            viewer,
+            views.Context(viewer, language)
+        );
     }
 
     internal static CompleteWorkItem Command(WorkItemKey key, CompleteRequest request, Actor by)
     {
         var data = request.Data is { ValueKind: JsonValueKind.Object } given ? given : CaseJson.Empty;
-        var dossier = (request.Dossier ?? ImmutableDictionary<string, DossierTickRequest>.Empty).ToImmutableSortedDictionary(pair => pair.Key, pair => pair.Value.ToTick());
-        return new CompleteWorkItem(key.Item, request.Version, Blank(request.Outcome), data, dossier, Blank(request.Comment), Blank(request.ReturnTo)) { By = by, OnSheet = request.OnSheet };
+        var dossier = (
+            request.Dossier ?? ImmutableDictionary<string, DossierTickRequest>.Empty
+        ).ToImmutableSortedDictionary(pair => pair.Key, pair => pair.Value.ToTick());
+        return new CompleteWorkItem(
+            key.Item,
+            request.Version,
+            Blank(request.Outcome),
+            data,
+            dossier,
+            Blank(request.Comment),
+            Blank(request.ReturnTo)
+        )
+        {
+            By = by,
+            OnSheet = request.OnSheet,
+        };
     }
 
     internal static Refusal? Wrong(CompleteRequest request)
     {
         foreach (var (code, tick) in request.Dossier ?? ImmutableDictionary<string, DossierTickRequest>.Empty)
-            if (tick.Wrong() is { } wrong) return Refusal.At($"dossier.{code}", wrong.Code, wrong.Sentence);
-        return request.Data is { ValueKind: not (JsonValueKind.Object or JsonValueKind.Null or JsonValueKind.Undefined) } ? Refusals.BadRequest : null;
+            if (tick.Wrong() is { } wrong)
+                return Refusal.At($"dossier.{code}", wrong.Code, wrong.Sentence);
+        return
+            request.Data is { ValueKind: not (JsonValueKind.Object or JsonValueKind.Null or JsonValueKind.Undefined) }
+            ? Refusals.BadRequest
+            : null;
     }
 
     /// <summary>What completing with the saved draft would ask for; null when nothing is saved.</summary>
     /// <param name="version">null also when another version of the draft is saved</param>
     public async Task<CompleteRequest?> DraftedAsync(Viewer viewer, WorkItemKey key, int? version = null) =>
-        await drafts.FindAsync(key.Case, key.Item, viewer.Person) is { } stored && (version is null || stored.Version == version) ? Request(stored) : null;
+        await drafts.FindAsync(key.Case, key.Item, viewer.Person) is { } stored
+        && (version is null || stored.Version == version)
+            ? Request(stored)
+            : null;
 
     private static CompleteRequest Request(Draft stored)
     {
         var draft = FormDraft.Read(stored);
-        return new CompleteRequest(draft.Outcome, draft.Data, draft.Dossier.ToDictionary(line => line.Key, line => line.Value.Request()), draft.Comment, draft.ReturnTo, draft.ItemVersion);
+        return new CompleteRequest(
+            draft.Outcome,
+            draft.Data,
+            draft.Dossier.ToDictionary(line => line.Key, line => line.Value.Request()),
+            draft.Comment,
+            draft.ReturnTo,
+            draft.ItemVersion
+        );
     }
 
-    public Task<ActResult> ClaimAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null) => DoAsync(viewer, key, by => new Claim(key.Item) { By = by }, idempotency);
+    public Task<ActResult> ClaimAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null) =>
+        DoAsync(viewer, key, by => new Claim(key.Item) { By = by }, idempotency);
 
-    public Task<ActResult> ReleaseAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null) => DoAsync(viewer, key, by => new Release(key.Item) { By = by }, idempotency);
+    public Task<ActResult> ReleaseAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null) =>
+        DoAsync(viewer, key, by => new Release(key.Item) { By = by }, idempotency);
 
     /// <summary>A row of a shared sheet waits for another day; the others go on.</summary>
-    public Task<ActResult> PutOffAsync(Viewer viewer, WorkItemKey key, PutOffRequest request, Idempotency? idempotency = null) =>
-        DoAsync(viewer, key, by => Command(key, request, by), idempotency);
+    public Task<ActResult> PutOffAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        PutOffRequest request,
+        Idempotency? idempotency = null
+    ) => DoAsync(viewer, key, by => Command(key, request, by), idempotency);
 
-    internal static PutOff Command(WorkItemKey key, PutOffRequest request, Actor by) => new(key.Item, request.Version, request.Reason ?? "", request.NewDate ?? default) { By = by };
+    internal static PutOff Command(WorkItemKey key, PutOffRequest request, Actor by) =>
+        new(key.Item, request.Version, request.Reason ?? "", request.NewDate ?? default) { By = by };
 
     /// <summary>Why putting it off would be refused now; null when it would be accepted.</summary>
     public async Task<Refusal?> CheckAsync(Viewer viewer, WorkItemKey key, PutOffRequest request) =>
-        await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open ? Refusal.AlreadyDone
-        : await looks.RefusalOfAsync(open.State, Command(key, request, Actor(viewer, open.State, open.Item, views.Context(viewer, Language.Vietnamese))));
+        await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open
+            ? Refusal.AlreadyDone
+            : await looks.RefusalOfAsync(
+                open.State,
+                Command(key, request, Actor(viewer, open.State, open.Item, views.Context(viewer, Language.Vietnamese)))
+            );
 
     /// <summary>Takes back one's own last completion; what was sent stands in the form again as a draft.</summary>
     public async Task<ActResult> TakeBackAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null)
     {
         var found = await cases.FindAsync(viewer.ForReads(), key.Case);
-        var sent = found?.Entries.SelectMany(entry => entry.Events).OfType<WorkItemCompleted>().LastOrDefault(done => done.WorkItem == key.Item);
-        var chosen = sent is not null && (found!.Drawing.Nodes.GetValueOrDefault(sent.Step) as HumanStep)?.Outcomes.Any(outcome => outcome.Id == sent.Outcome && !outcome.Computed) == true ? sent.Outcome : null;
+        var sent = found
+            ?.Entries.SelectMany(entry => entry.Events)
+            .OfType<WorkItemCompleted>()
+            .LastOrDefault(done => done.WorkItem == key.Item);
+        var chosen =
+            sent is not null
+            && (found!.Drawing.Nodes.GetValueOrDefault(sent.Step) as HumanStep)?.Outcomes.Any(outcome =>
+                outcome.Id == sent.Outcome && !outcome.Computed
+            ) == true
+                ? sent.Outcome
+                : null;
         var result = await DoAsync(viewer, key, by => new TakeBack(key.Item) { By = by }, idempotency);
-        if (result.IsDone && sent is not null) await SaveDraftAsync(viewer, key, new DraftRequest(sent.Data, null, chosen, sent.ReturnTo, sent.Comment));
+        if (result.IsDone && sent is not null)
+            await SaveDraftAsync(viewer, key, new DraftRequest(sent.Data, null, chosen, sent.ReturnTo, sent.Comment));
         return result;
     }
 
     /// <summary>A finished part of the step does not count any more; it is due again with what stood in it.</summary>
     /// <param name="entry">names the part: <see cref="FinishedPartView.Entry"/></param>
-    public Task<ActResult> VoidPartAsync(Viewer viewer, WorkItemKey key, int entry, string? reason, Idempotency? idempotency = null) =>
-        DoAsync(viewer, key, by => new VoidPart(key.Item, entry, reason ?? "") { By = by }, idempotency);
+    public Task<ActResult> VoidPartAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        int entry,
+        string? reason,
+        Idempotency? idempotency = null
+    ) => DoAsync(viewer, key, by => new VoidPart(key.Item, entry, reason ?? "") { By = by }, idempotency);
 
-    public Task<ActResult> DelegateAsync(Viewer viewer, WorkItemKey key, PersonId to, string? reason, Idempotency? idempotency = null) =>
-        DoAsync(viewer, key, by => new Procedures.Running.Delegate(key.Item, to, reason ?? "") { By = by }, idempotency);
+    public Task<ActResult> DelegateAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        PersonId to,
+        string? reason,
+        Idempotency? idempotency = null
+    ) =>
+        DoAsync(
+            viewer,
+            key,
+            by => new Procedures.Running.Delegate(key.Item, to, reason ?? "") { By = by },
+            idempotency
+        );
 
     /// <summary>Keeps what was typed, for nobody but who typed it. Refused when there is nothing to do any more, a colleague has taken the work, or another window has saved since.</summary>
     public async Task<DraftSaving> SaveDraftAsync(Viewer viewer, WorkItemKey key, DraftRequest request)
     {
-        if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found) return new(null, await cases.FindAsync(viewer.ForReads(), key.Case) is null ? Refusals.NotFound : Refusal.AlreadyDone);
-        if (found.Item.ClaimedBy is { } holder && holder != viewer.Person) return new(null, Refusal.ClaimedByAnother(found.Item));
+        if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found)
+            return new(
+                null,
+                await cases.FindAsync(viewer.ForReads(), key.Case) is null ? Refusals.NotFound : Refusal.AlreadyDone
+            );
+        if (found.Item.ClaimedBy is { } holder && holder != viewer.Person)
+            return new(null, Refusal.ClaimedByAnother(found.Item));
         var data = FormDraft.Write(request, found.Item.Version);
-        if (await drafts.SaveAsync(key.Case, key.Item, viewer.Person, data, request.Version) is { } saved) return new(saved);
-        if (await drafts.FindAsync(key.Case, key.Item, viewer.Person) is not { } other) return new(null, Refusal.StaleVersion);
+        if (await drafts.SaveAsync(key.Case, key.Item, viewer.Person, data, request.Version) is { } saved)
+            return new(saved);
+        if (await drafts.FindAsync(key.Case, key.Item, viewer.Person) is not { } other)
+            return new(null, Refusal.StaleVersion);
         // the same text twice: a page that was left sends once more what may have arrived
         return JsonElement.DeepEquals(other.Data, data) ? new(other) : new(null, SavedElsewhere(other.At), other);
     }
 
-    private static Refusal SavedElsewhere(Instant at) => new(Refusal.StaleVersion.Code,
-        $"Đồng chí đã lưu việc này ở cửa sổ khác lúc {at.InVietnam:HH:mm}. Nội dung gõ ở đây vẫn còn.", $"You saved this in another window at {at.InVietnam:HH:mm}. What you typed here is kept.");
+    private static Refusal SavedElsewhere(Instant at) =>
+        new(
+            Refusal.StaleVersion.Code,
+            $"Đồng chí đã lưu việc này ở cửa sổ khác lúc {at.InVietnam:HH:mm}. Nội dung gõ ở đây vẫn còn.",
+            $"You saved this in another window at {at.InVietnam:HH:mm}. What you typed here is kept."
+        );
 
-    private async Task<ActResult> DoAsync(Viewer viewer, WorkItemKey key, Func<Actor, Command> command, Idempotency? idempotency)
+    private async Task<ActResult> DoAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        Func<Actor, Command> command,
+        Idempotency? idempotency
+    )
     {
         var context = views.Context(viewer, Language.Vietnamese);
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is { } open)
         {
             var asked = command(Actor(viewer, open.State, open.Item, context));
-            return await quota.WriteAsync([(open.State, asked)], context, async refusals => refusals is [{ } over] ? ActResult.No(over) : CaseCommands.Result(await runner.HandleAsync(key.Case, asked, idempotency)));
+            return await quota.WriteAsync([(open.State, asked)], context, async refusals =>
+                refusals is [{ } over]
+                    ? ActResult.No(over)
+                    : CaseCommands.Result(await runner.HandleAsync(key.Case, asked, idempotency))
+            );
         }
         // Nothing open: the engine says what became of it, if the viewer may know that it was there at all.
-        if (await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found || !found.Entries.SelectMany(entry => entry.Events).OfType<WorkItemOpened>().Any(opened => opened.Item.Id == key.Item))
+        if (
+            await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found
+            || !found
+                .Entries.SelectMany(entry => entry.Events)
+                .OfType<WorkItemOpened>()
+                .Any(opened => opened.Item.Id == key.Item)
+        )
             return ActResult.No(Refusals.NotFound);
-        return CaseCommands.Result(await runner.HandleAsync(key.Case, command(CaseCommands.Actor(viewer, found.State.Organisation, context)), idempotency));
+        return CaseCommands.Result(
+            await runner.HandleAsync(
+                key.Case,
+                command(CaseCommands.Actor(viewer, found.State.Organisation, context)),
+                idempotency
+            )
+        );
     }
 
     /// <summary>Through which post somebody does a work item: the one it was given to him through, else (on behalf) his own nearest.</summary>
     public static Actor Actor(Viewer viewer, CaseState @case, WorkItem item, ViewContext context)
     {
-        if (item.Assignees.FirstOrDefault(one => one.Person == viewer.Person) is { } mine) return new Actor(viewer.Person, viewer.Name, mine.Role, mine.Organisation, viewer.Administrator);
+        if (item.Assignees.FirstOrDefault(one => one.Person == viewer.Person) is { } mine)
+            return new Actor(viewer.Person, viewer.Name, mine.Role, mine.Organisation, viewer.Administrator);
         var officer = viewer.Posts.FirstOrDefault(post => post.Role == Roles.OrganisationOfficer);
-        return officer is null ? CaseCommands.Actor(viewer, @case.Organisation, context) : new Actor(viewer.Person, viewer.Name, officer.Role, officer.Organisation, viewer.Administrator);
+        return officer is null
+            ? CaseCommands.Actor(viewer, @case.Organisation, context)
+            : new Actor(viewer.Person, viewer.Name, officer.Role, officer.Organisation, viewer.Administrator);
     }
 
     private static string? Blank(string? text) => string.IsNullOrWhiteSpace(text) ? null : text;

@@ -14,7 +14,17 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>Reads single work items for one viewer.</summary>
-public sealed class WorkItemQueries(CaseStore cases, SheetStore sheets, Views views, CaseDryRun looks, InboxQueries inbox, MemberStore members, DemoMode demo, ImpactPreview foreseen, QuotaGuard quota)
+public sealed class WorkItemQueries(
+    CaseStore cases,
+    SheetStore sheets,
+    Views views,
+    CaseDryRun looks,
+    InboxQueries inbox,
+    MemberStore members,
+    DemoMode demo,
+    ImpactPreview foreseen,
+    QuotaGuard quota
+)
 {
     // more than one meeting deals with; the rest stands on the sheet
     private const int MostLines = 20;
@@ -23,93 +33,254 @@ public sealed class WorkItemQueries(CaseStore cases, SheetStore sheets, Views vi
     public const int LongList = 100;
 
     /// <summary>A work item that the viewer may see; null when there is none for him. <paramref name="typed"/>: what stands in the form now, shown instead of the draft.</summary>
-    public async Task<WorkItemView?> WorkItemAsync(Viewer viewer, WorkItemKey key, Language language, JsonElement? typed = null)
+    public async Task<WorkItemView?> WorkItemAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        Language language,
+        JsonElement? typed = null
+    )
     {
-        if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found) return await PastAsync(viewer, key, language);
+        if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found)
+            return await PastAsync(viewer, key, language);
         var definition = views.Definition(found.State);
         var context = await views.ContextAsync(viewer, language, found.State);
         var draft = found.Draft is { } stored ? FormDraft.Read(stored) : null;
-        if (typed is { } shown) draft = (draft ?? new FormDraft(shown, null, null, null, 0, found.Item.Version)) with { Data = shown };
+        if (typed is { } shown)
+            draft = (draft ?? new FormDraft(shown, null, null, null, 0, found.Item.Version)) with { Data = shown };
         var by = WorkItemCommands.Actor(viewer, found.State, found.Item, context);
         var offer = await looks.OfferAsync(found.State, key.Item, by, draft?.Data);
-        if (demo.On) offer = await quota.WithinAsync(offer, found.State, found.Item, by, context);
-        context = await NamingAsync(viewer, (offer.Step ?? definition.Step(found.Item.Step)).Fields, offer.Prefill, draft?.Data, context);
-        var item = WorkItemViews.Of(found.State, found.Item, definition, offer, draft, demo.On, definition.SecretSteps().Except([found.Item.Step]), context);
-        if (!offer.Foreseen.IsEmpty) item = item with { Foreseen = await foreseen.OfAsync(offer.Foreseen, context) };
-        if (definition.Step(found.Item.Step).Agenda is not { } sheet) return item;
+        if (demo.On)
+            offer = await quota.WithinAsync(offer, found.State, found.Item, by, context);
+        context = await NamingAsync(
+            viewer,
+            (offer.Step ?? definition.Step(found.Item.Step)).Fields,
+            offer.Prefill,
+            draft?.Data,
+            context
+        );
+        var item = WorkItemViews.Of(
+            found.State,
+            found.Item,
+            definition,
+            offer,
+            draft,
+            demo.On,
+            definition.SecretSteps().Except([found.Item.Step]),
+            context
+        );
+        if (!offer.Foreseen.IsEmpty)
+            item = item with { Foreseen = await foreseen.OfAsync(offer.Foreseen, context) };
+        if (definition.Step(found.Item.Step).Agenda is not { } sheet)
+            return item;
         var (sheets, waiting) = await inbox.AgendaAsync(sheet, found.State.Organisation, context);
         var lines = waiting.Where(other => other.Key != key).Take(MostLines).ToArray();
         var works = new Dictionary<WorkItemKey, WorkItemView>();
         foreach (var some in lines.GroupBy(line => line.Sheet))
-            foreach (var work in await OnSheetAsync(viewer, some.Key, language, some.Select(line => line.Key).ToHashSet())) works.Add(WorkItemKey.Parse(work.Id, null), work);
-        return item with { Agenda = sheets, Lines = [.. lines.Select(line => works.GetValueOrDefault(line.Key)).OfType<WorkItemView>().Where(work => work is { Mine: true, State: "open" or "claimed" }).Select(AgendaLines.Of)] };
+        foreach (var work in await OnSheetAsync(viewer, some.Key, language, some.Select(line => line.Key).ToHashSet()))
+            works.Add(WorkItemKey.Parse(work.Id, null), work);
+        return item with
+        {
+            Agenda = sheets,
+            Lines =
+            [
+                .. lines
+                    .Select(line => works.GetValueOrDefault(line.Key))
+                    .OfType<WorkItemView>()
+                    .Where(work => work is { Mine: true, State: "open" or "claimed" })
+                    .Select(AgendaLines.Of),
+            ],
+        };
     }
 
     /// <summary>With the names of members who stand in the form. What somebody has typed there himself tells him nobody whom he could not look up.</summary>
-    private async Task<ViewContext> NamingAsync(Viewer viewer, ImmutableArray<Field> fields, JsonElement? given, JsonElement? typed, ViewContext context)
+    private async Task<ViewContext> NamingAsync(
+        Viewer viewer,
+        ImmutableArray<Field> fields,
+        JsonElement? given,
+        JsonElement? typed,
+        ViewContext context
+    )
     {
         var told = given is { } shown ? FieldWords.Strangers([(fields, shown)], context) : [];
         var chosen = typed is { } data ? FieldWords.Strangers([(fields, data)], context).Except(told).ToArray() : [];
-        if (told.Count == 0 && chosen.Length == 0) return context;
-        return context with { Members = (await members.NamesAsync(told)).Concat(await members.NamesAsync(viewer.ForReads(), chosen)).ToDictionary() };
+        if (told.Count == 0 && chosen.Length == 0)
+            return context;
+        return context with
+        {
+            Members = (await members.NamesAsync(told))
+                .Concat(await members.NamesAsync(viewer.ForReads(), chosen))
+                .ToDictionary(),
+        };
     }
 
     /// <summary>The open rows of a shared sheet that he has, read together.</summary>
     /// <param name="only">these of them; null: all</param>
-    public async Task<IReadOnlyList<WorkItemView>> OnSheetAsync(Viewer viewer, SheetKey sheet, Language language, IReadOnlySet<WorkItemKey>? only = null)
+    public async Task<IReadOnlyList<WorkItemView>> OnSheetAsync(
+        Viewer viewer,
+        SheetKey sheet,
+        Language language,
+        IReadOnlySet<WorkItemKey>? only = null
+    )
     {
-        var rows = await sheets.ReadAsync(viewer.ForReads(), sheet, only is null ? null : (@case, item) => only.Contains(new(@case, item)));
+        var rows = await sheets.ReadAsync(
+            viewer.ForReads(),
+            sheet,
+            only is null ? null : (@case, item) => only.Contains(new(@case, item))
+        );
         var context = await views.ContextAsync(viewer, language, rows.Select(row => row.State));
-        var found = rows.Select(row => new SheetRowFound(row, views.Definition(row.State), WorkItemCommands.Actor(viewer, row.State, row.Item, context))).ToArray();
+        var found = rows.Select(row => new SheetRowFound(
+                row,
+                views.Definition(row.State),
+                WorkItemCommands.Actor(viewer, row.State, row.Item, context)
+            ))
+            .ToArray();
         // of those that are asked the same the first one speaks for all
-        HashSet<SheetRowFound> brief = rows.Count <= LongList ? []
-            : [.. found.Where(row => row is { Work.Draft: null, Step: { Together.List: true, Dossier.IsEmpty: true } }).GroupBy(row => row.Asked).SelectMany(alike => alike.Skip(1))];
+        HashSet<SheetRowFound> brief =
+            rows.Count <= LongList
+                ? []
+                :
+                [
+                    .. found
+                        .Where(row => row is { Work.Draft: null, Step: { Together.List: true, Dossier.IsEmpty: true } })
+                        .GroupBy(row => row.Asked)
+                        .SelectMany(alike => alike.Skip(1)),
+                ];
         SheetRowFound[] full = [.. found.Where(row => !brief.Contains(row))];
         var drafts = full.Select(row => row.Work.Draft is { } kept ? FormDraft.Read(kept) : null).ToArray();
-        HashSet<SheetRowFound> like = rows.Count <= LongList ? [] : [.. full.GroupBy(row => row.Asked).SelectMany(alike => alike.Skip(1))];
-        var offers = await looks.OfferManyAsync([.. full.Zip(drafts, (row, draft) => new SheetDryRun(row.Work.State, row.Work.Item, row.By, draft?.Data, like.Contains(row)))]);
-        var secret = full.DistinctBy(row => row.Definition.VersionId).ToDictionary(row => row.Definition.VersionId, row => row.Definition.SecretSteps());
-        WorkItemView Show(SheetRowFound row, int at) => WorkItemViews.Of(row.Work.State, row.Work.Item, row.Definition, offers[at], drafts[at], demo.On, secret[row.Definition.VersionId].Except([row.Step.Id]), context);
+        HashSet<SheetRowFound> like =
+            rows.Count <= LongList ? [] : [.. full.GroupBy(row => row.Asked).SelectMany(alike => alike.Skip(1))];
+        var offers = await looks.OfferManyAsync([
+            .. full.Zip(drafts, (row, draft) =>
+                new SheetDryRun(row.Work.State, row.Work.Item, row.By, draft?.Data, like.Contains(row))
+            ),
+        ]);
+        var secret = full.DistinctBy(row => row.Definition.VersionId)
+            .ToDictionary(row => row.Definition.VersionId, row => row.Definition.SecretSteps());
+        WorkItemView Show(SheetRowFound row, int at) =>
+            WorkItemViews.Of(
+                row.Work.State,
+                row.Work.Item,
+                row.Definition,
+                offers[at],
+                drafts[at],
+                demo.On,
+                secret[row.Definition.VersionId].Except([row.Step.Id]),
+                context
+            );
         var items = (like.Count == 0 ? full.Select(Show) : full.AsParallel().AsOrdered().Select(Show)).ToList();
         if (like.Count > 0)
         {
-            var whole = full.Zip(items).Where(pair => !like.Contains(pair.First)).ToDictionary(pair => pair.First.Asked, pair => pair.Second);
-            items = [.. full.Zip(items, (row, item) => like.Contains(row) ? WorkItemViews.ChoosingAs(whole[row.Asked], item) : item)];
+            var whole = full.Zip(items)
+                .Where(pair => !like.Contains(pair.First))
+                .ToDictionary(pair => pair.First.Asked, pair => pair.Second);
+            items =
+            [
+                .. full.Zip(items, (row, item) =>
+                    like.Contains(row) ? WorkItemViews.ChoosingAs(whole[row.Asked], item) : item
+                ),
+            ];
         }
-        if (brief.Count == 0) return items;
-        var first = full.Zip(items).Where(pair => pair.First.Work.Draft is null).GroupBy(pair => pair.First.Asked).ToDictionary(alike => alike.Key, alike => alike.First().Second);
+        if (brief.Count == 0)
+            return items;
+        var first = full.Zip(items)
+            .Where(pair => pair.First.Work.Draft is null)
+            .GroupBy(pair => pair.First.Asked)
+            .ToDictionary(alike => alike.Key, alike => alike.First().Second);
         SheetRowFound[] others = [.. brief];
-        var shown = await looks.RowsAsync([.. others.Select(row => new SheetDryRun(row.Work.State, row.Work.Item, row.By))]);
-        items.AddRange(others.Select((row, at) => WorkItemViews.Like(first[row.Asked], row.Work.State, row.Work.Item, row.Definition, shown[at], context)));
+        var shown = await looks.RowsAsync([
+            .. others.Select(row => new SheetDryRun(row.Work.State, row.Work.Item, row.By)),
+        ]);
+        items.AddRange(
+            others.Select(
+                (row, at) =>
+                    WorkItemViews.Like(
+                        first[row.Asked],
+                        row.Work.State,
+                        row.Work.Item,
+                        row.Definition,
+                        shown[at],
+                        context
+                    )
+            )
+        );
         return items;
     }
 
     /// <summary>What rows of a shared sheet call for as they are filled in, where they call for anything.</summary>
     /// <param name="typed">by row, what stands in its form</param>
-    public async Task<Dictionary<WorkItemKey, IReadOnlyList<string>>> WarningsAsync(Viewer viewer, SheetKey sheet, IReadOnlyDictionary<WorkItemKey, JsonElement?> typed, Language language)
+    public async Task<Dictionary<WorkItemKey, IReadOnlyList<string>>> WarningsAsync(
+        Viewer viewer,
+        SheetKey sheet,
+        IReadOnlyDictionary<WorkItemKey, JsonElement?> typed,
+        Language language
+    )
     {
-        if (typed.Count == 0) return [];
+        if (typed.Count == 0)
+            return [];
         var (rows, context) = await TypedAsync(viewer, sheet, typed, language);
         var lines = await looks.RowsAsync([.. rows.Select(row => row.Look)]);
-        return rows.Zip(lines).Where(one => one.Second.Warnings.Length > 0).ToDictionary(one => one.First.Key, one => (IReadOnlyList<string>)[.. one.Second.Warnings.Select(warning => context.Say(warning))]);
+        return rows.Zip(lines)
+            .Where(one => one.Second.Warnings.Length > 0)
+            .ToDictionary(
+                one => one.First.Key,
+                one => (IReadOnlyList<string>)[.. one.Second.Warnings.Select(warning => context.Say(warning))]
+            );
     }
 
     /// <summary>What the points of these rows come to as they are filled in, by row and field: which grades they open follows from what stands beside them.</summary>
     /// <param name="typed">by row, what stands in its form</param>
-    public async Task<Dictionary<WorkItemKey, Dictionary<string, ScoresView>>> ScoresAsync(Viewer viewer, SheetKey sheet, IReadOnlyDictionary<WorkItemKey, JsonElement?> typed, Language language)
+    public async Task<Dictionary<WorkItemKey, Dictionary<string, ScoresView>>> ScoresAsync(
+        Viewer viewer,
+        SheetKey sheet,
+        IReadOnlyDictionary<WorkItemKey, JsonElement?> typed,
+        Language language
+    )
     {
-        if (typed.Count == 0) return [];
+        if (typed.Count == 0)
+            return [];
         var (rows, context) = await TypedAsync(viewer, sheet, typed, language);
         var offers = await looks.OfferManyAsync([.. rows.Select(row => row.Look)]);
-        return rows.Zip(offers).ToDictionary(one => one.First.Key, one => one.Second.Scores.ToDictionary(field => field.Key, field => MeasuredFields.Scores(field.Value, context)));
+        return rows.Zip(offers)
+            .ToDictionary(
+                one => one.First.Key,
+                one =>
+                    one.Second.Scores.ToDictionary(
+                        field => field.Key,
+                        field => MeasuredFields.Scores(field.Value, context)
+                    )
+            );
     }
 
     /// <summary>The rows that were typed, as they are filled in.</summary>
-    private async Task<((WorkItemKey Key, SheetDryRun Look)[] Rows, ViewContext Context)> TypedAsync(Viewer viewer, SheetKey sheet, IReadOnlyDictionary<WorkItemKey, JsonElement?> typed, Language language)
+    private async Task<((WorkItemKey Key, SheetDryRun Look)[] Rows, ViewContext Context)> TypedAsync(
+        Viewer viewer,
+        SheetKey sheet,
+        IReadOnlyDictionary<WorkItemKey, JsonElement?> typed,
+        Language language
+    )
     {
-        var rows = (await sheets.ReadAsync(viewer.ForReads(), sheet)).Select(row => (Key: new WorkItemKey(row.State.Id, row.Item.Id), Work: row)).Where(row => typed.ContainsKey(row.Key)).ToArray();
+        var rows = (await sheets.ReadAsync(viewer.ForReads(), sheet))
+            .Select(row => (Key: new WorkItemKey(row.State.Id, row.Item.Id), Work: row))
+            .Where(row => typed.ContainsKey(row.Key))
+            .ToArray();
         var context = await views.ContextAsync(viewer, language, rows.Select(row => row.Work.State));
-        return ([.. rows.Select(row => (row.Key, new SheetDryRun(row.Work.State, row.Work.Item, WorkItemCommands.Actor(viewer, row.Work.State, row.Work.Item, context), typed[row.Key], IsLike: true)))], context);
+        return (
+            [
+                .. rows.Select(row =>
+                    (
+                        row.Key,
+                        new SheetDryRun(
+                            row.Work.State,
+                            row.Work.Item,
+                            WorkItemCommands.Actor(viewer, row.Work.State, row.Work.Item, context),
+                            typed[row.Key],
+                            IsLike: true
+                        )
+                    )
+                ),
+            ],
+            context
+        );
     }
 
     private sealed class SheetRowFound(SheetWork work, Definition definition, Actor by)
@@ -118,17 +289,27 @@ public sealed class WorkItemQueries(CaseStore cases, SheetStore sheets, Views vi
         public Definition Definition => definition;
         public Actor By => by;
         public HumanStep Step { get; } = definition.Step(work.Item.Step);
+
         /// <summary>Rows with the same here are asked the same.</summary>
-        public (string Version, string Step, bool Confirms) Asked => (definition.VersionId, Step.Id, work.Item.Pending is not null);
+        public (string Version, string Step, bool Confirms) Asked =>
+            (definition.VersionId, Step.Id, work.Item.Pending is not null);
     }
 
     /// <summary>What became of a work item that is no longer open, as far as the viewer sees the case.</summary>
     private async Task<WorkItemView?> PastAsync(Viewer viewer, WorkItemKey key, Language language)
     {
-        if (await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found) return null;
+        if (await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found)
+            return null;
         var events = found.Entries.SelectMany(entry => entry.Events).ToArray();
-        if (events.OfType<WorkItemOpened>().FirstOrDefault(opened => opened.Item.Id == key.Item) is not { } opened) return null;
+        if (events.OfType<WorkItemOpened>().FirstOrDefault(opened => opened.Item.Id == key.Item) is not { } opened)
+            return null;
         var done = events.OfType<WorkItemCompleted>().Any(completed => completed.WorkItem == key.Item);
-        return WorkItemViews.Past(found.State, opened.Item, done, found.Drawing, await views.ContextAsync(viewer, language, found.State));
+        return WorkItemViews.Past(
+            found.State,
+            opened.Item,
+            done,
+            found.Drawing,
+            await views.ContextAsync(viewer, language, found.State)
+        );
     }
 }

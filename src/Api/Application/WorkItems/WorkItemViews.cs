@@ -9,7 +9,16 @@ namespace Procedures.Api.Application.WorkItems;
 /// <summary>Shows a work item with its form to a viewer. Pure: state, drawing, the engine's offer and the viewer's draft go in.</summary>
 public static class WorkItemViews
 {
-    public static WorkItemView Of(CaseState @case, WorkItem item, Definition definition, Offer offer, FormDraft? draft, bool demo, IReadOnlySet<string> hidden, ViewContext context)
+    public static WorkItemView Of(
+        CaseState @case,
+        WorkItem item,
+        Definition definition,
+        Offer offer,
+        FormDraft? draft,
+        bool demo,
+        IReadOnlySet<string> hidden,
+        ViewContext context
+    )
     {
         var namingRows = WithNamesOfRows(offer, context);
         return new OpenWorkItem(@case, item, definition, offer, namingRows).ToView(draft, demo, hidden);
@@ -17,7 +26,8 @@ public static class WorkItemViews
 
     private static ViewContext WithNamesOfRows(Offer offer, ViewContext context)
     {
-        if (offer.Sheet is not { } sheet) return context;
+        if (offer.Sheet is not { } sheet)
+            return context;
         var people = sheet.Rows.SelectMany(list => list.Rows).Where(row => row.Person is not null);
         var names = people.Select(row => KeyValuePair.Create(row.Person!.Value, row.Name));
         return context with { Members = names.Concat(context.Members).DistinctBy(name => name.Key).ToDictionary() };
@@ -30,48 +40,110 @@ public static class WorkItemViews
 
         FieldView WithChoicesOfFirst(FieldView field)
         {
-            if (row.Together?.Header.Contains(field.Id) != true) return field;
+            if (row.Together?.Header.Contains(field.Id) != true)
+                return field;
             var same = first.Form.Fields.FirstOrDefault(other => other.Id == field.Id);
             return same is null ? field : field with { Options = same.Options, Fields = same.Fields };
         }
     }
 
-    internal static string StateOf(WorkItem item) => item switch
-    {
-        { Pending: not null } => "confirm",
-        { ClaimedBy: not null } => "claimed",
-        _ => "open",
-    };
+    internal static string StateOf(WorkItem item) =>
+        item switch
+        {
+            { Pending: not null } => "confirm",
+            { ClaimedBy: not null } => "claimed",
+            _ => "open",
+        };
 
     /// <summary>A row of a long list: it is asked what the first one of its kind is asked, and shows its own values.</summary>
-    public static WorkItemView Like(WorkItemView first, CaseState @case, WorkItem item, Definition definition, OfferedLine offer, ViewContext context)
+    public static WorkItemView Like(
+        WorkItemView first,
+        CaseState @case,
+        WorkItem item,
+        Definition definition,
+        OfferedLine offer,
+        ViewContext context
+    )
     {
         var step = definition.Step(item.Step);
         var row = Row(step, item, offer.Marks, offer.Quota, context)!;
-        var own = FieldViews.Of([.. step.Fields.Where(field => row.Columns.Contains(field.Id) || row.Own.Contains(field.Id))],
-            new FormSources(offer.Values, null, path => first.Form.Fields.Concat(first.ToConfirm?.Sheet ?? []).FirstOrDefault(field => field.Id == path)?.Options ?? [], _ => true), context).ToDictionary(field => field.Id);
+        var own = FieldViews
+            .Of(
+                [.. step.Fields.Where(field => row.Columns.Contains(field.Id) || row.Own.Contains(field.Id))],
+                new FormSources(
+                    offer.Values,
+                    null,
+                    path =>
+                        first
+                            .Form.Fields.Concat(first.ToConfirm?.Sheet ?? [])
+                            .FirstOrDefault(field => field.Id == path)
+                            ?.Options
+                        ?? [],
+                    _ => true
+                ),
+                context
+            )
+            .ToDictionary(field => field.Id);
         FieldView Own(FieldView field)
         {
-            if (own.GetValueOrDefault(field.Id) is { } mine) return mine with { Options = field.Options, Shown = field.Shown, Ballot = field.Ballot, Scores = field.Scores };
+            if (own.GetValueOrDefault(field.Id) is { } mine)
+                return mine with
+                {
+                    Options = field.Options,
+                    Shown = field.Shown,
+                    Ballot = field.Ballot,
+                    Scores = field.Scores,
+                };
             var value = FieldViews.At(offer.Values, field.Id);
             return value is null && field.Value is null ? field : field with { Value = value, ValueWords = null };
         }
         return first with
         {
-            Id = new WorkItemKey(@case.Id, item.Id).ToString(), Version = item.Version, Case = CaseViews.Reference(@case, definition, context), State = StateOf(item),
-            Form = new FormView([.. first.Form.Fields.Select(Own)]), ToConfirm = first.ToConfirm is { } entered ? entered with { Sheet = [.. entered.Sheet.Select(Own)] } : null,
-            Sheet = first.Sheet is { } beside ? beside with { Result = null } : null, Together = row, Draft = null, DraftVersion = null,
+            Id = new WorkItemKey(@case.Id, item.Id).ToString(),
+            Version = item.Version,
+            Case = CaseViews.Reference(@case, definition, context),
+            State = StateOf(item),
+            Form = new FormView([.. first.Form.Fields.Select(Own)]),
+            ToConfirm = first.ToConfirm is { } entered ? entered with { Sheet = [.. entered.Sheet.Select(Own)] } : null,
+            Sheet = first.Sheet is { } beside ? beside with { Result = null } : null,
+            Together = row,
+            Draft = null,
+            DraftVersion = null,
             Warnings = [.. offer.Warnings.Select(warning => context.Say(warning))],
         };
     }
 
-    internal static SharedRowView? Row(HumanStep step, WorkItem item, IReadOnlyList<string> marks, OfferedQuota? quota, ViewContext context) => step.Together is not { } together || item.Together is not { } row ? null
-        : new SharedRowView(row.Key.ToString(), together.Header, together.Columns, together.List, row.Group, row.Order, row.PutOff)
-        {
-            Own = step.OfRow, Quota = quota, Marks = [.. together.Marks.Where(mark => marks.Contains(mark.Id)).Select(mark => new RowMarkView(mark.Id, context.Say(mark.Label)))],
-        };
+    internal static SharedRowView? Row(
+        HumanStep step,
+        WorkItem item,
+        IReadOnlyList<string> marks,
+        OfferedQuota? quota,
+        ViewContext context
+    ) =>
+        step.Together is not { } together || item.Together is not { } row
+            ? null
+            : new SharedRowView(
+                row.Key.ToString(),
+                together.Header,
+                together.Columns,
+                together.List,
+                row.Group,
+                row.Order,
+                row.PutOff
+            )
+            {
+                Own = step.OfRow,
+                Quota = quota,
+                Marks =
+                [
+                    .. together
+                        .Marks.Where(mark => marks.Contains(mark.Id))
+                        .Select(mark => new RowMarkView(mark.Id, context.Say(mark.Label))),
+                ],
+            };
 
-    public const string Queue = "queue", Lender = "lender";
+    public const string Queue = "queue",
+        Lender = "lender";
 
     /// <summary>Where an item that somebody has taken goes when he gives it back; null when he has not taken it, and when nobody else may do it.</summary>
     public static string? GoesBackTo(WorkItem item, PersonId holder) =>
@@ -82,25 +154,70 @@ public static class WorkItemViews
 
     /// <summary>Work that has left the viewer's sheet: done, closed, or waiting for a second person.</summary>
     /// <param name="isDone">null: it is still open</param>
-    public static WorkItemView Gone(CaseState @case, WorkItem item, bool? isDone, Definition definition, ViewContext context)
+    public static WorkItemView Gone(
+        CaseState @case,
+        WorkItem item,
+        bool? isDone,
+        Definition definition,
+        ViewContext context
+    )
     {
         var past = Past(@case, item, isDone == true, definition, context);
-        return isDone is null ? past with { State = "confirm", Together = Row(definition.Step(item.Step), item, [], null, context) } : past;
+        return isDone is null
+            ? past with
+            {
+                State = "confirm",
+                Together = Row(definition.Step(item.Step), item, [], null, context),
+            }
+            : past;
     }
 
     /// <summary>A work item that is done or closed: what it was, without a form to fill in.</summary>
-    public static WorkItemView Past(CaseState @case, WorkItem item, bool done, Definition definition, ViewContext context) => new()
-    {
-        Id = new WorkItemKey(@case.Id, item.Id).ToString(), Version = item.Version, Case = CaseViews.Reference(@case, definition, context), Step = Words.Step(item.Step, definition, context),
-        Why = "", State = done ? "done" : "closed", Mine = false, OnBehalf = false, Assignees = [.. item.Assignees.Select(context.Assignee)], ClaimedBy = null, Returned = null, Instructions = null, Basis = null,
-        Form = new FormView(RecordedFields(@case, item, definition, context)),
-        Dossier = [], Outcomes = [], Deadline = null, Vote = null, ToConfirm = null, Prints = false, DraftIsStale = false, Draft = null, DraftVersion = null,
-    };
+    public static WorkItemView Past(
+        CaseState @case,
+        WorkItem item,
+        bool done,
+        Definition definition,
+        ViewContext context
+    ) =>
+        new()
+        {
+            Id = new WorkItemKey(@case.Id, item.Id).ToString(),
+            Version = item.Version,
+            Case = CaseViews.Reference(@case, definition, context),
+            Step = Words.Step(item.Step, definition, context),
+            Why = "",
+            State = done ? "done" : "closed",
+            Mine = false,
+            OnBehalf = false,
+            Assignees = [.. item.Assignees.Select(context.Assignee)],
+            ClaimedBy = null,
+            Returned = null,
+            Instructions = null,
+            Basis = null,
+            Form = new FormView(RecordedFields(@case, item, definition, context)),
+            Dossier = [],
+            Outcomes = [],
+            Deadline = null,
+            Vote = null,
+            ToConfirm = null,
+            Prints = false,
+            DraftIsStale = false,
+            Draft = null,
+            DraftVersion = null,
+        };
 
-    private static IReadOnlyList<FieldView> RecordedFields(CaseState @case, WorkItem item, Definition definition, ViewContext context)
+    private static IReadOnlyList<FieldView> RecordedFields(
+        CaseState @case,
+        WorkItem item,
+        Definition definition,
+        ViewContext context
+    )
     {
-        if (definition.Nodes.GetValueOrDefault(item.Step) is not HumanStep step) return [];
-        if (!@case.Visits.TryGetValue(item.Step, out var visit)) return [];
+        if (definition.Nodes.GetValueOrDefault(item.Step) is not HumanStep step)
+            return [];
+        if (!@case.Visits.TryGetValue(item.Step, out var visit))
+            return [];
         var seesPrivateFields = PrivateFields.MaySee(context.Viewer.Person, visit.By, @case);
         var fields = PrivateFields.Visible(step.Fields, seesPrivateFields);
         return FieldViews.Of(fields, FormSources.None with { Values = visit.Data }, context);

@@ -4,9 +4,21 @@ namespace Procedures.Api.Application.WorkItems;
 
 internal static class WorkItemsRegistration
 {
-    public static IServiceCollection AddWorkItems(this IServiceCollection services) => services
-        .AddSingleton<WorkItemQueries>().AddSingleton<WorkItemCommands>().AddSingleton<InboxQueries>().AddSingleton<HandOver>().AddSingleton<BulkCompletionQueries>().AddSingleton<BulkCommands>().AddSingleton<SheetCommands>().AddSingleton<AgendaCommands>()
-        .AddSingleton<QuotaGuard>().AddSingleton<QuotaLists>().AddSingleton<SuggestedWork>().AddSingleton<SheetDrafts>().AddSingleton<SheetTypists>()
-        .AddSingleton<ImpactPreview>()
-        .AddSingleton<ITakenList, InboxExport>();
+    public static IServiceCollection AddWorkItems(this IServiceCollection services) =>
+        services
+            .AddSingleton<WorkItemQueries>()
+            .AddSingleton<WorkItemCommands>()
+            .AddSingleton<InboxQueries>()
+            .AddSingleton<HandOver>()
+            .AddSingleton<BulkCompletionQueries>()
+            .AddSingleton<BulkCommands>()
+            .AddSingleton<SheetCommands>()
+            .AddSingleton<AgendaCommands>()
+            .AddSingleton<QuotaGuard>()
+            .AddSingleton<QuotaLists>()
+            .AddSingleton<SuggestedWork>()
+            .AddSingleton<SheetDrafts>()
+            .AddSingleton<SheetTypists>()
+            .AddSingleton<ImpactPreview>()
+            .AddSingleton<ITakenList, InboxExport>();
 }

@@ -28,7 +28,12 @@ internal static class AccessRegistration
         services.AddAllowances();
         services.AddSingleton<Guesses>();
         services.AddSingleton<KnownBrowsers>();
-        services.AddSingleton(provider => new SignIns(provider.GetRequiredService<Logins>(), provider.GetRequiredService<Guesses>(), provider.GetRequiredService<KnownBrowsers>(), TimeProvider.System));
+        services.AddSingleton(provider => new SignIns(
+            provider.GetRequiredService<Logins>(),
+            provider.GetRequiredService<Guesses>(),
+            provider.GetRequiredService<KnownBrowsers>(),
+            TimeProvider.System
+        ));
         services.AddSingleton<IAuthorizationHandler, KnownViewerHandler>();
         services.AddSingleton<IAuthorizationMiddlewareResultHandler, SessionAnswers>();
         services.AddAuthorization(Policies.Add);
@@ -39,14 +44,22 @@ internal static class AccessRegistration
             options.Cookie.SameSite = SameSiteMode.Lax;
             options.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
         });
-        services.AddAuthentication(options =>
+        services
+            .AddAuthentication(options =>
             {
                 options.DefaultScheme = ByAddress;
                 options.DefaultSignInScheme = CookieAuthenticationDefaults.AuthenticationScheme;
             })
             // A browser that is signed in reads the API with its cookie; what changes something then needs the token of our own page too (CookieCalls).
-            .AddPolicyScheme(ByAddress, null, options => options.ForwardDefaultSelector = http =>
-                http.IsCall() && (http.Request.Headers.Authorization.Count > 0 || !http.Request.Cookies.ContainsKey(SessionCookie)) ? BearerRegistration.Scheme : CookieAuthenticationDefaults.AuthenticationScheme)
+            .AddPolicyScheme(ByAddress, null, options =>
+                options.ForwardDefaultSelector = http =>
+                    http.IsCall()
+                    && (
+                        http.Request.Headers.Authorization.Count > 0 || !http.Request.Cookies.ContainsKey(SessionCookie)
+                    )
+                        ? BearerRegistration.Scheme
+                        : CookieAuthenticationDefaults.AuthenticationScheme
+            )
             .AddCookie(options =>
             {
                 options.Cookie.Name = SessionCookie;
@@ -71,32 +84,53 @@ internal static class AccessRegistration
     /// The sign-in page knows nobody, whoever has signed in in another tab meanwhile: its form was made for nobody, and is taken as such. Who types a name and
     /// a password there means them.
     /// </summary>
-    public static void UseOpenSignIn(this WebApplication app) => app.Use((http, next) =>
-    {
-        if (http.Request.Path.Value is "/sign-in" or "/sign-in/link") http.User = new ClaimsPrincipal(new ClaimsIdentity());
-        return next(http);
-    });
+    public static void UseOpenSignIn(this WebApplication app) =>
+        app.Use(
+            (http, next) =>
+            {
+                if (http.Request.Path.Value is "/sign-in" or "/sign-in/link")
+                    http.User = new ClaimsPrincipal(new ClaimsIdentity());
+                return next(http);
+            }
+        );
 
     private static Task Answer(RedirectContext<CookieAuthenticationOptions> context, int status)
     {
-        if (context.HttpContext.IsCall()) context.Response.StatusCode = status;
-        else context.Response.Redirect(status == StatusCodes.Status401Unauthorized && HttpMethods.IsPost(context.Request.Method) ? OldForms.SignInOf(context.HttpContext) : context.RedirectUri);
+        if (context.HttpContext.IsCall())
+            context.Response.StatusCode = status;
+        else
+            context.Response.Redirect(
+                status == StatusCodes.Status401Unauthorized && HttpMethods.IsPost(context.Request.Method)
+                    ? OldForms.SignInOf(context.HttpContext)
+                    : context.RedirectUri
+            );
         return Task.CompletedTask;
     }
 
     private static void CheckTokenKey(string? configured)
     {
-        if (string.IsNullOrEmpty(configured) || Encoding.UTF8.GetByteCount(configured) >= AccessTokenKey.LeastOctets) return;
-        throw new ConfigurationFaultException($"{TokenKeyName} phải dài ít nhất {AccessTokenKey.LeastOctets} ký tự; để trống thì hệ thống tự tạo.", $"{TokenKeyName} must have at least {AccessTokenKey.LeastOctets} characters; without it the installation makes one.");
+        if (string.IsNullOrEmpty(configured) || Encoding.UTF8.GetByteCount(configured) >= AccessTokenKey.LeastOctets)
+            return;
+        throw new ConfigurationFaultException(
+            $"{TokenKeyName} phải dài ít nhất {AccessTokenKey.LeastOctets} ký tự; để trống thì hệ thống tự tạo.",
+            $"{TokenKeyName} must have at least {AccessTokenKey.LeastOctets} characters; without it the installation makes one."
+        );
     }
 
     /// <summary>One key for every node of the installation, made once and kept in the store; a configured one goes before it.</summary>
     private static AccessTokenKey TokenKey(IServiceProvider provider)
     {
-        if (provider.GetRequiredService<IConfiguration>()[TokenKeyName] is { Length: > 0 } configured) return new AccessTokenKey(Encoding.UTF8.GetBytes(configured));
+        if (provider.GetRequiredService<IConfiguration>()[TokenKeyName] is { Length: > 0 } configured)
+            return new AccessTokenKey(Encoding.UTF8.GetBytes(configured));
         var settings = provider.GetRequiredService<SettingStore>();
         // asked for once, when the first token is issued or checked; there is no caller to await
-        var key = Task.Run(() => settings.GetOrAddAsync(SignInKeys.TokenKeySetting, () => Convert.ToBase64String(RandomNumberGenerator.GetBytes(AccessTokenKey.LeastOctets)))).GetAwaiter().GetResult();
+        var key = Task.Run(() =>
+                settings.GetOrAddAsync(SignInKeys.TokenKeySetting, () =>
+                    Convert.ToBase64String(RandomNumberGenerator.GetBytes(AccessTokenKey.LeastOctets))
+                )
+            )
+            .GetAwaiter()
+            .GetResult();
         return new AccessTokenKey(Convert.FromBase64String(key));
     }
 }

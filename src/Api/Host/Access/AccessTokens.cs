@@ -12,7 +12,11 @@ public sealed class AccessTokenKey
 
     public AccessTokenKey(ReadOnlySpan<byte> octets)
     {
-        if (octets.Length < LeastOctets) throw new ArgumentException($"A key of {octets.Length} octets is too short: {LeastOctets} at least.", nameof(octets));
+        if (octets.Length < LeastOctets)
+            throw new ArgumentException(
+                $"A key of {octets.Length} octets is too short: {LeastOctets} at least.",
+                nameof(octets)
+            );
         Signing = new SymmetricSecurityKey(octets.ToArray());
     }
 
@@ -24,8 +28,13 @@ public sealed class AccessTokens
 {
     public static readonly TimeSpan Lifetime = TimeSpan.FromHours(8);
 
-    private const string Issuer = "procedures", Audience = "procedures-api";
-    private static readonly JsonWebTokenHandler Handler = new() { MapInboundClaims = false, SetDefaultTimesOnTokenCreation = false };
+    private const string Issuer = "procedures",
+        Audience = "procedures-api";
+    private static readonly JsonWebTokenHandler Handler = new()
+    {
+        MapInboundClaims = false,
+        SetDefaultTimesOnTokenCreation = false,
+    };
 
     private readonly AccessTokenKey _key;
     private readonly TimeProvider _clock;
@@ -56,16 +65,18 @@ public sealed class AccessTokens
     {
         // a token's times are whole seconds: issued within this second, valid at once
         var now = new DateTime(Now.Ticks / TimeSpan.TicksPerSecond * TimeSpan.TicksPerSecond, DateTimeKind.Utc);
-        return Handler.CreateToken(new SecurityTokenDescriptor
-        {
-            Issuer = Issuer,
-            Audience = Audience,
-            Subject = new ClaimsIdentity(AccountClaims.Of(account, name, stamp, oneTime)),
-            IssuedAt = now,
-            NotBefore = now,
-            Expires = now + Lifetime,
-            SigningCredentials = new SigningCredentials(_key.Signing, SecurityAlgorithms.HmacSha256),
-        });
+        return Handler.CreateToken(
+            new SecurityTokenDescriptor
+            {
+                Issuer = Issuer,
+                Audience = Audience,
+                Subject = new ClaimsIdentity(AccountClaims.Of(account, name, stamp, oneTime)),
+                IssuedAt = now,
+                NotBefore = now,
+                Expires = now + Lifetime,
+                SigningCredentials = new SigningCredentials(_key.Signing, SecurityAlgorithms.HmacSha256),
+            }
+        );
     }
 
     internal Task<TokenValidationResult> CheckAsync(string token) => Handler.ValidateTokenAsync(token, _checks);

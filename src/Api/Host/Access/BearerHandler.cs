@@ -6,18 +6,25 @@ using Microsoft.Extensions.Options;
 namespace Procedures.Api.Host.Access;
 
 /// <summary>Takes "Authorization: Bearer …" with a token of <see cref="AccessTokens"/> (RFC 6750).</summary>
-internal sealed class BearerHandler(IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory logger, UrlEncoder encoder, AccessTokens tokens)
-    : AuthenticationHandler<AuthenticationSchemeOptions>(options, logger, encoder)
+internal sealed class BearerHandler(
+    IOptionsMonitor<AuthenticationSchemeOptions> options,
+    ILoggerFactory logger,
+    UrlEncoder encoder,
+    AccessTokens tokens
+) : AuthenticationHandler<AuthenticationSchemeOptions>(options, logger, encoder)
 {
     private const string Prefix = "Bearer ";
 
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
         var header = Request.Headers.Authorization.ToString();
-        if (!header.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase)) return AuthenticateResult.NoResult();
+        if (!header.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase))
+            return AuthenticateResult.NoResult();
         var result = await tokens.CheckAsync(header[Prefix.Length..].Trim());
         return result.IsValid
-            ? AuthenticateResult.Success(new AuthenticationTicket(new ClaimsPrincipal(result.ClaimsIdentity), Scheme.Name))
+            ? AuthenticateResult.Success(
+                new AuthenticationTicket(new ClaimsPrincipal(result.ClaimsIdentity), Scheme.Name)
+            )
             : AuthenticateResult.Fail(result.Exception);
     }
 
@@ -25,7 +32,8 @@ internal sealed class BearerHandler(IOptionsMonitor<AuthenticationSchemeOptions>
     {
         Response.StatusCode = StatusCodes.Status401Unauthorized;
         // why a token is refused helps only somebody who forges one
-        Response.Headers.WWWAuthenticate = Request.Headers.Authorization.Count > 0 ? "Bearer error=\"invalid_token\"" : "Bearer";
+        Response.Headers.WWWAuthenticate =
+            Request.Headers.Authorization.Count > 0 ? "Bearer error=\"invalid_token\"" : "Bearer";
         return Task.CompletedTask;
     }
 }
@@ -35,7 +43,11 @@ public static class BearerRegistration
     public const string Scheme = "Bearer";
 
     /// <summary>Adds the scheme "Bearer" and <see cref="AccessTokens"/>. The key is asked for once, when the first token is issued or checked.</summary>
-    public static AuthenticationBuilder AddProceduresBearer(this AuthenticationBuilder builder, Func<IServiceProvider, AccessTokenKey> key, TimeProvider? realClock = null)
+    public static AuthenticationBuilder AddProceduresBearer(
+        this AuthenticationBuilder builder,
+        Func<IServiceProvider, AccessTokenKey> key,
+        TimeProvider? realClock = null
+    )
     {
         builder.Services.AddSingleton(provider => new AccessTokens(key(provider), realClock ?? TimeProvider.System));
         return builder.AddScheme<AuthenticationSchemeOptions, BearerHandler>(Scheme, null);

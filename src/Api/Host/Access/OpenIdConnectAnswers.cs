@@ -11,14 +11,23 @@ using Procedures.Api.Storage.Access;
 namespace Procedures.Api.Host.Access;
 
 /// <summary>What is ours in a sign-in at the identity provider: whose answer is taken, who somebody is here, and where he lands.</summary>
-internal sealed class OpenIdConnectAnswers(AccountStore accounts, IConfiguration configuration, ILogger<OpenIdConnectAnswers> log) : OpenIdConnectEvents
+internal sealed class OpenIdConnectAnswers(
+    AccountStore accounts,
+    IConfiguration configuration,
+    ILogger<OpenIdConnectAnswers> log
+) : OpenIdConnectEvents
 {
     /// <summary>RFC 9207: an answer from another provider (mix-up) is refused before its code is spent.</summary>
     public override async Task MessageReceived(MessageReceivedContext context)
     {
         var provider = await ProviderAsync(context);
         var issuer = context.ProtocolMessage.Iss;
-        if (string.IsNullOrEmpty(issuer) ? provider.AuthorizationResponseIssParameterSupported : issuer != provider.Issuer) context.Fail("The answer names another issuer.");
+        if (
+            string.IsNullOrEmpty(issuer)
+                ? provider.AuthorizationResponseIssParameterSupported
+                : issuer != provider.Issuer
+        )
+            context.Fail("The answer names another issuer.");
     }
 
     /// <summary>The package sends the client's secret in the form. Where the provider takes it in the header, as it must unless it says otherwise, it goes there.</summary>
@@ -26,15 +35,29 @@ internal sealed class OpenIdConnectAnswers(AccountStore accounts, IConfiguration
     {
         var provider = await ProviderAsync(context);
         var methods = provider.TokenEndpointAuthMethodsSupported;
-        if (methods.Count > 0 && !methods.Contains("client_secret_basic")) return;
-        var form = context.TokenEndpointRequest!.Parameters.Where(field => field.Key is not ("client_id" or "client_secret"));
-        var pair = Uri.EscapeDataString(context.Options.ClientId!) + ":" + Uri.EscapeDataString(context.Options.ClientSecret!);
-        using var request = new HttpRequestMessage(HttpMethod.Post, provider.TokenEndpoint) { Content = new FormUrlEncodedContent(form) };
-        request.Headers.Authorization = new AuthenticationHeaderValue("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes(pair)));
+        if (methods.Count > 0 && !methods.Contains("client_secret_basic"))
+            return;
+        var form = context.TokenEndpointRequest!.Parameters.Where(field =>
+            field.Key is not ("client_id" or "client_secret")
+        );
+        var pair =
+            Uri.EscapeDataString(context.Options.ClientId!) + ":" + Uri.EscapeDataString(context.Options.ClientSecret!);
+        using var request = new HttpRequestMessage(HttpMethod.Post, provider.TokenEndpoint)
+        {
+            Content = new FormUrlEncodedContent(form),
+        };
+        request.Headers.Authorization = new AuthenticationHeaderValue(
+            "Basic",
+            Convert.ToBase64String(Encoding.UTF8.GetBytes(pair))
+        );
         using var answer = await context.Backchannel.SendAsync(request, context.HttpContext.RequestAborted);
         // the body of a refusal may hold secrets
-        if (answer.IsSuccessStatusCode) context.HandleCodeRedemption(new OpenIdConnectMessage(await answer.Content.ReadAsStringAsync(context.HttpContext.RequestAborted)));
-        else context.Fail($"The token endpoint answered {(int)answer.StatusCode}.");
+        if (answer.IsSuccessStatusCode)
+            context.HandleCodeRedemption(
+                new OpenIdConnectMessage(await answer.Content.ReadAsStringAsync(context.HttpContext.RequestAborted))
+            );
+        else
+            context.Fail($"The token endpoint answered {(int)answer.StatusCode}.");
     }
 
     public override async Task TokenValidated(TokenValidatedContext context)
@@ -47,17 +70,34 @@ internal sealed class OpenIdConnectAnswers(AccountStore accounts, IConfiguration
             return;
         }
         // the package looks at the nonce later, and not at all where the code was redeemed here
-        context.Options.ProtocolValidator.ValidateTokenResponse(new OpenIdConnectProtocolValidationContext
-        {
-            ClientId = context.Options.ClientId, Nonce = context.Nonce, ValidatedIdToken = token, ProtocolMessage = context.TokenEndpointResponse,
-        });
-        context.Properties!.StoreTokens([new AuthenticationToken { Name = ProviderSignIn.IdToken, Value = context.TokenEndpointResponse!.IdToken }]);
+        context.Options.ProtocolValidator.ValidateTokenResponse(
+            new OpenIdConnectProtocolValidationContext
+            {
+                ClientId = context.Options.ClientId,
+                Nonce = context.Nonce,
+                ValidatedIdToken = token,
+                ProtocolMessage = context.TokenEndpointResponse,
+            }
+        );
+        context.Properties!.StoreTokens([
+            new AuthenticationToken { Name = ProviderSignIn.IdToken, Value = context.TokenEndpointResponse!.IdToken },
+        ]);
 
         // by issuer and subject alone: e-mail addresses change hands
         var account = await accounts.FindAsync(token.Issuer, token.Subject, context.HttpContext.RequestAborted);
-        if (account is { Enabled: true }) context.Principal = SignIns.Principal(account with { OneTime = false });
-        else if (account is not null) context.Fail("The account is disabled here.");
-        else await AskAsync(context, new NewcomerFromProvider(token.Issuer, token.Subject, context.Principal!.FindFirstValue(configuration["OpenIdConnect:NameClaim"] ?? AccountClaims.Name)));
+        if (account is { Enabled: true })
+            context.Principal = SignIns.Principal(account with { OneTime = false });
+        else if (account is not null)
+            context.Fail("The account is disabled here.");
+        else
+            await AskAsync(
+                context,
+                new NewcomerFromProvider(
+                    token.Issuer,
+                    token.Subject,
+                    context.Principal!.FindFirstValue(configuration["OpenIdConnect:NameClaim"] ?? AccountClaims.Name)
+                )
+            );
     }
 
     /// <summary>Somebody new: he says once who he is here.</summary>
@@ -73,7 +113,9 @@ internal sealed class OpenIdConnectAnswers(AccountStore accounts, IConfiguration
     /// <summary>Says where to sign out at the provider; whoever asked leads there. Null where the provider has no such place.</summary>
     public override Task RedirectToIdentityProviderForSignOut(RedirectContext context)
     {
-        context.Properties.RedirectUri = string.IsNullOrEmpty(context.ProtocolMessage.IssuerAddress) ? null : context.ProtocolMessage.CreateLogoutRequestUrl();
+        context.Properties.RedirectUri = string.IsNullOrEmpty(context.ProtocolMessage.IssuerAddress)
+            ? null
+            : context.ProtocolMessage.CreateLogoutRequestUrl();
         context.HandleResponse();
         return Task.CompletedTask;
     }
@@ -89,7 +131,9 @@ internal sealed class OpenIdConnectAnswers(AccountStore accounts, IConfiguration
     public override Task RemoteFailure(RemoteFailureContext context)
     {
         log.LogWarning(context.Failure, "A sign-in at the identity provider failed.");
-        context.Response.Redirect(Addresses.With("/sign-in", ("failed", "identity-provider"), ("to", context.Properties?.RedirectUri)));
+        context.Response.Redirect(
+            Addresses.With("/sign-in", ("failed", "identity-provider"), ("to", context.Properties?.RedirectUri))
+        );
         context.HandleResponse();
         return Task.CompletedTask;
     }

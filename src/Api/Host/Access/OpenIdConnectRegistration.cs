@@ -15,13 +15,32 @@ internal static class OpenIdConnectRegistration
     private static readonly TimeSpan Patience = TimeSpan.FromHours(1);
 
     /// <summary>Never HS256, whose key would be the client's secret, and never "none".</summary>
-    public static readonly string[] Asymmetric = ["RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512"];
+    public static readonly string[] Asymmetric =
+    [
+        "RS256",
+        "RS384",
+        "RS512",
+        "PS256",
+        "PS384",
+        "PS512",
+        "ES256",
+        "ES384",
+        "ES512",
+    ];
 
     /// <summary>Adds the provider when the configuration names one, otherwise nothing. Refuses, in one sentence, half a provider.</summary>
-    public static AuthenticationBuilder AddProceduresOpenIdConnect(this AuthenticationBuilder builder, IConfiguration configuration)
+    public static AuthenticationBuilder AddProceduresOpenIdConnect(
+        this AuthenticationBuilder builder,
+        IConfiguration configuration
+    )
     {
-        if (!configuration.NamesIdentityProvider()) return builder;
-        var (authority, client, secret) = (Authority(configuration), Required(configuration, "ClientId"), Required(configuration, "ClientSecret"));
+        if (!configuration.NamesIdentityProvider())
+            return builder;
+        var (authority, client, secret) = (
+            Authority(configuration),
+            Required(configuration, "ClientId"),
+            Required(configuration, "ClientSecret")
+        );
         builder.Services.AddScoped<OpenIdConnectAnswers>();
         return builder
             .AddCookie(ProviderSignIn.Linking, options =>
@@ -35,7 +54,11 @@ internal static class OpenIdConnectRegistration
             })
             .AddOpenIdConnect(ProviderSignIn.Scheme, options =>
             {
-                (options.Authority, options.ClientId, options.ClientSecret) = (authority.OriginalString.TrimEnd('/'), client, secret);
+                (options.Authority, options.ClientId, options.ClientSecret) = (
+                    authority.OriginalString.TrimEnd('/'),
+                    client,
+                    secret
+                );
                 options.RequireHttpsMetadata = !authority.IsLoopback;
                 options.CallbackPath = "/sign-in/callback";
                 options.SignedOutCallbackPath = "/signed-out";
@@ -47,7 +70,8 @@ internal static class OpenIdConnectRegistration
                 // the answer is a plain GET of the top window, which Lax lets through; None would need HTTPS even on the own machine
                 options.ResponseMode = OpenIdConnectResponseMode.Query;
                 options.CorrelationCookie.SameSite = options.NonceCookie.SameSite = SameSiteMode.Lax;
-                options.CorrelationCookie.SecurePolicy = options.NonceCookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
+                options.CorrelationCookie.SecurePolicy = options.NonceCookie.SecurePolicy =
+                    CookieSecurePolicy.SameAsRequest;
                 options.RemoteAuthenticationTimeout = options.ProtocolValidator.NonceLifetime = Patience;
                 options.PushedAuthorizationBehavior = PushedAuthorizationBehavior.Disable;
                 options.RefreshInterval = TimeSpan.FromSeconds(30);
@@ -62,12 +86,21 @@ internal static class OpenIdConnectRegistration
     private static Uri Authority(IConfiguration configuration)
     {
         var written = configuration["OpenIdConnect:Authority"]!.Trim();
-        return Uri.TryCreate(written, UriKind.Absolute, out var address) && (address.Scheme == Uri.UriSchemeHttps || address.Scheme == Uri.UriSchemeHttp && address.IsLoopback)
+        return
+            Uri.TryCreate(written, UriKind.Absolute, out var address)
+            && (address.Scheme == Uri.UriSchemeHttps || address.Scheme == Uri.UriSchemeHttp && address.IsLoopback)
             ? address
-            : throw new ConfigurationFaultException($"OpenIdConnect:Authority phải là địa chỉ https của hệ thống đăng nhập, không phải “{written}”.", $"OpenIdConnect:Authority must be the identity provider's https address, not '{written}'.");
+            : throw new ConfigurationFaultException(
+                $"OpenIdConnect:Authority phải là địa chỉ https của hệ thống đăng nhập, không phải “{written}”.",
+                $"OpenIdConnect:Authority must be the identity provider's https address, not '{written}'."
+            );
     }
 
-    private static string Required(IConfiguration configuration, string name) => configuration[$"OpenIdConnect:{name}"] is { } value && !string.IsNullOrWhiteSpace(value)
-        ? value
-        : throw new ConfigurationFaultException($"Thiếu OpenIdConnect:{name}: đã có OpenIdConnect:Authority thì phải có cả mục này.", $"OpenIdConnect:{name} is missing: where OpenIdConnect:Authority is set, it must be too.");
+    private static string Required(IConfiguration configuration, string name) =>
+        configuration[$"OpenIdConnect:{name}"] is { } value && !string.IsNullOrWhiteSpace(value)
+            ? value
+            : throw new ConfigurationFaultException(
+                $"Thiếu OpenIdConnect:{name}: đã có OpenIdConnect:Authority thì phải có cả mục này.",
+                $"OpenIdConnect:{name} is missing: where OpenIdConnect:Authority is set, it must be too."
+            );
 }

@@ -16,7 +16,14 @@ internal sealed record DemoTurn(string Step, string Outcome, string Reason);
 /// <param name="Opened">how many working days before</param>
 /// <param name="Waits">the step at which it stands on the first day; null: it has come to its end</param>
 /// <param name="Since">since how many working days it waits there</param>
-internal sealed record DemoCase(int Number, OrganisationId Cell, int Opened, string? Waits = null, int Since = 0, DemoTurn? Turn = null)
+internal sealed record DemoCase(
+    int Number,
+    OrganisationId Cell,
+    int Opened,
+    string? Waits = null,
+    int Since = 0,
+    DemoTurn? Turn = null
+)
 {
     /// <summary>Chi bộ thôn 5. Its secretary is away on the first day.</summary>
     public static readonly OrganisationId SisterCell = new(8);
@@ -27,25 +34,46 @@ internal sealed record DemoCase(int Number, OrganisationId Cell, int Opened, str
     public DateOnly BornBefore(DateOnly firstDay) => firstDay.AddYears(-20).AddDays(-DemoTree.Mixed(Number) % 5_000);
 
     /// <summary>Whether this is where the case is left on the first day.</summary>
-    public bool WaitsAt(string step, CaseState @case) => step == Waits && (Turn is null || @case.Visits.ContainsKey(Turn.Step));
+    public bool WaitsAt(string step, CaseState @case) =>
+        step == Waits && (Turn is null || @case.Visits.ContainsKey(Turn.Step));
 
     /// <summary>Whether a step leads to where the case is to wait: it is not done before the waiting begins.</summary>
     public bool LeadsThere(string step, CaseState @case, Definition definition)
     {
-        if (Waits is null) return false;
-        if (Turn is not null) return step == Turn.Step && !@case.Visits.ContainsKey(step);
+        if (Waits is null)
+            return false;
+        if (Turn is not null)
+            return step == Turn.Step && !@case.Visits.ContainsKey(step);
         var (seen, back) = (new HashSet<string>(), new Stack<string>([Waits]));
         while (back.TryPop(out var to))
             foreach (var from in definition.Lines.Where(line => line.To == to).Select(line => line.From))
-                if (from == step) return true;
-                else if (definition[from] is not HumanStep && seen.Add(from)) back.Push(from);
+                if (from == step)
+                    return true;
+                else if (definition[from] is not HumanStep && seen.Add(from))
+                    back.Push(from);
         return false;
     }
 
-    private static readonly DemoTurn OldCertificate = new("dossier-appraisal", "supplement", "Giấy chứng nhận lớp nhận thức về Đảng đã quá hạn. Đề nghị nộp giấy mới.");
-    private static readonly DemoTurn NoSponsor = new("sponsor-statements", "nobody", "Chưa có đảng viên nhận giới thiệu. Chi bộ tiếp tục giúp đỡ, bồi dưỡng.");
-    private static readonly DemoTurn WriteAgain = new("application", "return", "Đơn chưa ghi ngày tháng. Đề nghị viết lại.");
-    private static readonly DemoTurn CertifyAgain = new("certify-cv", "return", "Lý lịch chưa ghi rõ nơi công tác trước năm 2020.");
+    private static readonly DemoTurn OldCertificate = new(
+        "dossier-appraisal",
+        "supplement",
+        "Giấy chứng nhận lớp nhận thức về Đảng đã quá hạn. Đề nghị nộp giấy mới."
+    );
+    private static readonly DemoTurn NoSponsor = new(
+        "sponsor-statements",
+        "nobody",
+        "Chưa có đảng viên nhận giới thiệu. Chi bộ tiếp tục giúp đỡ, bồi dưỡng."
+    );
+    private static readonly DemoTurn WriteAgain = new(
+        "application",
+        "return",
+        "Đơn chưa ghi ngày tháng. Đề nghị viết lại."
+    );
+    private static readonly DemoTurn CertifyAgain = new(
+        "certify-cv",
+        "return",
+        "Lý lịch chưa ghi rõ nơi công tác trước năm 2020."
+    );
 
     /// <summary>The first cell's cases first; every post from the cell to the commune has something to do, some of it late.</summary>
     public static IReadOnlyList<DemoCase> All { get; } =

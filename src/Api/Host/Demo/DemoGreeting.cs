@@ -12,7 +12,8 @@ internal static class DemoGreeting
 
     public static void GreetDemo(this WebApplication app)
     {
-        if (!app.Services.GetRequiredService<DemoMode>().On) return;
+        if (!app.Services.GetRequiredService<DemoMode>().On)
+            return;
         app.Lifetime.ApplicationStarted.Register(() => _ = Task.Run(() => GreetAsync(app.Services)));
     }
 
@@ -22,10 +23,12 @@ internal static class DemoGreeting
         var addresses = services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()?.Addresses ?? [];
         var accounts = await services.GetRequiredService<DemoChoices>().AccountsAsync(Language.Vietnamese);
         Console.WriteLine();
-        Console.WriteLine($"Trình diễn / demo: {string.Join(", ", addresses)}    đồng hồ / clock: {clock.Now.InVietnam:dd/MM/yyyy HH:mm}    mật khẩu / password: {DemoAccount.Password}");
+        Console.WriteLine(
+            $"Trình diễn / demo: {string.Join(", ", addresses)}    đồng hồ / clock: {clock.Now.InVietnam:dd/MM/yyyy HH:mm}    mật khẩu / password: {DemoAccount.Password}"
+        );
         // one account for each post of an organisation is enough to carry a case from the cell to the province
         foreach (var account in accounts.DistinctBy(one => (one.Role, one.Organisation.Id)).Take(MostAccounts))
-            Console.WriteLine($"  {account.UserName,-24} {account.Post}, {account.Organisation.Name}");
+            Console.WriteLine($"  {account.UserName, -24} {account.Post}, {account.Organisation.Name}");
         Console.WriteLine();
     }
 }

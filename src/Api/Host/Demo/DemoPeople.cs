@@ -7,8 +7,37 @@ namespace Procedures.Api.Host.Demo;
 internal static class DemoPeople
 {
     private static readonly string[] FamilyNames =
-        ["Nguyễn", "Trần", "Lê", "Phạm", "Đặng", "Đỗ", "Bùi", "Hồ", "Ngô", "Dương", "Đinh", "Võ", "Huỳnh", "Phan", "Lý", "Trương"];
-    private static readonly string[] Ethnicities = ["kinh", "kinh", "kinh", "jrai", "bahnar", "kinh", "kinh", "xedang", "kinh", "tay"];
+    [
+        "Nguyễn",
+        "Trần",
+        "Lê",
+        "Phạm",
+        "Đặng",
+        "Đỗ",
+        "Bùi",
+        "Hồ",
+        "Ngô",
+        "Dương",
+        "Đinh",
+        "Võ",
+        "Huỳnh",
+        "Phan",
+        "Lý",
+        "Trương",
+    ];
+    private static readonly string[] Ethnicities =
+    [
+        "kinh",
+        "kinh",
+        "kinh",
+        "jrai",
+        "bahnar",
+        "kinh",
+        "kinh",
+        "xedang",
+        "kinh",
+        "tay",
+    ];
 
     private static readonly DateOnly RegisterFrom = new(2025, 7, 1);
 
@@ -22,7 +51,8 @@ internal static class DemoPeople
     {
         for (var i = 0; i < cell.Members; i++)
         {
-            var record = i < cell.Official ? Official(cell, cell.FirstPerson + i) : Probationer(cell, i - cell.Official);
+            var record =
+                i < cell.Official ? Official(cell, cell.FirstPerson + i) : Probationer(cell, i - cell.Official);
             var from = record.JoinDate > RegisterFrom ? record.JoinDate.Value : RegisterFrom;
             yield return new MemberRow(record, from, null, Instant.StartOf(from), "import");
         }
@@ -52,7 +82,10 @@ internal static class DemoPeople
     {
         var person = cell.FirstPerson + cell.Official + index;
         // Ceremonies of the year before the demo: some probations have just ended, some end within weeks, the last at the turn of the next year.
-        var join = cell.Id == DemoProvince.MainCell ? JoinDatesOfTheMainScene[index] : new DateOnly(2024, 12, 20).AddDays(DemoTree.Mixed(person * 17) % 377);
+        var join =
+            cell.Id == DemoProvince.MainCell
+                ? JoinDatesOfTheMainScene[index]
+                : new DateOnly(2024, 12, 20).AddDays(DemoTree.Mixed(person * 17) % 377);
         var helper = cell.FirstPerson + Math.Min(DemoPosts.HelperIndex, cell.Official - 1);
         return Person(cell, person, new DateOnly(1985, 1, 1).AddDays(DemoTree.Mixed(person * 5) % 7_300)) with
         {
@@ -64,12 +97,19 @@ internal static class DemoPeople
         };
     }
 
-    private static MemberRecord Person(DemoCell cell, int person, DateOnly birth) => new(
-        new PersonId(person), NameOf(person), birth, IsFemale(person) ? "female" : "male",
-        Ethnicities[DemoTree.Mixed(person * 19) % Ethnicities.Length], MemberStates.Official, cell.Id)
-    {
-        MemberNumber = string.Create(CultureInfo.InvariantCulture, $"{person:000000}-MAU"),
-    };
+    private static MemberRecord Person(DemoCell cell, int person, DateOnly birth) =>
+        new(
+            new PersonId(person),
+            NameOf(person),
+            birth,
+            IsFemale(person) ? "female" : "male",
+            Ethnicities[DemoTree.Mixed(person * 19) % Ethnicities.Length],
+            MemberStates.Official,
+            cell.Id
+        )
+        {
+            MemberNumber = string.Create(CultureInfo.InvariantCulture, $"{person:000000}-MAU"),
+        };
 
     private static bool IsFemale(int person) => DemoTree.Mixed(person * 3) % 2 == 0;
 }

@@ -17,32 +17,74 @@ internal sealed class DemoPosts
 
     private static readonly FrozenDictionary<string, string> Prefixes = new Dictionary<string, string>
     {
-        [Roles.CellSecretary] = "bithu", [Roles.CellDeputy] = "phobithu", [Roles.Teller] = "kiemphieu", [Roles.Helper] = "giupdo",
-        [Roles.CommitteeSecretary] = "bithu", [Roles.StandingDeputySecretary] = "thuongtruc", [Roles.OrganisationOfficer] = "tochuc",
-        [Roles.OrganisationHead] = "truongban", [Roles.Clerk] = "vanthu", [Roles.ProvincialOrganisationOfficer] = "chuyenvien",
-        [Roles.ProvincialOrganisationHead] = "truongban", [Roles.Administrator] = "quantri", [Roles.InspectionHead] = "chunhiem", [Roles.InspectionOfficer] = "kiemtra",
+        [Roles.CellSecretary] = "bithu",
+        [Roles.CellDeputy] = "phobithu",
+        [Roles.Teller] = "kiemphieu",
+        [Roles.Helper] = "giupdo",
+        [Roles.CommitteeSecretary] = "bithu",
+        [Roles.StandingDeputySecretary] = "thuongtruc",
+        [Roles.OrganisationOfficer] = "tochuc",
+        [Roles.OrganisationHead] = "truongban",
+        [Roles.Clerk] = "vanthu",
+        [Roles.ProvincialOrganisationOfficer] = "chuyenvien",
+        [Roles.ProvincialOrganisationHead] = "truongban",
+        [Roles.Administrator] = "quantri",
+        [Roles.InspectionHead] = "chunhiem",
+        [Roles.InspectionOfficer] = "kiemtra",
         [Roles.PropagandaOfficer] = "tuyengiao",
     }.ToFrozenDictionary();
 
     private static readonly FrozenDictionary<OrganisationId, string> Nicknames = new Dictionary<OrganisationId, string>
     {
-        [DemoProvince.Province] = "tinh", [DemoProvince.Commune] = "xa01", [DemoProvince.MainCommittee] = "trungtam", [DemoProvince.MainCell] = "thon1",
-        [DemoProvince.TinyCell] = "thon2", [DemoProvince.OneAccountCell] = "thon3", [DemoProvince.AbsentSecretaryCell] = "thon4",
-        [DemoProvince.SectionalCommittee] = "truonghoc", [DemoProvince.SectionalCell] = "tieuhoc", [DemoProvince.DelegatedCommittee] = "congty",
-        [DemoProvince.DelegatedCell] = "phanxuong1", [DemoProvince.GrassrootsCell] = "thon6",
+        [DemoProvince.Province] = "tinh",
+        [DemoProvince.Commune] = "xa01",
+        [DemoProvince.MainCommittee] = "trungtam",
+        [DemoProvince.MainCell] = "thon1",
+        [DemoProvince.TinyCell] = "thon2",
+        [DemoProvince.OneAccountCell] = "thon3",
+        [DemoProvince.AbsentSecretaryCell] = "thon4",
+        [DemoProvince.SectionalCommittee] = "truonghoc",
+        [DemoProvince.SectionalCell] = "tieuhoc",
+        [DemoProvince.DelegatedCommittee] = "congty",
+        [DemoProvince.DelegatedCell] = "phanxuong1",
+        [DemoProvince.GrassrootsCell] = "thon6",
     }.ToFrozenDictionary();
 
     private static readonly string[] CommitteePosts =
-        [Roles.CommitteeSecretary, Roles.StandingDeputySecretary, Roles.OrganisationHead, Roles.OrganisationOfficer, Roles.Clerk, Roles.Teller];
+    [
+        Roles.CommitteeSecretary,
+        Roles.StandingDeputySecretary,
+        Roles.OrganisationHead,
+        Roles.OrganisationOfficer,
+        Roles.Clerk,
+        Roles.Teller,
+    ];
     private static readonly string[] ProvincialPosts =
-        [Roles.CommitteeSecretary, Roles.StandingDeputySecretary, Roles.ProvincialOrganisationHead, Roles.ProvincialOrganisationOfficer, Roles.Clerk, Roles.Administrator];
+    [
+        Roles.CommitteeSecretary,
+        Roles.StandingDeputySecretary,
+        Roles.ProvincialOrganisationHead,
+        Roles.ProvincialOrganisationOfficer,
+        Roles.Clerk,
+        Roles.Administrator,
+    ];
 
     // held by members of the committee who have no other post
-    private static readonly string[] SeatedPosts = [Roles.InspectionHead, Roles.InspectionOfficer, Roles.PropagandaOfficer];
+    private static readonly string[] SeatedPosts =
+    [
+        Roles.InspectionHead,
+        Roles.InspectionOfficer,
+        Roles.PropagandaOfficer,
+    ];
 
     // Who meets whom in the main scene, in the order in which a case passes them.
     private static readonly OrganisationId[] SceneOrder =
-        [DemoProvince.MainCell, DemoProvince.MainCommittee, DemoProvince.Commune, DemoProvince.Province];
+    [
+        DemoProvince.MainCell,
+        DemoProvince.MainCommittee,
+        DemoProvince.Commune,
+        DemoProvince.Province,
+    ];
 
     private readonly List<Position> positions = [];
     private readonly List<BodyMember> bodyMembers = [];
@@ -64,8 +106,15 @@ internal sealed class DemoPosts
             posts.Fill(organisation, below[organisation.Id]);
         posts.Absences =
         [
-            new(posts.positions.Single(p => p.Organisation == DemoProvince.AbsentSecretaryCell && p.Role == Roles.CellSecretary).Person,
-                new DateOnly(2025, 12, 15), new DateOnly(2027, 12, 31)),
+            new(
+                posts
+                    .positions.Single(p =>
+                        p.Organisation == DemoProvince.AbsentSecretaryCell && p.Role == Roles.CellSecretary
+                    )
+                    .Person,
+                new DateOnly(2025, 12, 15),
+                new DateOnly(2027, 12, 31)
+            ),
         ];
         posts.OrderAccounts();
         return posts;
@@ -84,10 +133,24 @@ internal sealed class DemoPosts
                 break;
             case OrganisationTypes.DirectSuperior:
                 var standing = organisation.Flags.Any(f => f.Value == OrganisationFlags.NoStandingCommittee) ? 0 : 9;
-                FillCommittee(organisation, CommitteePosts, below, full: standing == 0 ? 8 : 27, standing, permanent: 0);
+                FillCommittee(
+                    organisation,
+                    CommitteePosts,
+                    below,
+                    full: standing == 0 ? 8 : 27,
+                    standing,
+                    permanent: 0
+                );
                 break;
             case OrganisationTypes.SectionalCommittee:
-                FillCommittee(organisation, [Roles.CommitteeSecretary, Roles.StandingDeputySecretary], below, full: 5, standing: 0, permanent: 0);
+                FillCommittee(
+                    organisation,
+                    [Roles.CommitteeSecretary, Roles.StandingDeputySecretary],
+                    below,
+                    full: 5,
+                    standing: 0,
+                    permanent: 0
+                );
                 break;
             default:
                 FillCommittee(organisation, CommitteePosts, below, full: 15, standing: 0, permanent: 0);
@@ -97,23 +160,42 @@ internal sealed class DemoPosts
 
     private void FillCell(DemoCell cell)
     {
-        string[] here = cell.Id == DemoProvince.OneAccountCell ? [Roles.CellSecretary] : [Roles.CellSecretary, Roles.CellDeputy, Roles.Teller];
+        string[] here =
+            cell.Id == DemoProvince.OneAccountCell
+                ? [Roles.CellSecretary]
+                : [Roles.CellSecretary, Roles.CellDeputy, Roles.Teller];
         for (var i = 0; i < Math.Min(here.Length, cell.Official); i++)
             Hold(cell.FirstPerson + i, here[i], cell.Id);
         if (cell.Id == DemoProvince.MainCell)
             AddAccount(cell.FirstPerson + HelperIndex, Roles.Helper, cell.Id);
     }
 
-    private void FillCommittee(Organisation committee, string[] here, List<DemoCell> below, int full, int standing, int permanent)
+    private void FillCommittee(
+        Organisation committee,
+        string[] here,
+        List<DemoCell> below,
+        int full,
+        int standing,
+        int permanent
+    )
     {
         var next = Draw(below).GetEnumerator();
-        int One() => next.MoveNext() ? next.Current : throw new InvalidOperationException($"{committee.Name} has too few members for its committee.");
+        int One() =>
+            next.MoveNext()
+                ? next.Current
+                : throw new InvalidOperationException($"{committee.Name} has too few members for its committee.");
         var seats = new List<int>();
         foreach (var role in here)
         {
             var person = One();
             Hold(person, role, committee.Id);
-            if (role is Roles.CommitteeSecretary or Roles.StandingDeputySecretary or Roles.OrganisationHead or Roles.ProvincialOrganisationHead)
+            if (
+                role
+                is Roles.CommitteeSecretary
+                    or Roles.StandingDeputySecretary
+                    or Roles.OrganisationHead
+                    or Roles.ProvincialOrganisationHead
+            )
                 seats.Add(person);
         }
         var free = seats.Count;
@@ -126,13 +208,14 @@ internal sealed class DemoPosts
         Seat(committee.Id, Bodies.FullCommittee, seats);
         Seat(committee.Id, Bodies.StandingCommittee, seats.Take(standing));
         Seat(committee.Id, Bodies.PermanentMembers, seats.Take(permanent));
-        if (here.Contains(Roles.Clerk)) Seat(committee.Id, Bodies.InspectionCommission, seats.Skip(free).Take(5));
+        if (here.Contains(Roles.Clerk))
+            Seat(committee.Id, Bodies.InspectionCommission, seats.Skip(free).Take(5));
     }
 
     // One official member from each cell in turn, nobody twice; the cell with one account and the cell of two lend nobody.
     private IEnumerable<int> Draw(List<DemoCell> below)
     {
-        for (var found = true; found;)
+        for (var found = true; found; )
         {
             found = false;
             foreach (var cell in below)
@@ -149,7 +232,9 @@ internal sealed class DemoPosts
 
     private void Hold(int person, string role, OrganisationId organisation)
     {
-        positions.Add(new Position(positions.Count + 1, new PersonId(person), DemoPeople.NameOf(person), organisation, role, From));
+        positions.Add(
+            new Position(positions.Count + 1, new PersonId(person), DemoPeople.NameOf(person), organisation, role, From)
+        );
         AddAccount(person, role, organisation);
     }
 
@@ -161,12 +246,17 @@ internal sealed class DemoPosts
     }
 
     private void Seat(OrganisationId organisation, string body, IEnumerable<int> persons) =>
-        bodyMembers.AddRange(persons.Select(p => new BodyMember(organisation, body, new PersonId(p), DemoPeople.NameOf(p), From)));
+        bodyMembers.AddRange(
+            persons.Select(p => new BodyMember(organisation, body, new PersonId(p), DemoPeople.NameOf(p), From))
+        );
 
     private void OrderAccounts()
     {
-        int Place(DemoAccount account) => !SeatedPosts.Contains(account.Role) && Array.IndexOf(SceneOrder, account.Organisation) is >= 0 and var at ? at : SceneOrder.Length;
-        var ordered = accounts.OrderBy(Place).ToList();     // stable: within a place the posts keep the order in which they were filled
+        int Place(DemoAccount account) =>
+            !SeatedPosts.Contains(account.Role) && Array.IndexOf(SceneOrder, account.Organisation) is >= 0 and var at
+                ? at
+                : SceneOrder.Length;
+        var ordered = accounts.OrderBy(Place).ToList(); // stable: within a place the posts keep the order in which they were filled
         accounts.Clear();
         accounts.AddRange(ordered);
     }
@@ -176,14 +266,21 @@ internal sealed class DemoPosts
     private static IEnumerable<Organisation> BottomUp(DemoTree tree)
     {
         var branches = tree.Organisations.Skip(1).GroupBy(o => o.Code.Split('.')[1]).Select(g => g.Reverse()).ToList();
-        return branches.Take(2).SelectMany(b => b).Append(tree.Organisations[0]).Concat(branches.Skip(2).SelectMany(b => b));
+        return branches
+            .Take(2)
+            .SelectMany(b => b)
+            .Append(tree.Organisations[0])
+            .Concat(branches.Skip(2).SelectMany(b => b));
     }
 
     private static Dictionary<OrganisationId, List<DemoCell>> CellsBelow(DemoTree tree)
     {
         var parents = tree.Organisations.ToDictionary(o => o.Id, o => o.Parents[0].Value);
         var below = tree.Organisations.ToDictionary(o => o.Id, _ => new List<DemoCell>());
-        var agencies = tree.Cells.Single(c => c.Id == DemoProvince.ProvincialOfficesCell).Organisation.Parents[0].Value!.Value;
+        var agencies = tree
+            .Cells.Single(c => c.Id == DemoProvince.ProvincialOfficesCell)
+            .Organisation.Parents[0]
+            .Value!.Value;
         foreach (var cell in tree.Cells)
             for (OrganisationId? at = cell.Id; at is { } a && a != DemoProvince.Province; at = parents[a])
                 below[a].Add(cell);

@@ -87,14 +87,30 @@ internal sealed class DemoProvince
     public const int CongressesIn2027 = 3_494;
 
     /// <summary>The last congress of every cell.</summary>
-    public IEnumerable<(OrganisationId Organisation, RegisterRecord Record)> Congresses() => tree.Cells.Select((cell, index) =>
-    {
-        var (until, name) = index <= CongressesIn2027 ? (new DateOnly(2027, 6, 20), "2025–2027") : (new DateOnly(2030, 6, 20), "2025–2030");
-        return (cell.Id, new RegisterRecord(0, RecordKinds.Congress, DemoTree.Founded, null, JsonSerializer.SerializeToElement(new { termName = name, termUntil = until })));
-    });
+    public IEnumerable<(OrganisationId Organisation, RegisterRecord Record)> Congresses() =>
+        tree.Cells.Select(
+            (cell, index) =>
+            {
+                var (until, name) =
+                    index <= CongressesIn2027
+                        ? (new DateOnly(2027, 6, 20), "2025–2027")
+                        : (new DateOnly(2030, 6, 20), "2025–2030");
+                return (
+                    cell.Id,
+                    new RegisterRecord(
+                        0,
+                        RecordKinds.Congress,
+                        DemoTree.Founded,
+                        null,
+                        JsonSerializer.SerializeToElement(new { termName = name, termUntil = until })
+                    )
+                );
+            }
+        );
 
     /// <summary>The register, person by person in the order of their ids, made while it is read.</summary>
     public IEnumerable<MemberRow> Members() => tree.Cells.SelectMany(DemoPeople.Of);
 
-    public OrganisationDirectory Directory(long version = 1) => new(version, Organisations, Positions, Absences, BodyMembers);
+    public OrganisationDirectory Directory(long version = 1) =>
+        new(version, Organisations, Positions, Absences, BodyMembers);
 }

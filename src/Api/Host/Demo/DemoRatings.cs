@@ -7,8 +7,15 @@ namespace Procedures.Api.Host.Demo;
 /// <summary>How the members of the demo were rated in the five years before it: about one in six excellent, a few of them every year.</summary>
 internal static class DemoRatings
 {
-    private const int Years = 5, Steady = 41;
-    private static readonly (int Below, string Grade)[] Shares = [(16, "excellent"), (88, "good"), (98, "completed"), (100, "not-completed")];
+    private const int Years = 5,
+        Steady = 41;
+    private static readonly (int Below, string Grade)[] Shares =
+    [
+        (16, "excellent"),
+        (88, "good"),
+        (98, "completed"),
+        (100, "not-completed"),
+    ];
 
     public static IEnumerable<(MemberRecord Member, RegisterRecord Record)> Of(IEnumerable<MemberRow> members) =>
         from row in members
@@ -21,7 +28,23 @@ internal static class DemoRatings
     {
         var decided = new DateOnly(year, 12, 20);
         var lot = DemoTree.Mixed((person * 31) + year) % 100;
-        var grade = DemoTree.Mixed(person) % Steady == 0 ? Shares[0].Grade : Shares.First(share => lot < share.Below).Grade;
-        return new(0, RecordKinds.Rating, decided, null, JsonSerializer.SerializeToElement(new { year, @object = "member", grade, decisionNo = string.Create(CultureInfo.InvariantCulture, $"{year - 2000}-QĐ/ĐU"), decisionDate = decided }));
+        var grade =
+            DemoTree.Mixed(person) % Steady == 0 ? Shares[0].Grade : Shares.First(share => lot < share.Below).Grade;
+        return new(
+            0,
+            RecordKinds.Rating,
+            decided,
+            null,
+            JsonSerializer.SerializeToElement(
+                new
+                {
+                    year,
+                    @object = "member",
+                    grade,
+                    decisionNo = string.Create(CultureInfo.InvariantCulture, $"{year - 2000}-QĐ/ĐU"),
+                    decisionDate = decided,
+                }
+            )
+        );
     }
 }

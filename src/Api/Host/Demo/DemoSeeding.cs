@@ -10,18 +10,21 @@ namespace Procedures.Api.Host.Demo;
 /// <summary>Fills an empty database with the demo province, once, and with the cases of some months when the demo is to be lived in.</summary>
 internal static class DemoSeeding
 {
-    public static IServiceCollection AddDemo(this IServiceCollection services) => services.AddSingleton<DemoHand>().AddSingleton<DemoPast>();
+    public static IServiceCollection AddDemo(this IServiceCollection services) =>
+        services.AddSingleton<DemoHand>().AddSingleton<DemoPast>();
 
     public static async Task SeedDemoAsync(this IServiceProvider services, CancellationToken cancel = default)
     {
         var demo = services.GetRequiredService<DemoMode>();
-        if (!demo.On) return;
+        if (!demo.On)
+            return;
         var past = services.GetRequiredService<DemoPast>();
         var register = services.GetRequiredService<BulkRegister>();
         var clock = services.GetRequiredService<CaseClock>();
         if (await register.IsEmptyAsync(cancel))
         {
-            if (demo.LivedIn) await past.BeginAsync(cancel);
+            if (demo.LivedIn)
+                await past.BeginAsync(cancel);
             await WriteRegisterAsync(register, demo.Full, cancel);
         }
         else if (!await past.IsUnfinishedAsync(cancel))
@@ -30,7 +33,8 @@ internal static class DemoSeeding
         }
         var lives = await past.IsUnfinishedAsync(cancel);
         var firstDays = services.GetRequiredService<FirstDayStore>();
-        foreach (var procedure in services.GetRequiredService<DefinitionStore>().Published) await firstDays.SetAsync(procedure.Id, lives ? past.From : clock.Today, cancel);
+        foreach (var procedure in services.GetRequiredService<DefinitionStore>().Published)
+            await firstDays.SetAsync(procedure.Id, lives ? past.From : clock.Today, cancel);
         if (lives)
         {
             Console.WriteLine("Đang dựng hồ sơ của những tháng trước … / The months before are being lived through …");
@@ -47,7 +51,8 @@ internal static class DemoSeeding
     {
         const int DaysBetweenLines = 10;
         var done = day.DayNumber - from.DayNumber;
-        if (done % DaysBetweenLines == 0) Console.WriteLine($"  {day:dd/MM/yyyy}  {100 * done / (until.DayNumber - from.DayNumber),3} %");
+        if (done % DaysBetweenLines == 0)
+            Console.WriteLine($"  {day:dd/MM/yyyy}  {100 * done / (until.DayNumber - from.DayNumber), 3} %");
     }
 
     private static async Task WriteRegisterAsync(BulkRegister register, bool full, CancellationToken cancel)
@@ -55,12 +60,29 @@ internal static class DemoSeeding
         var province = full ? DemoProvince.Full() : DemoProvince.Small();
         // one hash for all: the password is no secret, and thousands of slow hashes would keep the demo from starting
         var password = PasswordHashes.Hash(DemoAccount.Password);
-        await register.WriteAsync(new RegisterSeed(
-            province.Organisations, province.Positions, province.Absences, province.BodyMembers, province.Members,
-            [.. province.Accounts.Select(account => new AccountSeed(account.UserName, password, account.Person, account.Email))], DemoProvince.Start)
+        await register.WriteAsync(
+            new RegisterSeed(
+                province.Organisations,
+                province.Positions,
+                province.Absences,
+                province.BodyMembers,
+                province.Members,
+                [
+                    .. province.Accounts.Select(account => new AccountSeed(
+                        account.UserName,
+                        password,
+                        account.Person,
+                        account.Email
+                    )),
+                ],
+                DemoProvince.Start
+            )
             {
                 // the whole province has had no years before: a demo of its size shows how fast it is
-                Records = province.Congresses(), MemberRecords = full ? [] : DemoRatings.Of(province.Members()),
-            }, cancel);
+                Records = province.Congresses(),
+                MemberRecords = full ? [] : DemoRatings.Of(province.Members()),
+            },
+            cancel
+        );
     }
 }

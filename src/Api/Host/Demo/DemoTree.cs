@@ -22,7 +22,11 @@ internal sealed class DemoTree
     internal static readonly DateOnly Founded = new(2025, 7, 1);
     private static readonly DateOnly LastDayOfOldLadder = new(2026, 7, 25);
     private static readonly string[] OfficesOfTheProvince =
-        ["Đảng bộ Ủy ban nhân dân tỉnh Mẫu", "Đảng bộ Công an tỉnh Mẫu", "Đảng bộ Quân sự tỉnh Mẫu"];
+    [
+        "Đảng bộ Ủy ban nhân dân tỉnh Mẫu",
+        "Đảng bộ Công an tỉnh Mẫu",
+        "Đảng bộ Quân sự tỉnh Mẫu",
+    ];
 
     private readonly List<Organisation> organisations = [];
     private readonly List<DemoCell> cells = [];
@@ -50,7 +54,13 @@ internal sealed class DemoTree
 
     private void AddProvinceWithDemoCommune()
     {
-        var province = Add(null, "52", "Đảng bộ tỉnh Mẫu", "Party Organisation of Mẫu Province", OrganisationTypes.Province);
+        var province = Add(
+            null,
+            "52",
+            "Đảng bộ tỉnh Mẫu",
+            "Party Organisation of Mẫu Province",
+            OrganisationTypes.Province
+        );
 
         var commune = AddDirect(province, 1, "Đảng bộ xã Mẫu 01", "Party Organisation of Mẫu 01 Commune", "rural");
         var main = AddCommittee(commune, 1, "Đảng bộ khu Trung tâm xã Mẫu 01", "Centre Party Organisation, Mẫu 01");
@@ -61,28 +71,65 @@ internal sealed class DemoTree
         Cell(main, 5, "Chi bộ thôn 5", "Hamlet 5 Cell", 18, 1);
 
         var offices = AddCommittee(commune, 2, "Đảng bộ khối Cơ quan xã Mẫu 01", "Offices Party Organisation, Mẫu 01");
-        var schools = Add(offices, $"{offices.Code}.001", "Đảng bộ bộ phận các Trường học xã Mẫu 01", "Schools Sectional Party Organisation, Mẫu 01",
-            OrganisationTypes.SectionalCommittee);
+        var schools = Add(
+            offices,
+            $"{offices.Code}.001",
+            "Đảng bộ bộ phận các Trường học xã Mẫu 01",
+            "Schools Sectional Party Organisation, Mẫu 01",
+            OrganisationTypes.SectionalCommittee
+        );
         Cell(schools, 1, "Chi bộ Trường Tiểu học Mẫu 01", "Mẫu 01 Primary School Cell", 14, 1);
         Cell(schools, 2, "Chi bộ Trường Mầm non Mẫu 01", "Mẫu 01 Nursery School Cell", 12, 1);
         Cell(offices, 3, "Chi bộ Văn phòng Đảng ủy xã Mẫu 01", "Party Office Cell, Mẫu 01", 15, 1);
 
-        var company = AddCommittee(commune, 3, "Đảng bộ Công ty Chè Mẫu 01", "Mẫu 01 Tea Company Party Organisation", OrganisationFlags.DelegatedToAdmit);
+        var company = AddCommittee(
+            commune,
+            3,
+            "Đảng bộ Công ty Chè Mẫu 01",
+            "Mẫu 01 Tea Company Party Organisation",
+            OrganisationFlags.DelegatedToAdmit
+        );
         Cell(company, 1, "Chi bộ Phân xưởng 1", "Workshop 1 Cell", 20, 2);
         Cell(company, 2, "Chi bộ Phân xưởng 2", "Workshop 2 Cell", 16, 1);
 
         for (var hamlet = 6; hamlet <= 14; hamlet++)
-            AddCell(AddGrassrootsCell(commune, hamlet - 2, $"Chi bộ thôn {hamlet}", $"Hamlet {hamlet} Cell"), 12 + hamlet % 5, 1 + hamlet % 2);
+            AddCell(
+                AddGrassrootsCell(commune, hamlet - 2, $"Chi bộ thôn {hamlet}", $"Hamlet {hamlet} Cell"),
+                12 + hamlet % 5,
+                1 + hamlet % 2
+            );
 
-        var agencies = AddDirect(province, 2, "Đảng bộ các cơ quan Đảng tỉnh Mẫu", "Party Organisation of the Provincial Party Agencies", "urban");
-        AddCell(AddGrassrootsCell(agencies, 1, "Chi bộ Ban Tổ chức Tỉnh ủy", "Provincial Organisation Board Cell"), 34, 1);
+        var agencies = AddDirect(
+            province,
+            2,
+            "Đảng bộ các cơ quan Đảng tỉnh Mẫu",
+            "Party Organisation of the Provincial Party Agencies",
+            "urban"
+        );
+        AddCell(
+            AddGrassrootsCell(agencies, 1, "Chi bộ Ban Tổ chức Tỉnh ủy", "Provincial Organisation Board Cell"),
+            34,
+            1
+        );
         AddCell(AddGrassrootsCell(agencies, 2, "Chi bộ Văn phòng Tỉnh ủy", "Provincial Party Office Cell"), 40, 1);
-        var front = AddCommittee(agencies, 3, "Đảng bộ Ủy ban Mặt trận tỉnh Mẫu", "Provincial Front Party Organisation");
+        var front = AddCommittee(
+            agencies,
+            3,
+            "Đảng bộ Ủy ban Mặt trận tỉnh Mẫu",
+            "Provincial Front Party Organisation"
+        );
         Cell(front, 1, "Chi bộ Ban Phong trào", "Movements Cell", 24, 1);
         Cell(front, 2, "Chi bộ Văn phòng Mặt trận", "Front Office Cell", 22, 0);
 
         // its full committee decides; two of its cells stand at the size from which one elects a committee
-        var small = AddDirect(province, 3, "Đảng bộ xã Mẫu 02", "Party Organisation of Mẫu 02 Commune", "rural", OrganisationFlags.NoStandingCommittee);
+        var small = AddDirect(
+            province,
+            3,
+            "Đảng bộ xã Mẫu 02",
+            "Party Organisation of Mẫu 02 Commune",
+            "rural",
+            OrganisationFlags.NoStandingCommittee
+        );
         AddCell(AddGrassrootsCell(small, 1, "Chi bộ Trạm Y tế xã Mẫu 02", "Health Station Cell, Mẫu 02"), 8, 0);
         AddCell(AddGrassrootsCell(small, 2, "Chi bộ Trường Tiểu học Mẫu 02", "Mẫu 02 Primary School Cell"), 9, 0);
         AddCell(AddGrassrootsCell(small, 3, "Chi bộ Văn phòng Đảng ủy xã Mẫu 02", "Party Office Cell, Mẫu 02"), 16, 0);
@@ -96,21 +143,35 @@ internal sealed class DemoTree
         var ownCells = GrassrootsCells - organisations.Count(o => Is(o, OrganisationTypes.GrassrootsCell));
         for (var i = 0; i < direct; i++)
         {
-            var number = i + 3;     // communes go on after the two of the small province, the last three are the other offices of the province
-            var parent = number > Communes
-                ? AddDirect(province, number + 1, OfficesOfTheProvince[number - Communes - 1], $"Provincial Office Party Organisation {number - Communes + 1}", "urban")
-                : AddCommune(province, number);
+            var number = i + 3; // communes go on after the two of the small province, the last three are the other offices of the province
+            var parent =
+                number > Communes
+                    ? AddDirect(
+                        province,
+                        number + 1,
+                        OfficesOfTheProvince[number - Communes - 1],
+                        $"Provincial Office Party Organisation {number - Communes + 1}",
+                        "urban"
+                    )
+                    : AddCommune(province, number);
             var below = 0;
             for (var c = Share(committees, i, direct); c > 0; c--)
             {
-                var committee = AddCommittee(parent, ++below, $"Đảng bộ cơ sở {below:00} {Short(parent)}", $"Grassroots Party Organisation {below:00} of {parent.NameEn}");
+                var committee = AddCommittee(
+                    parent,
+                    ++below,
+                    $"Đảng bộ cơ sở {below:00} {Short(parent)}",
+                    $"Grassroots Party Organisation {below:00} of {parent.NameEn}"
+                );
                 for (var k = 1; k <= 6 + Mixed(committee.Id.Value) % 13; k++)
                     unsized.Add((AddUnsized(committee, k, $"Chi bộ thôn {k}", $"Hamlet {k} Cell"), Weight()));
             }
             for (var c = Share(ownCells, i, direct); c > 0; c--)
             {
                 ++below;
-                unsized.Add((AddGrassrootsCell(parent, below, $"Chi bộ thôn {below}", $"Hamlet {below} Cell"), Weight()));
+                unsized.Add(
+                    (AddGrassrootsCell(parent, below, $"Chi bộ thôn {below}", $"Hamlet {below} Cell"), Weight())
+                );
             }
         }
     }
@@ -123,38 +184,99 @@ internal sealed class DemoTree
             flags.Add(OrganisationFlags.EthnicMinority);
         if (number % 17 == 0)
             flags.Add(OrganisationFlags.Border);
-        return AddDirect(province, number + 1, $"Đảng bộ {(ward ? "phường" : "xã")} Mẫu {number:00}", $"Party Organisation of Mẫu {number:00} {(ward ? "Ward" : "Commune")}",
-            ward ? "urban" : number % 3 == 0 ? "mountain" : "rural", [.. flags]);
+        return AddDirect(
+            province,
+            number + 1,
+            $"Đảng bộ {(ward ? "phường" : "xã")} Mẫu {number:00}",
+            $"Party Organisation of Mẫu {number:00} {(ward ? "Ward" : "Commune")}",
+            ward ? "urban"
+                : number % 3 == 0 ? "mountain"
+                : "rural",
+            [.. flags]
+        );
     }
 
     // The members that are left, shared out by weight; the running sum makes the total exact.
     private void ShareOutMembers()
     {
-        long rest = Members - persons, weights = unsized.Sum(u => (long)u.Weight), sum = 0;
+        long rest = Members - persons,
+            weights = unsized.Sum(u => (long)u.Weight),
+            sum = 0;
         foreach (var (organisation, weight) in unsized)
         {
             var size = (int)((sum + weight) * rest / weights - sum * rest / weights);
             sum += weight;
-            var probationary = Mixed(organisation.Id.Value * 3) % 3 == 0 ? 0 : size > 35 ? 2 : 1;
+            var probationary =
+                Mixed(organisation.Id.Value * 3) % 3 == 0 ? 0
+                : size > 35 ? 2
+                : 1;
             AddCell(organisation, size - probationary, probationary);
         }
     }
 
     private int Weight() => 12 + Mixed(organisations.Count) % 32;
 
-    private Organisation AddDirect(Organisation province, int number, string name, string nameEn, string area, params string[] flags) =>
-        Add(province, $"{province.Code}.{number:000}", name, nameEn, OrganisationTypes.DirectSuperior, OrganisationTypes.GrassrootsCommittee, area, flags);
+    private Organisation AddDirect(
+        Organisation province,
+        int number,
+        string name,
+        string nameEn,
+        string area,
+        params string[] flags
+    ) =>
+        Add(
+            province,
+            $"{province.Code}.{number:000}",
+            name,
+            nameEn,
+            OrganisationTypes.DirectSuperior,
+            OrganisationTypes.GrassrootsCommittee,
+            area,
+            flags
+        );
 
     /// <summary>Too small for a standing committee: its full committee decides.</summary>
-    private Organisation AddCommittee(Organisation parent, int number, string name, string nameEn, params string[] flags) =>
-        Add(parent, $"{parent.Code}.{number:000}", name, nameEn, OrganisationTypes.GrassrootsCommittee, OrganisationTypes.SubGrassrootsCommittee, parent.Area, [OrganisationFlags.NoStandingCommittee, .. flags]);
+    private Organisation AddCommittee(
+        Organisation parent,
+        int number,
+        string name,
+        string nameEn,
+        params string[] flags
+    ) =>
+        Add(
+            parent,
+            $"{parent.Code}.{number:000}",
+            name,
+            nameEn,
+            OrganisationTypes.GrassrootsCommittee,
+            OrganisationTypes.SubGrassrootsCommittee,
+            parent.Area,
+            [OrganisationFlags.NoStandingCommittee, .. flags]
+        );
 
     private Organisation AddGrassrootsCell(Organisation parent, int number, string name, string nameEn) =>
-        Add(parent, $"{parent.Code}.{number:000}", name, nameEn, OrganisationTypes.GrassrootsCell, OrganisationTypes.Cell, parent.Area);
+        Add(
+            parent,
+            $"{parent.Code}.{number:000}",
+            name,
+            nameEn,
+            OrganisationTypes.GrassrootsCell,
+            OrganisationTypes.Cell,
+            parent.Area
+        );
 
     private Organisation AddUnsized(Organisation parent, int number, string name, string nameEn) =>
-        Add(parent, Is(parent, OrganisationTypes.SectionalCommittee) ? $"{parent.Code}.{number:000}" : $"{parent.Code}.000.{number:000}",
-            name, nameEn, OrganisationTypes.Cell, null, parent.Area);
+        Add(
+            parent,
+            Is(parent, OrganisationTypes.SectionalCommittee)
+                ? $"{parent.Code}.{number:000}"
+                : $"{parent.Code}.000.{number:000}",
+            name,
+            nameEn,
+            OrganisationTypes.Cell,
+            null,
+            parent.Area
+        );
 
     private void Cell(Organisation parent, int number, string name, string nameEn, int official, int probationary) =>
         AddCell(AddUnsized(parent, number, name, nameEn), official, probationary);
@@ -166,18 +288,34 @@ internal sealed class DemoTree
     }
 
     private Organisation Add(
-        Organisation? parent, string code, string name, string nameEn, string type, string? typeFromNewLadder = null, string? area = null, params string[] flags)
+        Organisation? parent,
+        string code,
+        string name,
+        string nameEn,
+        string type,
+        string? typeFromNewLadder = null,
+        string? area = null,
+        params string[] flags
+    )
     {
         var organisation = new Organisation(
-            new OrganisationId(organisations.Count + 1), code, name, nameEn,
+            new OrganisationId(organisations.Count + 1),
+            code,
+            name,
+            nameEn,
             Dated.Since<OrganisationId?>(parent?.Id, Founded),
             typeFromNewLadder is null
                 ? Dated.Since(type, Founded)
                 : [new(type, Founded, LastDayOfOldLadder), new(typeFromNewLadder, LastDayOfOldLadder.AddDays(1))],
             [.. flags.Select(f => new Dated<string>(f, Founded))],
-            area ?? parent?.Area, Founded)
+            area ?? parent?.Area,
+            Founded
+        )
         {
-            Kind = name.Contains(" xã ", StringComparison.Ordinal) ? OrganisationKinds.Commune : name.Contains(" phường ", StringComparison.Ordinal) ? OrganisationKinds.Ward : parent?.Kind,
+            Kind =
+                name.Contains(" xã ", StringComparison.Ordinal) ? OrganisationKinds.Commune
+                : name.Contains(" phường ", StringComparison.Ordinal) ? OrganisationKinds.Ward
+                : parent?.Kind,
             Term = type is OrganisationTypes.Cell or OrganisationTypes.GrassrootsCell ? null : Term,
         };
         organisations.Add(organisation);

@@ -6,9 +6,21 @@ namespace Procedures.Api.Host.Demo;
 /// <summary>What people of the demo write where a drawing has no example: a decision is shown what others said, and that should read like an office.</summary>
 internal static class DemoWords
 {
-    private static readonly string[] Workplaces = ["Trường Tiểu học Mẫu 01", "Trạm Y tế xã Mẫu 01", "Hợp tác xã Chè Mẫu 01", "Ủy ban nhân dân xã Mẫu 01"];
+    private static readonly string[] Workplaces =
+    [
+        "Trường Tiểu học Mẫu 01",
+        "Trạm Y tế xã Mẫu 01",
+        "Hợp tác xã Chè Mẫu 01",
+        "Ủy ban nhân dân xã Mẫu 01",
+    ];
 
-    private static readonly string[] Topics = ["Chuyển đổi số trong sinh hoạt chi bộ", "Giữ gìn vệ sinh, cảnh quan thôn xóm", "Giúp hộ khó khăn phát triển kinh tế", "Nêu gương của người đứng đầu"];
+    private static readonly string[] Topics =
+    [
+        "Chuyển đổi số trong sinh hoạt chi bộ",
+        "Giữ gìn vệ sinh, cảnh quan thôn xóm",
+        "Giúp hộ khó khăn phát triển kinh tế",
+        "Nêu gương của người đứng đầu",
+    ];
 
     private static readonly string[] Conclusions =
     [
@@ -25,20 +37,24 @@ internal static class DemoWords
     ];
 
     /// <summary>Null where the example will do.</summary>
-    public static string? Of(Field field, CaseState @case) => field.Type is not (FieldType.Text or FieldType.LongText) ? null : field.Id switch
-    {
-        "residence" => $"Thôn {1 + (DemoTree.Mixed(@case.Organisation.Value) % 14)}, xã Mẫu 01",
-        "workplace" => One(Workplaces, @case),
-        "place" => "Nhà văn hóa thôn",
-        "certificateNo" => $"{10 + (DemoTree.Mixed(@case.Subject.Name[^1]) % 80)}/GCN",
-        "topic" => One(Topics, @case),
-        "conclusion" when @case.Subject.Kind == Subject.OrganisationKind => One(Conclusions, @case),
-        "conclusion" => "Lý lịch rõ ràng; các nơi thẩm tra đều xác nhận đúng như đã khai.",
-        "cellComment" or "comment" => One(Comments, @case),
-        "report" => "Hồ sơ đủ, đúng trình tự; đề nghị xét kết nạp.",
-        "direction" => "Chi bộ tiếp tục giúp đỡ, họp xét lại khi đủ điều kiện.",
-        _ => null,
-    };
+    public static string? Of(Field field, CaseState @case) =>
+        field.Type is not (FieldType.Text or FieldType.LongText)
+            ? null
+            : field.Id switch
+            {
+                "residence" => $"Thôn {1 + (DemoTree.Mixed(@case.Organisation.Value) % 14)}, xã Mẫu 01",
+                "workplace" => One(Workplaces, @case),
+                "place" => "Nhà văn hóa thôn",
+                "certificateNo" => $"{10 + (DemoTree.Mixed(@case.Subject.Name[^1]) % 80)}/GCN",
+                "topic" => One(Topics, @case),
+                "conclusion" when @case.Subject.Kind == Subject.OrganisationKind => One(Conclusions, @case),
+                "conclusion" => "Lý lịch rõ ràng; các nơi thẩm tra đều xác nhận đúng như đã khai.",
+                "cellComment" or "comment" => One(Comments, @case),
+                "report" => "Hồ sơ đủ, đúng trình tự; đề nghị xét kết nạp.",
+                "direction" => "Chi bộ tiếp tục giúp đỡ, họp xét lại khi đủ điều kiện.",
+                _ => null,
+            };
 
-    private static string One(string[] words, CaseState @case) => words[DemoTree.Mixed(@case.Subject.Name.Sum(letter => letter)) % words.Length];
+    private static string One(string[] words, CaseState @case) =>
+        words[DemoTree.Mixed(@case.Subject.Name.Sum(letter => letter)) % words.Length];
 }

@@ -15,8 +15,15 @@ internal static class Descriptors
 
     private static byte[] Write()
     {
-        JsonObject[] all = [.. StepKinds.All.Select(Of), Bare(ElsaFormat.Flowchart, "Sơ đồ", isContainer: true), Bare(ElsaFormat.NotFound, "Loại bước không có", isContainer: false)];
-        return Encoding.UTF8.GetBytes(ElsaFormat.Compact(new JsonObject { ["items"] = new JsonArray([.. all]), ["count"] = all.Length }));
+        JsonObject[] all =
+        [
+            .. StepKinds.All.Select(Of),
+            Bare(ElsaFormat.Flowchart, "Sơ đồ", isContainer: true),
+            Bare(ElsaFormat.NotFound, "Loại bước không có", isContainer: false),
+        ];
+        return Encoding.UTF8.GetBytes(
+            ElsaFormat.Compact(new JsonObject { ["items"] = new JsonArray([.. all]), ["count"] = all.Length })
+        );
     }
 
     private static JsonObject Of(StepKind kind)
@@ -27,9 +34,16 @@ internal static class Descriptors
         descriptor["isBrowsable"] = true;
         descriptor["isStart"] = kind.IsStart;
         descriptor["isTerminal"] = kind.IsTerminal;
-        descriptor["ports"] = new JsonArray([.. kind.Outcomes.Select(outcome => PortOf(outcome.Id, outcome.Label)), .. kind.Ports.Select(port => PortOf(port.Id, port.Label))]);
-        descriptor["inputs"] = new JsonArray([.. kind.Inputs.Select((input, order) => InputOf(input, order, kind)), .. kind.DrawsOutcomes ? [PortLists.Descriptor()] : Array.Empty<JsonObject>()]);
-        if (kind.DrawsOutcomes) descriptor["constructionProperties"] = new JsonObject { [PortLists.Name] = PortLists.Of(kind, null) };
+        descriptor["ports"] = new JsonArray([
+            .. kind.Outcomes.Select(outcome => PortOf(outcome.Id, outcome.Label)),
+            .. kind.Ports.Select(port => PortOf(port.Id, port.Label)),
+        ]);
+        descriptor["inputs"] = new JsonArray([
+            .. kind.Inputs.Select((input, order) => InputOf(input, order, kind)),
+            .. kind.DrawsOutcomes ? [PortLists.Descriptor()] : Array.Empty<JsonObject>(),
+        ]);
+        if (kind.DrawsOutcomes)
+            descriptor["constructionProperties"] = new JsonObject { [PortLists.Name] = PortLists.Of(kind, null) };
         descriptor["customProperties"] = new JsonObject
         {
             ["procedures"] = new JsonObject
@@ -43,21 +57,46 @@ internal static class Descriptors
             },
         };
         var ours = descriptor["customProperties"]!["procedures"]!.AsObject();
-        if (!kind.Paths.IsEmpty) ours["paths"] = new JsonArray([.. kind.Paths.Select(PathOf)]);
-        if (kind.Fresh is { } fresh) ours["fresh"] = JsonNode.Parse(fresh);
-        if (kind.Unattended is { } alone) ours["unattended"] = Both(alone);
+        if (!kind.Paths.IsEmpty)
+            ours["paths"] = new JsonArray([.. kind.Paths.Select(PathOf)]);
+        if (kind.Fresh is { } fresh)
+            ours["fresh"] = JsonNode.Parse(fresh);
+        if (kind.Unattended is { } alone)
+            ours["unattended"] = Both(alone);
         return descriptor;
     }
 
-    private static JsonObject Bare(string typeName, string name, bool isContainer) => new()
-    {
-        ["typeName"] = typeName, ["namespace"] = typeName[..typeName.LastIndexOf('.')], ["name"] = typeName[(typeName.LastIndexOf('.') + 1)..], ["version"] = 1,
-        ["category"] = StepKind.FlowCategory, ["displayName"] = name, ["description"] = "", ["kind"] = "Action", ["runAsynchronously"] = false, ["isContainer"] = isContainer,
-        ["isBrowsable"] = false, ["isStart"] = false, ["isTerminal"] = false, ["customProperties"] = new JsonObject(), ["constructionProperties"] = new JsonObject(),
-        ["ports"] = new JsonArray(), ["inputs"] = new JsonArray(), ["outputs"] = new JsonArray(),
-    };
+    private static JsonObject Bare(string typeName, string name, bool isContainer) =>
+        new()
+        {
+            ["typeName"] = typeName,
+            ["namespace"] = typeName[..typeName.LastIndexOf('.')],
+            ["name"] = typeName[(typeName.LastIndexOf('.') + 1)..],
+            ["version"] = 1,
+            ["category"] = StepKind.FlowCategory,
+            ["displayName"] = name,
+            ["description"] = "",
+            ["kind"] = "Action",
+            ["runAsynchronously"] = false,
+            ["isContainer"] = isContainer,
+            ["isBrowsable"] = false,
+            ["isStart"] = false,
+            ["isTerminal"] = false,
+            ["customProperties"] = new JsonObject(),
+            ["constructionProperties"] = new JsonObject(),
+            ["ports"] = new JsonArray(),
+            ["inputs"] = new JsonArray(),
+            ["outputs"] = new JsonArray(),
+        };
 
-    private static JsonObject PortOf(string id, Text label) => new() { ["name"] = id, ["displayName"] = label.Vi, ["type"] = "Flow", ["isBrowsable"] = true };
+    private static JsonObject PortOf(string id, Text label) =>
+        new()
+        {
+            ["name"] = id,
+            ["displayName"] = label.Vi,
+            ["type"] = "Flow",
+            ["isBrowsable"] = true,
+        };
 
     private static JsonObject InputOf(StepInput input, int order, StepKind kind)
     {
@@ -65,22 +104,53 @@ internal static class Descriptors
         if (input.UiHint == "dropdown")
             specifications["dropdown"] = new JsonObject
             {
-                ["selectList"] = new JsonObject { ["items"] = new JsonArray([.. input.Options.Select(option => new JsonObject { ["text"] = option.Label.Vi, ["value"] = option.Id })]), ["isFlagsEnum"] = false },
+                ["selectList"] = new JsonObject
+                {
+                    ["items"] = new JsonArray([
+                        .. input.Options.Select(option => new JsonObject
+                        {
+                            ["text"] = option.Label.Vi,
+                            ["value"] = option.Id,
+                        }),
+                    ]),
+                    ["isFlagsEnum"] = false,
+                },
                 ["providerName"] = null,
             };
         return new()
         {
-            ["name"] = input.Name, ["typeName"] = input.TypeName, ["displayName"] = input.Label.Vi, ["description"] = input.Description.Vi, ["order"] = order, ["isWrapped"] = input.IsWrapped,
-            ["isBrowsable"] = true, ["isSerializable"] = true, ["isSynthetic"] = true, ["isReadOnly"] = false, ["isSensitive"] = false, ["uiHint"] = input.UiHint, ["category"] = null,
-            ["defaultValue"] = input.DefaultValue, ["defaultSyntax"] = input.Syntax, ["storageDriverType"] = null, ["uiSpecifications"] = specifications,
+            ["name"] = input.Name,
+            ["typeName"] = input.TypeName,
+            ["displayName"] = input.Label.Vi,
+            ["description"] = input.Description.Vi,
+            ["order"] = order,
+            ["isWrapped"] = input.IsWrapped,
+            ["isBrowsable"] = true,
+            ["isSerializable"] = true,
+            ["isSynthetic"] = true,
+            ["isReadOnly"] = false,
+            ["isSensitive"] = false,
+            ["uiHint"] = input.UiHint,
+            ["category"] = null,
+            ["defaultValue"] = input.DefaultValue,
+            ["defaultSyntax"] = input.Syntax,
+            ["storageDriverType"] = null,
+            ["uiSpecifications"] = specifications,
         };
     }
 
     private static JsonObject PathOf(RecordPath path)
     {
-        var told = new JsonObject { ["path"] = path.Path, ["type"] = path.Type, ["label"] = Both(path.Label) };
-        if (path.EachOf is { } list) told["eachOf"] = list;
-        if (!path.Columns.IsEmpty) told["columns"] = new JsonArray([.. path.Columns.Select(PathOf)]);
+        var told = new JsonObject
+        {
+            ["path"] = path.Path,
+            ["type"] = path.Type,
+            ["label"] = Both(path.Label),
+        };
+        if (path.EachOf is { } list)
+            told["eachOf"] = list;
+        if (!path.Columns.IsEmpty)
+            told["columns"] = new JsonArray([.. path.Columns.Select(PathOf)]);
         return told;
     }
 
@@ -90,24 +160,42 @@ internal static class Descriptors
     {
         var editor = new JsonObject
         {
-            ["editor"] = JsonNamingPolicy.CamelCase.ConvertName(input.Editor.ToString()), ["label"] = Both(input.Label), ["help"] = Both(input.Description),
+            ["editor"] = JsonNamingPolicy.CamelCase.ConvertName(input.Editor.ToString()),
+            ["label"] = Both(input.Label),
+            ["help"] = Both(input.Description),
             ["options"] = new JsonArray([.. input.Options.Select(option => Named(option.Id, option.Label))]),
         };
-        if (input.Known is { } known) editor["known"] = known;
-        if (input.IsNamed) editor["isNamed"] = true;
-        if (kind.Asks.TryGetValue(path, out var asked)) editor["asks"] = JsonNamingPolicy.CamelCase.ConvertName(asked.ToString());
-        if (!input.Fields.IsEmpty) editor["fields"] = new JsonArray([.. input.Fields.Select(field => { var inner = EditorOf(field, $"{path}.{field.Property}", kind); inner["property"] = field.Property; return inner; })]);
+        if (input.Known is { } known)
+            editor["known"] = known;
+        if (input.IsNamed)
+            editor["isNamed"] = true;
+        if (kind.Asks.TryGetValue(path, out var asked))
+            editor["asks"] = JsonNamingPolicy.CamelCase.ConvertName(asked.ToString());
+        if (!input.Fields.IsEmpty)
+            editor["fields"] = new JsonArray([
+                .. input.Fields.Select(field =>
+                {
+                    var inner = EditorOf(field, $"{path}.{field.Property}", kind);
+                    inner["property"] = field.Property;
+                    return inner;
+                }),
+            ]);
         return editor;
     }
 
     private static JsonObject OutcomeOf(Outcome outcome)
     {
         var named = Named(outcome.Id, outcome.Label);
-        if (outcome.ReturnsToItself) named["returnsToItself"] = true;
-        if (outcome.GoesBack) named["goesBack"] = true;
-        if (outcome.CommentRequired) named["commentRequired"] = true;
-        if (outcome.Supplement) named["supplement"] = true;
-        if (outcome.Optional) named["optional"] = true;
+        if (outcome.ReturnsToItself)
+            named["returnsToItself"] = true;
+        if (outcome.GoesBack)
+            named["goesBack"] = true;
+        if (outcome.CommentRequired)
+            named["commentRequired"] = true;
+        if (outcome.Supplement)
+            named["supplement"] = true;
+        if (outcome.Optional)
+            named["optional"] = true;
         return named;
     }
 

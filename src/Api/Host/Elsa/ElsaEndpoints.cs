@@ -16,7 +16,11 @@ internal static class ElsaRegistration
 
     public static void MapElsa(this IEndpointRouteBuilder routes)
     {
-        var elsa = routes.MapGroup("/elsa/api").RequireAuthorization(Policies.Administrator).WithTags("Elsa").ExcludeFromDescription();
+        var elsa = routes
+            .MapGroup("/elsa/api")
+            .RequireAuthorization(Policies.Administrator)
+            .WithTags("Elsa")
+            .ExcludeFromDescription();
         elsa.MapDefinitions();
         elsa.MapTools();
         elsa.MapInstances();

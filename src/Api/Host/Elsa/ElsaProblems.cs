@@ -10,8 +10,18 @@ internal static class ElsaProblems
     public static ProblemHttpResult Of(Refusal refusal, HttpContext http)
     {
         var language = http.Language();
-        var errors = refusal.Errors.IsEmpty ? new Dictionary<string, string[]> { [refusal.Code] = [refusal.Sentence.In(language)] } : refusal.Errors.ToDictionary(pair => pair.Key, pair => pair.Value.Select(text => text.In(language)).ToArray());
-        return TypedResults.Problem(detail: refusal.Sentence.In(language), title: refusal.Sentence.In(language), statusCode: StatusCodes.Status400BadRequest, type: $"urn:procedures:{refusal.Code}",
-            extensions: new Dictionary<string, object?> { ["code"] = refusal.Code, ["errors"] = errors });
+        var errors = refusal.Errors.IsEmpty
+            ? new Dictionary<string, string[]> { [refusal.Code] = [refusal.Sentence.In(language)] }
+            : refusal.Errors.ToDictionary(
+                pair => pair.Key,
+                pair => pair.Value.Select(text => text.In(language)).ToArray()
+            );
+        return TypedResults.Problem(
+            detail: refusal.Sentence.In(language),
+            title: refusal.Sentence.In(language),
+            statusCode: StatusCodes.Status400BadRequest,
+            type: $"urn:procedures:{refusal.Code}",
+            extensions: new Dictionary<string, object?> { ["code"] = refusal.Code, ["errors"] = errors }
+        );
     }
 }

@@ -18,7 +18,11 @@ internal sealed class InstanceHub(InstanceWatch watch, InstanceFinder look, Curr
 {
     public async Task ObserveInstanceAsync(string instanceId)
     {
-        if (await current.OfAsync(Context.User!) is not { Administrator: true } viewer || await look.FindAsync(instanceId, viewer.ForReads()) is null) return;
+        if (
+            await current.OfAsync(Context.User!) is not { Administrator: true } viewer
+            || await look.FindAsync(instanceId, viewer.ForReads()) is null
+        )
+            return;
         await Groups.AddToGroupAsync(Context.ConnectionId, instanceId);
         await watch.AddAsync(Context.ConnectionId, viewer.Person, new CaseId(Guid.Parse(instanceId)));
     }
@@ -34,27 +38,39 @@ internal sealed class InstanceHub(InstanceWatch watch, InstanceFinder look, Curr
 /// Tells the pages that watch a case when something was committed in it. The case's version is looked at once a second while somebody watches: a step may have been
 /// committed by any host, and this way each learns of it.
 /// </summary>
-internal sealed class InstanceWatch(InstanceStore reads, InstanceFinder look, ReferenceDataCache register, CaseClock clock, IHubContext<InstanceHub> hub, ILogger<InstanceWatch> log) : WorkBeside
+internal sealed class InstanceWatch(
+    InstanceStore reads,
+    InstanceFinder look,
+    ReferenceDataCache register,
+    CaseClock clock,
+    IHubContext<InstanceHub> hub,
+    ILogger<InstanceWatch> log
+) : WorkBeside
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+
     /// <summary>Of an outsider to every circle: what goes to all watchers shows no secret step.</summary>
     private static readonly ReadScope Outsider = new(default, ["/"], Administrator: false);
 
     private readonly ConcurrentDictionary<string, (PersonId Person, CaseId Case)> watching = [];
     private readonly ConcurrentDictionary<CaseId, int> seen = [];
+
     /// <summary>How much the watchers of a case were told of: what an outsider does not see is no news.</summary>
     private readonly ConcurrentDictionary<CaseId, int> told = [];
 
     public async Task AddAsync(string connection, PersonId person, CaseId @case)
     {
-        foreach (var (id, version) in await reads.VersionsAsync([@case])) seen.TryAdd(id, version);
-        if (await look.FindAsync(@case.ToString(), Outsider) is { } instance) told.TryAdd(@case, instance.Entries);
+        foreach (var (id, version) in await reads.VersionsAsync([@case]))
+            seen.TryAdd(id, version);
+        if (await look.FindAsync(@case.ToString(), Outsider) is { } instance)
+            told.TryAdd(@case, instance.Entries);
         watching[connection] = (person, @case);
     }
 
     public void Remove(string connection)
     {
-        if (!watching.TryRemove(connection, out var left) || watching.Values.Any(one => one.Case == left.Case)) return;
+        if (!watching.TryRemove(connection, out var left) || watching.Values.Any(one => one.Case == left.Case))
+            return;
         seen.TryRemove(left.Case, out _);
         told.TryRemove(left.Case, out _);
     }
@@ -63,7 +79,8 @@ internal sealed class InstanceWatch(InstanceStore reads, InstanceFinder look, Re
     {
         using var timer = new PeriodicTimer(Pause);
         while (await timer.WaitForNextTickAsync(stopping))
-            if (!watching.IsEmpty) await LookAsync(stopping);
+            if (!watching.IsEmpty)
+                await LookAsync(stopping);
     }
 
     private async Task LookAsync(CancellationToken cancel)
@@ -71,7 +88,8 @@ internal sealed class InstanceWatch(InstanceStore reads, InstanceFinder look, Re
         try
         {
             foreach (var (id, version) in await reads.VersionsAsync(seen.Keys, cancel))
-                if (seen.TryGetValue(id, out var before) && before != version && seen.TryUpdate(id, version, before)) await TellAsync(id, cancel);
+                if (seen.TryGetValue(id, out var before) && before != version && seen.TryUpdate(id, version, before))
+                    await TellAsync(id, cancel);
         }
         catch (Exception away) when (DatabaseFaults.IsAway(away))
         {
@@ -81,12 +99,19 @@ internal sealed class InstanceWatch(InstanceStore reads, InstanceFinder look, Re
 
     private async Task TellAsync(CaseId id, CancellationToken cancel)
     {
-        if (await look.FindAsync(id.ToString(), Outsider) is not { } instance || told.GetValueOrDefault(id) == instance.Entries) return;
+        if (
+            await look.FindAsync(id.ToString(), Outsider) is not { } instance
+            || told.GetValueOrDefault(id) == instance.Entries
+        )
+            return;
         told[id] = instance.Entries;
         // whose post has ended watches no longer
         var directory = (await register.RefreshAsync(cancel)).Directory;
         foreach (var (connection, one) in watching)
-            if (one.Case == id && !directory.PostsOf(one.Person, clock.Today).Any(post => post.Role == Roles.Administrator))
+            if (
+                one.Case == id
+                && !directory.PostsOf(one.Person, clock.Today).Any(post => post.Role == Roles.Administrator)
+            )
             {
                 await hub.Groups.RemoveFromGroupAsync(connection, id.ToString(), cancel);
                 Remove(connection);
@@ -94,6 +119,10 @@ internal sealed class InstanceWatch(InstanceStore reads, InstanceFinder look, Re
         var group = hub.Clients.Group(id.ToString());
         await group.SendAsync("WorkflowInstanceUpdatedAsync", new { workflowInstanceId = id.ToString() }, cancel);
         await group.SendAsync("WorkflowExecutionLogUpdatedAsync", new { }, cancel);
-        await group.SendAsync("ActivityExecutionLogUpdatedAsync", new JsonObject { ["stats"] = new JsonArray([.. instance.Stats(null)]) }, cancel);
+        await group.SendAsync(
+            "ActivityExecutionLogUpdatedAsync",
+            new JsonObject { ["stats"] = new JsonArray([.. instance.Stats(null)]) },
+            cancel
+        );
     }
 }

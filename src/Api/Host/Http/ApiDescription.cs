@@ -21,7 +21,11 @@ internal static class ApiDescription
     public static RouteHandlerBuilder Describe(this RouteHandlerBuilder route, string operationId, string summary) =>
         route.WithName(operationId).WithSummary(summary);
 
-    private static Task DeclareSignIn(OpenApiDocument document, OpenApiDocumentTransformerContext context, CancellationToken cancellation)
+    private static Task DeclareSignIn(
+        OpenApiDocument document,
+        OpenApiDocumentTransformerContext context,
+        CancellationToken cancellation
+    )
     {
         var scheme = new OpenApiSecurityScheme
         {
@@ -31,15 +35,23 @@ internal static class ApiDescription
             Description = "The token that POST /api/sign-in answers with.",
         };
         document.AddComponent(Bearer, scheme);
-        document.Security = [new OpenApiSecurityRequirement { [new OpenApiSecuritySchemeReference(Bearer, document)] = [] }];
+        document.Security =
+        [
+            new OpenApiSecurityRequirement { [new OpenApiSecuritySchemeReference(Bearer, document)] = [] },
+        ];
         return Task.CompletedTask;
     }
 
-    private static Task MarkAnonymous(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken cancellation)
+    private static Task MarkAnonymous(
+        OpenApiOperation operation,
+        OpenApiOperationTransformerContext context,
+        CancellationToken cancellation
+    )
     {
         // an empty requirement means that no sign-in is needed
         var metadata = context.Description.ActionDescriptor.EndpointMetadata;
-        if (metadata.OfType<IAllowAnonymous>().Any()) operation.Security = [new OpenApiSecurityRequirement()];
+        if (metadata.OfType<IAllowAnonymous>().Any())
+            operation.Security = [new OpenApiSecurityRequirement()];
         return Task.CompletedTask;
     }
 }

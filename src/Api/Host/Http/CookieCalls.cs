@@ -11,17 +11,26 @@ internal static class CookieCalls
 {
     public static WebApplication UseCookieCalls(this WebApplication app)
     {
-        app.Use(async (http, next) =>
-        {
-            if (http.IsApi() && ByCookie(http) && !IsSafe(http.Request.Method) && !await http.RequestServices.GetRequiredService<IAntiforgery>().IsRequestValidAsync(http))
-                await Problems.Of(Problems.FormExpired, http).ExecuteAsync(http);
-            else
-                await next(http);
-        });
+        app.Use(
+            async (http, next) =>
+            {
+                if (
+                    http.IsApi()
+                    && ByCookie(http)
+                    && !IsSafe(http.Request.Method)
+                    && !await http.RequestServices.GetRequiredService<IAntiforgery>().IsRequestValidAsync(http)
+                )
+                    await Problems.Of(Problems.FormExpired, http).ExecuteAsync(http);
+                else
+                    await next(http);
+            }
+        );
         return app;
     }
 
-    private static bool ByCookie(HttpContext http) => http.User.Identity?.IsAuthenticated == true && http.Request.Headers.Authorization.Count == 0;
+    private static bool ByCookie(HttpContext http) =>
+        http.User.Identity?.IsAuthenticated == true && http.Request.Headers.Authorization.Count == 0;
 
-    private static bool IsSafe(string method) => HttpMethods.IsGet(method) || HttpMethods.IsHead(method) || HttpMethods.IsOptions(method);
+    private static bool IsSafe(string method) =>
+        HttpMethods.IsGet(method) || HttpMethods.IsHead(method) || HttpMethods.IsOptions(method);
 }

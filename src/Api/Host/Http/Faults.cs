@@ -13,31 +13,41 @@ internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
 {
     public async ValueTask<bool> TryHandleAsync(HttpContext http, Exception exception, CancellationToken cancel)
     {
-        if (exception is OperationCanceledException && http.RequestAborted.IsCancellationRequested) return true;
+        if (exception is OperationCanceledException && http.RequestAborted.IsCancellationRequested)
+            return true;
         var refusal = RefusalOf(exception);
         if (refusal == Refusals.Unexpected || refusal == Refusals.StoreAway)
-            log.LogError(exception, "{Method} {Route} failed", http.Request.Method, (http.Features.Get<IExceptionHandlerFeature>()?.Endpoint as RouteEndpoint)?.RoutePattern.RawText);
+            log.LogError(
+                exception,
+                "{Method} {Route} failed",
+                http.Request.Method,
+                (http.Features.Get<IExceptionHandlerFeature>()?.Endpoint as RouteEndpoint)?.RoutePattern.RawText
+            );
         // the request's own path is already that of the error page here
-        if (!ApiCalls.IsApi(http.Features.Get<IExceptionHandlerPathFeature>()?.Path ?? http.Request.Path)) return false;
+        if (!ApiCalls.IsApi(http.Features.Get<IExceptionHandlerPathFeature>()?.Path ?? http.Request.Path))
+            return false;
         await Problems.Of(refusal, http).ExecuteAsync(http);
         return true;
     }
 
-    public static Refusal RefusalOf(Exception exception) => exception switch
-    {
-        BadHttpRequestException { StatusCode: StatusCodes.Status413PayloadTooLarge } => Refusals.TooLarge,
-        BadHttpRequestException { StatusCode: StatusCodes.Status415UnsupportedMediaType } => Problems.WrongType,
-        BadHttpRequestException => Refusals.BadRequest,
-        _ when DatabaseFaults.IsAway(exception) => Refusals.StoreAway,
-        _ =>  Refusals.Unexpected,
-    };
+    public static Refusal RefusalOf(Exception exception) =>
+        exception switch
+        {
+            BadHttpRequestException { StatusCode: StatusCodes.Status413PayloadTooLarge } => Refusals.TooLarge,
+            BadHttpRequestException { StatusCode: StatusCodes.Status415UnsupportedMediaType } => Problems.WrongType,
+            BadHttpRequestException => Refusals.BadRequest,
+            _ when DatabaseFaults.IsAway(exception) => Refusals.StoreAway,
+            _ => Refusals.Unexpected,
+        };
 }
 
 public static class FaultRegistration
 {
     public static IServiceCollection AddProblems(this IServiceCollection services)
     {
-        services.AddProblemDetails(options => options.CustomizeProblemDetails = context => context.ProblemDetails.Extensions.Remove("traceId"));
+        services.AddProblemDetails(options =>
+            options.CustomizeProblemDetails = context => context.ProblemDetails.Extensions.Remove("traceId")
+        );
         services.Configure<RouteHandlerOptions>(options => options.ThrowOnBadRequest = true);
         return services.AddExceptionHandler<Faults>();
     }
@@ -45,25 +55,40 @@ public static class FaultRegistration
     /// <summary>Problems for the API; pages show <paramref name="errorPage"/>.</summary>
     public static WebApplication UseProblems(this WebApplication app, string errorPage = "/error")
     {
-        app.UseExceptionHandler(new ExceptionHandlerOptions
-        {
-            ExceptionHandlingPath = errorPage,
-            AllowStatusCode404Response = true,
-            StatusCodeSelector = fault => Problems.StatusOf(Faults.RefusalOf(fault).Code),
-            // what the failed page had begun would otherwise be shown once more, and fail once more
-            CreateScopeForErrors = true,
-        });
-        app.UseWhen(http => http.IsApi(), api => api.UseStatusCodePages(status => Problems.Of(Problems.OfStatus(status.HttpContext.Response.StatusCode), status.HttpContext).ExecuteAsync(status.HttpContext)));
-        // A refused post is answered by a page that has no form: it is shown as if it had been asked for.
-        app.Use((http, next) =>
-        {
-            if (http.Features.Get<IStatusCodeReExecuteFeature>() is not null || http.Features.Get<IExceptionHandlerFeature>() is not null)
+        app.UseExceptionHandler(
+            new ExceptionHandlerOptions
             {
-                http.Request.Method = HttpMethods.Get;
-                http.Features.Set<IAntiforgeryValidationFeature>(null);
+                ExceptionHandlingPath = errorPage,
+                AllowStatusCode404Response = true,
+                StatusCodeSelector = fault => Problems.StatusOf(Faults.RefusalOf(fault).Code),
+                // what the failed page had begun would otherwise be shown once more, and fail once more
+                CreateScopeForErrors = true,
             }
-            return next(http);
-        });
+        );
+        app.UseWhen(
+            http => http.IsApi(),
+            api =>
+                api.UseStatusCodePages(status =>
+                    Problems
+                        .Of(Problems.OfStatus(status.HttpContext.Response.StatusCode), status.HttpContext)
+                        .ExecuteAsync(status.HttpContext)
+                )
+        );
+        // A refused post is answered by a page that has no form: it is shown as if it had been asked for.
+        app.Use(
+            (http, next) =>
+            {
+                if (
+                    http.Features.Get<IStatusCodeReExecuteFeature>() is not null
+                    || http.Features.Get<IExceptionHandlerFeature>() is not null
+                )
+                {
+                    http.Request.Method = HttpMethods.Get;
+                    http.Features.Set<IAntiforgeryValidationFeature>(null);
+                }
+                return next(http);
+            }
+        );
         return app;
     }
 }

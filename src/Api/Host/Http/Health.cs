@@ -7,11 +7,22 @@ internal static class Health
 {
     public static void MapHealth(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/health/live", () => TypedResults.Text(Readiness.Ready)).AllowAnonymous().ExcludeFromDescription();
-        routes.MapGet("/health/ready", async (HttpContext http) =>
-        {
-            var answer = await http.RequestServices.GetRequiredService<Readiness>().AskAsync();
-            return TypedResults.Text(answer, statusCode: answer == Readiness.Ready ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable);
-        }).AllowAnonymous().ExcludeFromDescription();
+        routes
+            .MapGet("/health/live", () => TypedResults.Text(Readiness.Ready))
+            .AllowAnonymous()
+            .ExcludeFromDescription();
+        routes
+            .MapGet("/health/ready", async (HttpContext http) =>
+            {
+                var answer = await http.RequestServices.GetRequiredService<Readiness>().AskAsync();
+                return TypedResults.Text(
+                    answer,
+                    statusCode: answer == Readiness.Ready
+                        ? StatusCodes.Status200OK
+                        : StatusCodes.Status503ServiceUnavailable
+                );
+            })
+            .AllowAnonymous()
+            .ExcludeFromDescription();
     }
 }

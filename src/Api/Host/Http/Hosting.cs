@@ -22,10 +22,12 @@ internal static class Hosting
     public static void AddHost(this WebApplicationBuilder builder)
     {
         var demo = DemoMode.Of(builder.Configuration);
-        if (demo.On && builder.Configuration["Clock:Start"] is null or "") builder.Configuration["Clock:Start"] = DemoMode.Begins;
+        if (demo.On && builder.Configuration["Clock:Start"] is null or "")
+            builder.Configuration["Clock:Start"] = DemoMode.Begins;
         builder.Services.AddSingleton(demo);
         // nobody keeps the seals of a demo's past, one line a night
-        if (demo.LivedIn) builder.Logging.AddFilter(typeof(DailyAnchor).FullName, LogLevel.Warning);
+        if (demo.LivedIn)
+            builder.Logging.AddFilter(typeof(DailyAnchor).FullName, LogLevel.Warning);
         // Addresses may hold what somebody searched for, names of people among it: requests are not written down, what fails is.
         builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
         // Faults writes what failed, once

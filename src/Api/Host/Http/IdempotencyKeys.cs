@@ -12,24 +12,32 @@ internal static class IdempotencyKeys
 
     public static WebApplication UseIdempotencyKeys(this WebApplication app)
     {
-        app.Use(async (http, next) =>
-        {
-            if (HttpMethods.IsPost(http.Request.Method) && http.IsApi() && http.Request.Headers.ContainsKey(Header) && http.Request.HasJsonContentType())
+        app.Use(
+            async (http, next) =>
             {
-                http.Request.EnableBuffering();
-                using var body = new MemoryStream();
-                await http.Request.Body.CopyToAsync(body, http.RequestAborted);
-                http.Request.Body.Position = 0;
-                http.Items[typeof(Idempotency)] = body.ToArray();
+                if (
+                    HttpMethods.IsPost(http.Request.Method)
+                    && http.IsApi()
+                    && http.Request.Headers.ContainsKey(Header)
+                    && http.Request.HasJsonContentType()
+                )
+                {
+                    http.Request.EnableBuffering();
+                    using var body = new MemoryStream();
+                    await http.Request.Body.CopyToAsync(body, http.RequestAborted);
+                    http.Request.Body.Position = 0;
+                    http.Items[typeof(Idempotency)] = body.ToArray();
+                }
+                await next(http);
             }
-            await next(http);
-        });
+        );
         return app;
     }
 
     /// <summary>The key of this request, if it has one; the route and the case are part of it.</summary>
     public static Idempotency? IdempotencyOf(this HttpContext http, Viewer viewer) =>
-        http.Request.Headers[Header].ToString() is { Length: > 0 and <= LongestKey } key && http.Items.TryGetValue(typeof(Idempotency), out var body)
+        http.Request.Headers[Header].ToString() is { Length: > 0 and <= LongestKey } key
+        && http.Items.TryGetValue(typeof(Idempotency), out var body)
             ? Idempotency.Of(viewer.Person, http.Request.Path.Value ?? "", key, (byte[])body!)
             : null;
 }

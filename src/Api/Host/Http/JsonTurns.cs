@@ -6,32 +6,36 @@ namespace Procedures.Api.Host.Http;
 /// </summary>
 internal static class JsonTurns
 {
-    private const int Large = 64 * 1024, Largest = 512 * 1024, AtATime = 2;
+    private const int Large = 64 * 1024,
+        Largest = 512 * 1024,
+        AtATime = 2;
 
     public static WebApplication UseJsonTurns(this WebApplication app)
     {
         var (some, single) = (new SemaphoreSlim(AtATime), new SemaphoreSlim(1));
-        app.Use(async (http, next) =>
-        {
-            if (!http.Request.HasJsonContentType() || http.Request.ContentLength <= Large)
+        app.Use(
+            async (http, next) =>
             {
-                await next(http);
-                return;
+                if (!http.Request.HasJsonContentType() || http.Request.ContentLength <= Large)
+                {
+                    await next(http);
+                    return;
+                }
+                http.Request.EnableBuffering();
+                await http.Request.Body.CopyToAsync(Stream.Null, http.RequestAborted);
+                http.Request.Body.Position = 0;
+                var turns = http.Request.Body.Length > Largest ? single : some;
+                await turns.WaitAsync(http.RequestAborted);
+                try
+                {
+                    await next(http);
+                }
+                finally
+                {
+                    turns.Release();
+                }
             }
-            http.Request.EnableBuffering();
-            await http.Request.Body.CopyToAsync(Stream.Null, http.RequestAborted);
-            http.Request.Body.Position = 0;
-            var turns = http.Request.Body.Length > Largest ? single : some;
-            await turns.WaitAsync(http.RequestAborted);
-            try
-            {
-                await next(http);
-            }
-            finally
-            {
-                turns.Release();
-            }
-        });
+        );
         return app;
     }
 }

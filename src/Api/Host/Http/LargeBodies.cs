@@ -13,20 +13,27 @@ internal static class LargeBodies
 
     public static WebApplication UseLargeBodies(this WebApplication app)
     {
-        app.Use(async (http, next) =>
-        {
-            if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is not { IsReadOnly: false, MaxRequestBodySize: { } most } limit || http.Request.ContentLength is not { } length || length <= most)
+        app.Use(
+            async (http, next) =>
             {
-                await next(http);
-                return;
+                if (
+                    http.Features.Get<IHttpMaxRequestBodySizeFeature>()
+                        is not { IsReadOnly: false, MaxRequestBodySize: { } most } limit
+                    || http.Request.ContentLength is not { } length
+                    || length <= most
+                )
+                {
+                    await next(http);
+                    return;
+                }
+                if (length <= MostThrownAway && http.User.Identity?.IsAuthenticated == true)
+                {
+                    limit.MaxRequestBodySize = null;
+                    await http.Request.Body.CopyToAsync(Stream.Null, http.RequestAborted);
+                }
+                http.Response.StatusCode = StatusCodes.Status413PayloadTooLarge;
             }
-            if (length <= MostThrownAway && http.User.Identity?.IsAuthenticated == true)
-            {
-                limit.MaxRequestBodySize = null;
-                await http.Request.Body.CopyToAsync(Stream.Null, http.RequestAborted);
-            }
-            http.Response.StatusCode = StatusCodes.Status413PayloadTooLarge;
-        });
+        );
         return app;
     }
 }

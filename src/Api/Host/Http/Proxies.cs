@@ -13,16 +13,23 @@ internal static class Proxies
 
     public static void AddProxies(this IServiceCollection services, IConfiguration configuration)
     {
-        var networks = (configuration[Addresses] ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(Read).ToArray();
+        var networks = (configuration[Addresses] ?? "")
+            .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .Select(Read)
+            .ToArray();
         services.Configure<ForwardedHeadersOptions>(options =>
         {
             options.ForwardedHeaders = ForwardedHeaders.XForwardedFor | ForwardedHeaders.XForwardedProto;
-            foreach (var network in networks) options.KnownIPNetworks.Add(network);
+            foreach (var network in networks)
+                options.KnownIPNetworks.Add(network);
         });
     }
 
     private static System.Net.IPNetwork Read(string text) =>
         System.Net.IPNetwork.TryParse(text, out var network) ? network
         : System.Net.IPAddress.TryParse(text, out var one) ? new(one, one.GetAddressBytes().Length * 8)
-        : throw new ConfigurationFaultException($"{Addresses}: “{text}” không phải địa chỉ; đề nghị ghi như 10.0.0.5, 10.0.1.0/24.", $"{Addresses}: '{text}' is no address; write it as 10.0.0.5, 10.0.1.0/24.");
+        : throw new ConfigurationFaultException(
+            $"{Addresses}: “{text}” không phải địa chỉ; đề nghị ghi như 10.0.0.5, 10.0.1.0/24.",
+            $"{Addresses}: '{text}' is no address; write it as 10.0.0.5, 10.0.1.0/24."
+        );
 }

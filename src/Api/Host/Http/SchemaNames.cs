@@ -54,7 +54,8 @@ internal static class SchemaNames
 
     public static string? Of(JsonTypeInfo type)
     {
-        if (OpenApiOptions.CreateDefaultSchemaReferenceId(type) is not { } name) return null;
+        if (OpenApiOptions.CreateDefaultSchemaReferenceId(type) is not { } name)
+            return null;
         var prefix = name.StartsWith(PagePrefix, StringComparison.Ordinal) ? PagePrefix : "";
         var typeName = name[prefix.Length..];
         return prefix + Released.GetValueOrDefault(typeName, typeName);

@@ -11,13 +11,19 @@ namespace Procedures.Api.Host.Operation;
 /// <param name="Settings">as the configuration reads them</param>
 internal sealed record CommandLine(string? Command, string? File, string[] Settings) : IDisposable
 {
-    public const string Help = "--help", Verify = "verify", Backup = "backup", TestCopy = "test-copy", Restore = "restore", CreateAdministrator = "create-administrator", ResetAdministrator = "reset-administrator";
+    public const string Help = "--help",
+        Verify = "verify",
+        Backup = "backup",
+        TestCopy = "test-copy",
+        Restore = "restore",
+        CreateAdministrator = "create-administrator",
+        ResetAdministrator = "reset-administrator";
     public const string ReplaceKeys = "replace-keys";
     public const string Version = "--version";
-    private const string Demo = "demo", DatabaseFile = "procedures.db";
+    private const string Demo = "demo",
+        DatabaseFile = "procedures.db";
 
-    public const string Usage =
-        """
+    public const string Usage = """
         procedures                              the host, by its settings
         procedures demo [--port 5080] [--data ./data | --postgres CONNECTION] [--empty] [--full] [--clock 2026-01-05T08:00 | now]
         procedures backup FILE                  while the host works
@@ -38,38 +44,62 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
     /// <summary>Where a backup is unpacked to be looked at; it goes with the program.</summary>
     private string? Aside { get; init; }
 
-    public WebApplicationOptions Options => new()
-    {
-        Args = Settings,
-        ContentRootPath = IsDemo && Directory.Exists(Path.Combine(Home, "wwwroot")) ? Home : null,
-        WebRootPath = Directory.Exists(Path.Combine(Home, "wwwroot")) ? Path.Combine(Home, "wwwroot") : null,
-    };
+    public WebApplicationOptions Options =>
+        new()
+        {
+            Args = Settings,
+            ContentRootPath = IsDemo && Directory.Exists(Path.Combine(Home, "wwwroot")) ? Home : null,
+            WebRootPath = Directory.Exists(Path.Combine(Home, "wwwroot")) ? Path.Combine(Home, "wwwroot") : null,
+        };
 
     public static CommandLine Read(string[] args)
     {
-        if (args is [Help or "-h" or "help", ..]) return new(Help, null, []);
-        if (args is [Version, ..]) return new(Version, null, []);
-        if (args is [] || args[0].StartsWith('-')) return new(null, null, [.. Spelled(args, demo: false)]);
+        if (args is [Help or "-h" or "help", ..])
+            return new(Help, null, []);
+        if (args is [Version, ..])
+            return new(Version, null, []);
+        if (args is [] || args[0].StartsWith('-'))
+            return new(null, null, [.. Spelled(args, demo: false)]);
         var file = args.Length > 1 && !args[1].StartsWith('-') ? args[1] : null;
         return args[0] switch
         {
             Demo when file is null => new(null, null, [.. OfDemo(args[1..])]) { IsDemo = true },
-            Backup or TestCopy or Restore when file is not null => new(args[0], Path.GetFullPath(file), [.. Spelled(args[2..], demo: false)]),
+            Backup or TestCopy or Restore when file is not null => new(
+                args[0],
+                Path.GetFullPath(file),
+                [.. Spelled(args[2..], demo: false)]
+            ),
             Verify when file is not null => OfBackup(Path.GetFullPath(file), args[2..]),
-            Verify or ReplaceKeys or CreateAdministrator or ResetAdministrator when file is null => new(args[0], null, [.. Spelled(args[1..], demo: false)]),
+            Verify or ReplaceKeys or CreateAdministrator or ResetAdministrator when file is null => new(
+                args[0],
+                null,
+                [.. Spelled(args[1..], demo: false)]
+            ),
             _ => throw new ConfigurationFaultException(Usage),
         };
     }
 
     public void Dispose()
     {
-        if (Directory.Exists(Aside)) Directory.Delete(Aside, recursive: true);
+        if (Directory.Exists(Aside))
+            Directory.Delete(Aside, recursive: true);
     }
 
     private static CommandLine OfBackup(string file, string[] args)
     {
         var aside = Path.Combine(Path.GetTempPath(), $"procedures-{Path.GetRandomFileName()}");
-        return new(Verify, file, [.. Spelled(args, demo: false), "--Database:Postgres=", $"--Database:Sqlite={Path.Combine(aside, DatabaseFile)}"]) { Aside = aside };
+        return new(
+            Verify,
+            file,
+            [
+                .. Spelled(args, demo: false),
+                "--Database:Postgres=",
+                $"--Database:Sqlite={Path.Combine(aside, DatabaseFile)}",
+            ]
+        )
+        {
+            Aside = aside,
+        };
     }
 
     private static IEnumerable<string> OfDemo(string[] args)
@@ -80,7 +110,8 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
         yield return $"--Database:Sqlite={FileIn("data")}";
         yield return "--urls=http://localhost:5080";
         // what is written later wins
-        foreach (var setting in Spelled(args, demo: true)) yield return setting;
+        foreach (var setting in Spelled(args, demo: true))
+            yield return setting;
     }
 
     private static IEnumerable<string> Spelled(string[] args, bool demo)
@@ -89,14 +120,32 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
         {
             switch (args[i])
             {
-                case "--empty" when demo: yield return "--Demo:LivedIn=false"; break;
-                case "--full" when demo: yield return "--Demo:Full=true"; break;
-                case "--port": yield return $"--urls=http://localhost:{Next()}"; break;
-                case "--data": yield return $"--Database:Sqlite={FileIn(Next())}"; break;
-                case "--postgres": yield return $"--Database:Postgres={Next()}"; break;
-                case "--clock" when demo: yield return $"--Clock:Start={Next()}"; break;
-                case var unknown when demo && !unknown.Contains(':', StringComparison.Ordinal) && !unknown.StartsWith("--urls", StringComparison.Ordinal): throw new ConfigurationFaultException(Usage);
-                default: yield return args[i]; break;
+                case "--empty" when demo:
+                    yield return "--Demo:LivedIn=false";
+                    break;
+                case "--full" when demo:
+                    yield return "--Demo:Full=true";
+                    break;
+                case "--port":
+                    yield return $"--urls=http://localhost:{Next()}";
+                    break;
+                case "--data":
+                    yield return $"--Database:Sqlite={FileIn(Next())}";
+                    break;
+                case "--postgres":
+                    yield return $"--Database:Postgres={Next()}";
+                    break;
+                case "--clock" when demo:
+                    yield return $"--Clock:Start={Next()}";
+                    break;
+                case var unknown
+                    when demo
+                        && !unknown.Contains(':', StringComparison.Ordinal)
+                        && !unknown.StartsWith("--urls", StringComparison.Ordinal):
+                    throw new ConfigurationFaultException(Usage);
+                default:
+                    yield return args[i];
+                    break;
             }
 
             string Next() => ++i < args.Length ? args[i] : throw new ConfigurationFaultException(Usage);

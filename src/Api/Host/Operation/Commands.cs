@@ -9,25 +9,48 @@ namespace Procedures.Api.Host.Operation;
 /// <summary>What an administrator does at the server, with the host's own settings. The exit code says whether it was done.</summary>
 internal static class Commands
 {
-    public static async Task<int> RunAsync(this IServiceProvider services, CommandLine line, TextWriter said, TextWriter wrong)
+    public static async Task<int> RunAsync(
+        this IServiceProvider services,
+        CommandLine line,
+        TextWriter said,
+        TextWriter wrong
+    )
     {
         switch (line.Command)
         {
             case CommandLine.Backup or CommandLine.TestCopy:
-                var key = await services.GetRequiredService<Backups>().WriteAsync(line.File!, forTests: line.Command == CommandLine.TestCopy);
-                await said.WriteLineAsync(line.Command == CommandLine.Backup ? StartFaults.Both($"Đã sao lưu vào {line.File}. {key.Vi}", $"Backed up to {line.File}. {key.En}")
-                    : StartFaults.Both($"Đã ghi bản để chạy thử, không có hồ sơ hạn chế, vào {line.File}. {key.Vi}", $"A copy for tests, without restricted cases, is in {line.File}. {key.En}"));
-                if (line.Command == CommandLine.TestCopy) await said.WriteLineAsync(HowToSignIn(Path.GetFileName(line.File!)));
+                var key = await services
+                    .GetRequiredService<Backups>()
+                    .WriteAsync(line.File!, forTests: line.Command == CommandLine.TestCopy);
+                await said.WriteLineAsync(
+                    line.Command == CommandLine.Backup
+                        ? StartFaults.Both(
+                            $"Đã sao lưu vào {line.File}. {key.Vi}",
+                            $"Backed up to {line.File}. {key.En}"
+                        )
+                        : StartFaults.Both(
+                            $"Đã ghi bản để chạy thử, không có hồ sơ hạn chế, vào {line.File}. {key.Vi}",
+                            $"A copy for tests, without restricted cases, is in {line.File}. {key.En}"
+                        )
+                );
+                if (line.Command == CommandLine.TestCopy)
+                    await said.WriteLineAsync(HowToSignIn(Path.GetFileName(line.File!)));
                 return 0;
             case CommandLine.ReplaceKeys:
                 return await ReplaceKeysAsync(services, said);
             case CommandLine.Restore:
                 await services.GetRequiredService<Backups>().RestoreAsync(line.File!);
-                await said.WriteLineAsync(StartFaults.Both("Đã khôi phục; đang kiểm tra từng hồ sơ …", "Restored; every case is being verified …"));
+                await said.WriteLineAsync(
+                    StartFaults.Both(
+                        "Đã khôi phục; đang kiểm tra từng hồ sơ …",
+                        "Restored; every case is being verified …"
+                    )
+                );
                 await services.PrepareStorageAsync();
                 return await services.VerifyAsync(said);
             case CommandLine.Verify:
-                if (line.File is { } backup) await services.GetRequiredService<Backups>().RestoreAsync(backup);
+                if (line.File is { } backup)
+                    await services.GetRequiredService<Backups>().RestoreAsync(backup);
                 await services.RequireStorageAsync();
                 await services.PrepareStorageAsync();
                 return await services.VerifyAsync(said);
@@ -41,14 +64,15 @@ internal static class Commands
         }
     }
 
-    private static string HowToSignIn(string copy) => $"""
-        Bản này không có mật khẩu và khóa của hệ thống thật.
-        Để đăng nhập, trên máy chạy thử đề nghị chạy hai lệnh dưới đây; lệnh sau in mật khẩu dùng một lần của người quản trị.
-        The copy has no passwords and no keys of the real installation.
-        To sign in, run these on the test machine; the second prints an administrator's one-time password.
-          procedures {CommandLine.Restore} {copy}
-          procedures {CommandLine.ResetAdministrator}
-        """;
+    private static string HowToSignIn(string copy) =>
+        $"""
+            Bản này không có mật khẩu và khóa của hệ thống thật.
+            Để đăng nhập, trên máy chạy thử đề nghị chạy hai lệnh dưới đây; lệnh sau in mật khẩu dùng một lần của người quản trị.
+            The copy has no passwords and no keys of the real installation.
+            To sign in, run these on the test machine; the second prints an administrator's one-time password.
+              procedures {CommandLine.Restore} {copy}
+              procedures {CommandLine.ResetAdministrator}
+            """;
 
     private static async Task<int> ReplaceKeysAsync(IServiceProvider services, TextWriter said)
     {
@@ -57,9 +81,12 @@ internal static class Commands
         await services.OwnStorageAsync();
         await services.PrepareStorageAsync();
         await SignInKeys.ReplaceAsync(services.GetRequiredService<IDatabase>());
-        await said.WriteLineAsync(StartFaults.Both(
-            "Đã thay khóa; mọi người phải đăng nhập lại. Đề nghị khởi động lại mọi máy chủ. Nếu cấu hình có Access:TokenKey, đề nghị đổi cả khóa đó.",
-            "The keys are replaced; everybody signs in again. Restart every host. If the settings have an Access:TokenKey, change that too."));
+        await said.WriteLineAsync(
+            StartFaults.Both(
+                "Đã thay khóa; mọi người phải đăng nhập lại. Đề nghị khởi động lại mọi máy chủ. Nếu cấu hình có Access:TokenKey, đề nghị đổi cả khóa đó.",
+                "The keys are replaced; everybody signs in again. Restart every host. If the settings have an Access:TokenKey, change that too."
+            )
+        );
         return 0;
     }
 }

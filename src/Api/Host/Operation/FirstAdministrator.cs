@@ -8,7 +8,12 @@ internal static class FirstAdministrator
     private const string Usage = "create-administrator --user-name TÊN --name \"HỌ VÀ TÊN\"";
 
     /// <summary>Writes the one-time password to <paramref name="said"/>, once. The exit code says whether it was done.</summary>
-    public static async Task<int> CreateAdministratorAsync(this IServiceProvider services, string[] args, TextWriter said, TextWriter wrong)
+    public static async Task<int> CreateAdministratorAsync(
+        this IServiceProvider services,
+        string[] args,
+        TextWriter said,
+        TextWriter wrong
+    )
     {
         var (userName, name) = (Value(args, "--user-name"), Value(args, "--name"));
         if (userName is null || name is null)
@@ -22,20 +27,31 @@ internal static class FirstAdministrator
             await wrong.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
             return 1;
         }
-        await said.WriteLineAsync($"Đã tạo người quản trị {result.Account!.UserName}. Mật khẩu dùng một lần / one-time password: {result.OneTimePassword}");
+        await said.WriteLineAsync(
+            $"Đã tạo người quản trị {result.Account!.UserName}. Mật khẩu dùng một lần / one-time password: {result.OneTimePassword}"
+        );
         return 0;
     }
 
     /// <summary>Writes a new one-time password for an administrator to <paramref name="said"/>, once.</summary>
-    public static async Task<int> ResetAdministratorAsync(this IServiceProvider services, string[] args, TextWriter said, TextWriter wrong)
+    public static async Task<int> ResetAdministratorAsync(
+        this IServiceProvider services,
+        string[] args,
+        TextWriter said,
+        TextWriter wrong
+    )
     {
-        var result = await services.GetRequiredService<UserCommands>().ResetAdministratorAsync(Value(args, "--user-name"));
+        var result = await services
+            .GetRequiredService<UserCommands>()
+            .ResetAdministratorAsync(Value(args, "--user-name"));
         if (result.Refusal is { } refusal)
         {
             await wrong.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
             return 1;
         }
-        await said.WriteLineAsync($"Người quản trị {result.Account!.UserName}. Mật khẩu dùng một lần / one-time password: {result.OneTimePassword}");
+        await said.WriteLineAsync(
+            $"Người quản trị {result.Account!.UserName}. Mật khẩu dùng một lần / one-time password: {result.OneTimePassword}"
+        );
         return 0;
     }
 

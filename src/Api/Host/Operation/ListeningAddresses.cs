@@ -15,24 +15,39 @@ internal static class ListeningAddresses
         foreach (var (setting, address) in Of(configuration))
         {
             if (!TryRead(address, out var at))
-                throw new ConfigurationFaultException($"{setting}: “{address}” không phải địa chỉ để nghe; đề nghị ghi như {Example}, cổng từ 1 đến 65535.", $"{setting}: '{address}' is no address to listen at; write it as {Example}, with a port from 1 to 65535.");
-            if (at is { Port: > 0 }) TryOut(setting, address, at);
+                throw new ConfigurationFaultException(
+                    $"{setting}: “{address}” không phải địa chỉ để nghe; đề nghị ghi như {Example}, cổng từ 1 đến 65535.",
+                    $"{setting}: '{address}' is no address to listen at; write it as {Example}, with a port from 1 to 65535."
+                );
+            if (at is { Port: > 0 })
+                TryOut(setting, address, at);
         }
     }
 
-    public static string Taken(string message) => StartFaults.Both($"Cổng này đã có chương trình khác dùng; đề nghị chọn cổng khác trong urls (như {Example}). {message}", $"The port is taken by another program; choose another one in urls (as {Example}). {message}");
+    public static string Taken(string message) =>
+        StartFaults.Both(
+            $"Cổng này đã có chương trình khác dùng; đề nghị chọn cổng khác trong urls (như {Example}). {message}",
+            $"The port is taken by another program; choose another one in urls (as {Example}). {message}"
+        );
 
     private static IEnumerable<(string Setting, string Address)> Of(IConfiguration configuration)
     {
-        foreach (var address in Parts("urls")) yield return ("urls", address);
+        foreach (var address in Parts("urls"))
+            yield return ("urls", address);
         foreach (var endpoint in configuration.GetSection("Kestrel:Endpoints").GetChildren())
-            if (endpoint["Url"] is { } address) yield return ($"{endpoint.Path}:Url", address);
+            if (endpoint["Url"] is { } address)
+                yield return ($"{endpoint.Path}:Url", address);
         // these two only count where urls is silent
-        if (Parts("urls").Length > 0) yield break;
-        foreach (var port in Parts("http_ports")) yield return ("http_ports", $"http://*:{port}");
-        foreach (var port in Parts("https_ports")) yield return ("https_ports", $"https://*:{port}");
+        if (Parts("urls").Length > 0)
+            yield break;
+        foreach (var port in Parts("http_ports"))
+            yield return ("http_ports", $"http://*:{port}");
+        foreach (var port in Parts("https_ports"))
+            yield return ("https_ports", $"https://*:{port}");
 
-        string[] Parts(string name) => configuration[name]?.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
+        string[] Parts(string name) =>
+            configuration[name]?.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            ?? [];
     }
 
     /// <param name="at">null for a socket of the file system</param>
@@ -48,11 +63,19 @@ internal static class ListeningAddresses
         {
             return false;
         }
-        if (address.IsUnixPipe || address.IsNamedPipe) return true;
-        if (address.Scheme is not ("http" or "https") || address.Port is < 0 or > 65535) return false;
+        if (address.IsUnixPipe || address.IsNamedPipe)
+            return true;
+        if (address.Scheme is not ("http" or "https") || address.Port is < 0 or > 65535)
+            return false;
         // a port that was no number has stayed in the name
-        if (address.Host.Contains(':', StringComparison.Ordinal) && !address.Host.StartsWith('[')) return false;
-        at = new IPEndPoint(address.Host == "localhost" ? IPAddress.Loopback : IPAddress.TryParse(address.Host, out var ip) ? ip : IPAddress.Any, address.Port);
+        if (address.Host.Contains(':', StringComparison.Ordinal) && !address.Host.StartsWith('['))
+            return false;
+        at = new IPEndPoint(
+            address.Host == "localhost" ? IPAddress.Loopback
+                : IPAddress.TryParse(address.Host, out var ip) ? ip
+                : IPAddress.Any,
+            address.Port
+        );
         return true;
     }
 
@@ -68,12 +91,25 @@ internal static class ListeningAddresses
         {
             var (vi, en) = refused.SocketErrorCode switch
             {
-                SocketError.AddressAlreadyInUse => ("cổng này đã có chương trình khác dùng; đề nghị chọn cổng khác", "another program has this port; choose another one"),
-                SocketError.AccessDenied => ("người dùng này không được mở cổng dưới 1024; đề nghị chọn cổng khác", "this user may not open a port below 1024; choose another one"),
-                SocketError.AddressNotAvailable => ("máy này không có địa chỉ đó; đề nghị ghi localhost hoặc địa chỉ của máy", "this machine has no such address; write localhost or one of its own"),
+                SocketError.AddressAlreadyInUse => (
+                    "cổng này đã có chương trình khác dùng; đề nghị chọn cổng khác",
+                    "another program has this port; choose another one"
+                ),
+                SocketError.AccessDenied => (
+                    "người dùng này không được mở cổng dưới 1024; đề nghị chọn cổng khác",
+                    "this user may not open a port below 1024; choose another one"
+                ),
+                SocketError.AddressNotAvailable => (
+                    "máy này không có địa chỉ đó; đề nghị ghi localhost hoặc địa chỉ của máy",
+                    "this machine has no such address; write localhost or one of its own"
+                ),
                 _ => (refused.Message, refused.Message),
             };
-            throw new ConfigurationFaultException($"{setting}: {address}: {vi}.", string.Create(CultureInfo.InvariantCulture, $"{setting}: {address}: {en}."), refused);
+            throw new ConfigurationFaultException(
+                $"{setting}: {address}: {vi}.",
+                string.Create(CultureInfo.InvariantCulture, $"{setting}: {address}: {en}."),
+                refused
+            );
         }
     }
 }

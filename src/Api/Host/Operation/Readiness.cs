@@ -5,7 +5,12 @@ using Procedures.Api.Storage.Rules;
 namespace Procedures.Api.Host.Operation;
 
 /// <summary>Whether this host can work: its database answers, takes a row, and has room for more. Asked more often than once a second, it says what it said last.</summary>
-internal sealed class Readiness(IDatabase database, ReferenceDataCache register, SettingStore settings, IConfiguration configuration)
+internal sealed class Readiness(
+    IDatabase database,
+    ReferenceDataCache register,
+    SettingStore settings,
+    IConfiguration configuration
+)
 {
     public const string Ready = "ok";
     private const string Room = "Health:LeastFreeMegabytes";
@@ -16,7 +21,8 @@ internal sealed class Readiness(IDatabase database, ReferenceDataCache register,
 
     public Task<string> AskAsync()
     {
-        if (last is { } known && Stopwatch.GetElapsedTime(known.At) < Kept) return known.Answer;
+        if (last is { } known && Stopwatch.GetElapsedTime(known.At) < Kept)
+            return known.Answer;
         var answer = LookAsync();
         last = (Stopwatch.GetTimestamp(), answer);
         return answer;
@@ -27,7 +33,8 @@ internal sealed class Readiness(IDatabase database, ReferenceDataCache register,
         try
         {
             await register.RefreshAsync();
-            if (database.FreeBytes is { } free && free >> 20 < configuration.GetValue(Room, LeastRoom)) return "disk full";
+            if (database.FreeBytes is { } free && free >> 20 < configuration.GetValue(Room, LeastRoom))
+                return "disk full";
             await settings.SetAsync("ready", "");
             return Ready;
         }

@@ -21,7 +21,8 @@ internal static partial class StartFaults
     public static void CheckSettings(this WebApplication app, bool serves)
     {
         app.Services.GetService<IStartupValidator>()?.Validate();
-        if (serves) ListeningAddresses.Check(app.Configuration);
+        if (serves)
+            ListeningAddresses.Check(app.Configuration);
         CheckPostgres(app.Configuration["Database:Postgres"]);
         // a key that is none is said now, and not in the night in which it is wanted
         app.Services.GetService<BackupKey>();
@@ -29,33 +30,47 @@ internal static partial class StartFaults
 
     private static void CheckPostgres(string? connection)
     {
-        if (string.IsNullOrEmpty(connection)) return;
+        if (string.IsNullOrEmpty(connection))
+            return;
         try
         {
-            if (new NpgsqlConnectionStringBuilder(connection).Host is { Length: > 0 }) return;
+            if (new NpgsqlConnectionStringBuilder(connection).Host is { Length: > 0 })
+                return;
         }
         catch (Exception unread) when (unread is ArgumentException or FormatException)
         {
             // said below, without the text: it holds a password
         }
-        throw new ConfigurationFaultException("Database:Postgres: đề nghị ghi như Host=localhost;Database=procedures;Username=procedures;Password=….", "Database:Postgres: write it as Host=localhost;Database=procedures;Username=procedures;Password=….");
+        throw new ConfigurationFaultException(
+            "Database:Postgres: đề nghị ghi như Host=localhost;Database=procedures;Username=procedures;Password=….",
+            "Database:Postgres: write it as Host=localhost;Database=procedures;Username=procedures;Password=…."
+        );
     }
 
     /// <summary>What whoever started the program can do about it; null where it is a fault of ours, whose trace is wanted.</summary>
-    public static string? SentenceOf(Exception fault) => fault switch
-    {
-        ConfigurationFaultException => fault.Message,
-        OptionsValidationException options => string.Join('\n', options.Failures),
-        AggregateException several when several.InnerExceptions.All(inner => SentenceOf(inner) is not null) => string.Join('\n', several.InnerExceptions.Select(SentenceOf)),
-        InvalidOperationException when UnreadValue().Match(fault.Message) is { Success: true } value => Unread(value.Groups["value"].Value, value.Groups["key"].Value, value.Groups["type"].Value),
-        InvalidDataException when fault.Message.StartsWith("Failed to load configuration", StringComparison.Ordinal) =>
-            Both($"Không đọc được tệp cấu hình: {fault.InnerException?.Message}", $"The file of settings cannot be read: {fault.InnerException?.Message} {fault.Message}"),
-        NpgsqlException or SocketException when Postgres(fault) is { } sentence => sentence,
-        SqliteException sqlite => Sqlite(sqlite),
-        IOException when fault.InnerException is AddressInUseException => ListeningAddresses.Taken(fault.Message),
-        _ when fault.InnerException is { } inner => SentenceOf(inner),
-        _ => null,
-    };
+    public static string? SentenceOf(Exception fault) =>
+        fault switch
+        {
+            ConfigurationFaultException => fault.Message,
+            OptionsValidationException options => string.Join('\n', options.Failures),
+            AggregateException several when several.InnerExceptions.All(inner => SentenceOf(inner) is not null) =>
+                string.Join('\n', several.InnerExceptions.Select(SentenceOf)),
+            InvalidOperationException when UnreadValue().Match(fault.Message) is { Success: true } value => Unread(
+                value.Groups["value"].Value,
+                value.Groups["key"].Value,
+                value.Groups["type"].Value
+            ),
+            InvalidDataException
+                when fault.Message.StartsWith("Failed to load configuration", StringComparison.Ordinal) => Both(
+                $"Không đọc được tệp cấu hình: {fault.InnerException?.Message}",
+                $"The file of settings cannot be read: {fault.InnerException?.Message} {fault.Message}"
+            ),
+            NpgsqlException or SocketException when Postgres(fault) is { } sentence => sentence,
+            SqliteException sqlite => Sqlite(sqlite),
+            IOException when fault.InnerException is AddressInUseException => ListeningAddresses.Taken(fault.Message),
+            _ when fault.InnerException is { } inner => SentenceOf(inner),
+            _ => null,
+        };
 
     internal static string Both(string vi, string en) => $"{vi}\n{en}";
 
@@ -66,33 +81,69 @@ internal static partial class StartFaults
             "System.Boolean" => "true / false",
             "System.Int32" or "System.Int64" => "123",
             "System.TimeSpan" => "00:01:00",
-            _ when typeof(SmtpOptions).Assembly.GetType(type) is { IsEnum: true } names => string.Join(" / ", Enum.GetNames(names)),
+            _ when typeof(SmtpOptions).Assembly.GetType(type) is { IsEnum: true } names => string.Join(
+                " / ",
+                Enum.GetNames(names)
+            ),
             _ => type,
         };
-        return Both($"{key} không nhận giá trị “{value}”; đề nghị ghi: {wanted}.", $"{key} does not take '{value}'; write: {wanted}.");
+        return Both(
+            $"{key} không nhận giá trị “{value}”; đề nghị ghi: {wanted}.",
+            $"{key} does not take '{value}'; write: {wanted}."
+        );
     }
 
     // the message of a server names the user or the database at most, never the password
-    private static string? Postgres(Exception fault) => fault switch
-    {
-        PostgresException { SqlState: PostgresErrorCodes.InvalidPassword or PostgresErrorCodes.InvalidAuthorizationSpecification } refused =>
-            Both($"Database:Postgres: máy chủ từ chối đăng nhập ({refused.MessageText}). Đề nghị sửa Username=…;Password=….", $"Database:Postgres: the server refuses the sign-in ({refused.MessageText}). Correct Username=…;Password=…."),
-        PostgresException { SqlState: PostgresErrorCodes.InvalidCatalogName or PostgresErrorCodes.InsufficientPrivilege } refused =>
-            Both($"Database:Postgres: {refused.MessageText}. Đề nghị tạo cơ sở dữ liệu cho người dùng này (createdb --owner …).", $"Database:Postgres: {refused.MessageText}. Create the database for this user (createdb --owner …)."),
-        PostgresException other => Both($"Database:Postgres: máy chủ trả lời {other.SqlState}: {other.MessageText}.", $"Database:Postgres: the server answers {other.SqlState}: {other.MessageText}."),
-        NpgsqlException => Both($"Database:Postgres: cơ sở dữ liệu không trả lời ({fault.Message}). Đề nghị kiểm tra Host=…;Port=… và máy chủ PostgreSQL.", $"Database:Postgres: the database does not answer ({fault.Message}). Check Host=…;Port=… and whether PostgreSQL runs."),
-        _ => null,
-    };
+    private static string? Postgres(Exception fault) =>
+        fault switch
+        {
+            PostgresException
+            {
+                SqlState: PostgresErrorCodes.InvalidPassword or PostgresErrorCodes.InvalidAuthorizationSpecification
+            } refused => Both(
+                $"Database:Postgres: máy chủ từ chối đăng nhập ({refused.MessageText}). Đề nghị sửa Username=…;Password=….",
+                $"Database:Postgres: the server refuses the sign-in ({refused.MessageText}). Correct Username=…;Password=…."
+            ),
+            PostgresException
+            {
+                SqlState: PostgresErrorCodes.InvalidCatalogName or PostgresErrorCodes.InsufficientPrivilege
+            } refused => Both(
+                $"Database:Postgres: {refused.MessageText}. Đề nghị tạo cơ sở dữ liệu cho người dùng này (createdb --owner …).",
+                $"Database:Postgres: {refused.MessageText}. Create the database for this user (createdb --owner …)."
+            ),
+            PostgresException other => Both(
+                $"Database:Postgres: máy chủ trả lời {other.SqlState}: {other.MessageText}.",
+                $"Database:Postgres: the server answers {other.SqlState}: {other.MessageText}."
+            ),
+            NpgsqlException => Both(
+                $"Database:Postgres: cơ sở dữ liệu không trả lời ({fault.Message}). Đề nghị kiểm tra Host=…;Port=… và máy chủ PostgreSQL.",
+                $"Database:Postgres: the database does not answer ({fault.Message}). Check Host=…;Port=… and whether PostgreSQL runs."
+            ),
+            _ => null,
+        };
 
-    private static string Sqlite(SqliteException fault) => fault.SqliteErrorCode switch
-    {
-        8 or 14 => Both("Database:Sqlite: không mở được tệp để ghi. Đề nghị ghi tên tệp trong thư mục mà người dùng này ghi được.", "Database:Sqlite: the file cannot be opened for writing. Name a file in a folder that this user may write to."),
-        11 or 26 => Both("Database:Sqlite: tệp này không phải cơ sở dữ liệu, hoặc đã hỏng. Đề nghị ghi đúng tên tệp, hoặc khôi phục từ bản sao lưu.", "Database:Sqlite: this file is no database, or it is damaged. Name the right file, or restore a backup."),
-        13 => Both("Database:Sqlite: ổ đĩa đã đầy.", "Database:Sqlite: the disk is full."),
-        5 or 6 => Both("Database:Sqlite: một chương trình khác đang giữ tệp này.", "Database:Sqlite: another program holds this file."),
-        _ => Both($"Database:Sqlite: {fault.Message}", $"Database:Sqlite: {fault.Message}"),
-    };
+    private static string Sqlite(SqliteException fault) =>
+        fault.SqliteErrorCode switch
+        {
+            8 or 14 => Both(
+                "Database:Sqlite: không mở được tệp để ghi. Đề nghị ghi tên tệp trong thư mục mà người dùng này ghi được.",
+                "Database:Sqlite: the file cannot be opened for writing. Name a file in a folder that this user may write to."
+            ),
+            11 or 26 => Both(
+                "Database:Sqlite: tệp này không phải cơ sở dữ liệu, hoặc đã hỏng. Đề nghị ghi đúng tên tệp, hoặc khôi phục từ bản sao lưu.",
+                "Database:Sqlite: this file is no database, or it is damaged. Name the right file, or restore a backup."
+            ),
+            13 => Both("Database:Sqlite: ổ đĩa đã đầy.", "Database:Sqlite: the disk is full."),
+            5 or 6 => Both(
+                "Database:Sqlite: một chương trình khác đang giữ tệp này.",
+                "Database:Sqlite: another program holds this file."
+            ),
+            _ => Both($"Database:Sqlite: {fault.Message}", $"Database:Sqlite: {fault.Message}"),
+        };
 
-    [GeneratedRegex("Failed to convert configuration value '(?<value>.*)' at '(?<key>[^']+)' to type '(?<type>[^']+)'", RegexOptions.Singleline)]
+    [GeneratedRegex(
+        "Failed to convert configuration value '(?<value>.*)' at '(?<key>[^']+)' to type '(?<type>[^']+)'",
+        RegexOptions.Singleline
+    )]
     private static partial Regex UnreadValue();
 }

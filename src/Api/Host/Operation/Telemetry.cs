@@ -17,27 +17,45 @@ namespace Procedures.Api.Host.Operation;
 /// </summary>
 internal static class Telemetry
 {
-    private const string Key = "Metrics:Key", Collector = "OTEL_EXPORTER_OTLP_ENDPOINT", Address = "/metrics";
+    private const string Key = "Metrics:Key",
+        Collector = "OTEL_EXPORTER_OTLP_ENDPOINT",
+        Address = "/metrics";
     private const int ShortestKey = 16;
 
     public static void AddTelemetry(this WebApplicationBuilder builder)
     {
         var (key, collects) = (builder.Configuration[Key], builder.Configuration[Collector] is { Length: > 0 });
-        if (key is { Length: > 0 and < ShortestKey }) throw new ConfigurationFaultException($"{Key}: đề nghị ghi khóa dài ít nhất {ShortestKey} ký tự.", $"{Key}: write a key of at least {ShortestKey} characters.");
-        if (string.IsNullOrEmpty(key) && !collects) return;
+        if (key is { Length: > 0 and < ShortestKey })
+            throw new ConfigurationFaultException(
+                $"{Key}: đề nghị ghi khóa dài ít nhất {ShortestKey} ký tự.",
+                $"{Key}: write a key of at least {ShortestKey} characters."
+            );
+        if (string.IsNullOrEmpty(key) && !collects)
+            return;
         builder.Services.AddSingleton<WaitingMails>();
-        var telemetry = builder.Services.AddOpenTelemetry().ConfigureResource(resource => resource.AddService("procedures"));
+        var telemetry = builder
+            .Services.AddOpenTelemetry()
+            .ConfigureResource(resource => resource.AddService("procedures"));
         telemetry.WithMetrics(metrics =>
         {
             metrics.AddMeter(Measures.Meter, "Npgsql").AddAspNetCoreInstrumentation().AddRuntimeInstrumentation();
-            if (key is { Length: > 0 }) metrics.AddPrometheusExporter();
-            if (collects) metrics.AddOtlpExporter();
+            if (key is { Length: > 0 })
+                metrics.AddPrometheusExporter();
+            if (collects)
+                metrics.AddOtlpExporter();
         });
-        if (!collects) return;
-        telemetry.WithTracing(traces => traces
-            // the route says enough; an address may hold more
-            .AddAspNetCoreInstrumentation(options => options.EnrichWithHttpResponse = (activity, _) => activity.SetTag("url.path", null).SetTag("url.query", null))
-            .AddNpgsql().AddOtlpExporter());
+        if (!collects)
+            return;
+        telemetry.WithTracing(traces =>
+            traces
+                // the route says enough; an address may hold more
+                .AddAspNetCoreInstrumentation(options =>
+                    options.EnrichWithHttpResponse = (activity, _) =>
+                        activity.SetTag("url.path", null).SetTag("url.query", null)
+                )
+                .AddNpgsql()
+                .AddOtlpExporter()
+        );
     }
 
     public static void MapMetrics(this WebApplication app)
@@ -49,14 +67,29 @@ internal static class Telemetry
             return;
         }
         var wanted = Encoding.UTF8.GetBytes("Bearer " + key);
-        app.MapPrometheusScrapingEndpoint(Address).RequireAuthorization(policy => policy.RequireAssertion(asking =>
-            asking.Resource is HttpContext http && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(http.Request.Headers[HeaderNames.Authorization].ToString()), wanted)));
+        app.MapPrometheusScrapingEndpoint(Address)
+            .RequireAuthorization(policy =>
+                policy.RequireAssertion(asking =>
+                    asking.Resource is HttpContext http
+                    && CryptographicOperations.FixedTimeEquals(
+                        Encoding.UTF8.GetBytes(http.Request.Headers[HeaderNames.Authorization].ToString()),
+                        wanted
+                    )
+                )
+            );
     }
 
     /// <summary>How many mails wait, asked when the numbers are read.</summary>
     private sealed class WaitingMails
     {
         // whoever reads the numbers waits, not the host
-        public WaitingMails(IMeterFactory meters, Outbox outbox) => meters.Create(Measures.Meter).CreateObservableGauge("procedures.mails.waiting", () => outbox.CountWaitingAsync().GetAwaiter().GetResult(), description: "Mails that wait to be sent.");
+        public WaitingMails(IMeterFactory meters, Outbox outbox) =>
+            meters
+                .Create(Measures.Meter)
+                .CreateObservableGauge(
+                    "procedures.mails.waiting",
+                    () => outbox.CountWaitingAsync().GetAwaiter().GetResult(),
+                    description: "Mails that wait to be sent."
+                );
     }
 }

@@ -13,7 +13,8 @@ namespace Procedures.Api.Timers;
 [DisallowConcurrentExecution]
 internal sealed class DueJob(DueWork work, CaseClock clock) : IJob
 {
-    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) => await work.RunUrgentAsync(clock.Now, cancellationToken);
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
+        await work.RunUrgentAsync(clock.Now, cancellationToken);
 }
 
 /// <summary>Opens in the morning what the register calls for.</summary>
@@ -24,7 +25,8 @@ internal sealed class OpeningsJob(Rerouting rerouting, DailyOpenings openings, C
     {
         var now = clock.Now;
         // new work goes to the day's people
-        if (await rerouting.NextAsync(cancellationToken) > now) await openings.RunDueAsync(now, cancellationToken);
+        if (await rerouting.NextAsync(cancellationToken) > now)
+            await openings.RunDueAsync(now, cancellationToken);
     }
 }
 
@@ -32,28 +34,32 @@ internal sealed class OpeningsJob(Rerouting rerouting, DailyOpenings openings, C
 [DisallowConcurrentExecution]
 internal sealed class AnchorJob(DailyAnchor anchor, CaseClock clock) : IJob
 {
-    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) => await anchor.RunDueAsync(clock.Now, cancellationToken);
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
+        await anchor.RunDueAsync(clock.Now, cancellationToken);
 }
 
 /// <summary>Looks every night whether everybody is counted once.</summary>
 [DisallowConcurrentExecution]
 internal sealed class CountJob(NightlyCount count, CaseClock clock) : IJob
 {
-    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) => await count.RunDueAsync(clock.Now, cancellationToken);
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
+        await count.RunDueAsync(clock.Now, cancellationToken);
 }
 
 /// <summary>Goes on with recounts that a host which died has left.</summary>
 [DisallowConcurrentExecution]
 internal sealed class RecountJob(Recounts recounts) : IJob
 {
-    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) => await recounts.RunAsync(cancellationToken);
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
+        await recounts.RunAsync(cancellationToken);
 }
 
 /// <summary>Sends what waits in the outbox.</summary>
 [DisallowConcurrentExecution]
 internal sealed class OutboxJob(OutboxSender sender) : IJob
 {
-    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) => await sender.SendDueAsync(cancellationToken);
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
+        await sender.SendDueAsync(cancellationToken);
 }
 
 /// <summary>Drops uploads that no step has taken within a day, and answers that nobody asks for again.</summary>

@@ -16,7 +16,8 @@ internal static class JobsRegistration
     /// </summary>
     public static IServiceCollection AddJobs(this IServiceCollection services, IConfiguration configuration)
     {
-        if (CaseClock.Parse(configuration["Clock:Start"]) is null) AddQuartz(services, configuration["Database:Postgres"]);
+        if (CaseClock.Parse(configuration["Clock:Start"]) is null)
+            AddQuartz(services, configuration["Database:Postgres"]);
         return services;
     }
 
@@ -61,6 +62,12 @@ internal static class JobsRegistration
         services.AddQuartzHostedService(options => options.WaitForJobsToComplete = true);
     }
 
-    private static void Every<T>(IQuartzBuilder quartz, string name, TimeSpan pause) where T : IJob =>
-        quartz.ScheduleJob<T>(trigger => trigger.WithIdentity(name).WithSimpleSchedule(schedule => schedule.WithInterval(pause).RepeatForever()).StartNow());
+    private static void Every<T>(IQuartzBuilder quartz, string name, TimeSpan pause)
+        where T : IJob =>
+        quartz.ScheduleJob<T>(trigger =>
+            trigger
+                .WithIdentity(name)
+                .WithSimpleSchedule(schedule => schedule.WithInterval(pause).RepeatForever())
+                .StartNow()
+        );
 }

@@ -36,7 +36,10 @@ internal sealed class DelimitedBook(string path, string fileName, Encoding encod
         using var text = new StreamReader(path, encoding);
         var head = new char[16_384];
         var start = head.AsSpan(0, text.ReadBlock(head));
-        told = start.StartsWith("sep=", StringComparison.OrdinalIgnoreCase) && start.Length > 5 && start[5] is '\r' or '\n';
+        told =
+            start.StartsWith("sep=", StringComparison.OrdinalIgnoreCase)
+            && start.Length > 5
+            && start[5] is '\r' or '\n';
         if (told)
             return start[4];
         Span<int> found = stackalloc int[4];
@@ -60,43 +63,55 @@ internal sealed class DelimitedBook(string path, string fileName, Encoding encod
         var field = new StringBuilder();
         var fields = new List<string>();
         var (quoted, closed, number, last) = (false, false, 1, '\0');
-        for (int length; (length = text.ReadBlock(buffer)) > 0;)
-            for (var i = 0; i < length; i++)
+        for (int length; (length = text.ReadBlock(buffer)) > 0; )
+        for (var i = 0; i < length; i++)
+        {
+            var letter = buffer[i];
+            var before = last;
+            last = letter;
+            if (quoted)
             {
-                var letter = buffer[i];
-                var before = last;
-                last = letter;
-                if (quoted)
-                {
-                    if (letter == '"')
-                        (quoted, closed) = (false, true);
-                    else if (field.Append(letter).Length > LongestField)
-                        throw new UnreadableException(new Refusal("open-quote", $"Dòng {number}: thiếu dấu ngoặc kép đóng.", $"Row {number}: a closing quote is missing."));
-                }
-                else if (letter == '"' && (field.Length == 0 || closed) && !(closed && before != '"'))
-                {
-                    // a second quote right after the closing one is a quote in the text
-                    if (closed)
-                        field.Append('"');
-                    (quoted, closed) = (true, false);
-                }
-                else if (letter == separator)
-                    End();
-                else if (letter == '\n' && before == '\r')
-                    continue;
-                else if (letter is '\r' or '\n')
-                {
-                    if (fields.Count > 0 || field.Length > 0 || closed)
-                        End();
-                    number++;
-                    yield return fields;
-                    fields.Clear();
-                }
-                else if (field.Length < LongestField)
-                    field.Append(letter);
+                if (letter == '"')
+                    (quoted, closed) = (false, true);
+                else if (field.Append(letter).Length > LongestField)
+                    throw new UnreadableException(
+                        new Refusal(
+                            "open-quote",
+                            $"Dòng {number}: thiếu dấu ngoặc kép đóng.",
+                            $"Row {number}: a closing quote is missing."
+                        )
+                    );
             }
+            else if (letter == '"' && (field.Length == 0 || closed) && !(closed && before != '"'))
+            {
+                // a second quote right after the closing one is a quote in the text
+                if (closed)
+                    field.Append('"');
+                (quoted, closed) = (true, false);
+            }
+            else if (letter == separator)
+                End();
+            else if (letter == '\n' && before == '\r')
+                continue;
+            else if (letter is '\r' or '\n')
+            {
+                if (fields.Count > 0 || field.Length > 0 || closed)
+                    End();
+                number++;
+                yield return fields;
+                fields.Clear();
+            }
+            else if (field.Length < LongestField)
+                field.Append(letter);
+        }
         if (quoted && field.Length > 1_000)
-            throw new UnreadableException(new Refusal("open-quote", $"Dòng {number}: thiếu dấu ngoặc kép đóng.", $"Row {number}: a closing quote is missing."));
+            throw new UnreadableException(
+                new Refusal(
+                    "open-quote",
+                    $"Dòng {number}: thiếu dấu ngoặc kép đóng.",
+                    $"Row {number}: a closing quote is missing."
+                )
+            );
         if (fields.Count > 0 || field.Length > 0 || closed)
         {
             End();
@@ -115,7 +130,16 @@ internal sealed class DelimitedBook(string path, string fileName, Encoding encod
 /// <summary>Cells of files that know only text.</summary>
 internal static class LooseCell
 {
-    private static readonly HashSet<string> Errors = ["#N/A", "#REF!", "#VALUE!", "#NAME?", "#DIV/0!", "#NULL!", "#NUM!"];
+    private static readonly HashSet<string> Errors =
+    [
+        "#N/A",
+        "#REF!",
+        "#VALUE!",
+        "#NAME?",
+        "#DIV/0!",
+        "#NULL!",
+        "#NUM!",
+    ];
 
     public static Cell Of(string text)
     {
@@ -126,7 +150,11 @@ internal static class LooseCell
             return new Cell(CellKind.Text, text[2..^1]);
         if (text[0] == '#' && Errors.Contains(text.Trim()))
             return new Cell(CellKind.Error, text);
-        return text[0] is >= '1' and <= '9' && text.AsSpan().TrimEnd().IndexOfAnyExceptInRange('0', '9') < 0 && text.Length <= 15
-            ? new Cell(CellKind.Number, text.Trim(), double.Parse(text, CultureInfo.InvariantCulture)) : new Cell(CellKind.Text, text);
+        return
+            text[0] is >= '1' and <= '9'
+            && text.AsSpan().TrimEnd().IndexOfAnyExceptInRange('0', '9') < 0
+            && text.Length <= 15
+            ? new Cell(CellKind.Number, text.Trim(), double.Parse(text, CultureInfo.InvariantCulture))
+            : new Cell(CellKind.Text, text);
     }
 }

@@ -13,7 +13,10 @@ internal static partial class TextEncodings
             return Encoding.Unicode;
         if (head is [0xFE, 0xFF, ..])
             return Encoding.BigEndianUnicode;
-        var (even, odd) = (head.Where((b, i) => i % 2 == 0).Count(b => b == 0), head.Where((b, i) => i % 2 == 1).Count(b => b == 0));
+        var (even, odd) = (
+            head.Where((b, i) => i % 2 == 0).Count(b => b == 0),
+            head.Where((b, i) => i % 2 == 1).Count(b => b == 0)
+        );
         if (odd > head.Length / 5 && even < odd / 10)
             return Encoding.Unicode;
         if (even > head.Length / 5 && odd < even / 10)
@@ -22,7 +25,10 @@ internal static partial class TextEncodings
             return null;
         if (head is [0xEF, 0xBB, 0xBF, ..] || IsUtf8(path))
             return Encoding.UTF8;
-        if (Declared().Match(Encoding.Latin1.GetString(head)) is { Success: true } declared && CodePagesEncodingProvider.Instance.GetEncoding(declared.Groups[1].Value) is { } named)
+        if (
+            Declared().Match(Encoding.Latin1.GetString(head)) is { Success: true } declared
+            && CodePagesEncodingProvider.Instance.GetEncoding(declared.Groups[1].Value) is { } named
+        )
             return named;
         return CodePagesEncodingProvider.Instance.GetEncoding(1252);
     }
@@ -33,13 +39,16 @@ internal static partial class TextEncodings
         var (right, wrong) = (0L, 0L);
         using var file = File.OpenRead(path);
         var buffer = new byte[65_536];
-        for (int kept = 0, read; (read = file.Read(buffer, kept, buffer.Length - kept)) > 0;)
+        for (int kept = 0, read; (read = file.Read(buffer, kept, buffer.Length - kept)) > 0; )
         {
             ReadOnlySpan<byte> rest = buffer.AsSpan(0, kept + read);
             while (rest.IndexOfAnyInRange((byte)0x80, (byte)0xFF) is >= 0 and var at)
             {
                 rest = rest[at..];
-                if (rest.Length < 4 && Rune.DecodeFromUtf8(rest, out _, out _) == System.Buffers.OperationStatus.NeedMoreData)
+                if (
+                    rest.Length < 4
+                    && Rune.DecodeFromUtf8(rest, out _, out _) == System.Buffers.OperationStatus.NeedMoreData
+                )
                     break;
                 if (Rune.DecodeFromUtf8(rest, out _, out var used) == System.Buffers.OperationStatus.Done)
                     right++;

@@ -14,20 +14,35 @@ public readonly record struct SheetValue
     internal SheetStyle Style { get; private init; }
 
     public static implicit operator SheetValue(string? text) => new() { Text = text };
+
     public static implicit operator SheetValue(int? number) => new() { Number = number };
+
     public static implicit operator SheetValue(decimal? number) => new() { Number = number };
-    public static implicit operator SheetValue(DateOnly? day) => new() { Number = day?.DayNumber - DateOnly.FromDateTime(Start).DayNumber, Style = SheetStyle.Day };
+
+    public static implicit operator SheetValue(DateOnly? day) =>
+        new() { Number = day?.DayNumber - DateOnly.FromDateTime(Start).DayNumber, Style = SheetStyle.Day };
 
     /// <summary>With the time of day in Vietnam, to the minute.</summary>
-    public static implicit operator SheetValue(DateTimeOffset? moment) => new() { Number = moment is { } at ? Math.Round(Math.Floor((decimal)(at.ToOffset(TimeSpan.FromHours(7)).DateTime - Start).TotalMinutes) / 1440, 10) : null, Style = SheetStyle.Moment };
+    public static implicit operator SheetValue(DateTimeOffset? moment) =>
+        new()
+        {
+            Number = moment is { } at
+                ? Math.Round(
+                    Math.Floor((decimal)(at.ToOffset(TimeSpan.FromHours(7)).DateTime - Start).TotalMinutes) / 1440,
+                    10
+                )
+                : null,
+            Style = SheetStyle.Moment,
+        };
 
     /// <summary>A day that is known in part only is written as it is known: 1961.</summary>
-    public static implicit operator SheetValue(KnownDay? day) => day switch
-    {
-        null => default,
-        { Part: KnownPart.Day } known => (SheetValue)(DateOnly?)known.First,
-        { } known => new() { Text = known.ToString() },
-    };
+    public static implicit operator SheetValue(KnownDay? day) =>
+        day switch
+        {
+            null => default,
+            { Part: KnownPart.Day } known => (SheetValue)(DateOnly?)known.First,
+            { } known => new() { Text = known.ToString() },
+        };
 
     /// <summary>A part of a whole in per cent, for a column that says so; nothing where there is no whole.</summary>
     public static SheetValue Share(int part, int whole) => whole == 0 ? default : (decimal?)Percent.Cut(part, whole);
@@ -36,7 +51,12 @@ public readonly record struct SheetValue
 }
 
 /// <summary>How a number is shown; as the styles of a workbook are counted.</summary>
-internal enum SheetStyle { Plain = 0, Day = 3, Moment = 6 }
+internal enum SheetStyle
+{
+    Plain = 0,
+    Day = 3,
+    Moment = 6,
+}
 
 /// <param name="Width">in characters</param>
 public sealed record SheetColumn(string Title, double Width = 18);

@@ -14,7 +14,13 @@ public sealed partial class SheetWriter : IDisposable
 {
     public const string ContentType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
-    private const int LongestText = 32_767, AsText = 1, QuotedText = 2, Header = 4, Title = 5, BrokenText = 7, BrokenQuotedText = 8;
+    private const int LongestText = 32_767,
+        AsText = 1,
+        QuotedText = 2,
+        Header = 4,
+        Title = 5,
+        BrokenText = 7,
+        BrokenQuotedText = 8;
 
     /// <summary>Columns of this width break long texts into lines, so that paper has them whole.</summary>
     private const double Wide = 40;
@@ -25,7 +31,8 @@ public sealed partial class SheetWriter : IDisposable
     private readonly ZipArchive zip;
     private readonly XmlWriter sheet;
     private readonly string name;
-    private readonly int width, headerRow;
+    private readonly int width,
+        headerRow;
     private readonly bool[] breaks;
     private readonly string[] letters;
     private readonly char[] beginning = new char[128];
@@ -35,15 +42,34 @@ public sealed partial class SheetWriter : IDisposable
     public SheetWriter(Stream to, string name, IReadOnlyList<SheetColumn> columns, params IReadOnlyList<string> above)
     {
         zip = new ZipArchive(to, ZipArchiveMode.Create, leaveOpen: true);
-        this.name = SheetName().Replace(name, " ") is { Length: > 31 } longer ? longer[..31] : SheetName().Replace(name, " ");
-        (width, headerRow, breaks) = (columns.Count, above.Count + 1, [.. columns.Select(column => column.Width >= Wide)]);
+        this.name = SheetName().Replace(name, " ") is { Length: > 31 } longer
+            ? longer[..31]
+            : SheetName().Replace(name, " ");
+        (width, headerRow, breaks) = (
+            columns.Count,
+            above.Count + 1,
+            [.. columns.Select(column => column.Width >= Wide)]
+        );
         letters = [.. columns.Select((_, column) => XlsxBook.Letters(column))];
-        sheet = XmlWriter.Create(zip.CreateEntry("xl/worksheets/sheet1.xml", CompressionLevel.Fastest).Open(), new XmlWriterSettings { Encoding = new UTF8Encoding(false), CloseOutput = true });
+        sheet = XmlWriter.Create(
+            zip.CreateEntry("xl/worksheets/sheet1.xml", CompressionLevel.Fastest).Open(),
+            new XmlWriterSettings { Encoding = new UTF8Encoding(false), CloseOutput = true }
+        );
         sheet.WriteStartElement("worksheet", "http://schemas.openxmlformats.org/spreadsheetml/2006/main");
         sheet.WriteRaw("""<sheetPr><pageSetUpPr fitToPage="1"/></sheetPr><sheetViews><sheetView workbookViewId="0">""");
-        sheet.WriteRaw(string.Create(CultureInfo.InvariantCulture, $"""<pane ySplit="{headerRow}" topLeftCell="A{headerRow + 1}" activePane="bottomLeft" state="frozen"/></sheetView></sheetViews><cols>"""));
+        sheet.WriteRaw(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"""<pane ySplit="{headerRow}" topLeftCell="A{headerRow + 1}" activePane="bottomLeft" state="frozen"/></sheetView></sheetViews><cols>"""
+            )
+        );
         foreach (var (i, column) in columns.Index())
-            sheet.WriteRaw(string.Create(CultureInfo.InvariantCulture, $"""<col min="{i + 1}" max="{i + 1}" width="{column.Width}" customWidth="1"/>"""));
+            sheet.WriteRaw(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"""<col min="{i + 1}" max="{i + 1}" width="{column.Width}" customWidth="1"/>"""
+                )
+            );
         sheet.WriteRaw("</cols>");
         sheet.WriteStartElement("sheetData");
         foreach (var line in above)
@@ -68,7 +94,20 @@ public sealed partial class SheetWriter : IDisposable
             else if (Clean(values[column].Text) is { Length: > 0 } text)
             {
                 var quoted = text[0] is '=' or '+' or '-' or '@' or '\t' or '\r' or '\n';
-                Begin(column, style ?? (column < width && breaks[column] ? quoted ? BrokenQuotedText : BrokenText : quoted ? QuotedText : AsText), " t=\"inlineStr\"><is><t xml:space=\"preserve\">");
+                Begin(
+                    column,
+                    style
+                        ?? (
+                            column < width && breaks[column]
+                                ? quoted
+                                    ? BrokenQuotedText
+                                    : BrokenText
+                                : quoted
+                                    ? QuotedText
+                                    : AsText
+                        ),
+                    " t=\"inlineStr\"><is><t xml:space=\"preserve\">"
+                );
                 sheet.WriteString(text);
                 sheet.WriteRaw("</t></is></c>");
             }
@@ -79,7 +118,13 @@ public sealed partial class SheetWriter : IDisposable
     /// <summary>There are millions of cells: only their text goes through what escapes it.</summary>
     private void Begin(int column, int style, string inside)
     {
-        beginning.AsSpan().TryWrite(CultureInfo.InvariantCulture, $"<c r=\"{(column < width ? letters[column] : XlsxBook.Letters(column))}{row}\" s=\"{style}\"{inside}", out var length);
+        beginning
+            .AsSpan()
+            .TryWrite(
+                CultureInfo.InvariantCulture,
+                $"<c r=\"{(column < width ? letters[column] : XlsxBook.Letters(column))}{row}\" s=\"{style}\"{inside}",
+                out var length
+            );
         sheet.WriteRaw(beginning, 0, length);
     }
 
@@ -91,7 +136,9 @@ public sealed partial class SheetWriter : IDisposable
         if (text.Length > LongestText)
             text = text[..LongestText];
         if (text.AsSpan().ContainsAnyExceptInRange(' ', '\uD7FF') && text.Any(letter => !XmlConvert.IsXmlChar(letter)))
-            text = string.Concat(text.EnumerateRunes().Where(rune => rune.Value >= 0x10000 || XmlConvert.IsXmlChar((char)rune.Value)));
+            text = string.Concat(
+                text.EnumerateRunes().Where(rune => rune.Value >= 0x10000 || XmlConvert.IsXmlChar((char)rune.Value))
+            );
         return text.Contains("_x", StringComparison.Ordinal) ? Escape().Replace(text, "_x005F_x$1_") : text;
     }
 
@@ -101,28 +148,51 @@ public sealed partial class SheetWriter : IDisposable
         var (last, title) = (XlsxBook.Letters(width - 1), $"'{name.Replace("'", "''", StringComparison.Ordinal)}'");
         var table = string.Create(CultureInfo.InvariantCulture, $"A{headerRow}:{last}{row}");
         sheet.WriteEndElement();
-        sheet.WriteRaw($"""<autoFilter ref="{table}"/><pageMargins left="0.4" right="0.4" top="0.6" bottom="0.6" header="0.3" footer="0.3"/><pageSetup paperSize="9" orientation="landscape" fitToHeight="0"/>""");
+        sheet.WriteRaw(
+            $"""<autoFilter ref="{table}"/><pageMargins left="0.4" right="0.4" top="0.6" bottom="0.6" header="0.3" footer="0.3"/><pageSetup paperSize="9" orientation="landscape" fitToHeight="0"/>"""
+        );
         sheet.WriteRaw("<headerFooter><oddFooter>&amp;C&amp;P/&amp;N</oddFooter></headerFooter>");
         sheet.WriteEndElement();
         sheet.Dispose();
         var names = string.Create(CultureInfo.InvariantCulture, $"{title}!${headerRow}:${headerRow}");
         var filter = string.Create(CultureInfo.InvariantCulture, $"{title}!$A${headerRow}:${last}${row}");
-        Part("xl/workbook.xml", $"""
-            <workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"><sheets><sheet name="{Xml(name)}" sheetId="1" r:id="rId1"/></sheets><definedNames><definedName name="_xlnm._FilterDatabase" localSheetId="0" hidden="1">{Xml(filter)}</definedName><definedName name="_xlnm.Print_Titles" localSheetId="0">{Xml(names)}</definedName></definedNames></workbook>
-            """);
-        Part("xl/_rels/workbook.xml.rels", """
+        Part(
+            "xl/workbook.xml",
+            $"""
+            <workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"><sheets><sheet name="{Xml(
+                name
+            )}" sheetId="1" r:id="rId1"/></sheets><definedNames><definedName name="_xlnm._FilterDatabase" localSheetId="0" hidden="1">{Xml(
+                filter
+            )}</definedName><definedName name="_xlnm.Print_Titles" localSheetId="0">{Xml(
+                names
+            )}</definedName></definedNames></workbook>
+            """
+        );
+        Part(
+            "xl/_rels/workbook.xml.rels",
+            """
             <Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships"><Relationship Id="rId1" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/worksheet" Target="worksheets/sheet1.xml"/><Relationship Id="rId2" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/styles" Target="styles.xml"/></Relationships>
-            """);
-        Part("_rels/.rels", """
+            """
+        );
+        Part(
+            "_rels/.rels",
+            """
             <Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships"><Relationship Id="rId1" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/officeDocument" Target="xl/workbook.xml"/></Relationships>
-            """);
-        Part("[Content_Types].xml", $"""
+            """
+        );
+        Part(
+            "[Content_Types].xml",
+            $"""
             <Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/><Default Extension="xml" ContentType="application/xml"/><Override PartName="/xl/workbook.xml" ContentType="{ContentType}.main+xml"/><Override PartName="/xl/worksheets/sheet1.xml" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.worksheet+xml"/><Override PartName="/xl/styles.xml" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.styles+xml"/></Types>
-            """);
+            """
+        );
         // in the order of the constants above and of SheetStyle
-        Part("xl/styles.xml", """
+        Part(
+            "xl/styles.xml",
+            """
             <styleSheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><numFmts count="2"><numFmt numFmtId="164" formatCode="dd/mm/yyyy"/><numFmt numFmtId="165" formatCode="dd/mm/yyyy\ hh:mm"/></numFmts><fonts count="2"><font><sz val="11"/><name val="Times New Roman"/></font><font><b/><sz val="11"/><name val="Times New Roman"/></font></fonts><fills count="3"><fill><patternFill patternType="none"/></fill><fill><patternFill patternType="gray125"/></fill><fill><patternFill patternType="solid"><fgColor rgb="FFEDEDED"/></patternFill></fill></fills><borders count="1"><border/></borders><cellStyleXfs count="1"><xf numFmtId="0" fontId="0"/></cellStyleXfs><cellXfs count="9"><xf numFmtId="0" fontId="0" applyAlignment="1"><alignment vertical="top"/></xf><xf numFmtId="49" fontId="0" applyNumberFormat="1" applyAlignment="1"><alignment vertical="top"/></xf><xf numFmtId="49" fontId="0" quotePrefix="1" applyNumberFormat="1" applyAlignment="1"><alignment vertical="top"/></xf><xf numFmtId="164" fontId="0" applyNumberFormat="1" applyAlignment="1"><alignment vertical="top"/></xf><xf numFmtId="49" fontId="1" fillId="2" applyFont="1" applyFill="1" applyAlignment="1"><alignment vertical="center" wrapText="1"/></xf><xf numFmtId="49" fontId="1" applyFont="1"/><xf numFmtId="165" fontId="0" applyNumberFormat="1" applyAlignment="1"><alignment vertical="top"/></xf><xf numFmtId="49" fontId="0" applyNumberFormat="1" applyAlignment="1"><alignment vertical="top" wrapText="1"/></xf><xf numFmtId="49" fontId="0" quotePrefix="1" applyNumberFormat="1" applyAlignment="1"><alignment vertical="top" wrapText="1"/></xf></cellXfs></styleSheet>
-            """);
+            """
+        );
         zip.Dispose();
     }
 

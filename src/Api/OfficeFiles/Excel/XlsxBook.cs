@@ -13,7 +13,14 @@ namespace Procedures.Api.OfficeFiles.Excel;
 /// </summary>
 internal sealed partial class XlsxBook : Book
 {
-    private static readonly XmlReaderSettings Settings = new() { CloseInput = true, IgnoreComments = true, IgnoreWhitespace = true, IgnoreProcessingInstructions = true, DtdProcessing = DtdProcessing.Prohibit };
+    private static readonly XmlReaderSettings Settings = new()
+    {
+        CloseInput = true,
+        IgnoreComments = true,
+        IgnoreWhitespace = true,
+        IgnoreProcessingInstructions = true,
+        DtdProcessing = DtdProcessing.Prohibit,
+    };
 
     private readonly string path;
     private readonly List<(SheetName Name, string Entry)> sheets = [];
@@ -33,14 +40,28 @@ internal sealed partial class XlsxBook : Book
         var targets = new Dictionary<string, string>();
         using (var xml = Open(zip, "xl/_rels/workbook.xml.rels"))
             while (xml.Read())
-                if (xml is { NodeType: XmlNodeType.Element, LocalName: "Relationship" } && xml.GetAttribute("Type")?.EndsWith("/worksheet", StringComparison.Ordinal) == true)
+                if (
+                    xml is { NodeType: XmlNodeType.Element, LocalName: "Relationship" }
+                    && xml.GetAttribute("Type")?.EndsWith("/worksheet", StringComparison.Ordinal) == true
+                )
                     targets[xml.GetAttribute("Id") ?? ""] = Resolve(xml.GetAttribute("Target") ?? "");
         using (var xml = Open(zip, "xl/workbook.xml"))
             while (xml.Read())
                 if (xml is { NodeType: XmlNodeType.Element, LocalName: "workbookPr" })
                     since1904 = xml.GetAttribute("date1904") is "1" or "true";
-                else if (xml is { NodeType: XmlNodeType.Element, LocalName: "sheet" } && targets.TryGetValue(Relation(xml), out var entry))
-                    sheets.Add((new SheetName(xml.GetAttribute("name") ?? "", xml.GetAttribute("state") is "hidden" or "veryHidden"), entry));
+                else if (
+                    xml is { NodeType: XmlNodeType.Element, LocalName: "sheet" }
+                    && targets.TryGetValue(Relation(xml), out var entry)
+                )
+                    sheets.Add(
+                        (
+                            new SheetName(
+                                xml.GetAttribute("name") ?? "",
+                                xml.GetAttribute("state") is "hidden" or "veryHidden"
+                            ),
+                            entry
+                        )
+                    );
         if (zip.GetEntry("xl/styles.xml") is not null)
             using (var xml = Open(zip, "xl/styles.xml"))
                 styles = XlsxStyles.Read(xml);
@@ -51,7 +72,9 @@ internal sealed partial class XlsxBook : Book
     }
 
     public override IReadOnlyList<SheetName> Sheets { get; }
+
     public override IReadOnlyList<Merge> Merges(int sheet) => merges.GetValueOrDefault(sheet) ?? [];
+
     public override string PageHeader(int sheet) => headers.GetValueOrDefault(sheet) ?? "";
 
     public override IEnumerable<BookRow> Rows(int sheet)
@@ -68,7 +91,14 @@ internal sealed partial class XlsxBook : Book
                 continue;
             if (xml.LocalName == "row")
             {
-                number = int.TryParse(xml.GetAttribute("r"), NumberStyles.None, CultureInfo.InvariantCulture, out var told) ? told : number + 1;
+                number = int.TryParse(
+                    xml.GetAttribute("r"),
+                    NumberStyles.None,
+                    CultureInfo.InvariantCulture,
+                    out var told
+                )
+                    ? told
+                    : number + 1;
                 row.Begin(number, xml.GetAttribute("hidden") is "1" or "true" || xml.GetAttribute("ht") == "0");
                 if (!xml.IsEmptyElement)
                     ReadCells(xml, row, text);
@@ -96,10 +126,15 @@ internal sealed partial class XlsxBook : Book
                 if (xml.LocalName == "r")
                     column = ColumnOf(xml.Value);
                 else if (xml.LocalName == "s")
-                    style = int.TryParse(xml.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var known) ? known : -1;
+                    style = int.TryParse(xml.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var known)
+                        ? known
+                        : -1;
                 else if (xml.LocalName == "t")
                     // s: a text by number, str: of a formula, inlineStr, e: error, b: yes or no, d: a day as text
-                    type = xml.Value is "str" or "inlineStr" or "d" ? 't' : xml.Value is "s" or "e" or "b" ? xml.Value[0] : 'n';
+                    type =
+                        xml.Value is "str" or "inlineStr" or "d" ? 't'
+                        : xml.Value is "s" or "e" or "b" ? xml.Value[0]
+                        : 'n';
             xml.MoveToElement();
             next = column + 1;
             if (!xml.IsEmptyElement)
@@ -119,11 +154,18 @@ internal sealed partial class XlsxBook : Book
             if (raw.IsWhiteSpace())
                 continue;
             if (type == 's')
-                cell = int.TryParse(raw, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && strings[number] is var shared && !string.IsNullOrWhiteSpace(shared)
-                    ? new Cell(CellKind.Text, Unescaped(shared), Indent: style.Indent) : default;
+                cell =
+                    int.TryParse(raw, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                    && strings[number] is var shared
+                    && !string.IsNullOrWhiteSpace(shared)
+                        ? new Cell(CellKind.Text, Unescaped(shared), Indent: style.Indent)
+                        : default;
             else if (type == 'e')
                 cell = new Cell(CellKind.Error, raw.ToString());
-            else if (type != 'n' || !double.TryParse(raw, NumberStyles.Float, CultureInfo.InvariantCulture, out var value))
+            else if (
+                type != 'n'
+                || !double.TryParse(raw, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
+            )
                 cell = new Cell(CellKind.Text, Unescaped(raw.ToString()), Indent: style.Indent);
             else if (style.Day is { } shown)
                 cell = new Cell(CellKind.Day, raw.ToString(), value + (since1904 ? 1462 : 0), shown);
@@ -135,11 +177,20 @@ internal sealed partial class XlsxBook : Book
 
     // 9.9066900001E10 is how some programs write 99066900001
     private static string Digits(ReadOnlySpan<char> raw, double value) =>
-        raw.ContainsAny('E', 'e') && Math.Abs(value) < 1e15 ? ((decimal)value).ToString(CultureInfo.InvariantCulture) : raw.ToString();
+        raw.ContainsAny('E', 'e') && Math.Abs(value) < 1e15
+            ? ((decimal)value).ToString(CultureInfo.InvariantCulture)
+            : raw.ToString();
 
     /// <summary>Excel writes letters that XML cannot carry by their numbers.</summary>
     private static string Unescaped(string text) =>
-        text.Contains("_x", StringComparison.Ordinal) ? Escaped().Replace(text, letter => ((char)int.Parse(letter.Groups[1].Value, NumberStyles.HexNumber, CultureInfo.InvariantCulture)).ToString()) : text;
+        text.Contains("_x", StringComparison.Ordinal)
+            ? Escaped()
+                .Replace(text, letter =>
+                    (
+                        (char)int.Parse(letter.Groups[1].Value, NumberStyles.HexNumber, CultureInfo.InvariantCulture)
+                    ).ToString()
+                )
+            : text;
 
     [GeneratedRegex("_x([0-9A-Fa-f]{4})_", RegexOptions.CultureInvariant)]
     private static partial Regex Escaped();
@@ -173,7 +224,8 @@ internal sealed partial class XlsxBook : Book
     }
 
     /// <summary>Column 27 is "AB".</summary>
-    internal static string Letters(int column) => column < 26 ? ((char)('A' + column)).ToString() : Letters(column / 26 - 1) + (char)('A' + column % 26);
+    internal static string Letters(int column) =>
+        column < 26 ? ((char)('A' + column)).ToString() : Letters(column / 26 - 1) + (char)('A' + column % 26);
 
     private static Merge? Area(string? reference)
     {
@@ -181,6 +233,14 @@ internal sealed partial class XlsxBook : Book
             return null;
         return new Merge(first, ColumnOf(from), last, ColumnOf(to));
 
-        static int? Row(string cell) => int.TryParse(cell.TrimStart([.. "ABCDEFGHIJKLMNOPQRSTUVWXYZ"]), NumberStyles.None, CultureInfo.InvariantCulture, out var row) ? row : null;
+        static int? Row(string cell) =>
+            int.TryParse(
+                cell.TrimStart([.. "ABCDEFGHIJKLMNOPQRSTUVWXYZ"]),
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var row
+            )
+                ? row
+                : null;
     }
 }

@@ -16,7 +16,13 @@ internal sealed class XlsxStrings
     private int used;
 
     public string this[int number] =>
-        number < 0 || number >= ends.Count ? "" : Encoding.UTF8.GetString(bytes, number == 0 ? 0 : ends[number - 1], ends[number] - (number == 0 ? 0 : ends[number - 1]));
+        number < 0 || number >= ends.Count
+            ? ""
+            : Encoding.UTF8.GetString(
+                bytes,
+                number == 0 ? 0 : ends[number - 1],
+                ends[number] - (number == 0 ? 0 : ends[number - 1])
+            );
 
     public static XlsxStrings Read(XmlReader xml)
     {
@@ -55,9 +61,18 @@ internal sealed class XmlText
         {
             if (xml.LocalName == "rPh")
                 reading = xml.NodeType == XmlNodeType.Element && !xml.IsEmptyElement ? xml.Depth : int.MaxValue;
-            if (xml.Depth > reading || xml.NodeType is not (XmlNodeType.Text or XmlNodeType.CDATA or XmlNodeType.SignificantWhitespace or XmlNodeType.Whitespace))
+            if (
+                xml.Depth > reading
+                || xml.NodeType
+                    is not (
+                        XmlNodeType.Text
+                        or XmlNodeType.CDATA
+                        or XmlNodeType.SignificantWhitespace
+                        or XmlNodeType.Whitespace
+                    )
+            )
                 continue;
-            for (int read; (read = xml.ReadValueChunk(buffer, length, buffer.Length - length)) > 0;)
+            for (int read; (read = xml.ReadValueChunk(buffer, length, buffer.Length - length)) > 0; )
                 if ((length += read) == buffer.Length)
                     throw new UnreadableException(ReadRefusals.Damaged);
         }

@@ -10,7 +10,8 @@ internal sealed partial class XlsxStyles
 {
     private readonly List<(KnownPart? Day, byte Indent)> styles = [];
 
-    public (KnownPart? Day, byte Indent) this[int style] => style >= 0 && style < styles.Count ? styles[style] : default;
+    public (KnownPart? Day, byte Indent) this[int style] =>
+        style >= 0 && style < styles.Count ? styles[style] : default;
 
     public static XlsxStyles Read(XmlReader xml)
     {
@@ -42,24 +43,36 @@ internal sealed partial class XlsxStyles
     internal static KnownPart? Shown(string format)
     {
         var bare = Literal().Replace(format.Split(';')[0], "").ToLowerInvariant();
-        if (bare.Contains("general", StringComparison.Ordinal) || bare.Contains('0', StringComparison.Ordinal) || bare.Contains('#', StringComparison.Ordinal))
+        if (
+            bare.Contains("general", StringComparison.Ordinal)
+            || bare.Contains('0', StringComparison.Ordinal)
+            || bare.Contains('#', StringComparison.Ordinal)
+        )
             return null;
         return bare.Contains('d', StringComparison.Ordinal) ? KnownPart.Day
             : !bare.Contains('y', StringComparison.Ordinal) ? null
-            : bare.Contains('m', StringComparison.Ordinal) ? KnownPart.Month : KnownPart.Year;
+            : bare.Contains('m', StringComparison.Ordinal) ? KnownPart.Month
+            : KnownPart.Year;
     }
 
-    private static KnownPart? BuiltIn(int format) => format switch
-    {
-        17 => KnownPart.Month,
-        >= 14 and <= 16 or 22 or >= 27 and <= 31 or 36 or >= 50 and <= 58 => KnownPart.Day,
-        _ => null,
-    };
+    private static KnownPart? BuiltIn(int format) =>
+        format switch
+        {
+            17 => KnownPart.Month,
+            >= 14 and <= 16 or 22 or >= 27 and <= 31 or 36 or >= 50 and <= 58 => KnownPart.Day,
+            _ => null,
+        };
 
-    private static int Number(XmlReader xml, string attribute) => int.TryParse(xml.GetAttribute(attribute), NumberStyles.Integer, CultureInfo.InvariantCulture, out var number) ? number : 0;
+    private static int Number(XmlReader xml, string attribute) =>
+        int.TryParse(xml.GetAttribute(attribute), NumberStyles.Integer, CultureInfo.InvariantCulture, out var number)
+            ? number
+            : 0;
 
-    [GeneratedRegex("""
-        "[^"]*"|\[[^\]]*\]|\\.|_.|\*.
-        """, RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            "[^"]*"|\[[^\]]*\]|\\.|_.|\*.
+            """,
+        RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Literal();
 }

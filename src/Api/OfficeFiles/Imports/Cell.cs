@@ -2,12 +2,25 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-public enum CellKind : byte { Empty, Text, Number, Day, Error }
+public enum CellKind : byte
+{
+    Empty,
+    Text,
+    Number,
+    Day,
+    Error,
+}
 
 /// <summary>A cell as the file stores it. A day has the number by which Excel counts days since 1900.</summary>
 /// <param name="Shown">how much of a day its format shows: "4/1988" typed into Excel is stored as 1-4-1988</param>
 /// <param name="Indent">how far the text is moved in</param>
-public readonly record struct Cell(CellKind Kind, string? Raw, double Number = 0, KnownPart Shown = KnownPart.Day, byte Indent = 0)
+public readonly record struct Cell(
+    CellKind Kind,
+    string? Raw,
+    double Number = 0,
+    KnownPart Shown = KnownPart.Day,
+    byte Indent = 0
+)
 {
     public string Text => Raw ?? "";
     public bool IsEmpty => Kind == CellKind.Empty;
@@ -23,6 +36,7 @@ public sealed class BookRow
 
     public int Number { get; private set; }
     public bool Hidden { get; private set; }
+
     /// <summary>One more than the last column that has something.</summary>
     public int Width { get; private set; }
 
@@ -44,7 +58,14 @@ public sealed class BookRow
         Width = Math.Max(Width, column + 1);
     }
 
-    public BookRow Copy() => new() { cells = cells.AsSpan(0, Width).ToArray(), Number = Number, Hidden = Hidden, Width = Width };
+    public BookRow Copy() =>
+        new()
+        {
+            cells = cells.AsSpan(0, Width).ToArray(),
+            Number = Number,
+            Hidden = Hidden,
+            Width = Width,
+        };
 }
 
 /// <summary>Cells that were joined into one; columns and rows from the first to the last, both included. Columns count from 0.</summary>

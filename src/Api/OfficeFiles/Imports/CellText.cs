@@ -19,7 +19,9 @@ public static class CellText
                 if (clean.Length > 0 && clean[^1] != ' ')
                     clean.Append(' ');
             }
-            else if (CharUnicodeInfo.GetUnicodeCategory(letter) is not (UnicodeCategory.Control or UnicodeCategory.Format))
+            else if (
+                CharUnicodeInfo.GetUnicodeCategory(letter) is not (UnicodeCategory.Control or UnicodeCategory.Format)
+            )
                 clean.Append(letter);
         return clean.ToString().TrimEnd();
     }

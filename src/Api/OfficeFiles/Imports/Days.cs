@@ -7,8 +7,23 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>Days as people write them: the day first, always.</summary>
 internal static class Days
 {
-    private const int FirstYear = 1900, LastYear = 2100;
-    private static readonly string[] EnglishMonths = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
+    private const int FirstYear = 1900,
+        LastYear = 2100;
+    private static readonly string[] EnglishMonths =
+    [
+        "jan",
+        "feb",
+        "mar",
+        "apr",
+        "may",
+        "jun",
+        "jul",
+        "aug",
+        "sep",
+        "oct",
+        "nov",
+        "dec",
+    ];
 
     /// <summary>The days of a cell, in its order. Null: what stands there is no day.</summary>
     /// <param name="text">cleaned</param>
@@ -46,13 +61,22 @@ internal static class Days
 
     /// <summary>Day and month the other way round; null when that is no day.</summary>
     public static KnownDay? Exchanged(KnownDay day) =>
-        day is { Part: KnownPart.Day, First.Day: <= 12 } ? new KnownDay(new DateOnly(day.First.Year, day.First.Day, day.First.Month)) : null;
+        day is { Part: KnownPart.Day, First.Day: <= 12 }
+            ? new KnownDay(new DateOnly(day.First.Year, day.First.Day, day.First.Month))
+            : null;
 
     /// <summary>A day that can only have been written with the month first, as Excel does in other countries: "6/14/1966".</summary>
     public static KnownDay? MonthFirst(string text, DateOnly today)
     {
         var parts = text.Split(' ')[0].Split('/', '-', '.');
-        return parts.Length == 3 && parts[0].Length <= 2 && parts[1].Length <= 2 && One(text, today) is null && One($"{parts[1]}/{parts[0]}/{parts[2]}", today) is { Part: KnownPart.Day } day ? day : null;
+        return
+            parts.Length == 3
+            && parts[0].Length <= 2
+            && parts[1].Length <= 2
+            && One(text, today) is null
+            && One($"{parts[1]}/{parts[0]}/{parts[2]}", today) is { Part: KnownPart.Day } day
+            ? day
+            : null;
     }
 
     private static KnownDay? One(string text, DateOnly today)
@@ -62,7 +86,7 @@ internal static class Days
         var clock = text.IndexOf(':', StringComparison.Ordinal);
         // "1996-05-01T00:00:00", "01/05/1996 0:00": an hour says nothing here
         var end = clock < 0 ? text.Length : text.AsSpan(0, clock).LastIndexOfAny('T', ' ');
-        for (var i = 0; i < end;)
+        for (var i = 0; i < end; )
         {
             var from = i;
             if (char.IsAsciiDigit(text[i]))
@@ -71,16 +95,36 @@ internal static class Days
                     i++;
                 if (i - from > 8 || numbers.Count == 3)
                     return null;
-                numbers.Add((int.Parse(text.AsSpan(from, i - from), NumberStyles.None, CultureInfo.InvariantCulture), i - from));
+                numbers.Add(
+                    (int.Parse(text.AsSpan(from, i - from), NumberStyles.None, CultureInfo.InvariantCulture), i - from)
+                );
             }
             else if (char.IsLetter(text[i]))
             {
                 while (i < end && char.IsLetter(text[i]))
                     i++;
                 var word = text[from..i].ToLowerInvariant();
-                if (word is "ngày" or "ngay" or "tháng" or "thang" or "năm" or "nam" or "sinh" or "mùng" or "mồng" or "t" or "th")
+                if (
+                    word
+                    is "ngày"
+                        or "ngay"
+                        or "tháng"
+                        or "thang"
+                        or "năm"
+                        or "nam"
+                        or "sinh"
+                        or "mùng"
+                        or "mồng"
+                        or "t"
+                        or "th"
+                )
                     continue;
-                if (named is not null || word.Length < 3 || Array.FindIndex(EnglishMonths, month => word.StartsWith(month, StringComparison.Ordinal)) is not (>= 0 and var found))
+                if (
+                    named is not null
+                    || word.Length < 3
+                    || Array.FindIndex(EnglishMonths, month => word.StartsWith(month, StringComparison.Ordinal))
+                        is not (>= 0 and var found)
+                )
                     return null;
                 named = numbers.Count;
                 numbers.Add((found + 1, 2));
@@ -92,10 +136,18 @@ internal static class Days
         {
             [var alone] when named is null => Alone(alone.Value, alone.Figures, today),
             [var year, var month] when year.Figures == 4 && month.Figures <= 2 => Day(0, month.Value, year.Value),
-            [var month, var year] when year.Figures == 4 || (year.Figures == 2 && year.Value > 12) => Day(0, month.Value, Year(year, today)),
+            [var month, var year] when year.Figures == 4 || (year.Figures == 2 && year.Value > 12) => Day(
+                0,
+                month.Value,
+                Year(year, today)
+            ),
             [var year, var month, var day] when year.Figures == 4 => Day(day.Value, month.Value, year.Value),
             [var month, var day, var year] when named == 0 => Day(day.Value, month.Value, Year(year, today)),
-            [var day, var month, var year] when year.Figures is 2 or 4 => Day(day.Value, month.Value, Year(year, today)),
+            [var day, var month, var year] when year.Figures is 2 or 4 => Day(
+                day.Value,
+                month.Value,
+                Year(year, today)
+            ),
             _ => null,
         };
     }
@@ -104,20 +156,29 @@ internal static class Days
         year.Figures > 2 ? year.Value : year.Value + (2000 + year.Value > today.Year ? 1900 : 2000);
 
     // 1961, 61, 01051996, 1051996 (its zero lost), 010596, 19960501, 041988, or a day as Excel counts it
-    private static KnownDay? Alone(int number, int figures, DateOnly today) => figures switch
-    {
-        2 => Day(0, 0, Year((number, 2), today)),
-        4 when number is >= FirstYear and <= LastYear => Day(0, 0, number),
-        4 or 5 => OfNumber(number),
-        6 => Day(number / 10_000, number / 100 % 100, Year((number % 100, 2), today), whole: true) ?? Day(0, number / 10_000, number % 10_000, monthKnown: true),
-        7 or 8 => Day(number / 1_000_000, number / 10_000 % 100, number % 10_000, whole: true) ?? Day(number % 100, number / 100 % 100, number / 10_000, whole: true),
-        _ => null,
-    };
+    private static KnownDay? Alone(int number, int figures, DateOnly today) =>
+        figures switch
+        {
+            2 => Day(0, 0, Year((number, 2), today)),
+            4 when number is >= FirstYear and <= LastYear => Day(0, 0, number),
+            4 or 5 => OfNumber(number),
+            6 => Day(number / 10_000, number / 100 % 100, Year((number % 100, 2), today), whole: true)
+                ?? Day(0, number / 10_000, number % 10_000, monthKnown: true),
+            7 or 8 => Day(number / 1_000_000, number / 10_000 % 100, number % 10_000, whole: true)
+                ?? Day(number % 100, number / 100 % 100, number / 10_000, whole: true),
+            _ => null,
+        };
 
     /// <summary>Zeros stand for what nobody knows: 00/00/1961.</summary>
     private static KnownDay? Day(int day, int month, int year, bool whole = false, bool monthKnown = false)
     {
-        if (year is < FirstYear or > LastYear || month is < 0 or > 12 || day < 0 || (whole && (day == 0 || month == 0)) || (monthKnown && month == 0))
+        if (
+            year is < FirstYear or > LastYear
+            || month is < 0 or > 12
+            || day < 0
+            || (whole && (day == 0 || month == 0))
+            || (monthKnown && month == 0)
+        )
             return null;
         if (month == 0)
             return day == 0 ? new KnownDay(new DateOnly(year, 1, 1), KnownPart.Year) : null;

@@ -21,11 +21,18 @@ public static class FaultyRows
                 if (writer is null)
                 {
                     columns = [.. row.Titles];
-                    writer = new SheetWriter(to, row.At.Sheet, [.. columns.Select(title => new SheetColumn(title)), new SheetColumn(Reason, 60)]);
+                    writer = new SheetWriter(
+                        to,
+                        row.At.Sheet,
+                        [.. columns.Select(title => new SheetColumn(title)), new SheetColumn(Reason, 60)]
+                    );
                 }
                 var values = new SheetValue[columns.Count + 1];
                 for (var column = 0; column < row.Values.Length; column++)
-                    if ((columns.IndexOf(row.Titles[column]) is >= 0 and var same ? same : column) is var at && at < columns.Count)
+                    if (
+                        (columns.IndexOf(row.Titles[column]) is >= 0 and var same ? same : column) is var at
+                        && at < columns.Count
+                    )
                         values[at] = row.Values[column];
                 values[^1] = reasons[row.At];
                 writer.Row(values);

@@ -20,12 +20,19 @@ internal static class FileKinds
         // the container of Office before 2007; a workbook with a password is put into one as well
         if (head.AsSpan().StartsWith((ReadOnlySpan<byte>)[0xD0, 0xCF, 0x11, 0xE0]))
             throw new UnreadableException(
-                Contains(path, "EncryptedPackage") ? ReadRefusals.Locked : Contains(path, "Workbook") || Contains(path, "Book") ? ReadRefusals.OldExcel : ReadRefusals.NoTable);
+                Contains(path, "EncryptedPackage") ? ReadRefusals.Locked
+                : Contains(path, "Workbook") || Contains(path, "Book") ? ReadRefusals.OldExcel
+                : ReadRefusals.NoTable
+            );
         if (head is [0x09, 0x00 or 0x02 or 0x04 or 0x08, ..])
             throw new UnreadableException(ReadRefusals.OldExcel);
         var encoding = TextEncodings.Of(path, head) ?? throw new UnreadableException(ReadRefusals.NoTable);
         var start = encoding.GetString(head).TrimStart('\uFEFF', ' ', '\r', '\n', '\t');
-        if (start.StartsWith("%PDF", StringComparison.Ordinal) || start.StartsWith("{\\rtf", StringComparison.Ordinal) || start.Length == 0)
+        if (
+            start.StartsWith("%PDF", StringComparison.Ordinal)
+            || start.StartsWith("{\\rtf", StringComparison.Ordinal)
+            || start.Length == 0
+        )
             throw new UnreadableException(ReadRefusals.NoTable);
         return start[0] == '<' ? new HtmlBook(path, fileName, encoding) : new DelimitedBook(path, fileName, encoding);
     }
@@ -43,7 +50,12 @@ internal static class FileKinds
         {
             if (zip.GetEntry("xl/workbook.xml") is null)
                 throw new UnreadableException(
-                    zip.GetEntry("xl/workbook.bin") is not null || zip.GetEntry("mimetype") is not null || zip.GetEntry("Index/Document.iwa") is not null ? ReadRefusals.OtherOffice : ReadRefusals.NoTable);
+                    zip.GetEntry("xl/workbook.bin") is not null
+                    || zip.GetEntry("mimetype") is not null
+                    || zip.GetEntry("Index/Document.iwa") is not null
+                        ? ReadRefusals.OtherOffice
+                        : ReadRefusals.NoTable
+                );
             if (zip.Entries.Any(entry => entry.IsEncrypted))
                 throw new UnreadableException(ReadRefusals.Locked);
         }
@@ -56,7 +68,7 @@ internal static class FileKinds
         var wanted = Encoding.Unicode.GetBytes(name);
         using var file = File.OpenRead(path);
         var buffer = new byte[65_536];
-        for (int kept = 0, read; (read = file.Read(buffer, kept, buffer.Length - kept)) > 0;)
+        for (int kept = 0, read; (read = file.Read(buffer, kept, buffer.Length - kept)) > 0; )
         {
             var length = kept + read;
             if (buffer.AsSpan(0, length).IndexOf(wanted) >= 0)

@@ -40,7 +40,11 @@ public sealed class Findings
     public Dictionary<string, (string Name, ImmutableArray<OrganisationId> Cells, int People)> Ambiguous { get; } = [];
 
     public void AddAmbiguous(string key, string name, ImmutableArray<OrganisationId> cells) =>
-        Ambiguous[key] = (name, [.. (Ambiguous.TryGetValue(key, out var known) ? known.Cells : []).Union(cells).Order()], known.People + 1);
+        Ambiguous[key] = (
+            name,
+            [.. (Ambiguous.TryGetValue(key, out var known) ? known.Cells : []).Union(cells).Order()],
+            known.People + 1
+        );
 
     public ImmutableArray<ReadNote> Notes()
     {
@@ -51,21 +55,80 @@ public sealed class Findings
                 notes.Add(new ReadNote(id, new Text(vi, en)));
         }
         var font = Letters == Letters.Vni ? "VNI" : "ABC";
-        Note(OldFont, Letters == Letters.Vni ? "font-vni" : "font-tcvn3", $"Tệp gõ bằng phông chữ {font}; đã chuyển sang Unicode. Ví dụ: {OldFont.First}.", $"Typed in an old font ({font}); converted. For example: {OldFont.First}.");
-        Note(Capitals, "capitals", $"Tên viết hoa đã chuyển thành “{Capitals.First}”.", $"Names in capitals were changed to “{Capitals.First}”.");
-        Note(PartialBirth, "partial-date", $"{PartialBirth.Times} người chỉ có năm sinh; giữ nguyên như vậy.", $"{PartialBirth.Times} people have only a year of birth; kept so.");
-        Note(PartialJoin, "partial-join-date", $"{PartialJoin.Times} người chỉ có năm vào Đảng; giữ nguyên như vậy.", $"{PartialJoin.Times} people have only a year of joining; kept so.");
-        Note(PersonalZeros, "zeros-restored", $"Đã thêm lại số 0 ở đầu cho {PersonalZeros.Times} số định danh.", $"Leading zeros restored in {PersonalZeros.Times} personal numbers.");
-        Note(CardZeros, "card-zeros-restored", $"Đã thêm lại số 0 ở đầu cho {CardZeros.Times} số thẻ đảng viên.", $"Leading zeros restored in {CardZeros.Times} card numbers.");
-        Note(CutNumbers, "number-cut", $"Excel đã rút gọn {CutNumbers.Times} số; những số này không dùng được. Định dạng cột là Văn bản rồi chép lại.",
-            $"Excel has cut {CutNumbers.Times} numbers; they cannot be used. Format the column as Text and copy them again.");
-        Note(OldCards, "old-card", $"{OldCards.Times} người có số chứng minh nhân dân cũ (9 số); không dùng được.", $"{OldCards.Times} people have the number of an old card (9 figures); it cannot be used.");
-        Note(FormulaErrors, "formula-error", $"{FormulaErrors.Times} ô công thức bị lỗi được coi là trống: {FormulaErrors.First}.", $"{FormulaErrors.Times} failed formulas count as empty: {FormulaErrors.First}.");
-        Note(Twice, "row-twice", Twice.Times == 1 ? $"{Twice.First}; chỉ tính một lần." : $"{Twice.First}, và {Twice.Times - 1} dòng khác cũng lặp lại; chỉ tính một lần.",
-            $"The same row twice ({Twice.Times}); counted once.");
-        Note(NumberWrong, "number-and-birth", $"Số định danh không khớp năm sinh hoặc giới tính ở {NumberWrong.Times} dòng: {NumberWrong.First}.",
-            $"The personal number does not match year of birth or sex in {NumberWrong.Times} rows: {NumberWrong.First}.");
-        Note(Provisional, "provisional-codes", $"Tệp không có mã tổ chức đảng; đã đặt mã tạm cho {Provisional.Times} tổ chức.", $"The file has no codes; {Provisional.Times} organisations got provisional ones.");
+        Note(
+            OldFont,
+            Letters == Letters.Vni ? "font-vni" : "font-tcvn3",
+            $"Tệp gõ bằng phông chữ {font}; đã chuyển sang Unicode. Ví dụ: {OldFont.First}.",
+            $"Typed in an old font ({font}); converted. For example: {OldFont.First}."
+        );
+        Note(
+            Capitals,
+            "capitals",
+            $"Tên viết hoa đã chuyển thành “{Capitals.First}”.",
+            $"Names in capitals were changed to “{Capitals.First}”."
+        );
+        Note(
+            PartialBirth,
+            "partial-date",
+            $"{PartialBirth.Times} người chỉ có năm sinh; giữ nguyên như vậy.",
+            $"{PartialBirth.Times} people have only a year of birth; kept so."
+        );
+        Note(
+            PartialJoin,
+            "partial-join-date",
+            $"{PartialJoin.Times} người chỉ có năm vào Đảng; giữ nguyên như vậy.",
+            $"{PartialJoin.Times} people have only a year of joining; kept so."
+        );
+        Note(
+            PersonalZeros,
+            "zeros-restored",
+            $"Đã thêm lại số 0 ở đầu cho {PersonalZeros.Times} số định danh.",
+            $"Leading zeros restored in {PersonalZeros.Times} personal numbers."
+        );
+        Note(
+            CardZeros,
+            "card-zeros-restored",
+            $"Đã thêm lại số 0 ở đầu cho {CardZeros.Times} số thẻ đảng viên.",
+            $"Leading zeros restored in {CardZeros.Times} card numbers."
+        );
+        Note(
+            CutNumbers,
+            "number-cut",
+            $"Excel đã rút gọn {CutNumbers.Times} số; những số này không dùng được. Định dạng cột là Văn bản rồi chép lại.",
+            $"Excel has cut {CutNumbers.Times} numbers; they cannot be used. Format the column as Text and copy them again."
+        );
+        Note(
+            OldCards,
+            "old-card",
+            $"{OldCards.Times} người có số chứng minh nhân dân cũ (9 số); không dùng được.",
+            $"{OldCards.Times} people have the number of an old card (9 figures); it cannot be used."
+        );
+        Note(
+            FormulaErrors,
+            "formula-error",
+            $"{FormulaErrors.Times} ô công thức bị lỗi được coi là trống: {FormulaErrors.First}.",
+            $"{FormulaErrors.Times} failed formulas count as empty: {FormulaErrors.First}."
+        );
+        Note(
+            Twice,
+            "row-twice",
+            Twice.Times == 1
+                ? $"{Twice.First}; chỉ tính một lần."
+                : $"{Twice.First}, và {Twice.Times - 1} dòng khác cũng lặp lại; chỉ tính một lần.",
+            $"The same row twice ({Twice.Times}); counted once."
+        );
+        Note(
+            NumberWrong,
+            "number-and-birth",
+            $"Số định danh không khớp năm sinh hoặc giới tính ở {NumberWrong.Times} dòng: {NumberWrong.First}.",
+            $"The personal number does not match year of birth or sex in {NumberWrong.Times} rows: {NumberWrong.First}."
+        );
+        Note(
+            Provisional,
+            "provisional-codes",
+            $"Tệp không có mã tổ chức đảng; đã đặt mã tạm cho {Provisional.Times} tổ chức.",
+            $"The file has no codes; {Provisional.Times} organisations got provisional ones."
+        );
         return notes.ToImmutable();
     }
 }

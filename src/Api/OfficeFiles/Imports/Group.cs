@@ -32,7 +32,8 @@ internal sealed class Group(OrganisationNames names, OrganisationId scope)
         var found = Find(heading, cells: false);
         if (found.IsEmpty && !OrganisationNames.IsName(heading))
             return false;
-        var isCell = OrganisationNames.Key(heading).StartsWith("chi bo", StringComparison.Ordinal) || found.Any(names.IsCell);
+        var isCell =
+            OrganisationNames.Key(heading).StartsWith("chi bo", StringComparison.Ordinal) || found.Any(names.IsCell);
         (Words, State, Cells) = (heading, null, isCell && !unknownCommittee ? [.. found.Where(names.IsCell)] : []);
         if (!isCell)
             (committee, unknownCommittee) = found is [var one] ? (one, false) : (scope, true);

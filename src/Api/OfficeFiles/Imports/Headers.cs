@@ -10,7 +10,15 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <param name="Unused">titles of columns that nothing is taken from</param>
 /// <param name="Letters">of the titles</param>
 /// <param name="Titles">of all columns</param>
-public sealed record Header(int Row, int LastRow, ImmutableSortedDictionary<Field, int> Columns, ImmutableArray<string> Unused, Letters Letters, int Known, ImmutableArray<string> Titles)
+public sealed record Header(
+    int Row,
+    int LastRow,
+    ImmutableSortedDictionary<Field, int> Columns,
+    ImmutableArray<string> Unused,
+    Letters Letters,
+    int Known,
+    ImmutableArray<string> Titles
+)
 {
     public int this[Field field] => Columns.GetValueOrDefault(field, -1);
 }
@@ -18,7 +26,8 @@ public sealed record Header(int Row, int LastRow, ImmutableSortedDictionary<Fiel
 internal static class Headers
 {
     public const int SearchedRows = 30;
-    private const int NeededTitles = 3, MostRows = 3;
+    private const int NeededTitles = 3,
+        MostRows = 3;
 
     /// <summary>
     /// Of the first rows the one with most known titles, at least three and the name among them. A half-empty row joins the rows below it: "Ngày vào Đảng" over "Chính thức".
@@ -32,9 +41,17 @@ internal static class Headers
         {
             if (chosen is { } row && rows[first].Number != row)
                 continue;
-            for (var last = first; last < Math.Min(first + MostRows, rows.Count) && rows[last].Number - rows[first].Number == last - first; last++)
+            for (
+                var last = first;
+                last < Math.Min(first + MostRows, rows.Count) && rows[last].Number - rows[first].Number == last - first;
+                last++
+            )
                 foreach (var letters in (Letters[])[Letters.Unicode, Letters.Tcvn3, Letters.Vni])
-                    if (Of(rows, first, last, kind, letters) is { } found && (best is null || found.Known > best.Known) && (chosen is not null || found.Known >= NeededTitles))
+                    if (
+                        Of(rows, first, last, kind, letters) is { } found
+                        && (best is null || found.Known > best.Known)
+                        && (chosen is not null || found.Known >= NeededTitles)
+                    )
                         best = found;
         }
         return best;
@@ -55,16 +72,37 @@ internal static class Headers
             if (field != Field.Remark && (!columns.TryGetValue(field, out var taken) || rank < taken.Rank))
                 columns[field] = (column, rank);
         }
-        if (!columns.ContainsKey(Field.Name) && !(columns.ContainsKey(Field.FamilyName) && columns.ContainsKey(Field.GivenName)))
+        if (
+            !columns.ContainsKey(Field.Name)
+            && !(columns.ContainsKey(Field.FamilyName) && columns.ContainsKey(Field.GivenName))
+        )
             return null;
         var used = columns.Values.Select(c => c.Column).ToHashSet();
-        var unused = titles.Where(t => !used.Contains(t.Key) && Titles.Of(t.Value, kind).Field != Field.Order).Select(t => t.Value);
-        return new Header(rows[first].Number, rows[last].Number, columns.ToImmutableSortedDictionary(c => c.Key, c => c.Value.Column), [.. unused], letters, known,
-            [.. Enumerable.Range(0, titles.Count == 0 ? 0 : titles.Keys.Last() + 1).Select(column => titles.GetValueOrDefault(column, ""))]);
+        var unused = titles
+            .Where(t => !used.Contains(t.Key) && Titles.Of(t.Value, kind).Field != Field.Order)
+            .Select(t => t.Value);
+        return new Header(
+            rows[first].Number,
+            rows[last].Number,
+            columns.ToImmutableSortedDictionary(c => c.Key, c => c.Value.Column),
+            [.. unused],
+            letters,
+            known,
+            [
+                .. Enumerable
+                    .Range(0, titles.Count == 0 ? 0 : titles.Keys.Last() + 1)
+                    .Select(column => titles.GetValueOrDefault(column, "")),
+            ]
+        );
     }
 
     /// <summary>The titles of each column from top to bottom. A title without a neighbour stands over the columns to its right that have one only below.</summary>
-    private static IEnumerable<(int Column, string Title)> Joined(IReadOnlyList<BookRow> rows, int first, int last, Letters letters)
+    private static IEnumerable<(int Column, string Title)> Joined(
+        IReadOnlyList<BookRow> rows,
+        int first,
+        int last,
+        Letters letters
+    )
     {
         var width = Enumerable.Range(first, last - first + 1).Max(r => rows[r].Width);
         var over = new string[last - first + 1];

@@ -15,7 +15,8 @@ internal sealed partial class HtmlBook : Book
     private sealed class Table(int number)
     {
         public int Number => number;
-        public int Rows, Column;
+        public int Rows,
+            Column;
         public BookRow Row = new();
         public StringBuilder? Cell;
         public Dictionary<int, int> Taken = [];
@@ -40,6 +41,7 @@ internal sealed partial class HtmlBook : Book
     }
 
     public override IReadOnlyList<SheetName> Sheets { get; }
+
     public override IReadOnlyList<Merge> Merges(int sheet) => merges;
 
     public override IEnumerable<BookRow> Rows(int sheet)
@@ -74,7 +76,10 @@ internal sealed partial class HtmlBook : Book
                 yield return (table.Number, table.Row);
             if (tag is "tr")
             {
-                table.Row.Begin(Math.Max(table.Rows + 1, Number(text, "Index")), text.Contains("display:none", StringComparison.OrdinalIgnoreCase) || Number(text, "Hidden") == 1);
+                table.Row.Begin(
+                    Math.Max(table.Rows + 1, Number(text, "Index")),
+                    text.Contains("display:none", StringComparison.OrdinalIgnoreCase) || Number(text, "Hidden") == 1
+                );
                 (table.Rows, table.Column) = (table.Row.Number, 0);
             }
             else if (tag is "/tr")
@@ -87,7 +92,10 @@ internal sealed partial class HtmlBook : Book
                 while (table.Taken.GetValueOrDefault(table.Column) >= table.Rows)
                     table.Column++;
                 table.Cell = new StringBuilder();
-                table.Span = (Math.Max(Number(text, "rowspan"), Number(text, "MergeDown") + 1), Math.Max(Number(text, "colspan"), Number(text, "MergeAcross") + 1));
+                table.Span = (
+                    Math.Max(Number(text, "rowspan"), Number(text, "MergeDown") + 1),
+                    Math.Max(Number(text, "colspan"), Number(text, "MergeAcross") + 1)
+                );
             }
             else
                 table.Cell?.Append(' ');
@@ -99,10 +107,15 @@ internal sealed partial class HtmlBook : Book
         if (table.Cell is not { } text)
             return;
         table.Cell = null;
-        var (rows, columns) = (Math.Clamp(table.Span.Rows, 1, 10_000), Math.Clamp(table.Span.Columns, 1, BookRow.MaxColumns));
+        var (rows, columns) = (
+            Math.Clamp(table.Span.Rows, 1, 10_000),
+            Math.Clamp(table.Span.Columns, 1, BookRow.MaxColumns)
+        );
         table.Row.Set(table.Column, LooseCell.Of(WebUtility.HtmlDecode(text.ToString()).Trim()));
         if (rows > 1 || columns > 1)
-            joined.Add((table.Number, new Merge(table.Rows, table.Column, table.Rows + rows - 1, table.Column + columns - 1)));
+            joined.Add(
+                (table.Number, new Merge(table.Rows, table.Column, table.Rows + rows - 1, table.Column + columns - 1))
+            );
         for (var column = 0; column < columns; column++, table.Column++)
             if (rows > 1)
                 table.Taken[table.Column] = table.Rows + rows - 1;
@@ -113,7 +126,7 @@ internal sealed partial class HtmlBook : Book
     {
         var text = new StringBuilder();
         string? skipped = null;
-        for (int letter; (letter = page.Read()) >= 0;)
+        for (int letter; (letter = page.Read()) >= 0; )
         {
             if (letter != '<' || !(char.IsLetter((char)page.Peek()) || page.Peek() is '/' or '!' or '?'))
             {
@@ -125,12 +138,22 @@ internal sealed partial class HtmlBook : Book
                 yield return ("", text.ToString());
             text.Clear();
             var inside = Tag(page);
-            var name = Name().Match(inside) is { Success: true } found ? found.Groups[1].Value + found.Groups[2].Value.ToLowerInvariant() : "!";
+            var name = Name().Match(inside) is { Success: true } found
+                ? found.Groups[1].Value + found.Groups[2].Value.ToLowerInvariant()
+                : "!";
             if (skipped is not null && name != skipped)
                 continue;
             skipped = name is "style" or "script" && !inside.EndsWith('/') ? $"/{name}" : null;
             var closes = name.StartsWith('/') ? "/" : "";
-            yield return (name.TrimStart('/') switch { "row" => $"{closes}tr", "cell" => $"{closes}td", _ => name }, inside);
+            yield return (
+                name.TrimStart('/') switch
+                {
+                    "row" => $"{closes}tr",
+                    "cell" => $"{closes}td",
+                    _ => name,
+                },
+                inside
+            );
             if (inside.EndsWith('/') && name is "cell" or "row" or "td" or "tr")
                 yield return (name is "cell" or "td" ? "/td" : "/tr", "");
         }
@@ -140,13 +163,16 @@ internal sealed partial class HtmlBook : Book
     {
         var tag = new StringBuilder();
         var quote = '\0';
-        for (int letter; (letter = page.Read()) >= 0;)
+        for (int letter; (letter = page.Read()) >= 0; )
         {
             var isComment = tag.Length >= 3 && tag[0] == '!' && tag[1] == '-' && tag[2] == '-';
             if (letter == '>' && (isComment ? tag.Length >= 5 && tag[^1] == '-' && tag[^2] == '-' : quote == '\0'))
                 break;
             if (!isComment && letter is '"' or '\'')
-                quote = quote == '\0' ? (char)letter : quote == letter ? '\0' : quote;
+                quote =
+                    quote == '\0' ? (char)letter
+                    : quote == letter ? '\0'
+                    : quote;
             // of a comment only its end matters
             if (isComment && tag.Length > 8)
                 tag.Remove(3, tag.Length - 5);
@@ -163,7 +189,14 @@ internal sealed partial class HtmlBook : Book
             return 0;
         var value = tag.AsSpan(at + attribute.Length).TrimStart(" =\"'");
         var end = value.IndexOfAnyExceptInRange('0', '9');
-        return int.TryParse(end < 0 ? value : value[..end], NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
+        return int.TryParse(
+            end < 0 ? value : value[..end],
+            NumberStyles.None,
+            CultureInfo.InvariantCulture,
+            out var number
+        )
+            ? number
+            : 0;
     }
 
     [GeneratedRegex(@"^(/?)(?:\w+:)?(\w+)", RegexOptions.CultureInvariant)]

@@ -5,7 +5,12 @@ using System.Text;
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>How the letters of a file were typed.</summary>
-public enum Letters { Unicode, Tcvn3, Vni }
+public enum Letters
+{
+    Unicode,
+    Tcvn3,
+    Vni,
+}
 
 /// <summary>
 /// Fonts of before Unicode (".VnTime", "VNI-Times") draw Vietnamese letters in the places of others. What was typed with them comes as characters of code page 1252;
@@ -21,20 +26,36 @@ internal static class OldFonts
         + "oäộ ôùớ ôøờ ôûở ôõỡ ôïợ uùú uøù uûủ uõũ uïụ öùứ öøừ öûử öõữ öïự yùý yøỳ yûỷ yõỹ";
 
     private static readonly SearchValues<char> OnlyTcvn3 = SearchValues.Create("¨©ª«¬®¦§¸µ¶·¹¾»¼½\u00AD");
-    private static readonly FrozenDictionary<char, char> Tcvn3 = Tcvn3Typed.Zip(Tcvn3Seen).ToFrozenDictionary(pair => pair.First, pair => pair.Second);
-    private static readonly FrozenDictionary<char, char> Single = VniAlone.Split(' ').ToFrozenDictionary(pair => pair[0], pair => pair[1]);
-    private static readonly FrozenDictionary<(char, char), char> Pairs = VniPairs.Split(' ').ToFrozenDictionary(pair => (pair[0], pair[1]), pair => pair[2]);
+    private static readonly FrozenDictionary<char, char> Tcvn3 = Tcvn3Typed
+        .Zip(Tcvn3Seen)
+        .ToFrozenDictionary(pair => pair.First, pair => pair.Second);
+    private static readonly FrozenDictionary<char, char> Single = VniAlone
+        .Split(' ')
+        .ToFrozenDictionary(pair => pair[0], pair => pair[1]);
+    private static readonly FrozenDictionary<(char, char), char> Pairs = VniPairs
+        .Split(' ')
+        .ToFrozenDictionary(pair => (pair[0], pair[1]), pair => pair[2]);
 
     public static string Decode(string text, Letters letters) =>
-        letters == Letters.Unicode || !IsOld(text) ? text : letters == Letters.Tcvn3 ? OfTcvn3(text) : OfVni(text);
+        letters == Letters.Unicode || !IsOld(text) ? text
+        : letters == Letters.Tcvn3 ? OfTcvn3(text)
+        : OfVni(text);
 
     /// <summary>How names were typed under a title that says nothing of it: by letters that stand in no Vietnamese name.</summary>
     public static Letters Of(IReadOnlyCollection<string> names)
     {
         var tcvn3 = names.Count(name => name.AsSpan().ContainsAny(OnlyTcvn3));
-        var vni = names.Count(name => name.Index().Skip(1).Any(at =>
-            Pairs.ContainsKey((char.ToLowerInvariant(name[at.Index - 1]), char.ToLowerInvariant(at.Item))) && !(name[at.Index - 1] is 'o' or 'O' && "áàãÁÀÃ".Contains(at.Item, StringComparison.Ordinal))));
-        return Math.Max(tcvn3, vni) * 5 <= names.Count || names.Count == 0 ? Letters.Unicode : tcvn3 >= vni ? Letters.Tcvn3 : Letters.Vni;
+        var vni = names.Count(name =>
+            name.Index()
+                .Skip(1)
+                .Any(at =>
+                    Pairs.ContainsKey((char.ToLowerInvariant(name[at.Index - 1]), char.ToLowerInvariant(at.Item)))
+                    && !(name[at.Index - 1] is 'o' or 'O' && "áàãÁÀÃ".Contains(at.Item, StringComparison.Ordinal))
+                )
+        );
+        return Math.Max(tcvn3, vni) * 5 <= names.Count || names.Count == 0 ? Letters.Unicode
+            : tcvn3 >= vni ? Letters.Tcvn3
+            : Letters.Vni;
     }
 
     /// <summary>A text with letters that no old font has was typed in Unicode, whatever stands around it.</summary>
@@ -43,7 +64,10 @@ internal static class OldFonts
         var old = false;
         foreach (var letter in text)
         {
-            if (letter is >= 'Ā' and < '\u2000' && letter is not ('Œ' or 'œ' or 'Š' or 'š' or 'Ž' or 'ž' or 'Ÿ' or 'ƒ' or 'ˆ' or '˜'))
+            if (
+                letter is >= 'Ā' and < '\u2000'
+                && letter is not ('Œ' or 'œ' or 'Š' or 'š' or 'Ž' or 'ž' or 'Ÿ' or 'ƒ' or 'ˆ' or '˜')
+            )
                 return false;
             old |= letter is >= '\u00A0' and <= 'ÿ';
         }
@@ -51,10 +75,10 @@ internal static class OldFonts
     }
 
     private static string OfTcvn3(string text) => string.Create(text.Length, text, static (seen, typed) =>
-    {
-        for (var i = 0; i < typed.Length; i++)
-            seen[i] = Tcvn3.GetValueOrDefault(typed[i], typed[i]);
-    });
+        {
+            for (var i = 0; i < typed.Length; i++)
+                seen[i] = Tcvn3.GetValueOrDefault(typed[i], typed[i]);
+        });
 
     // capitals follow the same rule: the first character says whether the letter is one
     private static string OfVni(string text)

@@ -34,26 +34,32 @@ public sealed record MemberLine(LinePlace At, string Name, KnownDay? BirthDate, 
 {
     /// <summary>The cell in the words of the file.</summary>
     public string? CellWords { get; init; }
+
     /// <summary>male or female.</summary>
     public string? Sex { get; init; }
     public string? Ethnicity { get; init; }
     public KnownDay? JoinDate { get; init; }
     public KnownDay? OfficialDate { get; init; }
     public DateOnly? DecisionDate { get; init; }
+
     /// <summary>One of <see cref="MemberStates"/>: probationary, official, or how membership ended; null: not said.</summary>
     public string? State { get; init; }
+
     /// <summary>exempt, suspended, temporary-elsewhere, temporary-here, transfer-pending.</summary>
     public ImmutableArray<string> Marks { get; init; } = [];
     public string? PersonalId { get; init; }
     public string? CardNumber { get; init; }
     public string? MemberNumber { get; init; }
+
     /// <summary>A role of <see cref="Roles"/>, and where it is held: his cell, or the committee above it.</summary>
     public string? Post { get; init; }
     public OrganisationId? PostAt { get; init; }
     public string? PostWords { get; init; }
     public string? Email { get; init; }
+
     /// <summary>An error when one of them has the field name, birthDate, joinDate or cell; else the value was left out.</summary>
     public ImmutableArray<LineFault> Faults { get; init; } = [];
+
     /// <summary>Why the line does not count: row-twice, gone, example.</summary>
     public string? Skipped { get; init; }
 }
@@ -66,14 +72,29 @@ public sealed record MemberLine(LinePlace At, string Name, KnownDay? BirthDate, 
 /// <param name="Skipped">rows that are no lines: sums, numbers of columns, groups, signatures</param>
 /// <param name="FirstRows">where no header was found: the first rows as they stand, to choose it</param>
 public sealed record ReadHead(
-    ListKind Kind, Refusal? Refusal, ImmutableArray<ReadSheet> Sheets, OrganisationId? Scope, DateOnly? AsOf, ImmutableArray<ReadNote> Notes, ImmutableArray<ReadQuestion> Questions,
-    ImmutableArray<string> Unused, int Skipped, ImmutableArray<ImmutableArray<string>> FirstRows);
+    ListKind Kind,
+    Refusal? Refusal,
+    ImmutableArray<ReadSheet> Sheets,
+    OrganisationId? Scope,
+    DateOnly? AsOf,
+    ImmutableArray<ReadNote> Notes,
+    ImmutableArray<ReadQuestion> Questions,
+    ImmutableArray<string> Unused,
+    int Skipped,
+    ImmutableArray<ImmutableArray<string>> FirstRows
+);
 
 /// <summary>What is known when a file is read.</summary>
 /// <param name="Scope">the importer's own organisation: cells are looked for in it and below</param>
 /// <param name="Answers">by the id of the question</param>
 /// <param name="HeaderRow">where somebody has chosen it</param>
-public sealed record ReadContext(OrganisationDirectory Directory, DateOnly Today, OrganisationId Scope, ImmutableDictionary<string, string> Answers, int? HeaderRow = null);
+public sealed record ReadContext(
+    OrganisationDirectory Directory,
+    DateOnly Today,
+    OrganisationId Scope,
+    ImmutableDictionary<string, string> Answers,
+    int? HeaderRow = null
+);
 
 /// <summary>
 /// A file whose lines can be taken. They come as a stream, each time anew from the file: a province has 147,994 of them. Notes, questions and counts of

@@ -16,12 +16,23 @@ internal sealed class ListFile : IListFile
     private readonly bool saysWhoIsOfficial;
     private readonly ImmutableArray<OrganisationLine> organisations = [];
 
-    private ListFile(Book book, ListKind kind, ReadContext context, ImmutableArray<ReadSheet> sheets, List<(SheetPlan Plan, Survey Survey)> looked, OrganisationNames names, DateOnly? asOf)
+    private ListFile(
+        Book book,
+        ListKind kind,
+        ReadContext context,
+        ImmutableArray<ReadSheet> sheets,
+        List<(SheetPlan Plan, Survey Survey)> looked,
+        OrganisationNames names,
+        DateOnly? asOf
+    )
     {
         (this.book, this.context, this.names, this.asOf) = (book, context, names, asOf ?? context.Today);
         plans = [.. looked.Select(l => l.Plan)];
         saysWhoIsOfficial = looked.Any(l => l.Survey.SaysWhoIsOfficial);
-        var findings = new Findings { Letters = plans.Select(p => p.Letters).FirstOrDefault(l => l != Letters.Unicode) };
+        var findings = new Findings
+        {
+            Letters = plans.Select(p => p.Letters).FirstOrDefault(l => l != Letters.Unicode),
+        };
         var questions = ImmutableArray<ReadQuestion>.Empty;
         if (kind == ListKind.Organisations)
             organisations = new OrganisationReader(book, context, names, this.asOf, findings).Read(plans);
@@ -32,8 +43,22 @@ internal sealed class ListFile : IListFile
                 throw new UnreadableException(ReadRefusals.SortedByItself(wrong, findings.NumberChecked));
             questions = Questions.Of([.. looked.Select(l => l.Survey)], plans, findings, names, saysWhoIsOfficial);
         }
-        var scope = plans.Select(p => p.Scope).Distinct().ToArray() is [var one] && one != context.Scope ? one : (OrganisationId?)null;
-        Head = new ReadHead(kind, null, sheets, scope, asOf, findings.Notes(), questions, [.. plans.SelectMany(p => p.Header.Unused).Distinct()], findings.Skipped, []);
+        var scope =
+            plans.Select(p => p.Scope).Distinct().ToArray() is [var one] && one != context.Scope
+                ? one
+                : (OrganisationId?)null;
+        Head = new ReadHead(
+            kind,
+            null,
+            sheets,
+            scope,
+            asOf,
+            findings.Notes(),
+            questions,
+            [.. plans.SelectMany(p => p.Header.Unused).Distinct()],
+            findings.Skipped,
+            []
+        );
     }
 
     public ReadHead Head { get; }
@@ -45,13 +70,19 @@ internal sealed class ListFile : IListFile
     public IEnumerable<ListRow> Rows(Func<LinePlace, bool> wanted)
     {
         foreach (var plan in plans)
-            foreach (var row in book.Rows(plan.Sheet))
-                if (row.Number > plan.Header.LastRow && wanted(new LinePlace(plan.Name, row.Number)))
-                    yield return new ListRow(new LinePlace(plan.Name, row.Number), plan.Header.Titles, [.. plan.Header.Titles.Select((_, column) => Value(plan, row[column]))]);
+        foreach (var row in book.Rows(plan.Sheet))
+            if (row.Number > plan.Header.LastRow && wanted(new LinePlace(plan.Name, row.Number)))
+                yield return new ListRow(
+                    new LinePlace(plan.Name, row.Number),
+                    plan.Header.Titles,
+                    [.. plan.Header.Titles.Select((_, column) => Value(plan, row[column]))]
+                );
     }
 
     private static SheetValue Value(SheetPlan plan, in Cell cell) =>
-        cell.Kind == CellKind.Day && Days.OfNumber(cell.Number, cell.Shown) is { Part: KnownPart.Day } day ? (SheetValue)(KnownDay?)day : OldFonts.Decode(cell.Text, plan.Letters);
+        cell.Kind == CellKind.Day && Days.OfNumber(cell.Number, cell.Shown) is { Part: KnownPart.Day } day
+            ? (SheetValue)(KnownDay?)day
+            : OldFonts.Decode(cell.Text, plan.Letters);
 
     private IEnumerable<MemberLine> Members(Findings findings)
     {
@@ -61,7 +92,11 @@ internal sealed class ListFile : IListFile
 
     public static IListFile Read(Book book, ListKind kind, ReadContext context)
     {
-        var names = new OrganisationNames(context.Directory, context.Today, kind == ListKind.Members ? context.Scope : context.Directory.Root);
+        var names = new OrganisationNames(
+            context.Directory,
+            context.Today,
+            kind == ListKind.Members ? context.Scope : context.Directory.Root
+        );
         var sheets = ImmutableArray.CreateBuilder<ReadSheet>();
         var looked = new List<(SheetPlan, Survey)>();
         var (asOf, otherKind, firstRows) = ((DateOnly?)null, false, ImmutableArray<ImmutableArray<string>>.Empty);
@@ -71,7 +106,9 @@ internal sealed class ListFile : IListFile
             if (look.IsSecret)
                 throw new UnreadableException(ReadRefusals.Secret);
             var used = look.Plan is not null && (!book.Sheets[sheet].Hidden || book.Sheets.All(s => s.Hidden));
-            sheets.Add(new ReadSheet(book.Sheets[sheet].Name, used ? look.Plan!.Header.Row : null, book.Sheets[sheet].Hidden));
+            sheets.Add(
+                new ReadSheet(book.Sheets[sheet].Name, used ? look.Plan!.Header.Row : null, book.Sheets[sheet].Hidden)
+            );
             otherKind |= look.IsOtherKind;
             if (firstRows.IsEmpty && !book.Sheets[sheet].Hidden)
                 firstRows = look.FirstRows;
@@ -83,8 +120,18 @@ internal sealed class ListFile : IListFile
         if (looked.Count > 0)
             return new ListFile(book, kind, context, sheets.ToImmutable(), looked, names, asOf);
         if (otherKind)
-            return new RefusedFile(kind, kind == ListKind.Members ? ReadRefusals.AreOrganisations : ReadRefusals.AreMembers, sheets.ToImmutable());
-        return firstRows.IsEmpty ? new RefusedFile(kind, ReadRefusals.NoTable, sheets.ToImmutable())
-            : new RefusedFile(kind, kind == ListKind.Members ? ReadRefusals.NoMemberHeader : ReadRefusals.NoOrganisationHeader, sheets.ToImmutable(), firstRows);
+            return new RefusedFile(
+                kind,
+                kind == ListKind.Members ? ReadRefusals.AreOrganisations : ReadRefusals.AreMembers,
+                sheets.ToImmutable()
+            );
+        return firstRows.IsEmpty
+            ? new RefusedFile(kind, ReadRefusals.NoTable, sheets.ToImmutable())
+            : new RefusedFile(
+                kind,
+                kind == ListKind.Members ? ReadRefusals.NoMemberHeader : ReadRefusals.NoOrganisationHeader,
+                sheets.ToImmutable(),
+                firstRows
+            );
     }
 }

@@ -8,7 +8,8 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>Opens what people drop on the page: Excel, a table of a web page, or text with separators; by what is in the file, never by its name.</summary>
 public static class ListFiles
 {
-    public const long MaxBytes = 50_000_000, MaxUnpacked = 1_000_000_000;
+    public const long MaxBytes = 50_000_000,
+        MaxUnpacked = 1_000_000_000;
     public const int MaxRows = 300_000;
 
     /// <summary>Reads the whole file once or twice, so that <see cref="IListFile.Head"/> can tell of all of it. Never throws for what is in the file: it is refused in words.</summary>
@@ -32,10 +33,30 @@ public static class ListFiles
 }
 
 /// <summary>A file that gives nothing but the reason.</summary>
-internal sealed class RefusedFile(ListKind kind, Refusal refusal, ImmutableArray<ReadSheet> sheets = default, ImmutableArray<ImmutableArray<string>> firstRows = default) : IListFile
+internal sealed class RefusedFile(
+    ListKind kind,
+    Refusal refusal,
+    ImmutableArray<ReadSheet> sheets = default,
+    ImmutableArray<ImmutableArray<string>> firstRows = default
+) : IListFile
 {
-    public ReadHead Head { get; } = new(kind, refusal, sheets.IsDefault ? [] : sheets, null, null, [], [], [], 0, firstRows.IsDefault ? [] : firstRows);
+    public ReadHead Head { get; } =
+        new(
+            kind,
+            refusal,
+            sheets.IsDefault ? [] : sheets,
+            null,
+            null,
+            [],
+            [],
+            [],
+            0,
+            firstRows.IsDefault ? [] : firstRows
+        );
+
     public IEnumerable<OrganisationLine> Organisations() => [];
+
     public IEnumerable<MemberLine> Members() => [];
+
     public IEnumerable<ListRow> Rows(Func<LinePlace, bool> wanted) => [];
 }

@@ -2,45 +2,58 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-internal enum NumberState { Whole, ZerosRestored, Cut, OldCard, Wrong }
+internal enum NumberState
+{
+    Whole,
+    ZerosRestored,
+    Cut,
+    OldCard,
+    Wrong,
+}
 
 /// <summary>The numbers of a person, which Excel likes to take for amounts.</summary>
 internal static class MemberNumbers
 {
     /// <summary>12 figures; as an amount the number has lost its zeros. Nine figures are an old card and no personal number.</summary>
-    public static (string? Value, NumberState State) Personal(in Cell cell, string text) => Figures(text) switch
-    {
-        null => (null, NumberState.Cut),
-        { Length: 12 } whole => (whole, NumberState.Whole),
-        { Length: 10 or 11 } cut when LostZeros(cell, cut) => (cut.PadLeft(12, '0'), NumberState.ZerosRestored),
-        { Length: 9 } => (null, NumberState.OldCard),
-        { Length: 7 or 8 } old when LostZeros(cell, old) => (null, NumberState.OldCard),
-        _ => (null, NumberState.Wrong),
-    };
+    public static (string? Value, NumberState State) Personal(in Cell cell, string text) =>
+        Figures(text) switch
+        {
+            null => (null, NumberState.Cut),
+            { Length: 12 } whole => (whole, NumberState.Whole),
+            { Length: 10 or 11 } cut when LostZeros(cell, cut) => (cut.PadLeft(12, '0'), NumberState.ZerosRestored),
+            { Length: 9 } => (null, NumberState.OldCard),
+            { Length: 7 or 8 } old when LostZeros(cell, old) => (null, NumberState.OldCard),
+            _ => (null, NumberState.Wrong),
+        };
 
     /// <summary>Eight figures, or the twelve of the personal number.</summary>
-    public static (string? Value, NumberState State) Card(in Cell cell, string text) => Figures(text) switch
-    {
-        null => (null, NumberState.Cut),
-        { Length: 8 or 12 } whole => (whole, NumberState.Whole),
-        { Length: 10 or 11 } cut when LostZeros(cell, cut) => (cut.PadLeft(12, '0'), NumberState.ZerosRestored),
-        { Length: >= 5 and <= 7 } cut when LostZeros(cell, cut) => (cut.PadLeft(8, '0'), NumberState.ZerosRestored),
-        _ => (null, NumberState.Wrong),
-    };
+    public static (string? Value, NumberState State) Card(in Cell cell, string text) =>
+        Figures(text) switch
+        {
+            null => (null, NumberState.Cut),
+            { Length: 8 or 12 } whole => (whole, NumberState.Whole),
+            { Length: 10 or 11 } cut when LostZeros(cell, cut) => (cut.PadLeft(12, '0'), NumberState.ZerosRestored),
+            { Length: >= 5 and <= 7 } cut when LostZeros(cell, cut) => (cut.PadLeft(8, '0'), NumberState.ZerosRestored),
+            _ => (null, NumberState.Wrong),
+        };
 
     /// <summary>Whether number, year of birth and sex agree: the 4th figure is the sex and the century, the 5th and 6th are the year.</summary>
     public static bool Fits(string personal, KnownDay birth, string? sex)
     {
         var (mark, year) = (personal[3] - '0', birth.First.Year);
-        return mark / 2 == year / 100 - 19 && int.Parse(personal.AsSpan(4, 2), System.Globalization.CultureInfo.InvariantCulture) == year % 100
+        return mark / 2 == year / 100 - 19
+            && int.Parse(personal.AsSpan(4, 2), System.Globalization.CultureInfo.InvariantCulture) == year % 100
             && (sex is null || mark % 2 == (sex == "female" ? 1 : 0));
     }
 
     /// <summary>The figures of a number without the spaces and dots between them; null: Excel has cut it, as 9.9071E+10.</summary>
     private static string? Figures(string text)
     {
-        if (text.IndexOfAny(['E', 'e']) is > 0 and var power && int.TryParse(text[(power + 1)..], System.Globalization.CultureInfo.InvariantCulture, out var places)
-            && text[..power].All(letter => char.IsAsciiDigit(letter) || letter is '.' or ','))
+        if (
+            text.IndexOfAny(['E', 'e']) is > 0 and var power
+            && int.TryParse(text[(power + 1)..], System.Globalization.CultureInfo.InvariantCulture, out var places)
+            && text[..power].All(letter => char.IsAsciiDigit(letter) || letter is '.' or ',')
+        )
         {
             var all = string.Concat(text[..power].Where(char.IsAsciiDigit));
             return all.Length == places + 1 ? all : null;

@@ -4,7 +4,14 @@ using Procedures.Organisations.Matching;
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>Turns the rows of a members' list into lines: finds the headings, sums and signatures between the people.</summary>
-internal sealed class MemberReader(Book book, ReadContext context, OrganisationNames names, DateOnly asOf, bool saysWhoIsOfficial, Findings findings)
+internal sealed class MemberReader(
+    Book book,
+    ReadContext context,
+    OrganisationNames names,
+    DateOnly asOf,
+    bool saysWhoIsOfficial,
+    Findings findings
+)
 {
     private readonly Dictionary<ulong, LinePlace> seen = [];
     private readonly bool skipsHidden = context.Answers.GetValueOrDefault(Questions.HiddenRows) == Questions.Skip;
@@ -18,7 +25,11 @@ internal sealed class MemberReader(Book book, ReadContext context, OrganisationN
         {
             if (row.Number <= plan.Header.LastRow)
                 continue;
-            if (row.Number > plan.LastRow || RowWords.IsNumbering(row) || (Alone(plan, row) is { } text && (RowWords.IsSum(text) || group.Open(RowWords.Heading(text)))))
+            if (
+                row.Number > plan.LastRow
+                || RowWords.IsNumbering(row)
+                || (Alone(plan, row) is { } text && (RowWords.IsSum(text) || group.Open(RowWords.Heading(text))))
+            )
             {
                 findings.Skipped++;
                 continue;
@@ -38,12 +49,19 @@ internal sealed class MemberReader(Book book, ReadContext context, OrganisationN
     {
         var texts = 0;
         for (var column = 0; column < row.Width; column++)
-            if (row[column].Kind is CellKind.Day or CellKind.Error || (row[column].Kind == CellKind.Text && row[column].Text.Any(char.IsLetter) && ++texts > 2))
+            if (
+                row[column].Kind is CellKind.Day or CellKind.Error
+                || (row[column].Kind == CellKind.Text && row[column].Text.Any(char.IsLetter) && ++texts > 2)
+            )
                 return null;
         string? alone = null;
         texts = 0;
         for (var column = 0; column < row.Width; column++)
-            if (row[column].Kind == CellKind.Text && plan.Text(row[column]) is var text && !RowWords.IsNumberOrCount(text))
+            if (
+                row[column].Kind == CellKind.Text
+                && plan.Text(row[column]) is var text
+                && !RowWords.IsNumberOrCount(text)
+            )
                 (alone, texts) = (alone ?? text, texts + 1);
         return texts == 1 || (alone is not null && RowWords.IsSum(alone)) ? alone : null;
     }
@@ -57,7 +75,11 @@ internal sealed class MemberReader(Book book, ReadContext context, OrganisationN
             seen[Same.Of(line)] = line.At;
             return line;
         }
-        findings.Twice.Add(before.Sheet == line.At.Sheet ? $"Dòng {line.At.Row} giống hệt dòng {before.Row}" : $"Dòng {line.At} giống hệt dòng {before}");
+        findings.Twice.Add(
+            before.Sheet == line.At.Sheet
+                ? $"Dòng {line.At.Row} giống hệt dòng {before.Row}"
+                : $"Dòng {line.At} giống hệt dòng {before}"
+        );
         return line with { Skipped = "row-twice" };
     }
 }
@@ -86,8 +108,22 @@ internal static class Same
     {
         var hash = 14695981039346656037UL;
         Add(ref hash, line.Name);
-        Add(ref hash, $"{line.BirthDate}|{line.JoinDate}|{line.OfficialDate}|{line.DecisionDate:yyyyMMdd}|{line.Sex}|{line.State}");
-        foreach (var text in (ReadOnlySpan<string?>)[line.CellWords, line.PersonalId, line.CardNumber, line.MemberNumber, line.Email, line.PostWords, line.Ethnicity])
+        Add(
+            ref hash,
+            $"{line.BirthDate}|{line.JoinDate}|{line.OfficialDate}|{line.DecisionDate:yyyyMMdd}|{line.Sex}|{line.State}"
+        );
+        foreach (
+            var text in (ReadOnlySpan<string?>)
+                [
+                    line.CellWords,
+                    line.PersonalId,
+                    line.CardNumber,
+                    line.MemberNumber,
+                    line.Email,
+                    line.PostWords,
+                    line.Ethnicity,
+                ]
+        )
             Add(ref hash, text);
         foreach (var cell in line.Cells)
             hash = (hash ^ (uint)cell.Value) * 1099511628211UL;

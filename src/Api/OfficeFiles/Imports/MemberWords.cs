@@ -9,23 +9,50 @@ internal static class MemberWords
 {
     private static readonly FrozenDictionary<string, string> Peoples = new Dictionary<string, string>
     {
-        ["kinh"] = "kinh", ["viet"] = "kinh", ["giarai"] = "jrai", ["jrai"] = "jrai", ["jarai"] = "jrai", ["gialai"] = "jrai", ["bana"] = "bahnar", ["bahnar"] = "bahnar", ["banar"] = "bahnar",
-        ["ede"] = "ede", ["rade"] = "ede", ["rhade"] = "ede", ["cham"] = "cham", ["hre"] = "hre", ["xodang"] = "xedang", ["xedang"] = "xedang", ["sedang"] = "xedang", ["xdang"] = "xedang",
-        ["tay"] = "tay", ["nung"] = "nung", ["muong"] = "muong", ["thai"] = "thai", ["mong"] = "hmong", ["hmong"] = "hmong", ["dao"] = "dao", ["khac"] = "other", ["dantockhac"] = "other",
+        ["kinh"] = "kinh",
+        ["viet"] = "kinh",
+        ["giarai"] = "jrai",
+        ["jrai"] = "jrai",
+        ["jarai"] = "jrai",
+        ["gialai"] = "jrai",
+        ["bana"] = "bahnar",
+        ["bahnar"] = "bahnar",
+        ["banar"] = "bahnar",
+        ["ede"] = "ede",
+        ["rade"] = "ede",
+        ["rhade"] = "ede",
+        ["cham"] = "cham",
+        ["hre"] = "hre",
+        ["xodang"] = "xedang",
+        ["xedang"] = "xedang",
+        ["sedang"] = "xedang",
+        ["xdang"] = "xedang",
+        ["tay"] = "tay",
+        ["nung"] = "nung",
+        ["muong"] = "muong",
+        ["thai"] = "thai",
+        ["mong"] = "hmong",
+        ["hmong"] = "hmong",
+        ["dao"] = "dao",
+        ["khac"] = "other",
+        ["dantockhac"] = "other",
     }.ToFrozenDictionary();
 
     /// <summary>An id of <see cref="Ethnicities"/>, or the text as it stands.</summary>
-    public static string Ethnicity(string text) => Peoples.GetValueOrDefault(CellText.Key(text).Replace(" ", "", StringComparison.Ordinal), text);
+    public static string Ethnicity(string text) =>
+        Peoples.GetValueOrDefault(CellText.Key(text).Replace(" ", "", StringComparison.Ordinal), text);
 
-    public static string? Sex(string text) => CellText.Key(text) switch
-    {
-        "nam" or "m" or "male" or "trai" => "male",
-        "nu" or "f" or "female" or "gai" => "female",
-        _ => null,
-    };
+    public static string? Sex(string text) =>
+        CellText.Key(text) switch
+        {
+            "nam" or "m" or "male" or "trai" => "male",
+            "nu" or "f" or "female" or "gai" => "female",
+            _ => null,
+        };
 
     /// <summary>x, 1, + or the word itself in a column for men or for women.</summary>
-    public static bool IsMark(string text) => CellText.Key(text) is "x" or "1" or "v" or "co" or "nu" or "nam" || text is "+" or "✓" or "✔" or "√" or "*";
+    public static bool IsMark(string text) =>
+        CellText.Key(text) is "x" or "1" or "v" or "co" or "nu" or "nam" || text is "+" or "✓" or "✔" or "√" or "*";
 
     /// <summary>State, marks, and whether the person has left; nothing of it: the words say nothing, as "Đang sinh hoạt". Null: not understood.</summary>
     public static (string? State, ImmutableArray<string> Marks, bool Gone)? State(string text)
@@ -41,18 +68,44 @@ internal static class MemberWords
         if (Has("ra khoi dang") || Has("ra dang") || Has("xin ra"))
             return (MemberStates.Left, [], true);
         var pending = Has("cho chuyen") || Has("dang chuyen") || Has("lam thu tuc chuyen");
-        if (!pending && (Has("chuyen di") || Has("da chuyen sinh hoat") || Has("chuyen sinh hoat di") || Has("chuyen ra") || Has("da chuyen di") || key is "da chuyen" or "chuyen sinh hoat"))
+        if (
+            !pending
+            && (
+                Has("chuyen di")
+                || Has("da chuyen sinh hoat")
+                || Has("chuyen sinh hoat di")
+                || Has("chuyen ra")
+                || Has("da chuyen di")
+                || key is "da chuyen" or "chuyen sinh hoat"
+            )
+        )
             return (null, [], true);
         string?[] marks =
         [
-            Has("mien sinh hoat") || Has("mien cong tac") || Has("duoc mien") || key.StartsWith("mien", StringComparison.Ordinal) ? "exempt" : null,
+            Has("mien sinh hoat")
+            || Has("mien cong tac")
+            || Has("duoc mien")
+            || key.StartsWith("mien", StringComparison.Ordinal)
+                ? "exempt"
+                : null,
             Has("dinh chi") || Has("khong tinh theo quy dinh") ? "suspended" : null,
-            !Has("tam thoi") ? null : Has("noi khac den") || Has("tam thoi den") || Has("tai day") ? "temporary-here" : "temporary-elsewhere",
+            !Has("tam thoi") ? null
+            : Has("noi khac den") || Has("tam thoi den") || Has("tai day") ? "temporary-here"
+            : "temporary-elsewhere",
             pending ? "transfer-pending" : null,
         ];
-        var state = Has("du bi") || key is "db" or "dvdb" ? MemberStates.Probationary : Has("chinh thuc") || key is "ct" or "dvct" ? MemberStates.Official : null;
+        var state =
+            Has("du bi") || key is "db" or "dvdb" ? MemberStates.Probationary
+            : Has("chinh thuc") || key is "ct" or "dvct" ? MemberStates.Official
+            : null;
         ImmutableArray<string> said = [.. marks.OfType<string>()];
-        return state is not null || !said.IsEmpty || Has("sinh hoat") || key is "binh thuong" or "hoat dong" or "dang vien" or "" ? (state, said, false) : null;
+        return
+            state is not null
+            || !said.IsEmpty
+            || Has("sinh hoat")
+            || key is "binh thuong" or "hoat dong" or "dang vien" or ""
+            ? (state, said, false)
+            : null;
     }
 
     /// <summary>A post of the cell or of the committee above it; null: none that the register has.</summary>
@@ -63,7 +116,11 @@ internal static class MemberWords
         {
             var key = CellText.Key(part);
             // "Bí thư Đảng ủy xã Mẫu": where it is held follows the post
-            var place = Places.Select(place => $"{key} ".IndexOf($" {place} ", StringComparison.Ordinal)).Where(at => at > 0).DefaultIfEmpty(key.Length).Min();
+            var place = Places
+                .Select(place => $"{key} ".IndexOf($" {place} ", StringComparison.Ordinal))
+                .Where(at => at > 0)
+                .DefaultIfEmpty(key.Length)
+                .Min();
             var committee = place < key.Length && !key[(place + 1)..].StartsWith('c');
             var deputy = key[..place].Contains("thuong truc", StringComparison.Ordinal);
             var rest = key[..place].Replace(" thuong truc", "", StringComparison.Ordinal);
@@ -73,14 +130,30 @@ internal static class MemberWords
                 return (Roles.CellDeputy, false);
             if (rest is "pho bi thu" or "pbt" && deputy)
                 return (Roles.StandingDeputySecretary, true);
-            if (roles.Kinds.FirstOrDefault(post => !post.At.IsEmpty && post.Id != Roles.Administrator && CellText.Key(post.Vi) is var name && (name == key || name == key[..place])) is { } known)
+            if (
+                roles.Kinds.FirstOrDefault(post =>
+                    !post.At.IsEmpty
+                    && post.Id != Roles.Administrator
+                    && CellText.Key(post.Vi) is var name
+                    && (name == key || name == key[..place])
+                ) is
+                { } known
+            )
                 return (known.Id, !known.At.Any(OrganisationTypes.IsCell));
         }
         return null;
     }
 
     /// <summary>Words that say that somebody holds no post.</summary>
-    public static bool IsNoPost(string text) => CellText.Key(text) is "" or "khong" or "0" or "dang vien" or "dv" or "dang vien chinh thuc" or "dang vien du bi";
+    public static bool IsNoPost(string text) =>
+        CellText.Key(text)
+            is ""
+                or "khong"
+                or "0"
+                or "dang vien"
+                or "dv"
+                or "dang vien chinh thuc"
+                or "dang vien du bi";
 
     private static readonly string[] Places = ["chi bo", "chi uy", "cb", "dang uy", "dang bo", "du", "db"];
 }

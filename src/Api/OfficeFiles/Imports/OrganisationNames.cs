@@ -40,7 +40,9 @@ public sealed class OrganisationNames
     }
 
     public OrganisationId? ByCode(string code, bool number = false) =>
-        byCode.TryGetValue(Code(code, number) ?? code, out var organisation) && IsWithin(organisation, reach) ? organisation : null;
+        byCode.TryGetValue(Code(code, number) ?? code, out var organisation) && IsWithin(organisation, reach)
+            ? organisation
+            : null;
 
     /// <summary>All of that name in the whole register.</summary>
     public IReadOnlyList<OrganisationId> Anywhere(string name) => byName.GetValueOrDefault(Key(name)) ?? [];
@@ -52,9 +54,18 @@ public sealed class OrganisationNames
         if (found.TryGetValue((scope, key, cells), out var known))
             return known;
         var all = byName.GetValueOrDefault(key) ?? byName.GetValueOrDefault($"chi bo {key}") ?? [];
-        ImmutableArray<OrganisationId> within = [.. all.Where(o => (!cells || IsCell(o)) && IsWithin(o, scope) && IsWithin(o, reach))];
+        ImmutableArray<OrganisationId> within =
+        [
+            .. all.Where(o => (!cells || IsCell(o)) && IsWithin(o, scope) && IsWithin(o, reach)),
+        ];
         // "Hùng" and "Hưng" are two names as soon as both are there
-        if (within.Length > 1 && within.Where(o => string.Equals(directory.NameOf(o), name, StringComparison.OrdinalIgnoreCase)).ToImmutableArray() is { Length: > 0 } exact)
+        if (
+            within.Length > 1
+            && within
+                .Where(o => string.Equals(directory.NameOf(o), name, StringComparison.OrdinalIgnoreCase))
+                .ToImmutableArray()
+                is { Length: > 0 } exact
+        )
             within = exact;
         return found[(scope, key, cells)] = within;
     }
@@ -64,19 +75,34 @@ public sealed class OrganisationNames
     {
         var key = CellText.Key(name);
         foreach (var (said, meant) in Leading)
-            if (key.StartsWith(said, StringComparison.Ordinal) && (key.Length == said.Length || key[said.Length] == ' '))
+            if (
+                key.StartsWith(said, StringComparison.Ordinal) && (key.Length == said.Length || key[said.Length] == ' ')
+            )
                 return meant + key[said.Length..];
         return key;
     }
 
     private static readonly (string Said, string Meant)[] Leading =
     [
-        ("ban chap hanh dang bo", "dang bo"), ("bch dang bo", "dang bo"), ("ban thuong vu dang uy", "dang bo"), ("dang uy", "dang bo"), ("db", "dang bo"), ("du", "dang bo"),
-        ("tinh uy", "dang bo tinh"), ("thanh uy", "dang bo thanh pho"), ("chi uy chi bo", "chi bo"), ("chi uy", "chi bo"), ("cb", "chi bo"),
+        ("ban chap hanh dang bo", "dang bo"),
+        ("bch dang bo", "dang bo"),
+        ("ban thuong vu dang uy", "dang bo"),
+        ("dang uy", "dang bo"),
+        ("db", "dang bo"),
+        ("du", "dang bo"),
+        ("tinh uy", "dang bo tinh"),
+        ("thanh uy", "dang bo thanh pho"),
+        ("chi uy chi bo", "chi bo"),
+        ("chi uy", "chi bo"),
+        ("cb", "chi bo"),
     ];
 
     /// <summary>Whether a text begins as names of organisations do.</summary>
-    public static bool IsName(string text) => Key(text) is var key && (key.StartsWith("chi bo ", StringComparison.Ordinal) || key.StartsWith("dang bo ", StringComparison.Ordinal));
+    public static bool IsName(string text) =>
+        Key(text) is var key
+        && (
+            key.StartsWith("chi bo ", StringComparison.Ordinal) || key.StartsWith("dang bo ", StringComparison.Ordinal)
+        );
 
     /// <summary>
     /// A code as the register writes it: 52.201.001.000.001. Figures may stand without dots, zeros at the beginning and levels of zeros at the end may be missing.
@@ -99,15 +125,27 @@ public sealed class OrganisationNames
         }
         if (parts.Length > 5)
             return null;
-        var levels = parts.Select((part, level) => level == 0 ? part.PadLeft(2, '0') : number ? part.PadRight(3, '0') : part.PadLeft(3, '0')).ToList();
+        var levels = parts
+            .Select(
+                (part, level) =>
+                    level == 0 ? part.PadLeft(2, '0')
+                    : number ? part.PadRight(3, '0')
+                    : part.PadLeft(3, '0')
+            )
+            .ToList();
         while (levels.Count > 1 && levels[^1] == "000")
             levels.RemoveAt(levels.Count - 1);
-        return levels.Select((part, level) => part.Length == (level == 0 ? 2 : 3)).All(fits => fits) ? string.Join('.', levels) : null;
+        return levels.Select((part, level) => part.Length == (level == 0 ? 2 : 3)).All(fits => fits)
+            ? string.Join('.', levels)
+            : null;
     }
 
     /// <summary>"Chi bộ thôn 1, Đảng bộ khu Trung tâm xã Mẫu 201": for who has to choose.</summary>
-    public Text Told(OrganisationId organisation) => directory.ParentAt(organisation, on) is { } above
-        ? new Text($"{directory.NameOf(organisation)}, {directory.NameOf(above)}", $"{directory.NameOf(organisation, true)}, {directory.NameOf(above, true)}")
-        : new Text(directory.NameOf(organisation), directory.NameOf(organisation, true));
-
+    public Text Told(OrganisationId organisation) =>
+        directory.ParentAt(organisation, on) is { } above
+            ? new Text(
+                $"{directory.NameOf(organisation)}, {directory.NameOf(above)}",
+                $"{directory.NameOf(organisation, true)}, {directory.NameOf(above, true)}"
+            )
+            : new Text(directory.NameOf(organisation), directory.NameOf(organisation, true));
 }

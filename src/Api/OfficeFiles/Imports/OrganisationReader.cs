@@ -5,20 +5,46 @@ using Procedures.Organisations.Matching;
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>Turns the rows of a list of organisations into lines. A province has a few thousand: all are held, because a line may lie below one that comes later.</summary>
-internal sealed class OrganisationReader(Book book, ReadContext context, OrganisationNames names, DateOnly asOf, Findings findings)
+internal sealed class OrganisationReader(
+    Book book,
+    ReadContext context,
+    OrganisationNames names,
+    DateOnly asOf,
+    Findings findings
+)
 {
     /// <summary>A row before it is known what it lies below.</summary>
     /// <param name="Level">how deep it lies by its number or indentation</param>
-    private sealed record Draft(LinePlace At, string Name, string? Code, string? Parent, int? Level, OrganisationId Scope, OrganisationLine Line);
+    private sealed record Draft(
+        LinePlace At,
+        string Name,
+        string? Code,
+        string? Parent,
+        int? Level,
+        OrganisationId Scope,
+        OrganisationLine Line
+    );
 
     public ImmutableArray<OrganisationLine> Read(IEnumerable<SheetPlan> plans)
     {
         var drafts = plans.SelectMany(Drafts).ToList();
-        var next = 1 + context.Directory.All.Select(o => o.Code is ['T', .. var n] && int.TryParse(n, out var number) ? number : 0).DefaultIfEmpty(0).Max();
+        var next =
+            1
+            + context
+                .Directory.All.Select(o => o.Code is ['T', .. var n] && int.TryParse(n, out var number) ? number : 0)
+                .DefaultIfEmpty(0)
+                .Max();
         for (var i = 0; i < drafts.Count; i++)
             if (drafts[i].Code is null)
             {
-                drafts[i] = drafts[i] with { Line = drafts[i].Line with { Code = string.Create(CultureInfo.InvariantCulture, $"T{next++:0000}"), Provisional = true } };
+                drafts[i] = drafts[i] with
+                {
+                    Line = drafts[i].Line with
+                    {
+                        Code = string.Create(CultureInfo.InvariantCulture, $"T{next++:0000}"),
+                        Provisional = true,
+                    },
+                };
                 findings.Provisional.Add("");
             }
         var codes = drafts.Select(d => d.Line.Code).ToHashSet();
@@ -32,12 +58,24 @@ internal sealed class OrganisationReader(Book book, ReadContext context, Organis
             var (parent, known) = Parent(draft, codes, byName, above);
             if (draft.Level is not null)
                 above.Push(draft);
-            lines.Add(draft.Line with
-            {
-                Parent = parent,
-                Faults = known ? draft.Line.Faults : draft.Line.Faults.Add(new LineFault("unknown-parent", "parent",
-                    new Text($"Không tìm thấy cấp trên “{draft.Parent}”.", $"The organisation above, “{draft.Parent}”, was not found."))),
-            });
+            lines.Add(
+                draft.Line with
+                {
+                    Parent = parent,
+                    Faults = known
+                        ? draft.Line.Faults
+                        : draft.Line.Faults.Add(
+                            new LineFault(
+                                "unknown-parent",
+                                "parent",
+                                new Text(
+                                    $"Không tìm thấy cấp trên “{draft.Parent}”.",
+                                    $"The organisation above, “{draft.Parent}”, was not found."
+                                )
+                            )
+                        ),
+                }
+            );
         }
         return Types(lines);
     }
@@ -60,7 +98,13 @@ internal sealed class OrganisationReader(Book book, ReadContext context, Organis
                 findings.Hidden.Add("");
             if (row.Hidden && context.Answers.GetValueOrDefault(Questions.HiddenRows) == Questions.Skip)
                 continue;
-            rows.Add((row.Copy(), header[Field.Order] >= 0 ? LevelOf(plan.Text(row[header[Field.Order]])) : null, Indent(row[header[Field.Name]])));
+            rows.Add(
+                (
+                    row.Copy(),
+                    header[Field.Order] >= 0 ? LevelOf(plan.Text(row[header[Field.Order]])) : null,
+                    Indent(row[header[Field.Name]])
+                )
+            );
         }
         findings.Lines += rows.Count;
         var numbered = rows.Select(r => r.Number).Distinct().Count() > 1;
@@ -68,7 +112,17 @@ internal sealed class OrganisationReader(Book book, ReadContext context, Organis
         foreach (var (row, number, indent) in rows)
         {
             var line = OrganisationRowReader.Read(plan, row, context.Today, findings);
-            yield return new Draft(line.At, line.Name, line.Code.Length == 0 ? null : line.Code, line.Parent, numbered ? number : indented ? indent : null, plan.Scope, line);
+            yield return new Draft(
+                line.At,
+                line.Name,
+                line.Code.Length == 0 ? null : line.Code,
+                line.Parent,
+                numbered ? number
+                    : indented ? indent
+                    : null,
+                plan.Scope,
+                line
+            );
         }
     }
 
@@ -78,33 +132,44 @@ internal sealed class OrganisationReader(Book book, ReadContext context, Organis
         if (RowWords.IsNumbering(row) || RowWords.IsSum(name))
             return false;
         var code = plan.Header[Field.Code];
-        return (code >= 0 && !row[code].IsEmpty) || OrganisationNames.IsName(name) || (name.Length > 0 && Filled(row) > 1);
+        return (code >= 0 && !row[code].IsEmpty)
+            || OrganisationNames.IsName(name)
+            || (name.Length > 0 && Filled(row) > 1);
     }
 
     private static int Filled(BookRow row) => Enumerable.Range(0, row.Width).Count(column => !row[column].IsEmpty);
 
-    private static int Indent(in Cell cell) => cell.Indent > 0 ? cell.Indent : cell.Text.TakeWhile(char.IsWhiteSpace).Count();
+    private static int Indent(in Cell cell) =>
+        cell.Indent > 0 ? cell.Indent : cell.Text.TakeWhile(char.IsWhiteSpace).Count();
 
     /// <summary>A › I › 1 › 1.1: a number begins anew below each one before it.</summary>
-    internal static int? LevelOf(string number) => number.Trim(' ', '.', ')') switch
-    {
-        "" => null,
-        [>= 'A' and <= 'H'] => 0,
-        var roman when roman.All("IVXLC".Contains) => 1,
-        var figures when figures.All(f => char.IsAsciiDigit(f) || f is '.' or ',') => 2 + figures.Count(f => f is '.' or ','),
-        [>= 'a' and <= 'z'] => 9,
-        _ => null,
-    };
+    internal static int? LevelOf(string number) =>
+        number.Trim(' ', '.', ')') switch
+        {
+            "" => null,
+            [>= 'A' and <= 'H'] => 0,
+            var roman when roman.All("IVXLC".Contains) => 1,
+            var figures when figures.All(f => char.IsAsciiDigit(f) || f is '.' or ',') => 2
+                + figures.Count(f => f is '.' or ','),
+            [>= 'a' and <= 'z'] => 9,
+            _ => null,
+        };
 
     /// <summary>Told by code or name; else the longest code that begins this one; else what stands above by number or indentation; else whose list it is.</summary>
-    private (string? Code, bool Known) Parent(Draft draft, HashSet<string> codes, ILookup<string, string> byName, Stack<Draft> above)
+    private (string? Code, bool Known) Parent(
+        Draft draft,
+        HashSet<string> codes,
+        ILookup<string, string> byName,
+        Stack<Draft> above
+    )
     {
         if (draft.Parent is { } told)
         {
             if (OrganisationNames.Code(told) is { } code && (codes.Contains(code) || names.ByCode(code) is not null))
                 return (code, true);
             return byName[OrganisationNames.Key(told)].Distinct().ToArray() is [var line] ? (line, true)
-                : names.Anywhere(told) is [var one] ? (context.Directory.Get(one).Code, true) : (null, false);
+                : names.Anywhere(told) is [var one] ? (context.Directory.Get(one).Code, true)
+                : (null, false);
         }
         if (draft.Code is { } own)
         {
@@ -119,10 +184,17 @@ internal sealed class OrganisationReader(Book book, ReadContext context, Organis
 
     private ImmutableArray<OrganisationLine> Types(List<OrganisationLine> lines)
     {
-        var types = lines.Where(l => l.Type is not null).GroupBy(l => l.Code).ToDictionary(g => g.Key, g => g.First().Type!);
-        string? TypeOf(string? code) => code is null ? null : types.TryGetValue(code, out var known) ? known : names.ByCode(code) is { } there ? context.Directory.TypeAt(there, asOf) : null;
+        var types = lines
+            .Where(l => l.Type is not null)
+            .GroupBy(l => l.Code)
+            .ToDictionary(g => g.Key, g => g.First().Type!);
+        string? TypeOf(string? code) =>
+            code is null ? null
+            : types.TryGetValue(code, out var known) ? known
+            : names.ByCode(code) is { } there ? context.Directory.TypeAt(there, asOf)
+            : null;
         // a parent may come later or have no type either: from the top down, one level with each pass
-        for (var missing = true; missing;)
+        for (var missing = true; missing; )
         {
             missing = false;
             foreach (var line in lines.Where(l => !types.ContainsKey(l.Code)))

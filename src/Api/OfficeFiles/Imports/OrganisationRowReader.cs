@@ -12,9 +12,14 @@ internal static class OrganisationRowReader
     {
         var faults = ImmutableArray.CreateBuilder<LineFault>();
         Cell At(Field field) => plan.Header[field] is >= 0 and var column ? row[column] : default;
-        string? Text(Field field) => At(field).Kind is CellKind.Empty or CellKind.Error ? null : plan.Text(At(field)) is { Length: > 0 } text ? text : null;
-        void Fault(string code, string field, string vi, string en) => faults.Add(new LineFault(code, field, new Text(vi, en)));
-        T? Known<T>(Field field, string id, Func<string, T?> read) where T : class
+        string? Text(Field field) =>
+            At(field).Kind is CellKind.Empty or CellKind.Error ? null
+            : plan.Text(At(field)) is { Length: > 0 } text ? text
+            : null;
+        void Fault(string code, string field, string vi, string en) =>
+            faults.Add(new LineFault(code, field, new Text(vi, en)));
+        T? Known<T>(Field field, string id, Func<string, T?> read)
+            where T : class
         {
             if (Text(field) is not { } text)
                 return null;
@@ -30,22 +35,46 @@ internal static class OrganisationRowReader
             findings.OldFont.Add(name);
         if (name.Length == 0)
             Fault("no-name", "name", "Thiếu tên tổ chức đảng.", "The name is missing.");
-        var code = Text(Field.Code) is { } told ? OrganisationNames.Code(told, At(Field.Code).Kind == CellKind.Number) : null;
+        var code = Text(Field.Code) is { } told
+            ? OrganisationNames.Code(told, At(Field.Code).Kind == CellKind.Number)
+            : null;
         if (code is null && Text(Field.Code) is { } wrong)
-            Fault("no-such-code", "code", $"“{wrong}” không phải là mã tổ chức đảng.", $"“{wrong}” is no code of an organisation.");
+            Fault(
+                "no-such-code",
+                "code",
+                $"“{wrong}” không phải là mã tổ chức đảng.",
+                $"“{wrong}” is no code of an organisation."
+            );
         DateOnly? founded = null;
         if (Text(Field.Founded) is { } day)
         {
-            founded = (At(Field.Founded).Kind == CellKind.Day ? Days.OfNumber(At(Field.Founded).Number) : Days.Of(day, today) is [var one] ? one : null)?.First;
+            founded = (
+                At(Field.Founded).Kind == CellKind.Day ? Days.OfNumber(At(Field.Founded).Number)
+                : Days.Of(day, today) is [var one] ? one
+                : null
+            )?.First;
             if (founded is null)
                 Fault("no-such-day", "founded", $"{day} không phải là ngày.", $"{day} is no date.");
         }
         var flags = Known(Field.Flags, "flags", OrganisationWords.Flags);
         return new OrganisationLine(new LinePlace(plan.Name, row.Number), code ?? "", false, name, Text(Field.Parent))
         {
-            NameEn = Text(Field.NameEn), Type = Known(Field.Type, "type", OrganisationWords.Type), Kind = Text(Field.Kind), Area = Known(Field.Area, "area", OrganisationWords.Area),
-            Flags = flags is null ? null : [.. flags], Founded = founded, Faults = faults.ToImmutable(), Skipped = Examples.IsOne(name) ? "example" : null,
-            Members = int.TryParse(Text(Field.Members)?.Replace(".", "", StringComparison.Ordinal), NumberStyles.None, CultureInfo.InvariantCulture, out var members) ? members : null,
+            NameEn = Text(Field.NameEn),
+            Type = Known(Field.Type, "type", OrganisationWords.Type),
+            Kind = Text(Field.Kind),
+            Area = Known(Field.Area, "area", OrganisationWords.Area),
+            Flags = flags is null ? null : [.. flags],
+            Founded = founded,
+            Faults = faults.ToImmutable(),
+            Skipped = Examples.IsOne(name) ? "example" : null,
+            Members = int.TryParse(
+                Text(Field.Members)?.Replace(".", "", StringComparison.Ordinal),
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var members
+            )
+                ? members
+                : null,
         };
     }
 }

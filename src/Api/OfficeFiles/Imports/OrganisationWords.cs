@@ -9,12 +9,15 @@ internal static class OrganisationWords
     /// <summary>208-QĐ/TW.</summary>
     private static readonly DateOnly CommuneIsGrassroots = new(2026, 7, 26);
 
-    private static readonly FrozenDictionary<string, string> Types = OrganisationTypes.All.ToFrozenDictionary(type => CellText.Key(OrganisationTypes.NameOf(type)));
+    private static readonly FrozenDictionary<string, string> Types = OrganisationTypes.All.ToFrozenDictionary(type =>
+        CellText.Key(OrganisationTypes.NameOf(type))
+    );
 
     // stay small in a name that was all in capitals
     private static readonly FrozenSet<string> Common =
         "bộ xã phường thị trấn tỉnh thành phố quận huyện đặc khu thôn bản làng ấp buôn tổ dân trường tiểu học trung cơ sở phổ thông mầm non công an quân sự trạm y tế khối quan doanh nghiệp và trực thuộc ủy ban nhân văn phòng"
-            .Split(' ').ToFrozenSet();
+            .Split(' ')
+            .ToFrozenSet();
 
     public static string? Type(string text) => Types.GetValueOrDefault(CellText.Key(text));
 
@@ -30,8 +33,12 @@ internal static class OrganisationWords
         if (asOf < CommuneIsGrassroots)
             return parent switch
             {
-                OrganisationTypes.Province => isCell ? OrganisationTypes.GrassrootsCell : OrganisationTypes.DirectSuperior,
-                OrganisationTypes.DirectSuperior => isCell ? OrganisationTypes.GrassrootsCell : OrganisationTypes.GrassrootsCommittee,
+                OrganisationTypes.Province => isCell
+                    ? OrganisationTypes.GrassrootsCell
+                    : OrganisationTypes.DirectSuperior,
+                OrganisationTypes.DirectSuperior => isCell
+                    ? OrganisationTypes.GrassrootsCell
+                    : OrganisationTypes.GrassrootsCommittee,
                 _ => isCell ? OrganisationTypes.Cell : OrganisationTypes.SectionalCommittee,
             };
         if (parent == OrganisationTypes.Province)
@@ -39,23 +46,29 @@ internal static class OrganisationWords
         return isCell ? OrganisationTypes.Cell : OrganisationTypes.SubGrassrootsCommittee;
     }
 
-    public static string? Area(string text) => CellText.Key(text) switch
-    {
-        "do thi" or "thanh thi" => "urban",
-        "nong thon" or "dong bang" => "rural",
-        "mien nui" or "vung cao" => "mountain",
-        _ => null,
-    };
+    public static string? Area(string text) =>
+        CellText.Key(text) switch
+        {
+            "do thi" or "thanh thi" => "urban",
+            "nong thon" or "dong bang" => "rural",
+            "mien nui" or "vung cao" => "mountain",
+            _ => null,
+        };
 
     /// <summary>Null when one of them is unknown.</summary>
     public static string[]? Flags(string text)
     {
-        var flags = text.Split(',', ';', '\n').Select(flag => CellText.Key(flag) switch
-        {
-            "dong bao dan toc thieu so" or "dan toc thieu so" or "dtts" or "vung dong bao dan toc thieu so" => OrganisationFlags.EthnicMinority,
-            "bien gioi" or "xa bien gioi" => OrganisationFlags.Border,
-            _ => null,
-        }).ToArray();
+        var flags = text.Split(',', ';', '\n')
+            .Select(flag =>
+                CellText.Key(flag) switch
+                {
+                    "dong bao dan toc thieu so" or "dan toc thieu so" or "dtts" or "vung dong bao dan toc thieu so" =>
+                        OrganisationFlags.EthnicMinority,
+                    "bien gioi" or "xa bien gioi" => OrganisationFlags.Border,
+                    _ => null,
+                }
+            )
+            .ToArray();
         return flags.Contains(null) ? null : [.. flags.OfType<string>()];
     }
 

@@ -7,13 +7,23 @@ using Procedures.Organisations.Matching;
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>Reads one person out of a row.</summary>
-internal sealed class PersonRowReader(SheetPlan plan, ReadContext context, OrganisationNames names, Group group, DateOnly asOf, bool saysWhoIsOfficial, Findings findings)
+internal sealed class PersonRowReader(
+    SheetPlan plan,
+    ReadContext context,
+    OrganisationNames names,
+    Group group,
+    DateOnly asOf,
+    bool saysWhoIsOfficial,
+    Findings findings
+)
 {
     private readonly Header header = plan.Header;
     private readonly bool exchanges = context.Answers.GetValueOrDefault(Questions.DayMonth) != Questions.Keep;
     private readonly bool areAges = context.Answers.GetValueOrDefault(Questions.AgeOrYear) == Questions.Age;
     private readonly bool leavesOpen = context.Answers.GetValueOrDefault(Questions.OfficialUnknown) == Questions.Leave;
-    private readonly ImmutableArray<OrganisationId> ofSheet = plan.TitleCells.IsEmpty ? names.Within(plan.Scope, plan.Name, cells: true) : plan.TitleCells;
+    private readonly ImmutableArray<OrganisationId> ofSheet = plan.TitleCells.IsEmpty
+        ? names.Within(plan.Scope, plan.Name, cells: true)
+        : plan.TitleCells;
     private readonly ImmutableArray<LineFault>.Builder faults = ImmutableArray.CreateBuilder<LineFault>();
     private BookRow row = new();
 
@@ -30,7 +40,10 @@ internal sealed class PersonRowReader(SheetPlan plan, ReadContext context, Organ
         var (birth, sex) = Birth();
         var (cells, words) = Cells(name);
         var joined = DaysOf(Field.JoinDate, "joinDate");
-        var official = DaysOf(Field.OfficialDate, "officialDate") is { Length: > 0 } told ? told[^1] : joined.Length > 1 ? joined[^1] : (KnownDay?)null;
+        var official =
+            DaysOf(Field.OfficialDate, "officialDate") is { Length: > 0 } told ? told[^1]
+            : joined.Length > 1 ? joined[^1]
+            : (KnownDay?)null;
         KnownDay? join = joined.Length > 0 ? joined[0] : null;
         if (join is { Part: not KnownPart.Day })
             findings.PartialJoin.Add(name);
@@ -38,14 +51,34 @@ internal sealed class PersonRowReader(SheetPlan plan, ReadContext context, Organ
         var post = Post(cells);
         var line = new MemberLine(new LinePlace(plan.Name, row.Number), name, birth, cells)
         {
-            CellWords = words, Sex = sex, JoinDate = join, OfficialDate = official, State = state, Marks = marks,
-            DecisionDate = DaysOf(Field.DecisionDate, "decisionDate") is [{ Part: KnownPart.Day } decided, ..] ? decided.First : null,
+            CellWords = words,
+            Sex = sex,
+            JoinDate = join,
+            OfficialDate = official,
+            State = state,
+            Marks = marks,
+            DecisionDate = DaysOf(Field.DecisionDate, "decisionDate") is [{ Part: KnownPart.Day } decided, ..]
+                ? decided.First
+                : null,
             Ethnicity = Text(Field.Ethnicity) is { } people ? MemberWords.Ethnicity(people) : null,
-            PersonalId = Number(Field.PersonalId, "personalId", MemberNumbers.Personal, findings.PersonalZeros, birth, sex),
+            PersonalId = Number(
+                Field.PersonalId,
+                "personalId",
+                MemberNumbers.Personal,
+                findings.PersonalZeros,
+                birth,
+                sex
+            ),
             CardNumber = Number(Field.CardNumber, "cardNumber", MemberNumbers.Card, findings.CardZeros),
-            MemberNumber = Text(Field.MemberNumber), Email = Email(),
-            Post = post?.Role, PostAt = post?.At, PostWords = Text(Field.Post),
-            Skipped = Examples.IsOne(name) ? "example" : gone ? "gone" : null,
+            MemberNumber = Text(Field.MemberNumber),
+            Email = Email(),
+            Post = post?.Role,
+            PostAt = post?.At,
+            PostWords = Text(Field.Post),
+            Skipped =
+                Examples.IsOne(name) ? "example"
+                : gone ? "gone"
+                : null,
         };
         return line with { Faults = faults.ToImmutable() };
     }
@@ -85,7 +118,12 @@ internal sealed class PersonRowReader(SheetPlan plan, ReadContext context, Organ
         }
         if (days[0].First > context.Today)
         {
-            Fault("no-such-day", "birthDate", $"Ngày sinh {days[0]} chưa đến.", $"The date of birth {days[0]} is still to come.");
+            Fault(
+                "no-such-day",
+                "birthDate",
+                $"Ngày sinh {days[0]} chưa đến.",
+                $"The date of birth {days[0]} is still to come."
+            );
             return (null, sex);
         }
         if (days[0].Part != KnownPart.Day)
@@ -96,13 +134,22 @@ internal sealed class PersonRowReader(SheetPlan plan, ReadContext context, Organ
     private (ImmutableArray<OrganisationId>, string? Words) Cells(string name)
     {
         var (code, said) = (Text(Field.CellCode), Text(Field.Cell));
-        if (code is not null && names.ByCode(code, Cell(Field.CellCode).Kind == CellKind.Number) is { } known && names.IsCell(known))
+        if (
+            code is not null
+            && names.ByCode(code, Cell(Field.CellCode).Kind == CellKind.Number) is { } known
+            && names.IsCell(known)
+        )
             return ([known], said ?? code);
         // some write the code where the name belongs
         if (said is not null && names.ByCode(said) is { } coded && names.IsCell(coded))
             return ([coded], said);
         var words = said ?? (code is null ? group.Words ?? plan.TitleWords : null);
-        var found = said is not null ? group.Find(said) : code is not null ? [] : group.Words is not null ? group.Cells : ofSheet.IsEmpty && names.IsCell(plan.Scope) ? [plan.Scope] : ofSheet;
+        var found =
+            said is not null ? group.Find(said)
+            : code is not null ? []
+            : group.Words is not null ? group.Cells
+            : ofSheet.IsEmpty && names.IsCell(plan.Scope) ? [plan.Scope]
+            : ofSheet;
         if (found.IsEmpty)
         {
             var told = string.Join(" ", new[] { code, words }.OfType<string>());
@@ -114,7 +161,10 @@ internal sealed class PersonRowReader(SheetPlan plan, ReadContext context, Organ
         if (found.Length < 2)
             return (found, words ?? code);
         var key = OrganisationNames.Key(words ?? plan.Name);
-        if (context.Answers.TryGetValue(Questions.CellAmbiguous + key, out var answer) && found.Where(c => c.ToString() == answer).ToArray() is [var chosen])
+        if (
+            context.Answers.TryGetValue(Questions.CellAmbiguous + key, out var answer)
+            && found.Where(c => c.ToString() == answer).ToArray() is [var chosen]
+        )
             found = [chosen];
         findings.AddAmbiguous(key, words ?? plan.Name, found);
         return (found, words);
@@ -128,7 +178,12 @@ internal sealed class PersonRowReader(SheetPlan plan, ReadContext context, Organ
             if (MemberWords.State(text) is { } known)
                 (state, marks, gone) = known;
             else
-                Fault("unknown-state", "state", $"Không hiểu trạng thái “{text}”.", $"The state “{text}” is not understood.");
+                Fault(
+                    "unknown-state",
+                    "state",
+                    $"Không hiểu trạng thái “{text}”.",
+                    $"The state “{text}” is not understood."
+                );
         }
         state ??= group.State ?? (official is not null && !gone ? MemberStates.Official : null);
         if (state is not null || gone || joined is not { } join)
@@ -138,12 +193,23 @@ internal sealed class PersonRowReader(SheetPlan plan, ReadContext context, Organ
         {
             if (!isOld)
                 findings.Probationers++;
-            return (leavesOpen ? null : isOld ? MemberStates.Official : MemberStates.Probationary, marks, false);
+            return (
+                leavesOpen ? null
+                : isOld ? MemberStates.Official
+                : MemberStates.Probationary,
+                marks,
+                false
+            );
         }
         // an empty official date means a probationer only as long as he can be one
         if (join.Last > asOf.AddMonths(-24))
             return (MemberStates.Probationary, marks, false);
-        Fault("unknown-state", "state", "Không ghi ngày chính thức, cũng không ghi là dự bị.", "Neither an official date nor probation is told.");
+        Fault(
+            "unknown-state",
+            "state",
+            "Không ghi ngày chính thức, cũng không ghi là dự bị.",
+            "Neither an official date nor probation is told."
+        );
         return (null, marks, false);
     }
 
@@ -160,7 +226,14 @@ internal sealed class PersonRowReader(SheetPlan plan, ReadContext context, Organ
 
     private delegate (string? Value, NumberState State) ReadNumber(in Cell cell, string text);
 
-    private string? Number(Field field, string id, ReadNumber read, Count zeros, KnownDay? birth = null, string? sex = null)
+    private string? Number(
+        Field field,
+        string id,
+        ReadNumber read,
+        Count zeros,
+        KnownDay? birth = null,
+        string? sex = null
+    )
     {
         if (Text(field) is not { } text)
             return null;
@@ -184,7 +257,15 @@ internal sealed class PersonRowReader(SheetPlan plan, ReadContext context, Organ
 
     private string? Email()
     {
-        if (Text(Field.Email) is not { } text || (text.IndexOf('@', StringComparison.Ordinal) is > 0 and var at && at == text.LastIndexOf('@') && at < text.Length - 1 && !text.Contains(' ', StringComparison.Ordinal)))
+        if (
+            Text(Field.Email) is not { } text
+            || (
+                text.IndexOf('@', StringComparison.Ordinal) is > 0 and var at
+                && at == text.LastIndexOf('@')
+                && at < text.Length - 1
+                && !text.Contains(' ', StringComparison.Ordinal)
+            )
+        )
             return Text(Field.Email);
         Fault("wrong-address", "email", $"“{text}” không phải là địa chỉ thư.", $"“{text}” is no mail address.");
         return null;
@@ -202,8 +283,22 @@ internal sealed class PersonRowReader(SheetPlan plan, ReadContext context, Organ
                 return [exchanges && plan.Exchanged.Contains(header[field]) ? Days.Exchanged(day) ?? day : day];
         }
         else if (areAges && plan.TwoFigures.Contains(header[field]))
-            return [new KnownDay(new DateOnly(asOf.Year - int.Parse(text, CultureInfo.InvariantCulture), 1, 1), KnownPart.Year)];
-        else if (exchanges && plan.MonthFirst.Contains(header[field]) && (Days.MonthFirst(text, context.Today) ?? (Days.Of(text, context.Today) is [var read] ? Days.Exchanged(read) : null)) is { } exchanged)
+            return
+            [
+                new KnownDay(
+                    new DateOnly(asOf.Year - int.Parse(text, CultureInfo.InvariantCulture), 1, 1),
+                    KnownPart.Year
+                ),
+            ];
+        else if (
+            exchanges
+            && plan.MonthFirst.Contains(header[field])
+            && (
+                Days.MonthFirst(text, context.Today)
+                ?? (Days.Of(text, context.Today) is [var read] ? Days.Exchanged(read) : null)
+            )
+                is { } exchanged
+        )
             return [exchanged];
         else if (Days.Of(text, context.Today) is { } days)
             return days.Sort((a, b) => a.First.CompareTo(b.First));
@@ -217,8 +312,11 @@ internal sealed class PersonRowReader(SheetPlan plan, ReadContext context, Organ
     private string? Text(Field field)
     {
         var cell = Cell(field);
-        return cell.Kind is CellKind.Empty or CellKind.Error ? null : plan.Text(cell) is { Length: > 0 } text and not "-" ? text : null;
+        return cell.Kind is CellKind.Empty or CellKind.Error ? null
+            : plan.Text(cell) is { Length: > 0 } text and not "-" ? text
+            : null;
     }
 
-    private void Fault(string code, string field, string vi, string en) => faults.Add(new LineFault(code, field, new Text(vi, en)));
+    private void Fault(string code, string field, string vi, string en) =>
+        faults.Add(new LineFault(code, field, new Text(vi, en)));
 }

@@ -7,36 +7,112 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>What only people know of a file. The first choice holds until somebody answers.</summary>
 public static class Questions
 {
-    public const string DayMonth = "day-month-exchanged", HiddenRows = "hidden-rows", OfficialUnknown = "official-unknown", AgeOrYear = "age-or-year", CellAmbiguous = "cell-ambiguous/";
-    public const string Exchange = "exchange", Keep = "keep", Take = "take", Skip = "skip", ByTime = "by-time", Leave = "leave", Year = "year", Age = "age", Each = "each";
+    public const string DayMonth = "day-month-exchanged",
+        HiddenRows = "hidden-rows",
+        OfficialUnknown = "official-unknown",
+        AgeOrYear = "age-or-year",
+        CellAmbiguous = "cell-ambiguous/";
+    public const string Exchange = "exchange",
+        Keep = "keep",
+        Take = "take",
+        Skip = "skip",
+        ByTime = "by-time",
+        Leave = "leave",
+        Year = "year",
+        Age = "age",
+        Each = "each";
 
-    public static ImmutableArray<ReadQuestion> Of(IReadOnlyCollection<Survey> surveys, IReadOnlyCollection<SheetPlan> plans, Findings findings, OrganisationNames names, bool saysWhoIsOfficial)
+    public static ImmutableArray<ReadQuestion> Of(
+        IReadOnlyCollection<Survey> surveys,
+        IReadOnlyCollection<SheetPlan> plans,
+        Findings findings,
+        OrganisationNames names,
+        bool saysWhoIsOfficial
+    )
     {
         var questions = ImmutableArray.CreateBuilder<ReadQuestion>();
-        if (surveys.Where(s => s.Example is not null).OrderByDescending(s => s.Example!.Value.Field <= Field.Female).FirstOrDefault()?.Example is var (name, day, field))
+        if (
+            surveys
+                .Where(s => s.Example is not null)
+                .OrderByDescending(s => s.Example!.Value.Field <= Field.Female)
+                .FirstOrDefault()
+                ?.Example
+            is var (name, day, field)
+        )
         {
             var (cells, other) = (surveys.Sum(s => s.ExchangedCells), Days.Exchanged(day)!);
-            var (vi, en) = field <= Field.Female ? ("sinh", "born on") : field == Field.JoinDate ? ("vào Đảng", "joined on") : field == Field.OfficialDate ? ("chính thức", "official on") : ("có quyết định kết nạp", "decided on");
-            questions.Add(new ReadQuestion(DayMonth,
-                new Text($"Excel có thể đã đảo ngày và tháng của {cells} ô: {name} {vi} {day} hay {other}?", $"Excel may have exchanged day and month in {cells} cells: was {name} {en} {day} or {other}?"),
-                [new(Exchange, new Text("Đảo lại", "Exchange them back")), new(Keep, new Text("Giữ nguyên", "Keep them"))]));
+            var (vi, en) =
+                field <= Field.Female ? ("sinh", "born on")
+                : field == Field.JoinDate ? ("vào Đảng", "joined on")
+                : field == Field.OfficialDate ? ("chính thức", "official on")
+                : ("có quyết định kết nạp", "decided on");
+            questions.Add(
+                new ReadQuestion(
+                    DayMonth,
+                    new Text(
+                        $"Excel có thể đã đảo ngày và tháng của {cells} ô: {name} {vi} {day} hay {other}?",
+                        $"Excel may have exchanged day and month in {cells} cells: was {name} {en} {day} or {other}?"
+                    ),
+                    [
+                        new(Exchange, new Text("Đảo lại", "Exchange them back")),
+                        new(Keep, new Text("Giữ nguyên", "Keep them")),
+                    ]
+                )
+            );
         }
         if (findings.Hidden.Times > 0)
-            questions.Add(new ReadQuestion(HiddenRows,
-                new Text($"Tệp có {findings.Hidden.Times} dòng đang ẩn. Lấy cả những dòng này?", $"{findings.Hidden.Times} rows are hidden. Take them too?"),
-                [new(Take, new Text("Lấy cả", "Take them")), new(Skip, new Text("Bỏ qua", "Leave them out"))]));
+            questions.Add(
+                new ReadQuestion(
+                    HiddenRows,
+                    new Text(
+                        $"Tệp có {findings.Hidden.Times} dòng đang ẩn. Lấy cả những dòng này?",
+                        $"{findings.Hidden.Times} rows are hidden. Take them too?"
+                    ),
+                    [new(Take, new Text("Lấy cả", "Take them")), new(Skip, new Text("Bỏ qua", "Leave them out"))]
+                )
+            );
         if (plans.Any(p => p.TwoFigures.Count > 0))
-            questions.Add(new ReadQuestion(AgeOrYear, new Text("Cột “Năm sinh” chỉ có hai chữ số: tuổi hay năm sinh?", "The column of birth years has only two figures: ages or years?"),
-                [new(Year, new Text("Năm sinh", "Years of birth")), new(Age, new Text("Tuổi", "Ages"))]));
+            questions.Add(
+                new ReadQuestion(
+                    AgeOrYear,
+                    new Text(
+                        "Cột “Năm sinh” chỉ có hai chữ số: tuổi hay năm sinh?",
+                        "The column of birth years has only two figures: ages or years?"
+                    ),
+                    [new(Year, new Text("Năm sinh", "Years of birth")), new(Age, new Text("Tuổi", "Ages"))]
+                )
+            );
         foreach (var (key, (cell, cells, people)) in findings.Ambiguous.OrderBy(a => a.Key, StringComparer.Ordinal))
-            questions.Add(new ReadQuestion(CellAmbiguous + key,
-                new Text($"Có {cells.Length} chi bộ tên “{cell}”. {people} người thuộc chi bộ nào?", $"{cells.Length} cells are called “{cell}”. Which is meant for {people} people?"),
-                [new(Each, new Text("Chọn cho từng người", "Choose for each person")), .. cells.Select(c => new ReadChoice(c.Value.ToString(CultureInfo.InvariantCulture), names.Told(c)))]));
+            questions.Add(
+                new ReadQuestion(
+                    CellAmbiguous + key,
+                    new Text(
+                        $"Có {cells.Length} chi bộ tên “{cell}”. {people} người thuộc chi bộ nào?",
+                        $"{cells.Length} cells are called “{cell}”. Which is meant for {people} people?"
+                    ),
+                    [
+                        new(Each, new Text("Chọn cho từng người", "Choose for each person")),
+                        .. cells.Select(c => new ReadChoice(
+                            c.Value.ToString(CultureInfo.InvariantCulture),
+                            names.Told(c)
+                        )),
+                    ]
+                )
+            );
         if (!saysWhoIsOfficial && findings.Lines > 0)
-            questions.Add(new ReadQuestion(OfficialUnknown,
-                new Text($"Tệp không ghi ai đã chính thức. Coi người vào Đảng trên 12 tháng là chính thức, {findings.Probationers} người còn lại là dự bị?",
-                    $"Nobody is marked official. Count those as official who joined over 12 months ago, and the other {findings.Probationers} as probationers?"),
-                [new(ByTime, new Text("Đồng ý", "Yes")), new(Leave, new Text("Không, để trống", "No, leave it open"))]));
+            questions.Add(
+                new ReadQuestion(
+                    OfficialUnknown,
+                    new Text(
+                        $"Tệp không ghi ai đã chính thức. Coi người vào Đảng trên 12 tháng là chính thức, {findings.Probationers} người còn lại là dự bị?",
+                        $"Nobody is marked official. Count those as official who joined over 12 months ago, and the other {findings.Probationers} as probationers?"
+                    ),
+                    [
+                        new(ByTime, new Text("Đồng ý", "Yes")),
+                        new(Leave, new Text("Không, để trống", "No, leave it open")),
+                    ]
+                )
+            );
         return questions.ToImmutable();
     }
 }

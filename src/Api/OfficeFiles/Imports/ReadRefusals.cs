@@ -5,29 +5,78 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>Why nothing of a file can be used, and what to do.</summary>
 internal static class ReadRefusals
 {
-    public static readonly Refusal OldExcel = new("old-excel",
-        "Đây là tệp Excel đời cũ. Mở bằng Excel, chọn Lưu thành → Excel Workbook (.xlsx).", "This is a file of an old Excel. Open it in Excel and save it as .xlsx.");
-    public static readonly Refusal OtherOffice = new("other-office",
-        "Đây không phải tệp .xlsx. Mở bằng Excel, chọn Lưu thành → Excel Workbook (.xlsx).", "This is no .xlsx file. Open it in Excel and save it as .xlsx.");
-    public static readonly Refusal Locked = new("locked", "Tệp có mật khẩu. Bỏ mật khẩu rồi tải lại.", "The file has a password. Remove the password and upload it again.");
-    public static readonly Refusal TooLarge = new("too-large", "Tệp quá lớn (trên 50 MB).", "The file is too large (over 50 MB).");
-    public static readonly Refusal TooLargeUnpacked = new("too-large", "Tệp quá lớn (trên 1 GB khi giải nén).", "The file is too large (over 1 GB unpacked).");
-    public static readonly Refusal TooManyRows = new("too-many-rows",
-        "Tệp quá lớn (trên 300.000 dòng). Đề nghị chia thành nhiều tệp.", "The file is too large (over 300,000 rows). Divide it into several files.");
-    public static readonly Refusal NoTable = new("no-table", "Tệp này không có bảng dữ liệu.", "There is no table in this file.");
-    public static readonly Refusal Damaged = new("damaged", "Tệp bị hỏng, không đọc được. Mở bằng Excel, lưu lại rồi tải lại.", "The file is damaged. Open it in Excel, save it again and upload it again.");
-    public static readonly Refusal Secret = new("secret", "Tệp có dấu chỉ mức độ mật; hệ thống này không nhận.", "The file bears a mark of secrecy; this system takes no secret papers.");
-    public static readonly Refusal NoMemberHeader = new("no-header",
-        "Không tìm thấy dòng tiêu đề có “Họ và tên”. Chọn dòng tiêu đề, hoặc tải tệp mẫu.", "No header row with “Họ và tên” was found. Choose the header row, or download the sample file.");
-    public static readonly Refusal NoOrganisationHeader = new("no-header",
-        "Không tìm thấy dòng tiêu đề có “Tên tổ chức đảng”. Chọn dòng tiêu đề, hoặc tải tệp mẫu.", "No header row with “Tên tổ chức đảng” was found. Choose the header row, or download the sample file.");
-    public static readonly Refusal AreOrganisations = new("other-list",
-        "Tệp này là danh sách tổ chức đảng. Mở ở mục Tổ chức?", "This file is a list of organisations. Open it under Organisations?");
-    public static readonly Refusal AreMembers = new("other-list", "Tệp này là danh sách đảng viên. Mở ở mục Đảng viên?", "This file is a list of members. Open it under Members?");
+    public static readonly Refusal OldExcel = new(
+        "old-excel",
+        "Đây là tệp Excel đời cũ. Mở bằng Excel, chọn Lưu thành → Excel Workbook (.xlsx).",
+        "This is a file of an old Excel. Open it in Excel and save it as .xlsx."
+    );
+    public static readonly Refusal OtherOffice = new(
+        "other-office",
+        "Đây không phải tệp .xlsx. Mở bằng Excel, chọn Lưu thành → Excel Workbook (.xlsx).",
+        "This is no .xlsx file. Open it in Excel and save it as .xlsx."
+    );
+    public static readonly Refusal Locked = new(
+        "locked",
+        "Tệp có mật khẩu. Bỏ mật khẩu rồi tải lại.",
+        "The file has a password. Remove the password and upload it again."
+    );
+    public static readonly Refusal TooLarge = new(
+        "too-large",
+        "Tệp quá lớn (trên 50 MB).",
+        "The file is too large (over 50 MB)."
+    );
+    public static readonly Refusal TooLargeUnpacked = new(
+        "too-large",
+        "Tệp quá lớn (trên 1 GB khi giải nén).",
+        "The file is too large (over 1 GB unpacked)."
+    );
+    public static readonly Refusal TooManyRows = new(
+        "too-many-rows",
+        "Tệp quá lớn (trên 300.000 dòng). Đề nghị chia thành nhiều tệp.",
+        "The file is too large (over 300,000 rows). Divide it into several files."
+    );
+    public static readonly Refusal NoTable = new(
+        "no-table",
+        "Tệp này không có bảng dữ liệu.",
+        "There is no table in this file."
+    );
+    public static readonly Refusal Damaged = new(
+        "damaged",
+        "Tệp bị hỏng, không đọc được. Mở bằng Excel, lưu lại rồi tải lại.",
+        "The file is damaged. Open it in Excel, save it again and upload it again."
+    );
+    public static readonly Refusal Secret = new(
+        "secret",
+        "Tệp có dấu chỉ mức độ mật; hệ thống này không nhận.",
+        "The file bears a mark of secrecy; this system takes no secret papers."
+    );
+    public static readonly Refusal NoMemberHeader = new(
+        "no-header",
+        "Không tìm thấy dòng tiêu đề có “Họ và tên”. Chọn dòng tiêu đề, hoặc tải tệp mẫu.",
+        "No header row with “Họ và tên” was found. Choose the header row, or download the sample file."
+    );
+    public static readonly Refusal NoOrganisationHeader = new(
+        "no-header",
+        "Không tìm thấy dòng tiêu đề có “Tên tổ chức đảng”. Chọn dòng tiêu đề, hoặc tải tệp mẫu.",
+        "No header row with “Tên tổ chức đảng” was found. Choose the header row, or download the sample file."
+    );
+    public static readonly Refusal AreOrganisations = new(
+        "other-list",
+        "Tệp này là danh sách tổ chức đảng. Mở ở mục Tổ chức?",
+        "This file is a list of organisations. Open it under Organisations?"
+    );
+    public static readonly Refusal AreMembers = new(
+        "other-list",
+        "Tệp này là danh sách đảng viên. Mở ở mục Đảng viên?",
+        "This file is a list of members. Open it under Members?"
+    );
 
-    public static Refusal SortedByItself(int wrong, int all) => new("column-sorted",
-        $"Số định danh và năm sinh không khớp ở {wrong}/{all} dòng: có lẽ một cột đã bị sắp xếp riêng. Đề nghị xem lại tệp.",
-        $"Personal numbers and years of birth do not match in {wrong} of {all} rows: one column seems to have been sorted by itself. Please check the file.");
+    public static Refusal SortedByItself(int wrong, int all) =>
+        new(
+            "column-sorted",
+            $"Số định danh và năm sinh không khớp ở {wrong}/{all} dòng: có lẽ một cột đã bị sắp xếp riêng. Đề nghị xem lại tệp.",
+            $"Personal numbers and years of birth do not match in {wrong} of {all} rows: one column seems to have been sorted by itself. Please check the file."
+        );
 }
 
 /// <summary>Ends the reading from within; never leaves this folder.</summary>

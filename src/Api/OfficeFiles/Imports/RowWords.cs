@@ -17,26 +17,44 @@ internal static partial class RowWords
             if (row[column].Kind == CellKind.Day)
                 return false;
             filled += row[column].IsEmpty ? 0 : 1;
-            numbers += row[column].Text.Length <= 6 && int.TryParse(row[column].Text.Trim(' ', '(', ')', '[', ']'), out var number) && number < 100 ? 1 : 0;
+            numbers +=
+                row[column].Text.Length <= 6
+                && int.TryParse(row[column].Text.Trim(' ', '(', ')', '[', ']'), out var number)
+                && number < 100
+                    ? 1
+                    : 0;
         }
         return numbers > 1 && numbers * 4 >= filled * 3;
     }
 
     /// <summary>The heading of a group without its number and without the count beside it: "Chi bộ thôn 3 (05 đồng chí)" → "Chi bộ thôn 3".</summary>
-    public static string Heading(string text) => Count().Replace(Number().Replace(text, ""), "").Trim(' ', ':', '-', '–', '.', ',', ';');
+    public static string Heading(string text) =>
+        Count().Replace(Number().Replace(text, ""), "").Trim(' ', ':', '-', '–', '.', ',', ';');
 
     /// <summary>1, 1.1, I, IV, A, a): how rows are numbered; or "8", "05 đồng chí" beside a heading.</summary>
     public static bool IsNumberOrCount(string text) => Beside().IsMatch(text);
 
-    [GeneratedRegex(@"^\W*(?:cộng|tổng\s+(?:cộng|số|hợp)|tổng|danh\s+sách\s+(?:này\s+)?(?:có|gồm)|(?:tong\s+)?cong)(?=\s*[:.\d(]|\s*$|\s+(?:số|là|có|chi bộ|toàn|đảng|danh|đồng chí|đ/c)\b)|^\W*danh\s+sách\s+này", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"^\W*(?:cộng|tổng\s+(?:cộng|số|hợp)|tổng|danh\s+sách\s+(?:này\s+)?(?:có|gồm)|(?:tong\s+)?cong)(?=\s*[:.\d(]|\s*$|\s+(?:số|là|có|chi bộ|toàn|đảng|danh|đồng chí|đ/c)\b)|^\W*danh\s+sách\s+này",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Sum();
 
-    [GeneratedRegex(@"^(?:(?:[IVXLC]+|[A-Za-zĐđ]|\d+(?:\.\d+)*)\s*[.)\-–:/]\s*)(?=\p{L})", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"^(?:(?:[IVXLC]+|[A-Za-zĐđ]|\d+(?:\.\d+)*)\s*[.)\-–:/]\s*)(?=\p{L})",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex Number();
 
-    [GeneratedRegex(@"\s*[(:\-–,]?\s*(?:có\s*)?\d+\s*(?:đồng chí|đ/c|đc|đảng viên|đv|người)\s*\.?\)?\s*$|\s*\(\s*\d+\s*\)\s*$|\s*:\s*\d+\s*$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"\s*[(:\-–,]?\s*(?:có\s*)?\d+\s*(?:đồng chí|đ/c|đc|đảng viên|đv|người)\s*\.?\)?\s*$|\s*\(\s*\d+\s*\)\s*$|\s*:\s*\d+\s*$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Count();
 
-    [GeneratedRegex(@"^\(?\s*(?:[IVXLC]+|[A-Za-zĐđ]|\d+(?:\.\d+)*)\s*[.):]?\s*(?:đồng chí|đ/c|đc|đảng viên|đv|người)?\s*\.?\s*\)?$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"^\(?\s*(?:[IVXLC]+|[A-Za-zĐđ]|\d+(?:\.\d+)*)\s*[.):]?\s*(?:đồng chí|đ/c|đc|đảng viên|đv|người)?\s*\.?\s*\)?$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Beside();
 }

@@ -6,7 +6,8 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>The first look at a sheet, from its title to its last row.</summary>
 internal sealed class SheetScan
 {
-    private const int ShownRows = 15, AskedNames = 200;
+    private const int ShownRows = 15,
+        AskedNames = 200;
 
     public SheetScan(Book book, int sheet, ListKind kind, ReadContext context, OrganisationNames names)
     {
@@ -38,17 +39,37 @@ internal sealed class SheetScan
             var first = top.TakeWhile((row, i) => i < Headers.SearchedRows).ToList();
             var header = Headers.Find(first, kind, context.HeaderRow);
             var letters = header?.Letters ?? Letters.Unicode;
-            var titles = top.TakeWhile(row => row.Number < (header?.Row ?? int.MaxValue)).Take(Headers.SearchedRows).SelectMany(row => Texts(row, letters)).ToList();
+            var titles = top.TakeWhile(row => row.Number < (header?.Row ?? int.MaxValue))
+                .Take(Headers.SearchedRows)
+                .SelectMany(row => Texts(row, letters))
+                .ToList();
             IsSecret = TitleRows.IsSecret(titles);
-            FirstRows = [.. top.Take(ShownRows).Select(row => Enumerable.Range(0, row.Width).Select(column => CellText.Clean(row[column].Text)).ToImmutableArray())];
+            FirstRows =
+            [
+                .. top.Take(ShownRows)
+                    .Select(row =>
+                        Enumerable
+                            .Range(0, row.Width)
+                            .Select(column => CellText.Clean(row[column].Text))
+                            .ToImmutableArray()
+                    ),
+            ];
             if (header is null)
             {
-                IsOtherKind = Headers.Find(first, kind == ListKind.Members ? ListKind.Organisations : ListKind.Members) is not null;
+                IsOtherKind =
+                    Headers.Find(first, kind == ListKind.Members ? ListKind.Organisations : ListKind.Members)
+                        is not null;
                 return;
             }
             var below = top.Where(row => row.Number > header.LastRow).ToList();
             if (letters == Letters.Unicode)
-                letters = OldFonts.Of([.. below.Select(row => row[header[Field.Name] >= 0 ? header[Field.Name] : header[Field.FamilyName]].Text).Where(text => text.Length > 0)]);
+                letters = OldFonts.Of([
+                    .. below
+                        .Select(row =>
+                            row[header[Field.Name] >= 0 ? header[Field.Name] : header[Field.FamilyName]].Text
+                        )
+                        .Where(text => text.Length > 0),
+                ]);
             var (scope, cells, words) = TitleRows.Scope(titles, names, context.Scope);
             AsOf = TitleRows.AsOf(titles, context.Today);
             Plan = new SheetPlan(sheet, book.Sheets[sheet].Name, header, letters, scope, cells, words);
@@ -63,10 +84,14 @@ internal sealed class SheetScan
     public Survey? Survey { get; private set; }
     public DateOnly? AsOf { get; private set; }
     public bool IsSecret { get; private set; }
+
     /// <summary>It has the header of the other list.</summary>
     public bool IsOtherKind { get; private set; }
     public ImmutableArray<ImmutableArray<string>> FirstRows { get; private set; } = [];
 
     private static IEnumerable<string> Texts(BookRow row, Letters letters) =>
-        Enumerable.Range(0, row.Width).Where(column => row[column].Kind == CellKind.Text).Select(column => CellText.Clean(OldFonts.Decode(row[column].Text, letters)));
+        Enumerable
+            .Range(0, row.Width)
+            .Where(column => row[column].Kind == CellKind.Text)
+            .Select(column => CellText.Clean(OldFonts.Decode(row[column].Text, letters)));
 }

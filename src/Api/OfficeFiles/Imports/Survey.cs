@@ -4,14 +4,25 @@ using Procedures.Organisations;
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>What the first look at a sheet found: its header, whose list it is, where the people end, and what its columns have in common.</summary>
-public sealed record SheetPlan(int Sheet, string Name, Header Header, Letters Letters, OrganisationId Scope, ImmutableArray<OrganisationId> TitleCells, string? TitleWords)
+public sealed record SheetPlan(
+    int Sheet,
+    string Name,
+    Header Header,
+    Letters Letters,
+    OrganisationId Scope,
+    ImmutableArray<OrganisationId> TitleCells,
+    string? TitleWords
+)
 {
     /// <summary>The last row with a day in it; what follows is the signature.</summary>
     public int LastRow { get; set; }
+
     /// <summary>Columns where Excel may have taken the day for the month.</summary>
     public HashSet<int> Exchanged { get; } = [];
+
     /// <summary>Columns of texts that have the month before the day.</summary>
     public HashSet<int> MonthFirst { get; } = [];
+
     /// <summary>Columns of two figures: years of birth, or ages.</summary>
     public HashSet<int> TwoFigures { get; } = [];
     public bool MarksWomen { get; set; }
@@ -25,8 +36,16 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
 {
     private sealed class DayColumn
     {
-        public int Swappable, Differing, OtherDays, SureTexts, OtherTexts, MonthFirst, TwoFigures, Filled;
-        public (string Name, KnownDay Day, Field Field)? Example, TextExample;
+        public int Swappable,
+            Differing,
+            OtherDays,
+            SureTexts,
+            OtherTexts,
+            MonthFirst,
+            TwoFigures,
+            Filled;
+        public (string Name, KnownDay Day, Field Field)? Example,
+            TextExample;
     }
 
     private readonly Dictionary<int, DayColumn> columns = [];
@@ -36,7 +55,15 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
     public bool SaysWhoIsOfficial { get; private set; }
     public int Rows { get; private set; }
 
-    private static readonly Field[] DayFields = [Field.BirthDate, Field.Male, Field.Female, Field.JoinDate, Field.OfficialDate, Field.DecisionDate];
+    private static readonly Field[] DayFields =
+    [
+        Field.BirthDate,
+        Field.Male,
+        Field.Female,
+        Field.JoinDate,
+        Field.OfficialDate,
+        Field.DecisionDate,
+    ];
 
     public void Look(BookRow row)
     {
@@ -48,7 +75,10 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
         var name = plan.Text(row[header[Field.Name] >= 0 ? header[Field.Name] : Math.Max(0, header[Field.GivenName])]);
         foreach (var field in DayFields)
         {
-            if (header[field] is not (>= 0 and var column) || row[column] is not { IsEmpty: false, Kind: not CellKind.Error } cell)
+            if (
+                header[field] is not (>= 0 and var column)
+                || row[column] is not { IsEmpty: false, Kind: not CellKind.Error } cell
+            )
                 continue;
             var text = cell.Kind == CellKind.Day ? "" : plan.Text(cell);
             if (field == Field.Female && cell.Kind != CellKind.Day && MemberWords.IsMark(text))
@@ -58,14 +88,21 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
             }
             var isDay = Count(column, cell, text, field, name);
             worded |= isDay && text.Any(char.IsLetter);
-            digits |= (isDay && !text.Any(char.IsLetter)) || (text.Count(char.IsAsciiDigit) >= 4 && !text.Any(char.IsLetter));
+            digits |=
+                (isDay && !text.Any(char.IsLetter)) || (text.Count(char.IsAsciiDigit) >= 4 && !text.Any(char.IsLetter));
             SaysWhoIsOfficial |= isDay && field == Field.OfficialDate;
         }
         if (header[Field.State] is >= 0 and var state && !row[state].IsEmpty)
             SaysWhoIsOfficial |= MemberWords.State(plan.Text(row[state])) is { State: not null };
         // the last of a list may lack his days; his number in it goes on all the same
-        var goesOn = plan.LastRow == row.Number - 1 && plan.LastRow > header.LastRow && name.Length > 0
-            && header[Field.Order] is >= 0 and var order && int.TryParse(row[order].Text, out _) && !OrganisationNames.IsName(name) && !RowWords.IsSum(name);
+        var goesOn =
+            plan.LastRow == row.Number - 1
+            && plan.LastRow > header.LastRow
+            && name.Length > 0
+            && header[Field.Order] is >= 0 and var order
+            && int.TryParse(row[order].Text, out _)
+            && !OrganisationNames.IsName(name)
+            && !RowWords.IsSum(name);
         if ((digits && (name.Length > 0 || filled > 2)) || (worded && filled > 2) || goesOn)
             plan.LastRow = row.Number;
     }
@@ -77,7 +114,12 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
         column.Filled++;
         if (text.Length == 2 && text.All(char.IsAsciiDigit))
             column.TwoFigures++;
-        ImmutableArray<KnownDay>? days = cell.Kind == CellKind.Day ? Days.OfNumber(cell.Number, cell.Shown) is { } known ? [known] : null : Days.Of(text, today);
+        ImmutableArray<KnownDay>? days =
+            cell.Kind == CellKind.Day
+                ? Days.OfNumber(cell.Number, cell.Shown) is { } known
+                    ? [known]
+                    : null
+                : Days.Of(text, today);
         if (days is not [var day, ..])
         {
             if (cell.Kind == CellKind.Day || Days.MonthFirst(text, today) is null)
@@ -123,7 +165,10 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
                 plan.Exchanged.Add(number);
                 ExchangedCells += column.Differing;
                 // a birth date says most to who has to answer
-                if (Example is null || (column.Example!.Value.Field <= Field.Female && Example.Value.Field > Field.Female))
+                if (
+                    Example is null
+                    || (column.Example!.Value.Field <= Field.Female && Example.Value.Field > Field.Female)
+                )
                     Example = column.Example;
             }
             // what Excel could read the other way round became a day there, the rest stayed text
@@ -134,7 +179,14 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
                 ExchangedCells += column.MonthFirst + column.OtherTexts + column.Differing;
                 Example ??= column.TextExample ?? column.Example;
             }
-            if (column.TwoFigures == column.Filled && (number == plan.Header[Field.BirthDate] || number == plan.Header[Field.Male] || number == plan.Header[Field.Female]))
+            if (
+                column.TwoFigures == column.Filled
+                && (
+                    number == plan.Header[Field.BirthDate]
+                    || number == plan.Header[Field.Male]
+                    || number == plan.Header[Field.Female]
+                )
+            )
                 plan.TwoFigures.Add(number);
         }
     }

@@ -14,21 +14,25 @@ internal static partial class TitleRows
     /// The organisation that the title names within the one it is read for, and all cells that may be meant when it names a cell. A title that names another one's list
     /// gives that one: nothing of it will be found.
     /// </summary>
-    public static (OrganisationId Scope, ImmutableArray<OrganisationId> Cells, string? Words) Scope(IEnumerable<string> texts, OrganisationNames names, OrganisationId own)
+    public static (OrganisationId Scope, ImmutableArray<OrganisationId> Cells, string? Words) Scope(
+        IEnumerable<string> texts,
+        OrganisationNames names,
+        OrganisationId own
+    )
     {
         var (scope, cells, words) = (own, ImmutableArray<OrganisationId>.Empty, (string?)null);
         foreach (var text in texts)
-            foreach (var name in Named(text))
-            {
-                var found = names.Anywhere(name);
-                var within = found.Where(o => names.IsWithin(o, scope)).ToImmutableArray();
-                if (within.Length == 1)
-                    scope = within[0];
-                else if (within.Length == 0 && found.Count > 0 && !found.Any(o => names.IsWithin(scope, o)))
-                    scope = found[0];
-                if (within.Length > 0 && within.All(names.IsCell))
-                    (cells, words) = (within, text);
-            }
+        foreach (var name in Named(text))
+        {
+            var found = names.Anywhere(name);
+            var within = found.Where(o => names.IsWithin(o, scope)).ToImmutableArray();
+            if (within.Length == 1)
+                scope = within[0];
+            else if (within.Length == 0 && found.Count > 0 && !found.Any(o => names.IsWithin(scope, o)))
+                scope = found[0];
+            if (within.Length > 0 && within.All(names.IsCell))
+                (cells, words) = (within, text);
+        }
         return (scope, cells, words);
     }
 
@@ -36,15 +40,27 @@ internal static partial class TitleRows
     public static DateOnly? AsOf(IEnumerable<string> texts, DateOnly today)
     {
         foreach (var text in texts)
-            if (Until().Match(text) is { Success: true } found && Days.Of(found.Groups[1].Value.Trim(' ', '.', ',', ';', '-', '/'), today) is [{ Part: KnownPart.Day } day] && day.First <= today)
+            if (
+                Until().Match(text) is { Success: true } found
+                && Days.Of(found.Groups[1].Value.Trim(' ', '.', ',', ';', '-', '/'), today)
+                    is [{ Part: KnownPart.Day } day]
+                && day.First <= today
+            )
                 return day.First;
         return null;
     }
 
     /// <summary>MẬT, TỐI MẬT, TUYỆT MẬT as a mark: not the "mật" of "bảo mật", nor a person of that name.</summary>
-    public static bool IsSecret(IEnumerable<string> texts) => texts.Any(text =>
-        text.Trim(' ', '(', ')', '[', ']', '.', '-', '*', ':').ToLower(CultureInfo.InvariantCulture) is "mật" or "tối mật" or "tuyệt mật" or "tài liệu mật" or "bí mật nhà nước"
-        || Mark().IsMatch(text));
+    public static bool IsSecret(IEnumerable<string> texts) =>
+        texts.Any(text =>
+            text.Trim(' ', '(', ')', '[', ']', '.', '-', '*', ':').ToLower(CultureInfo.InvariantCulture)
+                is "mật"
+                    or "tối mật"
+                    or "tuyệt mật"
+                    or "tài liệu mật"
+                    or "bí mật nhà nước"
+            || Mark().IsMatch(text)
+        );
 
     private static IEnumerable<string> Named(string text)
     {
@@ -56,14 +72,24 @@ internal static partial class TitleRows
 
     private static IEnumerable<int> Positions(string key, string begin)
     {
-        for (var at = key.IndexOf(begin, StringComparison.Ordinal); at >= 0; at = key.IndexOf(begin, at + 1, StringComparison.Ordinal))
+        for (
+            var at = key.IndexOf(begin, StringComparison.Ordinal);
+            at >= 0;
+            at = key.IndexOf(begin, at + 1, StringComparison.Ordinal)
+        )
             if ((at == 0 || key[at - 1] == ' ') && at + begin.Length < key.Length && key[at + begin.Length] == ' ')
                 yield return at;
     }
 
-    [GeneratedRegex(@"(?:tính|có mặt|thời điểm|số liệu)?\s*đến\s*(?:hết\s*)?((?:ngày)?\s*\d[^)\p{L}]*(?:tháng\s*\d+\s*năm\s*\d+)?)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"(?:tính|có mặt|thời điểm|số liệu)?\s*đến\s*(?:hết\s*)?((?:ngày)?\s*\d[^)\p{L}]*(?:tháng\s*\d+\s*năm\s*\d+)?)",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Until();
 
-    [GeneratedRegex(@"(?:(?:ĐỘ|MỨC|DẤU|TÀI LIỆU|TỐI|TUYỆT)\s*:?\s*|^\s*|\(\s*)MẬT(?:\s*\)|\s*$)|[Đđ]ộ mật\s*:\s*\p{L}*\s*mật", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"(?:(?:ĐỘ|MỨC|DẤU|TÀI LIỆU|TỐI|TUYỆT)\s*:?\s*|^\s*|\(\s*)MẬT(?:\s*\)|\s*$)|[Đđ]ộ mật\s*:\s*\p{L}*\s*mật",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex Mark();
 }

@@ -14,15 +14,18 @@ internal readonly record struct Block(OpenXmlElement Element, IEnumerable<W.Tabl
             return;
         }
         file.WriteStartElement(Element);
-        foreach (var about in Element.ChildElements) file.WriteElement(about);
-        foreach (var row in Rows) file.WriteElement(row);
+        foreach (var about in Element.ChildElements)
+            file.WriteElement(about);
+        foreach (var row in Rows)
+            file.WriteElement(row);
         file.WriteEndElement();
     }
 
     /// <summary>To stand within a cell.</summary>
     public OpenXmlElement Whole()
     {
-        if (Rows is not null) Element.Append(Rows);
+        if (Rows is not null)
+            Element.Append(Rows);
         return Element;
     }
 }

@@ -3,15 +3,19 @@ namespace Procedures.Api.OfficeFiles.Word;
 /// <summary>How wide the columns of a table are: as wide as a browser makes them, since Word and its like do not all look into the cells. In twentieths of a point.</summary>
 internal sealed class ColumnWidths(int most)
 {
-    private readonly int[] word = new int[most], line = new int[most];
+    private readonly int[] word = new int[most],
+        line = new int[most];
     private int count;
 
     /// <summary>A cell's words. One that reaches over several columns says nothing of each.</summary>
     public void Take(int column, int across, string words)
     {
         count = Math.Max(count, column + across);
-        if (across > 1) return;
-        int longest = 0, here = 0, all = 0;
+        if (across > 1)
+            return;
+        int longest = 0,
+            here = 0,
+            all = 0;
         foreach (var letter in words)
         {
             var wide = WidthOf(letter);
@@ -27,12 +31,16 @@ internal sealed class ColumnWidths(int most)
     public int[] Within(int all, int padding)
     {
         var least = word.Take(count).Select(width => width + 2 * padding + 40).ToArray();
-        var wished = line.Take(count).Zip(least, (width, needed) => Math.Max(width + 2 * padding + 40, needed)).ToArray();
+        var wished = line.Take(count)
+            .Zip(least, (width, needed) => Math.Max(width + 2 * padding + 40, needed))
+            .ToArray();
         var (needed, wishes) = (least.Sum(), wished.Sum());
-        var widths = wishes <= all ? Shared(wished, wished, all - wishes)
+        var widths =
+            wishes <= all ? Shared(wished, wished, all - wishes)
             : needed < all ? Shared(least, [.. wished.Zip(least, (wish, need) => wish - need)], all - needed)
             : Shared(new int[count], least, all);
-        if (count > 0) widths[^1] += all - widths.Sum();
+        if (count > 0)
+            widths[^1] += all - widths.Sum();
         return widths;
     }
 
@@ -43,11 +51,32 @@ internal sealed class ColumnWidths(int most)
     }
 
     /// <summary>Of a letter of Times New Roman at 14 points, near enough.</summary>
-    private static int WidthOf(char letter) => letter switch
-    {
-        'i' or 'j' or 'l' or 't' or 'f' or 'r' or 'ì' or 'í' or 'ị' or 'ỉ' or 'ĩ' or '.' or ',' or ';' or ':' or '-' or '/' or '(' or ')' or ' ' or '\u00a0' => 90,
-        'm' or 'w' or 'M' or 'W' or '%' => 230,
-        _ when char.IsUpper(letter) => 200,
-        _ => 140,
-    };
+    private static int WidthOf(char letter) =>
+        letter switch
+        {
+            'i'
+            or 'j'
+            or 'l'
+            or 't'
+            or 'f'
+            or 'r'
+            or 'ì'
+            or 'í'
+            or 'ị'
+            or 'ỉ'
+            or 'ĩ'
+            or '.'
+            or ','
+            or ';'
+            or ':'
+            or '-'
+            or '/'
+            or '('
+            or ')'
+            or ' '
+            or '\u00a0' => 90,
+            'm' or 'w' or 'M' or 'W' or '%' => 230,
+            _ when char.IsUpper(letter) => 200,
+            _ => 140,
+        };
 }

@@ -4,7 +4,14 @@ using W = DocumentFormat.OpenXml.Wordprocessing;
 namespace Procedures.Api.OfficeFiles.Word;
 
 /// <summary>How words within a paragraph differ from its style.</summary>
-internal readonly record struct Face(bool Bold = false, bool Italic = false, bool Underlined = false, bool Small = false, int Raised = 0, string? Style = null)
+internal readonly record struct Face(
+    bool Bold = false,
+    bool Italic = false,
+    bool Underlined = false,
+    bool Small = false,
+    int Raised = 0,
+    string? Style = null
+)
 {
     /// <summary>Lines of what somebody typed stay lines.</summary>
     public bool KeepsLines { get; init; }
@@ -22,7 +29,8 @@ internal readonly record struct Face(bool Bold = false, bool Italic = false, boo
             "sub" => this with { Raised = -1 },
             _ => this,
         };
-        if (element.ClassList.Contains("ruled")) face = face with { Style = WordStyles.Nation };
+        if (element.ClassList.Contains("ruled"))
+            face = face with { Style = WordStyles.Nation };
         return element.ClassList.Contains("words") ? face with { KeepsLines = true } : face;
     }
 
@@ -30,14 +38,24 @@ internal readonly record struct Face(bool Bold = false, bool Italic = false, boo
     {
         get
         {
-            if (this with { KeepsLines = false } == default) return null;
+            if (this with { KeepsLines = false } == default)
+                return null;
             var properties = new W.RunProperties();
-            if (Style is { } style) properties.RunStyle = new W.RunStyle { Val = style };
-            if (Bold) properties.Bold = new W.Bold();
-            if (Italic) properties.Italic = new W.Italic();
-            if (Small) properties.FontSize = new W.FontSize { Val = $"{SheetLayout.Small}" };
-            if (Underlined) properties.Underline = new W.Underline { Val = W.UnderlineValues.Single };
-            if (Raised != 0) properties.VerticalTextAlignment = new W.VerticalTextAlignment { Val = Raised > 0 ? W.VerticalPositionValues.Superscript : W.VerticalPositionValues.Subscript };
+            if (Style is { } style)
+                properties.RunStyle = new W.RunStyle { Val = style };
+            if (Bold)
+                properties.Bold = new W.Bold();
+            if (Italic)
+                properties.Italic = new W.Italic();
+            if (Small)
+                properties.FontSize = new W.FontSize { Val = $"{SheetLayout.Small}" };
+            if (Underlined)
+                properties.Underline = new W.Underline { Val = W.UnderlineValues.Single };
+            if (Raised != 0)
+                properties.VerticalTextAlignment = new W.VerticalTextAlignment
+                {
+                    Val = Raised > 0 ? W.VerticalPositionValues.Superscript : W.VerticalPositionValues.Subscript,
+                };
             return properties;
         }
     }

@@ -8,7 +8,22 @@ namespace Procedures.Api.OfficeFiles.Word;
 /// <param name="across">how much room a line has</param>
 internal sealed class WordBlocks(WordLists lists, int across)
 {
-    private static readonly string[] Blocks = ["header", "h1", "h2", "h3", "p", "div", "ul", "ol", "li", "table", "hr", "article", "section"];
+    private static readonly string[] Blocks =
+    [
+        "header",
+        "h1",
+        "h2",
+        "h3",
+        "p",
+        "div",
+        "ul",
+        "ol",
+        "li",
+        "table",
+        "hr",
+        "article",
+        "section",
+    ];
 
     public int Across => across;
 
@@ -23,11 +38,14 @@ internal sealed class WordBlocks(WordLists lists, int across)
                 loose.Add(node, default);
                 continue;
             }
-            if (loose.InStyle(style) is { } before) yield return new(before);
+            if (loose.InStyle(style) is { } before)
+                yield return new(before);
             loose = new();
-            foreach (var block in Of(element, style)) yield return block;
+            foreach (var block in Of(element, style))
+                yield return block;
         }
-        if (loose.InStyle(style) is { } last) yield return new(last);
+        if (loose.InStyle(style) is { } last)
+            yield return new(last);
     }
 
     private IEnumerable<Block> Of(IElement element, string style)
@@ -35,33 +53,54 @@ internal sealed class WordBlocks(WordLists lists, int across)
         var classes = element.ClassList;
         switch (element)
         {
-            case IHtmlTableElement table: return [WordTable.Of(table, this), Apart];
-            case var _ when classes.Contains("heads"): return [Beside(element, [SheetLayout.Head, across - SheetLayout.Head], WordStyles.Head), Apart];
-            case var _ when classes.Contains("ends"): return [Apart, Beside(element, Parts(classes.Contains("three") ? 3 : 2), WordStyles.Sign), Apart];
+            case IHtmlTableElement table:
+                return [WordTable.Of(table, this), Apart];
+            case var _ when classes.Contains("heads"):
+                return [Beside(element, [SheetLayout.Head, across - SheetLayout.Head], WordStyles.Head), Apart];
+            case var _ when classes.Contains("ends"):
+                return [Apart, Beside(element, Parts(classes.Contains("three") ? 3 : 2), WordStyles.Sign), Apart];
             // a letter has no name of its kind: what it is about stands below its number
-            case var _ when classes.Contains("letter"): return Lines(element.Children.Where(line => line.LocalName != "h1"), _ => WordStyles.Letter);
-            case { LocalName: "div" or "article" or "section" or "header" }: return In(element, classes.Contains("sign") ? WordStyles.Sign : style);
-            case { LocalName: "ul" or "ol" }: return classes.Contains("to") ? Lines(element.Children, at => at == 0 ? WordStyles.Recipients : WordStyles.Recipient) : Items(element);
-            case { LocalName: "hr" }: return [new(WordLine.Empty(WordStyles.Rule))];
+            case var _ when classes.Contains("letter"):
+                return Lines(element.Children.Where(line => line.LocalName != "h1"), _ => WordStyles.Letter);
+            case { LocalName: "div" or "article" or "section" or "header" }:
+                return In(element, classes.Contains("sign") ? WordStyles.Sign : style);
+            case { LocalName: "ul" or "ol" }:
+                return classes.Contains("to")
+                    ? Lines(element.Children, at => at == 0 ? WordStyles.Recipients : WordStyles.Recipient)
+                    : Items(element);
+            case { LocalName: "hr" }:
+                return [new(WordLine.Empty(WordStyles.Rule))];
             default:
                 var own = StyleOf(element, classes, style);
-                if (new WordLine().Add(element, default).InStyle(own) is not { } paragraph) return [];
-                return own == WordStyles.About ? [new(paragraph), new(new WordLine().Add(element.Owner!.CreateTextNode("-----"), default).InStyle(WordStyles.Dashes)!)] : [new(paragraph)];
+                if (new WordLine().Add(element, default).InStyle(own) is not { } paragraph)
+                    return [];
+                return own == WordStyles.About
+                    ?
+                    [
+                        new(paragraph),
+                        new(
+                            new WordLine()
+                                .Add(element.Owner!.CreateTextNode("-----"), default)
+                                .InStyle(WordStyles.Dashes)!
+                        ),
+                    ]
+                    : [new(paragraph)];
         }
     }
 
-    private static string StyleOf(IElement element, ITokenList classes, string style) => element.LocalName switch
-    {
-        "h1" => WordStyles.Title,
-        "h2" or "h3" => WordStyles.Section,
-        _ when classes.Contains("about") => WordStyles.About,
-        _ when classes.Contains("ground") => WordStyles.Ground,
-        _ when classes.Contains("act") => WordStyles.Act,
-        _ when classes.Contains("restricted") => WordStyles.Restricted,
-        _ when classes.Contains("void") => WordStyles.Void,
-        _ when classes.Contains("room") => style == WordStyles.Sign ? WordStyles.SignRoom : WordStyles.Room,
-        _ => style,
-    };
+    private static string StyleOf(IElement element, ITokenList classes, string style) =>
+        element.LocalName switch
+        {
+            "h1" => WordStyles.Title,
+            "h2" or "h3" => WordStyles.Section,
+            _ when classes.Contains("about") => WordStyles.About,
+            _ when classes.Contains("ground") => WordStyles.Ground,
+            _ when classes.Contains("act") => WordStyles.Act,
+            _ when classes.Contains("restricted") => WordStyles.Restricted,
+            _ when classes.Contains("void") => WordStyles.Void,
+            _ when classes.Contains("room") => style == WordStyles.Sign ? WordStyles.SignRoom : WordStyles.Room,
+            _ => style,
+        };
 
     /// <summary>Two tables without anything between them would be one.</summary>
     private static Block Apart => new(WordLine.Empty(WordStyles.Between));
@@ -69,7 +108,10 @@ internal sealed class WordBlocks(WordLists lists, int across)
     private int[] Parts(int count) => [.. Enumerable.Repeat(across / count, count)];
 
     private static IEnumerable<Block> Lines(IEnumerable<IElement> lines, Func<int, string> styleOf) =>
-        lines.Select((line, at) => new WordLine().Add(line, default).InStyle(styleOf(at))).OfType<W.Paragraph>().Select(line => new Block(line));
+        lines
+            .Select((line, at) => new WordLine().Add(line, default).InStyle(styleOf(at)))
+            .OfType<W.Paragraph>()
+            .Select(line => new Block(line));
 
     private IEnumerable<Block> Items(IElement list)
     {
@@ -77,16 +119,33 @@ internal sealed class WordBlocks(WordLists lists, int across)
         foreach (var item in list.Children)
             if (new WordLine().Add(item, default).InStyle(WordStyles.Item) is { } line)
             {
-                line.ParagraphProperties!.NumberingProperties = new W.NumberingProperties(new W.NumberingLevelReference { Val = 0 }, new W.NumberingId { Val = number });
+                line.ParagraphProperties!.NumberingProperties = new W.NumberingProperties(
+                    new W.NumberingLevelReference { Val = 0 },
+                    new W.NumberingId { Val = number }
+                );
                 yield return new(line);
             }
     }
 
     /// <summary>Things that stand beside each other, without lines and never on two pages: the head of a paper, its signatures.</summary>
-    private Block Beside(IElement element, int[] widths, string style) => new(
-        new W.Table(new W.TableProperties { TableStyle = new W.TableStyle { Val = WordStyles.Columns }, TableWidth = Wide(widths.Sum()), TableLayout = new W.TableLayout { Type = W.TableLayoutValues.Fixed } }, Grid(widths)),
-        element.Children.Chunk(widths.Length).Select(row => new W.TableRow(
-            [new W.TableRowProperties(new W.CantSplit()), .. widths.Select((width, at) => Cell(at < row.Length ? row[at] : null, width, style))])));
+    private Block Beside(IElement element, int[] widths, string style) =>
+        new(
+            new W.Table(
+                new W.TableProperties
+                {
+                    TableStyle = new W.TableStyle { Val = WordStyles.Columns },
+                    TableWidth = Wide(widths.Sum()),
+                    TableLayout = new W.TableLayout { Type = W.TableLayoutValues.Fixed },
+                },
+                Grid(widths)
+            ),
+            element
+                .Children.Chunk(widths.Length)
+                .Select(row => new W.TableRow([
+                    new W.TableRowProperties(new W.CantSplit()),
+                    .. widths.Select((width, at) => Cell(at < row.Length ? row[at] : null, width, style)),
+                ]))
+        );
 
     /// <summary>A cell holds at least one paragraph, and ends with one.</summary>
     public W.TableCell Cell(IElement? content, int width, string style, W.TableCellProperties? about = null)
@@ -94,15 +153,19 @@ internal sealed class WordBlocks(WordLists lists, int across)
         about ??= new();
         about.TableCellWidth = new W.TableCellWidth { Width = $"{width}", Type = W.TableWidthUnitValues.Dxa };
         var cell = new W.TableCell(about);
-        if (content is not null) cell.Append(Standing(content, style).Select(block => block.Whole()));
-        if (cell.LastChild is not W.Paragraph) cell.Append(WordLine.Empty(style));
+        if (content is not null)
+            cell.Append(Standing(content, style).Select(block => block.Whole()));
+        if (cell.LastChild is not W.Paragraph)
+            cell.Append(WordLine.Empty(style));
         return cell;
     }
 
     /// <summary>What stands in a column of its own is that element, not only what is in it.</summary>
-    private IEnumerable<Block> Standing(IElement content, string style) => content is IHtmlTableCellElement ? In(content, style) : Of(content, style);
+    private IEnumerable<Block> Standing(IElement content, string style) =>
+        content is IHtmlTableCellElement ? In(content, style) : Of(content, style);
 
     public static W.TableWidth Wide(int width) => new() { Width = $"{width}", Type = W.TableWidthUnitValues.Dxa };
 
-    public static W.TableGrid Grid(IEnumerable<int> widths) => new(widths.Select(width => new W.GridColumn { Width = $"{width}" }));
+    public static W.TableGrid Grid(IEnumerable<int> widths) =>
+        new(widths.Select(width => new W.GridColumn { Width = $"{width}" }));
 }

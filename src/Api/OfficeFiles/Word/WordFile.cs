@@ -13,7 +13,12 @@ public readonly record struct WordPaper(string Html, byte[]? Code = null, bool I
 {
     /// <summary>The papers of a page, each an article of the class <c>paper</c>; a <c>register</c> lies across.</summary>
     public static IReadOnlyList<WordPaper> On(string page) =>
-        [.. new HtmlParser().ParseDocument(page).QuerySelectorAll("article.paper").Select(paper => new WordPaper(paper.InnerHtml, IsAcross: paper.ClassList.Contains("register")))];
+        [
+            .. new HtmlParser()
+                .ParseDocument(page)
+                .QuerySelectorAll("article.paper")
+                .Select(paper => new WordPaper(paper.InnerHtml, IsAcross: paper.ClassList.Contains("register"))),
+        ];
 }
 
 /// <summary>Printed papers as a Word file, to be worked on, in the layout of the Party: the words are those of the printed page, from the same template. It names no author.</summary>
@@ -38,11 +43,19 @@ public static class WordFile
             body.WriteStartElement(new W.Body());
             foreach (var (at, paper) in papers.Index())
             {
-                foreach (var block in new WordBlocks(lists, paper.IsAcross ? SheetLayout.AcrossBooks : SheetLayout.Across).In(new HtmlParser().ParseDocument(paper.Html).Body!, WordStyles.Body)) block.WriteTo(body);
+                foreach (
+                    var block in new WordBlocks(
+                        lists,
+                        paper.IsAcross ? SheetLayout.AcrossBooks : SheetLayout.Across
+                    ).In(new HtmlParser().ParseDocument(paper.Html).Body!, WordStyles.Body)
+                )
+                    block.WriteTo(body);
                 var section = margins.Of(paper);
                 // all papers but the last end with a paragraph that says how their pages are
-                if (at == papers.Count - 1) body.WriteElement(section);
-                else body.WriteElement(Ending(section));
+                if (at == papers.Count - 1)
+                    body.WriteElement(section);
+                else
+                    body.WriteElement(Ending(section));
             }
             body.WriteEndElement();
             body.WriteEndElement();
@@ -58,6 +71,16 @@ public static class WordFile
     }
 
     /// <summary>Lines that end early are not stretched; the file is of today's Word.</summary>
-    private static W.Settings Settings() => new(new W.Compatibility(
-        new W.DoNotExpandShiftReturn(), new W.CompatibilitySetting { Name = W.CompatSettingNameValues.CompatibilityMode, Uri = "http://schemas.microsoft.com/office/word", Val = "15" }));
+    private static W.Settings Settings() =>
+        new(
+            new W.Compatibility(
+                new W.DoNotExpandShiftReturn(),
+                new W.CompatibilitySetting
+                {
+                    Name = W.CompatSettingNameValues.CompatibilityMode,
+                    Uri = "http://schemas.microsoft.com/office/word",
+                    Val = "15",
+                }
+            )
+        );
 }

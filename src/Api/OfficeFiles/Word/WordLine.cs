@@ -15,23 +15,30 @@ internal sealed class WordLine
 
     private readonly List<OpenXmlElement> runs = [];
     private readonly StringBuilder words = new();
-    private Face face, spaced;
-    private bool begun, space;
+    private Face face,
+        spaced;
+    private bool begun,
+        space;
     private int breaks;
 
     public bool IsEmpty => runs.Count == 0 && words.Length == 0;
 
     public WordLine Add(INode node, Face around)
     {
-        if (node is IText text) Add(text.Data, around);
+        if (node is IText text)
+            Add(text.Data, around);
         else if (node is IElement element)
         {
             var within = around.Within(element);
-            if (element.LocalName == "br") Break();
-            else if (element.ClassList.Contains("gap")) Add(new string(Unbroken, Gap), within);
-            else if (element.ClassList.Contains("typed")) Ask(element.TextContent.Trim());
+            if (element.LocalName == "br")
+                Break();
+            else if (element.ClassList.Contains("gap"))
+                Add(new string(Unbroken, Gap), within);
+            else if (element.ClassList.Contains("typed"))
+                Ask(element.TextContent.Trim());
             else
-                foreach (var child in element.ChildNodes) Add(child, within);
+                foreach (var child in element.ChildNodes)
+                    Add(child, within);
         }
         return this;
     }
@@ -40,7 +47,8 @@ internal sealed class WordLine
     public W.Paragraph? InStyle(string style)
     {
         End();
-        if (runs.Count == 0) return null;
+        if (runs.Count == 0)
+            return null;
         var paragraph = new W.Paragraph(Styled(style));
         paragraph.Append(runs);
         return paragraph;
@@ -48,18 +56,22 @@ internal sealed class WordLine
 
     public static W.Paragraph Empty(string style) => new(Styled(style));
 
-    private static W.ParagraphProperties Styled(string style) => new() { ParagraphStyleId = style == WordStyles.Body ? null : new W.ParagraphStyleId { Val = style } };
+    private static W.ParagraphProperties Styled(string style) =>
+        new() { ParagraphStyleId = style == WordStyles.Body ? null : new W.ParagraphStyleId { Val = style } };
 
     private void Add(string text, Face within)
     {
         // half an emoji, and signs that no file of this kind can hold, are left out
         foreach (var letter in text.EnumerateRunes())
-            if (letter.Value == '\n' && within.KeepsLines) Break();
+            if (letter.Value == '\n' && within.KeepsLines)
+                Break();
             else if (letter.Value is ' ' or '\t' or '\n' or '\r' or '\f')
             {
-                if (begun && !space) (space, spaced) = (true, within);
+                if (begun && !space)
+                    (space, spaced) = (true, within);
             }
-            else if (!letter.IsBmp || letter != Rune.ReplacementChar && XmlConvert.IsXmlChar((char)letter.Value)) Put(letter, within);
+            else if (!letter.IsBmp || letter != Rune.ReplacementChar && XmlConvert.IsXmlChar((char)letter.Value))
+                Put(letter, within);
     }
 
     private void Break()
@@ -82,7 +94,8 @@ internal sealed class WordLine
             End();
             runs.Add(new W.Run(new W.Break()));
         }
-        if (space) Write(new Rune(' '), spaced);
+        if (space)
+            Write(new Rune(' '), spaced);
         (begun, space) = (true, false);
     }
 
@@ -99,7 +112,8 @@ internal sealed class WordLine
 
     private void End()
     {
-        if (words.Length == 0) return;
+        if (words.Length == 0)
+            return;
         var run = new W.Run { RunProperties = face.Properties };
         run.Append(new W.Text(words.ToString()) { Space = SpaceProcessingModeValues.Preserve });
         runs.Add(run);
@@ -111,8 +125,20 @@ internal sealed class WordLine
     {
         Begin();
         End();
-        runs.Add(new W.SdtRun(
-            new W.SdtProperties(new W.SdtAlias { Val = prompt }, new W.ShowingPlaceholder(), new W.SdtContentText { MultiLine = true }),
-            new W.SdtContentRun(new W.Run(new W.RunProperties { RunStyle = new W.RunStyle { Val = WordStyles.Typed } }, new W.Text(prompt) { Space = SpaceProcessingModeValues.Preserve }))));
+        runs.Add(
+            new W.SdtRun(
+                new W.SdtProperties(
+                    new W.SdtAlias { Val = prompt },
+                    new W.ShowingPlaceholder(),
+                    new W.SdtContentText { MultiLine = true }
+                ),
+                new W.SdtContentRun(
+                    new W.Run(
+                        new W.RunProperties { RunStyle = new W.RunStyle { Val = WordStyles.Typed } },
+                        new W.Text(prompt) { Space = SpaceProcessingModeValues.Preserve }
+                    )
+                )
+            )
+        );
     }
 }

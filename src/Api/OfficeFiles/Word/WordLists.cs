@@ -17,14 +17,38 @@ internal sealed class WordLists
 
     public void WriteTo(MainDocumentPart document)
     {
-        if (counted.Count == 0) return;
-        document.AddNewPart<NumberingDefinitionsPart>("lists").Numbering = new W.Numbering(
-        [
-            Marks(0, W.NumberFormatValues.Bullet, "–"), Marks(1, W.NumberFormatValues.Decimal, "%1."),
-            .. counted.Select((isCounted, at) => new W.NumberingInstance(new W.AbstractNumId { Val = isCounted ? 1 : 0 }, new W.LevelOverride(new W.StartOverrideNumberingValue { Val = 1 }) { LevelIndex = 0 }) { NumberID = at + 1 }),
+        if (counted.Count == 0)
+            return;
+        document.AddNewPart<NumberingDefinitionsPart>("lists").Numbering = new W.Numbering([
+            Marks(0, W.NumberFormatValues.Bullet, "–"),
+            Marks(1, W.NumberFormatValues.Decimal, "%1."),
+            .. counted.Select(
+                (isCounted, at) =>
+                    new W.NumberingInstance(
+                        new W.AbstractNumId { Val = isCounted ? 1 : 0 },
+                        new W.LevelOverride(new W.StartOverrideNumberingValue { Val = 1 }) { LevelIndex = 0 }
+                    )
+                    {
+                        NumberID = at + 1,
+                    }
+            ),
         ]);
     }
 
-    private static W.AbstractNum Marks(int id, W.NumberFormatValues how, string mark) => new(new W.MultiLevelType { Val = W.MultiLevelValues.SingleLevel },
-        new W.Level(new W.StartNumberingValue { Val = 1 }, new W.NumberingFormat { Val = how }, new W.LevelText { Val = mark }, new W.LevelJustification { Val = W.LevelJustificationValues.Left }) { LevelIndex = 0 }) { AbstractNumberId = id };
+    private static W.AbstractNum Marks(int id, W.NumberFormatValues how, string mark) =>
+        new(
+            new W.MultiLevelType { Val = W.MultiLevelValues.SingleLevel },
+            new W.Level(
+                new W.StartNumberingValue { Val = 1 },
+                new W.NumberingFormat { Val = how },
+                new W.LevelText { Val = mark },
+                new W.LevelJustification { Val = W.LevelJustificationValues.Left }
+            )
+            {
+                LevelIndex = 0,
+            }
+        )
+        {
+            AbstractNumberId = id,
+        };
 }

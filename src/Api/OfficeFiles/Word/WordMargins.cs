@@ -9,17 +9,45 @@ namespace Procedures.Api.OfficeFiles.Word;
 /// <summary>What stands in the upper margin: on the first page the code that leads to the paper's step, on the others their number. Both leave the text where it is.</summary>
 internal sealed class WordMargins(MainDocumentPart document)
 {
-    private readonly string numbers = Add(document, new W.Paragraph(
-        new W.ParagraphProperties { ParagraphStyleId = new W.ParagraphStyleId { Val = WordStyles.PageNumber } }, new W.SimpleField(new W.Run(new W.Text("2"))) { Instruction = "PAGE" }));
+    private readonly string numbers = Add(
+        document,
+        new W.Paragraph(
+            new W.ParagraphProperties { ParagraphStyleId = new W.ParagraphStyleId { Val = WordStyles.PageNumber } },
+            new W.SimpleField(new W.Run(new W.Text("2"))) { Instruction = "PAGE" }
+        )
+    );
 
     private readonly string nothing = Add(document, WordLine.Empty(WordStyles.PageNumber));
 
-    public W.SectionProperties Of(WordPaper paper) => new(
-        new W.HeaderReference { Type = W.HeaderFooterValues.Default, Id = numbers },
-        new W.HeaderReference { Type = W.HeaderFooterValues.First, Id = paper.Code is { } code ? AddCode(code) : nothing },
-        paper.IsAcross ? new W.PageSize { Width = SheetLayout.Height, Height = SheetLayout.Width, Orient = W.PageOrientationValues.Landscape } : new W.PageSize { Width = SheetLayout.Width, Height = SheetLayout.Height },
-        new W.PageMargin { Top = SheetLayout.Top, Bottom = SheetLayout.Bottom, Left = SheetLayout.Left, Right = SheetLayout.Right, Header = SheetLayout.Edge, Footer = SheetLayout.Edge, Gutter = 0 },
-        new W.PageNumberType { Start = 1 }, new W.TitlePage());
+    public W.SectionProperties Of(WordPaper paper) =>
+        new(
+            new W.HeaderReference { Type = W.HeaderFooterValues.Default, Id = numbers },
+            new W.HeaderReference
+            {
+                Type = W.HeaderFooterValues.First,
+                Id = paper.Code is { } code ? AddCode(code) : nothing,
+            },
+            paper.IsAcross
+                ? new W.PageSize
+                {
+                    Width = SheetLayout.Height,
+                    Height = SheetLayout.Width,
+                    Orient = W.PageOrientationValues.Landscape,
+                }
+                : new W.PageSize { Width = SheetLayout.Width, Height = SheetLayout.Height },
+            new W.PageMargin
+            {
+                Top = SheetLayout.Top,
+                Bottom = SheetLayout.Bottom,
+                Left = SheetLayout.Left,
+                Right = SheetLayout.Right,
+                Header = SheetLayout.Edge,
+                Footer = SheetLayout.Edge,
+                Gutter = 0,
+            },
+            new W.PageNumberType { Start = 1 },
+            new W.TitlePage()
+        );
 
     private static string Add(MainDocumentPart document, W.Paragraph words)
     {
@@ -29,18 +57,29 @@ internal sealed class WordMargins(MainDocumentPart document)
     }
 
     /// <summary>Named by its number: the same paper makes the same file.</summary>
-    private static HeaderPart New(MainDocumentPart document) => document.AddNewPart<HeaderPart>($"header{document.HeaderParts.Count() + 1}");
+    private static HeaderPart New(MainDocumentPart document) =>
+        document.AddNewPart<HeaderPart>($"header{document.HeaderParts.Count() + 1}");
 
     private string AddCode(byte[] code)
     {
         var part = New(document);
         var picture = part.AddImagePart(ImagePartType.Png, "code");
-        using (var png = new MemoryStream(code)) picture.FeedData(png);
-        part.Header = new W.Header(new W.Paragraph(
-            new W.ParagraphProperties(
-                new W.ParagraphStyleId { Val = WordStyles.PageNumber }, new W.SpacingBetweenLines { Before = "0" }, new W.Justification { Val = W.JustificationValues.Left },
-                new W.ParagraphMarkRunProperties(new W.FontSize { Val = "2" })),
-            new W.Run(new W.RunProperties(new W.FontSize { Val = "2" }), new W.Drawing(Picture(part.GetIdOfPart(picture), (uint)document.HeaderParts.Count())))));
+        using (var png = new MemoryStream(code))
+            picture.FeedData(png);
+        part.Header = new W.Header(
+            new W.Paragraph(
+                new W.ParagraphProperties(
+                    new W.ParagraphStyleId { Val = WordStyles.PageNumber },
+                    new W.SpacingBetweenLines { Before = "0" },
+                    new W.Justification { Val = W.JustificationValues.Left },
+                    new W.ParagraphMarkRunProperties(new W.FontSize { Val = "2" })
+                ),
+                new W.Run(
+                    new W.RunProperties(new W.FontSize { Val = "2" }),
+                    new W.Drawing(Picture(part.GetIdOfPart(picture), (uint)document.HeaderParts.Count()))
+                )
+            )
+        );
         return document.GetIdOfPart(part);
     }
 
@@ -49,13 +88,42 @@ internal sealed class WordMargins(MainDocumentPart document)
         const string Name = "Mã mở bước của văn bản";
         const long Size = SheetLayout.Code;
         return new WP.Inline(
-            new WP.Extent { Cx = Size, Cy = Size }, new WP.DocProperties { Id = number, Name = "Code", Description = Name },
-            new A.Graphic(new A.GraphicData(new P.Picture(
-                new P.NonVisualPictureProperties(new P.NonVisualDrawingProperties { Id = number, Name = "Code", Description = Name }, new P.NonVisualPictureDrawingProperties()),
-                new P.BlipFill(new A.Blip { Embed = id }, new A.Stretch(new A.FillRectangle())),
-                new P.ShapeProperties(
-                    new A.Transform2D(new A.Offset { X = 0, Y = 0 }, new A.Extents { Cx = Size, Cy = Size }), new A.PresetGeometry(new A.AdjustValueList()) { Preset = A.ShapeTypeValues.Rectangle })))
-            { Uri = "http://schemas.openxmlformats.org/drawingml/2006/picture" }))
-        { DistanceFromTop = 0, DistanceFromBottom = 0, DistanceFromLeft = 0, DistanceFromRight = 0 };
+            new WP.Extent { Cx = Size, Cy = Size },
+            new WP.DocProperties
+            {
+                Id = number,
+                Name = "Code",
+                Description = Name,
+            },
+            new A.Graphic(
+                new A.GraphicData(
+                    new P.Picture(
+                        new P.NonVisualPictureProperties(
+                            new P.NonVisualDrawingProperties
+                            {
+                                Id = number,
+                                Name = "Code",
+                                Description = Name,
+                            },
+                            new P.NonVisualPictureDrawingProperties()
+                        ),
+                        new P.BlipFill(new A.Blip { Embed = id }, new A.Stretch(new A.FillRectangle())),
+                        new P.ShapeProperties(
+                            new A.Transform2D(new A.Offset { X = 0, Y = 0 }, new A.Extents { Cx = Size, Cy = Size }),
+                            new A.PresetGeometry(new A.AdjustValueList()) { Preset = A.ShapeTypeValues.Rectangle }
+                        )
+                    )
+                )
+                {
+                    Uri = "http://schemas.openxmlformats.org/drawingml/2006/picture",
+                }
+            )
+        )
+        {
+            DistanceFromTop = 0,
+            DistanceFromBottom = 0,
+            DistanceFromLeft = 0,
+            DistanceFromRight = 0,
+        };
     }
 }

@@ -1,15 +1,40 @@
 using DocumentFormat.OpenXml;
-using W = DocumentFormat.OpenXml.Wordprocessing;
 using static Procedures.Api.OfficeFiles.Word.SheetLayout;
+using W = DocumentFormat.OpenXml.Wordprocessing;
 
 namespace Procedures.Api.OfficeFiles.Word;
 
 /// <summary>One style for each element of a template: who changes the style in Word changes all of them.</summary>
 internal static class WordStyles
 {
-    public const string Body = "Normal", Head = "Head", Nation = "Nation", Title = "PaperTitle", About = "About", Dashes = "Dashes", Letter = "Letter", Ground = "Ground", Act = "Act", Section = "Section", Restricted = "Restricted", Void = "Void",
-        Recipients = "Recipients", Recipient = "Recipient", Sign = "Sign", Room = "Room", SignRoom = "SignRoom", Item = "ListItem", Rule = "Rule", Between = "Between",
-        Cell = "Cell", CellHead = "CellHead", SmallCell = "SmallCell", SmallCellHead = "SmallCellHead", Columns = "Columns", Values = "Values", PageNumber = "Header", Typed = "PlaceholderText";
+    public const string Body = "Normal",
+        Head = "Head",
+        Nation = "Nation",
+        Title = "PaperTitle",
+        About = "About",
+        Dashes = "Dashes",
+        Letter = "Letter",
+        Ground = "Ground",
+        Act = "Act",
+        Section = "Section",
+        Restricted = "Restricted",
+        Void = "Void",
+        Recipients = "Recipients",
+        Recipient = "Recipient",
+        Sign = "Sign",
+        Room = "Room",
+        SignRoom = "SignRoom",
+        Item = "ListItem",
+        Rule = "Rule",
+        Between = "Between",
+        Cell = "Cell",
+        CellHead = "CellHead",
+        SmallCell = "SmallCell",
+        SmallCellHead = "SmallCellHead",
+        Columns = "Columns",
+        Values = "Values",
+        PageNumber = "Header",
+        Typed = "PlaceholderText";
 
     private const string Typeface = "Times New Roman";
 
@@ -33,86 +58,273 @@ internal static class WordStyles
     [
         new(Body, "Normal") { FirstLine = Indent, After = SheetLayout.Between },
         new(Head, "Đầu văn bản") { Stands = Middle },
-        new(Title, "Tên loại văn bản") { Stands = Middle, Size = SheetLayout.Title, Bold = true, Capitals = true, Before = 240, Height = 440, StaysWithNext = true },
-        new(About, "Trích yếu") { Stands = Middle, Bold = true, StaysWithNext = true },
+        new(Title, "Tên loại văn bản")
+        {
+            Stands = Middle,
+            Size = SheetLayout.Title,
+            Bold = true,
+            Capitals = true,
+            Before = 240,
+            Height = 440,
+            StaysWithNext = true,
+        },
+        new(About, "Trích yếu")
+        {
+            Stands = Middle,
+            Bold = true,
+            StaysWithNext = true,
+        },
         new(Dashes, "Gạch dưới trích yếu") { Stands = Middle, After = 240 },
-        new(Letter, "Trích yếu công văn") { Stands = Middle, Size = Small, Italic = true, Height = 300, Right = SheetLayout.Across - SheetLayout.Head, After = 240 },
-        new(Ground, "Căn cứ") { Italic = true, FirstLine = Indent, After = SheetLayout.Between },
-        new(Act, "Quyết nghị") { Stands = Middle, Bold = true, Capitals = true, Before = SheetLayout.Between, After = 240, StaysWithNext = true },
-        new(Section, "Đề mục") { Stands = W.JustificationValues.Left, Bold = true, Before = SheetLayout.Between, After = SheetLayout.Between, StaysWithNext = true },
-        new(Restricted, "Dấu hạn chế") { Stands = W.JustificationValues.Right, Bold = true, After = SheetLayout.Between },
-        new(Void, "Hết hiệu lực") { Stands = Middle, Bold = true, Capitals = true, After = 240 },
+        new(Letter, "Trích yếu công văn")
+        {
+            Stands = Middle,
+            Size = Small,
+            Italic = true,
+            Height = 300,
+            Right = SheetLayout.Across - SheetLayout.Head,
+            After = 240,
+        },
+        new(Ground, "Căn cứ")
+        {
+            Italic = true,
+            FirstLine = Indent,
+            After = SheetLayout.Between,
+        },
+        new(Act, "Quyết nghị")
+        {
+            Stands = Middle,
+            Bold = true,
+            Capitals = true,
+            Before = SheetLayout.Between,
+            After = 240,
+            StaysWithNext = true,
+        },
+        new(Section, "Đề mục")
+        {
+            Stands = W.JustificationValues.Left,
+            Bold = true,
+            Before = SheetLayout.Between,
+            After = SheetLayout.Between,
+            StaysWithNext = true,
+        },
+        new(Restricted, "Dấu hạn chế")
+        {
+            Stands = W.JustificationValues.Right,
+            Bold = true,
+            After = SheetLayout.Between,
+        },
+        new(Void, "Hết hiệu lực")
+        {
+            Stands = Middle,
+            Bold = true,
+            Capitals = true,
+            After = 240,
+        },
         new(Recipients, "Nơi nhận") { Stands = W.JustificationValues.Left, Underlined = true },
-        new(Recipient, "Dòng nơi nhận") { Stands = W.JustificationValues.Left, Size = Small, Height = 300 },
+        new(Recipient, "Dòng nơi nhận")
+        {
+            Stands = W.JustificationValues.Left,
+            Size = Small,
+            Height = 300,
+        },
         new(Sign, "Người ký") { Stands = Middle },
-        new(SignRoom, "Chỗ ký") { Stands = Middle, Italic = true, After = Signing },
-        new(Room, "Chỗ ghi tay") { Italic = true, FirstLine = Indent, After = Signing },
+        new(SignRoom, "Chỗ ký")
+        {
+            Stands = Middle,
+            Italic = true,
+            After = Signing,
+        },
+        new(Room, "Chỗ ghi tay")
+        {
+            Italic = true,
+            FirstLine = Indent,
+            After = Signing,
+        },
         new(Item, "Danh sách") { After = SheetLayout.Between },
         new(Rule, "Đường kẻ") { Height = 120, After = 240 },
         new(WordStyles.Between, "Khoảng cách sau bảng") { Size = 2, Height = 120 },
         new(Cell, "Ô của bảng") { Stands = W.JustificationValues.Left },
         new(CellHead, "Đầu bảng") { Stands = Middle, Bold = true },
-        new(SmallCell, "Ô của bảng nhiều cột") { Stands = W.JustificationValues.Left, Size = Small, Height = 300 },
-        new(SmallCellHead, "Đầu bảng nhiều cột") { Stands = Middle, Bold = true, Size = Small, Height = 300 },
+        new(SmallCell, "Ô của bảng nhiều cột")
+        {
+            Stands = W.JustificationValues.Left,
+            Size = Small,
+            Height = 300,
+        },
+        new(SmallCellHead, "Đầu bảng nhiều cột")
+        {
+            Stands = Middle,
+            Bold = true,
+            Size = Small,
+            Height = 300,
+        },
     ];
 
     private static W.JustificationValues Middle => W.JustificationValues.Center;
 
     public static W.Styles All()
     {
-        var styles = new W.Styles(new W.DocDefaults(
-            new W.RunPropertiesDefault(new W.RunPropertiesBaseStyle(
-                new W.RunFonts { Ascii = Typeface, HighAnsi = Typeface, ComplexScript = Typeface, EastAsia = Typeface }, new W.FontSize { Val = $"{Letters}" }, new W.FontSizeComplexScript { Val = $"{Letters}" }, new W.Languages { Val = "vi-VN" })),
-            new W.ParagraphPropertiesDefault()));
+        var styles = new W.Styles(
+            new W.DocDefaults(
+                new W.RunPropertiesDefault(
+                    new W.RunPropertiesBaseStyle(
+                        new W.RunFonts
+                        {
+                            Ascii = Typeface,
+                            HighAnsi = Typeface,
+                            ComplexScript = Typeface,
+                            EastAsia = Typeface,
+                        },
+                        new W.FontSize { Val = $"{Letters}" },
+                        new W.FontSizeComplexScript { Val = $"{Letters}" },
+                        new W.Languages { Val = "vi-VN" }
+                    )
+                ),
+                new W.ParagraphPropertiesDefault()
+            )
+        );
         styles.Append(Paragraphs.Select(Paragraph));
         styles.Append(
-            new W.Style(new W.StyleName { Val = "header" }, new W.BasedOn { Val = Body }, new W.StyleParagraphProperties(
-                new W.SpacingBetweenLines { Before = $"{NumberAt - SheetLayout.Edge}", After = "0", Line = "240", LineRule = W.LineSpacingRuleValues.Auto }, new W.Indentation { FirstLine = "0" }, new W.Justification { Val = Middle }))
-                { Type = W.StyleValues.Paragraph, StyleId = PageNumber },
-            new W.Style(new W.StyleName { Val = "Tiêu đề trên cùng" }, new W.StyleRunProperties(new W.Bold(), new W.FontSize { Val = $"{SheetLayout.Nation}" }, new W.Underline { Val = W.UnderlineValues.Single }))
-                { Type = W.StyleValues.Character, StyleId = Nation, CustomStyle = true },
-            new W.Style(new W.StyleName { Val = "Placeholder Text" }, new W.StyleRunProperties(new W.Color { Val = "595959" })) { Type = W.StyleValues.Character, StyleId = Typed },
+            new W.Style(
+                new W.StyleName { Val = "header" },
+                new W.BasedOn { Val = Body },
+                new W.StyleParagraphProperties(
+                    new W.SpacingBetweenLines
+                    {
+                        Before = $"{NumberAt - SheetLayout.Edge}",
+                        After = "0",
+                        Line = "240",
+                        LineRule = W.LineSpacingRuleValues.Auto,
+                    },
+                    new W.Indentation { FirstLine = "0" },
+                    new W.Justification { Val = Middle }
+                )
+            )
+            {
+                Type = W.StyleValues.Paragraph,
+                StyleId = PageNumber,
+            },
+            new W.Style(
+                new W.StyleName { Val = "Tiêu đề trên cùng" },
+                new W.StyleRunProperties(
+                    new W.Bold(),
+                    new W.FontSize { Val = $"{SheetLayout.Nation}" },
+                    new W.Underline { Val = W.UnderlineValues.Single }
+                )
+            )
+            {
+                Type = W.StyleValues.Character,
+                StyleId = Nation,
+                CustomStyle = true,
+            },
+            new W.Style(
+                new W.StyleName { Val = "Placeholder Text" },
+                new W.StyleRunProperties(new W.Color { Val = "595959" })
+            )
+            {
+                Type = W.StyleValues.Character,
+                StyleId = Typed,
+            },
             Table(Columns, "Các cột không kẻ", 0, []),
-            Table(Values, "Bảng", Padding, [Drawn<W.TopBorder>(), Drawn<W.LeftBorder>(), Drawn<W.BottomBorder>(), Drawn<W.RightBorder>(), Drawn<W.InsideHorizontalBorder>(), Drawn<W.InsideVerticalBorder>()]));
+            Table(
+                Values,
+                "Bảng",
+                Padding,
+                [
+                    Drawn<W.TopBorder>(),
+                    Drawn<W.LeftBorder>(),
+                    Drawn<W.BottomBorder>(),
+                    Drawn<W.RightBorder>(),
+                    Drawn<W.InsideHorizontalBorder>(),
+                    Drawn<W.InsideVerticalBorder>(),
+                ]
+            )
+        );
         return styles;
     }
 
     private static W.Style Paragraph(Look look)
     {
         var words = new W.StyleRunProperties();
-        if (look.Bold) words.Append(new W.Bold());
-        if (look.Italic) words.Append(new W.Italic());
-        if (look.Capitals) words.Append(new W.Caps());
-        if (look.Size != Letters) words.Append(new W.FontSize { Val = $"{look.Size}" }, new W.FontSizeComplexScript { Val = $"{look.Size}" });
-        if (look.Underlined) words.Append(new W.Underline { Val = W.UnderlineValues.Single });
+        if (look.Bold)
+            words.Append(new W.Bold());
+        if (look.Italic)
+            words.Append(new W.Italic());
+        if (look.Capitals)
+            words.Append(new W.Caps());
+        if (look.Size != Letters)
+            words.Append(new W.FontSize { Val = $"{look.Size}" }, new W.FontSizeComplexScript { Val = $"{look.Size}" });
+        if (look.Underlined)
+            words.Append(new W.Underline { Val = W.UnderlineValues.Single });
 
         var stands = new W.StyleParagraphProperties();
-        if (look.StaysWithNext) stands.Append(new W.KeepNext());
-        if (look.Id is Void or Rule) stands.Append(Border(look.Id));
+        if (look.StaysWithNext)
+            stands.Append(new W.KeepNext());
+        if (look.Id is Void or Rule)
+            stands.Append(Border(look.Id));
         stands.Append(
-            new W.SpacingBetweenLines { Before = $"{look.Before}", After = $"{look.After}", Line = $"{look.Height}", LineRule = W.LineSpacingRuleValues.Exact },
-            look.Id == Item ? new W.Indentation { Left = $"{2 * Indent}", Hanging = $"{Indent / 2}" } : new W.Indentation { FirstLine = $"{look.FirstLine}", Right = $"{look.Right}" }, new W.Justification { Val = look.Stands });
+            new W.SpacingBetweenLines
+            {
+                Before = $"{look.Before}",
+                After = $"{look.After}",
+                Line = $"{look.Height}",
+                LineRule = W.LineSpacingRuleValues.Exact,
+            },
+            look.Id == Item
+                ? new W.Indentation { Left = $"{2 * Indent}", Hanging = $"{Indent / 2}" }
+                : new W.Indentation { FirstLine = $"{look.FirstLine}", Right = $"{look.Right}" },
+            new W.Justification { Val = look.Stands }
+        );
 
         var isBody = look.Id == Body;
-        var style = new W.Style(new W.StyleName { Val = look.Name }) { Type = W.StyleValues.Paragraph, StyleId = look.Id, Default = isBody ? true : null, CustomStyle = isBody ? null : true };
-        if (!isBody) style.Append(new W.BasedOn { Val = Body });
+        var style = new W.Style(new W.StyleName { Val = look.Name })
+        {
+            Type = W.StyleValues.Paragraph,
+            StyleId = look.Id,
+            Default = isBody ? true : null,
+            CustomStyle = isBody ? null : true,
+        };
+        if (!isBody)
+            style.Append(new W.BasedOn { Val = Body });
         style.Append(new W.PrimaryStyle(), stands, words);
         return style;
     }
 
     /// <summary>A lapsed paper says so in a frame; a line is the lower edge of an empty paragraph.</summary>
-    private static W.ParagraphBorders Border(string of) => of == Rule ? new(Drawn<W.BottomBorder>()) : new(Drawn<W.TopBorder>(), Drawn<W.LeftBorder>(), Drawn<W.BottomBorder>(), Drawn<W.RightBorder>());
+    private static W.ParagraphBorders Border(string of) =>
+        of == Rule
+            ? new(Drawn<W.BottomBorder>())
+            : new(Drawn<W.TopBorder>(), Drawn<W.LeftBorder>(), Drawn<W.BottomBorder>(), Drawn<W.RightBorder>());
 
-    private static T Drawn<T>() where T : W.BorderType, new() => new() { Val = W.BorderValues.Single, Size = 4, Space = 0, Color = "000000" };
+    private static T Drawn<T>()
+        where T : W.BorderType, new() =>
+        new()
+        {
+            Val = W.BorderValues.Single,
+            Size = 4,
+            Space = 0,
+            Color = "000000",
+        };
 
     private static W.Style Table(string id, string name, int padding, OpenXmlElement[] edges)
     {
         var looks = new W.StyleTableProperties();
-        if (edges.Length > 0) looks.Append(new W.TableBorders(edges));
+        if (edges.Length > 0)
+            looks.Append(new W.TableBorders(edges));
         var above = padding == 0 ? "0" : $"{Above}";
-        looks.Append(new W.TableCellMarginDefault(
-            new W.TopMargin { Width = above, Type = W.TableWidthUnitValues.Dxa }, new W.TableCellLeftMargin { Width = (short)padding, Type = W.TableWidthValues.Dxa },
-            new W.BottomMargin { Width = above, Type = W.TableWidthUnitValues.Dxa }, new W.TableCellRightMargin { Width = (short)padding, Type = W.TableWidthValues.Dxa }));
-        return new W.Style(new W.StyleName { Val = name }, looks) { Type = W.StyleValues.Table, StyleId = id, CustomStyle = true };
+        looks.Append(
+            new W.TableCellMarginDefault(
+                new W.TopMargin { Width = above, Type = W.TableWidthUnitValues.Dxa },
+                new W.TableCellLeftMargin { Width = (short)padding, Type = W.TableWidthValues.Dxa },
+                new W.BottomMargin { Width = above, Type = W.TableWidthUnitValues.Dxa },
+                new W.TableCellRightMargin { Width = (short)padding, Type = W.TableWidthValues.Dxa }
+            )
+        );
+        return new W.Style(new W.StyleName { Val = name }, looks)
+        {
+            Type = W.StyleValues.Table,
+            StyleId = id,
+            CustomStyle = true,
+        };
     }
 }

@@ -8,6 +8,7 @@ internal sealed class WordTable
 {
     /// <summary>Word opens no table with more.</summary>
     private const int MostColumns = 63;
+
     /// <summary>From here on letters are smaller, on the printed page too.</summary>
     private const int Many = 7;
 
@@ -22,18 +23,26 @@ internal sealed class WordTable
         this.blocks = blocks;
         var measured = new ColumnWidths(MostColumns);
         foreach (var row in Rows(table))
-            foreach (var (cell, column, across, _) in row.Cells) measured.Take(column, across, cell.TextContent);
+        foreach (var (cell, column, across, _) in row.Cells)
+            measured.Take(column, across, cell.TextContent);
         widths = measured.Within(blocks.Across, SheetLayout.Padding);
     }
 
     public static Block Of(IHtmlTableElement table, WordBlocks blocks)
     {
         var read = new WordTable(table, blocks);
-        return new(new W.Table(
-            new W.TableProperties
-            {
-                TableStyle = new W.TableStyle { Val = WordStyles.Values }, TableWidth = WordBlocks.Wide(blocks.Across), TableLayout = new W.TableLayout { Type = W.TableLayoutValues.Fixed },
-            }, WordBlocks.Grid(read.widths)), read.Written(table));
+        return new(
+            new W.Table(
+                new W.TableProperties
+                {
+                    TableStyle = new W.TableStyle { Val = WordStyles.Values },
+                    TableWidth = WordBlocks.Wide(blocks.Across),
+                    TableLayout = new W.TableLayout { Type = W.TableLayoutValues.Fixed },
+                },
+                WordBlocks.Grid(read.widths)
+            ),
+            read.Written(table)
+        );
     }
 
     private IEnumerable<W.TableRow> Written(IHtmlTableElement table)
@@ -42,26 +51,39 @@ internal sealed class WordTable
         foreach (var (isHead, cells) in Rows(table))
         {
             var about = new W.TableRowProperties(new W.CantSplit());
-            if (isHead) about.Append(new W.TableHeader());
+            if (isHead)
+                about.Append(new W.TableHeader());
             var row = new W.TableRow(about);
             var placed = cells.ToDictionary(cell => cell.Column);
-            for (var column = 0; column < widths.Length;)
+            for (var column = 0; column < widths.Length; )
             {
                 var across = 1;
                 if (placed.TryGetValue(column, out var cell))
                 {
                     across = Math.Min(cell.Across, widths.Length - column);
-                    row.Append(Cell(cell.Cell, column, across, isHead, cell.Down > 1 ? new W.VerticalMerge { Val = W.MergedCellValues.Restart } : null));
-                    if (cell.Down > 1) reaching[column] = (across, cell.Down - 1);
+                    row.Append(
+                        Cell(
+                            cell.Cell,
+                            column,
+                            across,
+                            isHead,
+                            cell.Down > 1 ? new W.VerticalMerge { Val = W.MergedCellValues.Restart } : null
+                        )
+                    );
+                    if (cell.Down > 1)
+                        reaching[column] = (across, cell.Down - 1);
                 }
                 else if (reaching.TryGetValue(column, out var above))
                 {
                     across = above.Across;
                     row.Append(Cell(null, column, across, isHead, new W.VerticalMerge()));
-                    if (above.Rows == 1) reaching.Remove(column);
-                    else reaching[column] = (above.Across, above.Rows - 1);
+                    if (above.Rows == 1)
+                        reaching.Remove(column);
+                    else
+                        reaching[column] = (above.Across, above.Rows - 1);
                 }
-                else row.Append(Cell(null, column, 1, isHead, null));
+                else
+                    row.Append(Cell(null, column, 1, isHead, null));
                 column += across;
             }
             yield return row;
@@ -71,33 +93,56 @@ internal sealed class WordTable
     private W.TableCell Cell(IHtmlTableCellElement? cell, int column, int across, bool isHead, W.VerticalMerge? merge)
     {
         var small = widths.Length >= Many;
-        return blocks.Cell(cell, widths.AsSpan(column, across).ToArray().Sum(), isHead ? small ? WordStyles.SmallCellHead : WordStyles.CellHead : small ? WordStyles.SmallCell : WordStyles.Cell,
+        return blocks.Cell(
+            cell,
+            widths.AsSpan(column, across).ToArray().Sum(),
+            isHead
+                ? small
+                    ? WordStyles.SmallCellHead
+                    : WordStyles.CellHead
+                : small
+                    ? WordStyles.SmallCell
+                    : WordStyles.Cell,
             new W.TableCellProperties
             {
-                GridSpan = across > 1 ? new W.GridSpan { Val = across } : null, VerticalMerge = merge,
+                GridSpan = across > 1 ? new W.GridSpan { Val = across } : null,
+                VerticalMerge = merge,
                 // a box that nobody may tick
-                Shading = cell?.ClassList.Contains("shut") == true ? new W.Shading { Val = W.ShadingPatternValues.Clear, Fill = "D9D9D9" } : null,
-            });
+                Shading =
+                    cell?.ClassList.Contains("shut") == true
+                        ? new W.Shading { Val = W.ShadingPatternValues.Clear, Fill = "D9D9D9" }
+                        : null,
+            }
+        );
     }
 
     /// <summary>Each cell at its column: what reaches down from the rows above takes room.</summary>
     private static IEnumerable<(bool IsHead, IReadOnlyList<Placed> Cells)> Rows(IHtmlTableElement table)
     {
         var taken = new int[MostColumns];
-        foreach (var row in table.Children.SelectMany(part => part is IHtmlTableRowElement ? Enumerable.Repeat(part, 1) : part.Children).OfType<IHtmlTableRowElement>())
+        foreach (
+            var row in table
+                .Children.SelectMany(part => part is IHtmlTableRowElement ? Enumerable.Repeat(part, 1) : part.Children)
+                .OfType<IHtmlTableRowElement>()
+        )
         {
             var cells = new List<Placed>();
             var column = 0;
             foreach (var cell in row.Children.OfType<IHtmlTableCellElement>())
             {
-                while (column < MostColumns && taken[column] > 0) column++;
-                if (column == MostColumns) break;
+                while (column < MostColumns && taken[column] > 0)
+                    column++;
+                if (column == MostColumns)
+                    break;
                 var (across, down) = (Math.Clamp(cell.ColumnSpan, 1, MostColumns - column), Math.Max(cell.RowSpan, 1));
                 cells.Add(new(cell, column, across, down));
-                for (; across > 0; across--) taken[column++] = down;
+                for (; across > 0; across--)
+                    taken[column++] = down;
             }
-            for (var at = 0; at < MostColumns; at++) taken[at] = Math.Max(taken[at] - 1, 0);
-            if (cells.Count > 0) yield return (row.ParentElement is { LocalName: "thead" }, cells);
+            for (var at = 0; at < MostColumns; at++)
+                taken[at] = Math.Max(taken[at] - 1, 0);
+            if (cells.Count > 0)
+                yield return (row.ParentElement is { LocalName: "thead" }, cells);
         }
     }
 }

@@ -9,8 +9,10 @@ public static class AccountClaims
     public const string Account = "sub";
     public const string Name = "name";
     public const string Issuer = "iss";
+
     /// <summary>The account's stamp when the session began.</summary>
     public const string Stamp = "stamp";
+
     /// <summary>The session was opened with a one-time password: all it can do is choose another.</summary>
     public const string OneTime = "one-time";
 
@@ -18,7 +20,9 @@ public static class AccountClaims
     {
         yield return new Claim(Account, account);
         yield return new Claim(Name, name);
-        if (stamp.Length > 0) yield return new Claim(Stamp, stamp);
-        if (oneTime) yield return new Claim(OneTime, "true");
+        if (stamp.Length > 0)
+            yield return new Claim(Stamp, stamp);
+        if (oneTime)
+            yield return new Claim(OneTime, "true");
     }
 }

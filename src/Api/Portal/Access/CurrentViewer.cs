@@ -11,16 +11,22 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
     private (string Account, Viewer? Viewer)? found;
 
     /// <summary>The viewer of this request; null when nobody is signed in or the account is closed.</summary>
-    public Task<Viewer?> GetAsync() => accessor.HttpContext?.User is { Identity.IsAuthenticated: true } user ? OfAsync(user) : Task.FromResult<Viewer?>(null);
+    public Task<Viewer?> GetAsync() =>
+        accessor.HttpContext?.User is { Identity.IsAuthenticated: true } user
+            ? OfAsync(user)
+            : Task.FromResult<Viewer?>(null);
 
     public Language Language => accessor.HttpContext?.Language() ?? Language.Vietnamese;
 
     public async Task<Viewer?> OfAsync(ClaimsPrincipal user)
     {
-        if (user.FindFirstValue(AccountClaims.Account) is not { } id) return null;
-        if (found is { } known && known.Account == id) return known.Viewer;
+        if (user.FindFirstValue(AccountClaims.Account) is not { } id)
+            return null;
+        if (found is { } known && known.Account == id)
+            return known.Viewer;
         var viewer = await logins.ViewerAsync(id, user.FindFirstValue(AccountClaims.Stamp) ?? "");
-        if (viewer is not null) viewer = viewer with { OneTime = user.HasClaim(claim => claim.Type == AccountClaims.OneTime) };
+        if (viewer is not null)
+            viewer = viewer with { OneTime = user.HasClaim(claim => claim.Type == AccountClaims.OneTime) };
         found = (id, viewer);
         return viewer;
     }
@@ -32,6 +38,9 @@ public sealed record Asking(Viewer Viewer, Language Language)
     public static async ValueTask<Asking?> BindAsync(HttpContext http, ParameterInfo parameter)
     {
         var viewer = await http.RequestServices.GetRequiredService<CurrentViewer>().GetAsync();
-        return new Asking(viewer ?? throw new BadHttpRequestException("signed out", StatusCodes.Status401Unauthorized), http.Language());
+        return new Asking(
+            viewer ?? throw new BadHttpRequestException("signed out", StatusCodes.Status401Unauthorized),
+            http.Language()
+        );
     }
 }

@@ -15,18 +15,24 @@ public readonly record struct SignInPlace(string Name, bool IsKnown);
 /// </summary>
 public sealed class Guesses : IDisposable
 {
-    public const int MostAtOnePlace = 5, MostOfStrangers = 300;
+    public const int MostAtOnePlace = 5,
+        MostOfStrangers = 300;
 
-    private readonly PartitionedRateLimiter<(string Account, string Place)> places = Limiter<(string, string)>(MostAtOnePlace, TimeSpan.FromMinutes(5));
+    private readonly PartitionedRateLimiter<(string Account, string Place)> places = Limiter<(string, string)>(
+        MostAtOnePlace,
+        TimeSpan.FromMinutes(5)
+    );
     private readonly PartitionedRateLimiter<string> strangers = Limiter<string>(MostOfStrangers, TimeSpan.FromHours(1));
 
-    public bool AreSpent(string account, SignInPlace place) => IsSpent(places, (account, place.Name)) || !place.IsKnown && IsSpent(strangers, account);
+    public bool AreSpent(string account, SignInPlace place) =>
+        IsSpent(places, (account, place.Name)) || !place.IsKnown && IsSpent(strangers, account);
 
     /// <summary>One was wrong.</summary>
     public void Count(string account, SignInPlace place)
     {
         places.AttemptAcquire((account, place.Name)).Dispose();
-        if (!place.IsKnown) strangers.AttemptAcquire(account).Dispose();
+        if (!place.IsKnown)
+            strangers.AttemptAcquire(account).Dispose();
     }
 
     public void Dispose()
@@ -41,8 +47,15 @@ public sealed class Guesses : IDisposable
         return !lease.IsAcquired;
     }
 
-    private static PartitionedRateLimiter<T> Limiter<T>(int most, TimeSpan window) where T : notnull =>
-        PartitionedRateLimiter.Create<T, T>(key => RateLimitPartition.GetFixedWindowLimiter(key, _ => new FixedWindowRateLimiterOptions { PermitLimit = most, Window = window }));
+    private static PartitionedRateLimiter<T> Limiter<T>(int most, TimeSpan window)
+        where T : notnull =>
+        PartitionedRateLimiter.Create<T, T>(key =>
+            RateLimitPartition.GetFixedWindowLimiter(key, _ => new FixedWindowRateLimiterOptions
+            {
+                PermitLimit = most,
+                Window = window,
+            })
+        );
 }
 
 /// <summary>Browsers remember, in a cookie that only this installation reads, who has signed in with them.</summary>
@@ -54,31 +67,52 @@ public sealed class KnownBrowsers(IDataProtectionProvider protection)
     private readonly IDataProtector protector = protection.CreateProtector("access.known-browsers");
 
     public SignInPlace PlaceOf(HttpContext http, string account) =>
-        Read(http) is [var id, .. var accounts] && accounts.Contains(account) ? new(id, true) : new(NetworkOf(http.Connection.RemoteIpAddress), false);
+        Read(http) is [var id, .. var accounts] && accounts.Contains(account)
+            ? new(id, true)
+            : new(NetworkOf(http.Connection.RemoteIpAddress), false);
 
     public void Remember(HttpContext http, string account)
     {
         var known = Read(http) ?? [Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16))];
         string[] now = [known[0], account, .. known.Skip(1).Where(other => other != account).Take(MostAccounts - 1)];
-        http.Response.Cookies.Append(Cookie, protector.Protect(string.Join('\n', now)), new CookieOptions
-        {
-            Path = "/sign-in", MaxAge = TimeSpan.FromDays(365), HttpOnly = true, SameSite = SameSiteMode.Lax, Secure = http.Request.IsHttps, IsEssential = true,
-        });
+        http.Response.Cookies.Append(
+            Cookie,
+            protector.Protect(string.Join('\n', now)),
+            new CookieOptions
+            {
+                Path = "/sign-in",
+                MaxAge = TimeSpan.FromDays(365),
+                HttpOnly = true,
+                SameSite = SameSiteMode.Lax,
+                Secure = http.Request.IsHttps,
+                IsEssential = true,
+            }
+        );
     }
 
     private string[]? Read(HttpContext http)
     {
-        if (http.Request.Cookies[Cookie] is not { Length: > 0 } text) return null;
-        try { return protector.Unprotect(text).Split('\n'); }
-        catch (CryptographicException) { return null; }
+        if (http.Request.Cookies[Cookie] is not { Length: > 0 } text)
+            return null;
+        try
+        {
+            return protector.Unprotect(text).Split('\n');
+        }
+        catch (CryptographicException)
+        {
+            return null;
+        }
     }
 
     /// <summary>Somebody at home has millions of addresses of IPv6, which begin alike.</summary>
-    internal static string NetworkOf(IPAddress? address) => address switch
-    {
-        null => "",
-        { IsIPv4MappedToIPv6: true } => address.MapToIPv4().ToString(),
-        { AddressFamily: AddressFamily.InterNetworkV6 } => Convert.ToHexStringLower(address.GetAddressBytes().AsSpan(0, 8)),
-        _ => address.ToString(),
-    };
+    internal static string NetworkOf(IPAddress? address) =>
+        address switch
+        {
+            null => "",
+            { IsIPv4MappedToIPv6: true } => address.MapToIPv4().ToString(),
+            { AddressFamily: AddressFamily.InterNetworkV6 } => Convert.ToHexStringLower(
+                address.GetAddressBytes().AsSpan(0, 8)
+            ),
+            _ => address.ToString(),
+        };
 }

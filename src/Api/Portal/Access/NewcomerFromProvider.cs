@@ -7,11 +7,29 @@ namespace Procedures.Api.Portal.Access;
 /// <param name="Name">for showing only</param>
 public sealed record NewcomerFromProvider(string Issuer, string Subject, string? Name)
 {
-    public ClaimsPrincipal Principal => new(new ClaimsIdentity(
-        [new(AccountClaims.Issuer, Issuer), new(AccountClaims.Account, Subject), new(AccountClaims.Name, Name ?? "")], ProviderSignIn.Linking));
+    public ClaimsPrincipal Principal =>
+        new(
+            new ClaimsIdentity(
+                [
+                    new(AccountClaims.Issuer, Issuer),
+                    new(AccountClaims.Account, Subject),
+                    new(AccountClaims.Name, Name ?? ""),
+                ],
+                ProviderSignIn.Linking
+            )
+        );
 
     /// <summary>Whom the provider has just vouched for in this browser, with the token to sign out with; null: nobody.</summary>
     public static async Task<(NewcomerFromProvider Who, AuthenticationProperties Tokens)?> OfAsync(HttpContext http) =>
-        await http.AuthenticateAsync(ProviderSignIn.Linking) is { Succeeded: true, Principal: var user, Properties: var properties }
-            ? (new(user.FindFirstValue(AccountClaims.Issuer)!, user.FindFirstValue(AccountClaims.Account)!, user.FindFirstValue(AccountClaims.Name) is { Length: > 0 } name ? name : null), properties) : null;
+        await http.AuthenticateAsync(ProviderSignIn.Linking)
+            is { Succeeded: true, Principal: var user, Properties: var properties }
+            ? (
+                new(
+                    user.FindFirstValue(AccountClaims.Issuer)!,
+                    user.FindFirstValue(AccountClaims.Account)!,
+                    user.FindFirstValue(AccountClaims.Name) is { Length: > 0 } name ? name : null
+                ),
+                properties
+            )
+            : null;
 }

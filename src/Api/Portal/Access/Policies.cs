@@ -8,8 +8,10 @@ public static class Policies
 {
     /// <summary>An enabled account. What it shows follows posts and the tree.</summary>
     public const string SignedIn = "signed-in";
+
     /// <summary>As <see cref="SignedIn"/>, also with a one-time password: to choose one's own.</summary>
     public const string Account = "account";
+
     /// <summary>Holds the post of administrator.</summary>
     public const string Administrator = "administrator";
 
@@ -18,10 +20,20 @@ public static class Policies
 
     public static void Add(AuthorizationOptions options)
     {
-        options.AddPolicy(SignedIn, policy => policy.RequireAuthenticatedUser().AddRequirements(new KnownViewer(Administrator: false)));
-        options.AddPolicy(Administrator, policy => policy.RequireAuthenticatedUser().AddRequirements(new KnownViewer(Administrator: true)));
-        options.AddPolicy(Rules, policy => policy.RequireAuthenticatedUser().AddRequirements(new KnownViewer(Administrator: false) { KeepsRules = true }));
-        options.AddPolicy(Account, policy => policy.RequireAuthenticatedUser().AddRequirements(new KnownViewer(Administrator: false, OneTime: true)));
+        options.AddPolicy(SignedIn, policy =>
+            policy.RequireAuthenticatedUser().AddRequirements(new KnownViewer(Administrator: false))
+        );
+        options.AddPolicy(Administrator, policy =>
+            policy.RequireAuthenticatedUser().AddRequirements(new KnownViewer(Administrator: true))
+        );
+        options.AddPolicy(Rules, policy =>
+            policy
+                .RequireAuthenticatedUser()
+                .AddRequirements(new KnownViewer(Administrator: false) { KeepsRules = true })
+        );
+        options.AddPolicy(Account, policy =>
+            policy.RequireAuthenticatedUser().AddRequirements(new KnownViewer(Administrator: false, OneTime: true))
+        );
         options.DefaultPolicy = options.GetPolicy(SignedIn)!;
         options.FallbackPolicy = options.DefaultPolicy;
     }
@@ -37,8 +49,18 @@ public sealed class KnownViewerHandler(IHttpContextAccessor accessor) : Authoriz
 {
     protected override async Task HandleRequirementAsync(AuthorizationHandlerContext context, KnownViewer requirement)
     {
-        if ((context.Resource as HttpContext ?? accessor.HttpContext) is not { } http || context.User.Identity?.IsAuthenticated != true) return;
+        if (
+            (context.Resource as HttpContext ?? accessor.HttpContext) is not { } http
+            || context.User.Identity?.IsAuthenticated != true
+        )
+            return;
         var viewer = await http.RequestServices.GetRequiredService<CurrentViewer>().OfAsync(context.User);
-        if (viewer is not null && (!viewer.OneTime || requirement.OneTime) && (!requirement.Administrator || viewer.Administrator) && (!requirement.KeepsRules || viewer.KeepsRules())) context.Succeed(requirement);
+        if (
+            viewer is not null
+            && (!viewer.OneTime || requirement.OneTime)
+            && (!requirement.Administrator || viewer.Administrator)
+            && (!requirement.KeepsRules || viewer.KeepsRules())
+        )
+            context.Succeed(requirement);
     }
 }

@@ -15,9 +15,15 @@ public static partial class ProviderSignIn
     /// <summary>The one token that is kept, to sign out with.</summary>
     public const string IdToken = "id_token";
 
-    public static async Task<IResult> BeginAsync(HttpContext http, IConfiguration configuration, ILogger<SignIns> log, string? to)
+    public static async Task<IResult> BeginAsync(
+        HttpContext http,
+        IConfiguration configuration,
+        ILogger<SignIns> log,
+        string? to
+    )
     {
-        if (!configuration.NamesIdentityProvider()) return Results.LocalRedirect(Addresses.With("/sign-in", ("to", to)));
+        if (!configuration.NamesIdentityProvider())
+            return Results.LocalRedirect(Addresses.With("/sign-in", ("to", to)));
         try
         {
             await http.ChallengeAsync(Scheme, new AuthenticationProperties { RedirectUri = Addresses.Local(to) });
@@ -35,7 +41,8 @@ public static partial class ProviderSignIn
     {
         var there = configuration.NamesIdentityProvider() && await http.GetTokenAsync(IdToken) is not null;
         await http.SignOutAsync();
-        if (!there) return null;
+        if (!there)
+            return null;
         var end = new AuthenticationProperties();
         try
         {

@@ -17,35 +17,71 @@ namespace Procedures.Api.Portal.Campaigns;
 internal static class TypedCases
 {
     /// <summary>The sheet of most of these cases; null: nothing of them is typed by the viewer.</summary>
-    public static async Task<BulkCompletionView?> SheetAsync(IReadOnlyList<SubCaseView> cases, BulkCompletionQueries reads, Viewer viewer, Language language)
+    public static async Task<BulkCompletionView?> SheetAsync(
+        IReadOnlyList<SubCaseView> cases,
+        BulkCompletionQueries reads,
+        Viewer viewer,
+        Language language
+    )
     {
-        if (cases.Where(one => one.Sheet is not null).GroupBy(one => one.Sheet).MaxBy(rows => rows.Count()) is not { } rows || SheetKey.Read(rows.Key) is not { } key) return null;
-        var sheet = await reads.ReadAsync(viewer, key, [.. rows.Select(one => WorkItemKey.Parse(one.Work!, null))], language);
+        if (
+            cases.Where(one => one.Sheet is not null).GroupBy(one => one.Sheet).MaxBy(rows => rows.Count())
+                is not { } rows
+            || SheetKey.Read(rows.Key) is not { } key
+        )
+            return null;
+        var sheet = await reads.ReadAsync(
+            viewer,
+            key,
+            [.. rows.Select(one => WorkItemKey.Parse(one.Work!, null))],
+            language
+        );
         // what is typed once for a whole sheet stands in each form already, and has no place in the table
         return sheet with { Shared = [], Lines = [.. sheet.Lines.Select(line => line with { More = [] })] };
     }
 
     /// <summary>Keeps what was typed with what is kept of the sheet: fields that have no place in the table stay as they were.</summary>
-    public static async Task KeepAsync(BulkCompletionView sheet, IFormCollection form, SheetDrafts drafts, Viewer viewer)
+    public static async Task KeepAsync(
+        BulkCompletionView sheet,
+        IFormCollection form,
+        SheetDrafts drafts,
+        Viewer viewer
+    )
     {
         var key = sheet.Sheet!.Value;
         var all = JsonNode.Parse((await drafts.FindAsync(viewer, key))?.Data.GetRawText() ?? "{}")!.AsObject();
-        foreach (var (name, value) in JsonNode.Parse(new SheetForm(sheet, form).ToDraft().GetRawText())!.AsObject()) all[name] = value?.DeepClone();
+        foreach (var (name, value) in JsonNode.Parse(new SheetForm(sheet, form).ToDraft().GetRawText())!.AsObject())
+            all[name] = value?.DeepClone();
         await drafts.SaveAsync(viewer, key, JsonSerializer.SerializeToElement(all), null);
     }
 
     /// <returns>how many were completed, and what is wrong with the others</returns>
-    public static async Task<(int Saved, FormErrors Errors)> SaveAsync(BulkCompletionView sheet, IFormCollection form, WorkItemCommands acts, Viewer viewer, Language language)
+    public static async Task<(int Saved, FormErrors Errors)> SaveAsync(
+        BulkCompletionView sheet,
+        IFormCollection form,
+        WorkItemCommands acts,
+        Viewer viewer,
+        Language language
+    )
     {
         var (typed, saved, wrong) = (new SheetForm(sheet, form), 0, new Dictionary<int, Refusal>());
         var keys = sheet.Rows.Select(row => row.Key).ToList();
         // a row that is marked (the pilot) goes first: the others are measured by it
-        foreach (var line in sheet.Lines.Where(line => line is { IsOpen: true, IsAlone: false } && typed.IsFilled(line)).OrderByDescending(IsMarked))
-            foreach (var row in line.Rows.Where(row => row.IsOpen))
-                if ((await acts.CompleteAsync(viewer, row.Key, typed.Completion(line, row))).Refusal is { } refusal) wrong[keys.IndexOf(row.Key)] = refusal;
-                else saved++;
+        foreach (
+            var line in sheet
+                .Lines.Where(line => line is { IsOpen: true, IsAlone: false } && typed.IsFilled(line))
+                .OrderByDescending(IsMarked)
+        )
+        foreach (var row in line.Rows.Where(row => row.IsOpen))
+            if ((await acts.CompleteAsync(viewer, row.Key, typed.Completion(line, row))).Refusal is { } refusal)
+                wrong[keys.IndexOf(row.Key)] = refusal;
+            else
+                saved++;
         return (saved, wrong.Count == 0 ? FormErrors.None : SheetErrors.Of(sheet, wrong, language));
 
-        bool IsMarked(BulkLineView line) => sheet.Own.Any(field => field.Type == "yesNo" && form[FieldPath.Name(SheetForm.Path(line, field.Id))].LastOrDefault() == "true");
+        bool IsMarked(BulkLineView line) =>
+            sheet.Own.Any(field =>
+                field.Type == "yesNo" && form[FieldPath.Name(SheetForm.Path(line, field.Id))].LastOrDefault() == "true"
+            );
     }
 }

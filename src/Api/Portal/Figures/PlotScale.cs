@@ -7,7 +7,8 @@ internal static class PlotScale
     public static int Top(int most)
     {
         var top = 2;
-        for (var step = 0; top < most; step++) top = step % 3 == 1 ? top / 2 * 5 : top * 2;
+        for (var step = 0; top < most; step++)
+            top = step % 3 == 1 ? top / 2 * 5 : top * 2;
         return top;
     }
 }

@@ -12,29 +12,45 @@ internal static class TypedFigures
     /// <summary>No province has more of anything.</summary>
     private const long Most = 100_000_000;
 
-    private static readonly Text NoNumber = new("Đề nghị ghi số nguyên, ví dụ 1.250.", "Write a whole number, such as 1.250."), NoSource = new("Đề nghị ghi các số này lấy từ đâu.", "Say where these numbers come from.");
+    private static readonly Text NoNumber =
+            new("Đề nghị ghi số nguyên, ví dụ 1.250.", "Write a whole number, such as 1.250."),
+        NoSource = new("Đề nghị ghi các số này lấy từ đâu.", "Say where these numbers come from.");
 
     /// <summary>What differs from what stands there; an emptied cell takes the number back.</summary>
-    public static (ImmutableArray<FigureEntry> Typed, FormErrors Errors) Read(IFormCollection posted, ReportFormView form, FigurePeriod period, Language language)
+    public static (ImmutableArray<FigureEntry> Typed, FormErrors Errors) Read(
+        IFormCollection posted,
+        ReportFormView form,
+        FigurePeriod period,
+        Language language
+    )
     {
         var (source, errors) = (posted["source"].ToString().Trim(), FormErrors.None);
         var typed = ImmutableArray.CreateBuilder<FigureEntry>();
         foreach (var line in form.Lines)
             if (line.Figure is { } figure)
             {
-                if (line.MayType) Take($"now:{figure}", figure, period, line.Now);
-                if (line.MayTypeBefore) Take($"before:{figure}", figure, period.YearBefore, line.Before);
+                if (line.MayType)
+                    Take($"now:{figure}", figure, period, line.Now);
+                if (line.MayTypeBefore)
+                    Take($"before:{figure}", figure, period.YearBefore, line.Before);
             }
-        if (typed.Any(entry => entry.Number is not null) && source.Length == 0) errors = errors.With("source", NoSource.In(language));
+        if (typed.Any(entry => entry.Number is not null) && source.Length == 0)
+            errors = errors.With("source", NoSource.In(language));
         return (typed.ToImmutable(), errors);
 
         void Take(string name, string figure, FigurePeriod of, decimal? there)
         {
-            if (!posted.TryGetValue(name, out var words)) return;
+            if (!posted.TryGetValue(name, out var words))
+                return;
             var text = string.Concat(words.ToString().Where(letter => letter != '.' && !char.IsWhiteSpace(letter)));
-            var number = long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var found) && found <= Most ? found : (long?)null;
-            if (text.Length > 0 && number is null) errors = errors.With(name, NoNumber.In(language));
-            else if (number != there) typed.Add(new(FigureEntry.Typed, figure, of, number, source));
+            var number =
+                long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var found) && found <= Most
+                    ? found
+                    : (long?)null;
+            if (text.Length > 0 && number is null)
+                errors = errors.With(name, NoNumber.In(language));
+            else if (number != there)
+                typed.Add(new(FigureEntry.Typed, figure, of, number, source));
         }
     }
 }

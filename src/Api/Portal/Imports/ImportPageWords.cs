@@ -11,10 +11,18 @@ internal static class ImportPageWords
     public static string Result(ImportView import, Language language)
     {
         string Say(string vi, string en) => language == Language.English ? en : vi;
-        var counts = string.Join(", ", new[]
-        {
-            (import.Counts.New, Say("mới", "new")), (import.Counts.Changed, Say("thay đổi", "changed")), (import.Counts.Conflict, Say("cần chọn", "to choose")), (import.Counts.Error, Say("lỗi", "errors")),
-        }.Where(one => one.Item1 > 0).Select(one => $"{Written.Number(one.Item1)} {one.Item2}"));
+        var counts = string.Join(
+            ", ",
+            new[]
+            {
+                (import.Counts.New, Say("mới", "new")),
+                (import.Counts.Changed, Say("thay đổi", "changed")),
+                (import.Counts.Conflict, Say("cần chọn", "to choose")),
+                (import.Counts.Error, Say("lỗi", "errors")),
+            }
+                .Where(one => one.Item1 > 0)
+                .Select(one => $"{Written.Number(one.Item1)} {one.Item2}")
+        );
         return import.State switch
         {
             ImportStates.Reading => Say("Đang đọc", "Being read"),

@@ -9,19 +9,54 @@ namespace Procedures.Api.Portal.Imports;
 /// <param name="Only">the state that was asked for</param>
 /// <param name="Chosen">for which somebody has chosen already</param>
 public sealed record ImportRows(
-    string? Only, Page<ImportRowView> Conflicts, Page<ImportRowView> Changed, Page<ImportRowView> New, Page<ImportRowView> Errors, Page<ImportRowView> Missing, Page<ImportRowView> Listed,
-    IReadOnlyList<ImportRowView> Chosen, IReadOnlyList<ImportEffectView> Cells, int AllCells)
+    string? Only,
+    Page<ImportRowView> Conflicts,
+    Page<ImportRowView> Changed,
+    Page<ImportRowView> New,
+    Page<ImportRowView> Errors,
+    Page<ImportRowView> Missing,
+    Page<ImportRowView> Listed,
+    IReadOnlyList<ImportRowView> Chosen,
+    IReadOnlyList<ImportEffectView> Cells,
+    int AllCells
+)
 {
     private const int First = 10;
     private static readonly Page<ImportRowView> Nobody = new([], null);
 
     public static readonly ImportRows None = new(null, Nobody, Nobody, Nobody, Nobody, Nobody, Nobody, [], [], 0);
 
-    public static async Task<ImportRows> LoadAsync(ImportQueries queries, Viewer viewer, ImportView import, string? state, string? cursor, Language language)
+    public static async Task<ImportRows> LoadAsync(
+        ImportQueries queries,
+        Viewer viewer,
+        ImportView import,
+        string? state,
+        string? cursor,
+        Language language
+    )
     {
-        if (RowStates.Find(state) is not null) return None with { Only = state, Listed = (await queries.RowsAsync(viewer, import.Number, state, cursor, language))! };
-        async Task<Page<ImportRowView>> Of(RowState one, int size = First) => import.Counts.Of(one) == 0 ? Nobody : (await queries.RowsAsync(viewer, import.Number, one.Id(), null, language, size))!;
+        if (RowStates.Find(state) is not null)
+            return None with
+            {
+                Only = state,
+                Listed = (await queries.RowsAsync(viewer, import.Number, state, cursor, language))!,
+            };
+        async Task<Page<ImportRowView>> Of(RowState one, int size = First) =>
+            import.Counts.Of(one) == 0
+                ? Nobody
+                : (await queries.RowsAsync(viewer, import.Number, one.Id(), null, language, size))!;
         var (cells, all) = await queries.EffectsAsync(viewer, import.Number, language);
-        return new(null, await Of(RowState.Conflict, 50), await Of(RowState.Changed), await Of(RowState.New, 5), await Of(RowState.Error), await Of(RowState.Missing), Nobody, await queries.ChosenAsync(viewer, import.Number, language), cells, all);
+        return new(
+            null,
+            await Of(RowState.Conflict, 50),
+            await Of(RowState.Changed),
+            await Of(RowState.New, 5),
+            await Of(RowState.Error),
+            await Of(RowState.Missing),
+            Nobody,
+            await queries.ChosenAsync(viewer, import.Number, language),
+            cells,
+            all
+        );
     }
 }

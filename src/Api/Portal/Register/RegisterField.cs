@@ -5,11 +5,13 @@ public sealed record RegisterField(string Id, string Label, string? Value = null
 {
     /// <summary>To choose one of; the first is shown when nothing is chosen.</summary>
     public IReadOnlyList<(string Id, string Name)>? Options { get; init; }
+
     /// <summary>An organisation that is found by its name.</summary>
     public bool IsOrganisation { get; init; }
     public bool IsYesNo { get; init; }
     public bool IsLong { get; init; }
     public bool IsDay { get; init; }
+
     /// <summary>The register says so now: left as it is, it is no change. Of other fields the value is only a suggestion.</summary>
     public bool Stands { get; init; }
 }

@@ -17,18 +17,28 @@ public abstract class OverrideSheet : PortalComponent
 
     private const string Ending = "Sheet";
 
-    private static readonly FrozenDictionary<string, Type> OfKinds = typeof(OverrideSheet).Assembly.GetTypes()
+    private static readonly FrozenDictionary<string, Type> OfKinds = typeof(OverrideSheet)
+        .Assembly.GetTypes()
         .Where(type => type.IsSubclassOf(typeof(OverrideSheet)) && type.Name.EndsWith(Ending, StringComparison.Ordinal))
         .ToFrozenDictionary(type => JsonNamingPolicy.KebabCaseLower.ConvertName(type.Name[..^Ending.Length]));
 
     /// <summary>Which thing; null: a new one.</summary>
-    [Parameter] public string? Key { get; set; }
-    [Parameter, EditorRequired] public required IReadOnlyList<FieldView> Fields { get; set; }
+    [Parameter]
+    public string? Key { get; set; }
+
+    [Parameter, EditorRequired]
+    public required IReadOnlyList<FieldView> Fields { get; set; }
+
     /// <summary>What is in the form: typed, or what holds.</summary>
-    [Parameter] public JsonElement? Typed { get; set; }
+    [Parameter]
+    public JsonElement? Typed { get; set; }
+
     /// <summary>What the button after "try:" said; null: none was pressed.</summary>
-    [Parameter] public string? Tried { get; set; }
-    [Parameter, EditorRequired] public required FormErrors Errors { get; set; }
+    [Parameter]
+    public string? Tried { get; set; }
+
+    [Parameter, EditorRequired]
+    public required FormErrors Errors { get; set; }
 
     /// <summary>Where a field stands in the form and in its errors.</summary>
     private protected static string PathOf(string field) => FieldPath.Under(Prefix, field);

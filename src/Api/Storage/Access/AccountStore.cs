@@ -5,7 +5,17 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Access;
 
 /// <summary>Somebody who can sign in. Names are compared without regard to capitals.</summary>
-public sealed record Account(string UserName, string? PasswordHash, PersonId Person, bool Enabled, string Name, string? Issuer = null, string? Sub = null, string? Email = null, int Place = 0)
+public sealed record Account(
+    string UserName,
+    string? PasswordHash,
+    PersonId Person,
+    bool Enabled,
+    string Name,
+    string? Issuer = null,
+    string? Sub = null,
+    string? Email = null,
+    int Place = 0
+)
 {
     /// <summary>Every session carries it; another one ends them all.</summary>
     public string Stamp { get; init; } = "";
@@ -17,33 +27,69 @@ public sealed record Account(string UserName, string? PasswordHash, PersonId Per
     public Instant? OneTimeUntil { get; init; }
 
     /// <summary>With a password that somebody else gives out: the one before ends, and so does every session.</summary>
-    public Account WithOneTime(string? hash, Instant until) => this with { PasswordHash = hash, OneTime = true, OneTimeUntil = until, Stamp = Credentials.NewStamp() };
+    public Account WithOneTime(string? hash, Instant until) =>
+        this with
+        {
+            PasswordHash = hash,
+            OneTime = true,
+            OneTimeUntil = until,
+            Stamp = Credentials.NewStamp(),
+        };
 }
 
 public sealed class AccountStore(IDatabase database)
 {
-    private const string Columns = "a.user_name, a.password_hash, a.person, a.enabled, coalesce(p.name, a.user_name), a.issuer, a.sub, p.email, a.place, a.stamp, a.one_time, a.one_time_until from accounts a left join persons p on p.id = a.person";
+    private const string Columns =
+        "a.user_name, a.password_hash, a.person, a.enabled, coalesce(p.name, a.user_name), a.issuer, a.sub, p.email, a.place, a.stamp, a.one_time, a.one_time_until from accounts a left join persons p on p.id = a.person";
 
     private static readonly Statement ByName = new($"select {Columns} where a.user_name = $1", Str);
     private static readonly Statement BySubject = new($"select {Columns} where a.issuer = $1 and a.sub = $2", Str, Str);
-    private static readonly Statement ByPerson = new($"select {Columns} where a.person = $1 order by a.enabled desc, a.user_name", Int);
-    private static readonly ManyStatement ByPersons = new($"select {Columns} where a.person in ($keys) order by a.enabled desc, a.user_name", Int);
+    private static readonly Statement ByPerson = new(
+        $"select {Columns} where a.person = $1 order by a.enabled desc, a.user_name",
+        Int
+    );
+    private static readonly ManyStatement ByPersons = new(
+        $"select {Columns} where a.person in ($keys) order by a.enabled desc, a.user_name",
+        Int
+    );
     private static readonly Statement All = new($"select {Columns} order by a.enabled desc, a.user_name");
-    private static readonly Statement InOrder = new($"select {Columns} where a.place > 0 order by a.place limit $1", Int);
+    private static readonly Statement InOrder = new(
+        $"select {Columns} where a.place > 0 order by a.place limit $1",
+        Int
+    );
     private static readonly Statement Put = new(
         """
         insert into accounts (user_name, password_hash, person, enabled, issuer, sub, place, stamp, one_time, one_time_until) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)
         on conflict (user_name) do update set password_hash = $2, person = $3, enabled = $4, issuer = $5, sub = $6, place = $7, stamp = $8, one_time = $9, one_time_until = $10
-        """, Str, Str, Int, Flag, Str, Str, Int, Str, Flag, Long);
-    private static readonly Statement PutHash = new("update accounts set password_hash = $3 where user_name = $1 and password_hash = $2", Str, Str, Str);
+        """,
+        Str,
+        Str,
+        Int,
+        Flag,
+        Str,
+        Str,
+        Int,
+        Str,
+        Flag,
+        Long
+    );
+    private static readonly Statement PutHash = new(
+        "update accounts set password_hash = $3 where user_name = $1 and password_hash = $2",
+        Str,
+        Str,
+        Str
+    );
     private static readonly Statement PutEmail = new("update persons set email = $2 where id = $1", Int, Str);
 
-    public async Task<Account?> FindAsync(string userName, CancellationToken cancel = default) => await OneAsync(ByName.With(Key(userName)), cancel);
+    public async Task<Account?> FindAsync(string userName, CancellationToken cancel = default) =>
+        await OneAsync(ByName.With(Key(userName)), cancel);
 
     /// <summary>By the identity provider and its own name for the person; never by an address, which may change hands.</summary>
-    public async Task<Account?> FindAsync(string issuer, string sub, CancellationToken cancel = default) => await OneAsync(BySubject.With(issuer, sub), cancel);
+    public async Task<Account?> FindAsync(string issuer, string sub, CancellationToken cancel = default) =>
+        await OneAsync(BySubject.With(issuer, sub), cancel);
 
-    public async Task<Account?> OfAsync(PersonId person, CancellationToken cancel = default) => await OneAsync(ByPerson.With(person), cancel);
+    public async Task<Account?> OfAsync(PersonId person, CancellationToken cancel = default) =>
+        await OneAsync(ByPerson.With(person), cancel);
 
     /// <summary>Everybody's, the enabled ones first.</summary>
     public async Task<IReadOnlyList<Account>> AllAsync(CancellationToken cancel = default)
@@ -62,36 +108,64 @@ public sealed class AccountStore(IDatabase database)
     }
 
     /// <summary>The sign-in names of these persons; who has none is left out.</summary>
-    public async Task<IReadOnlyDictionary<PersonId, string>> UserNamesAsync(IReadOnlyCollection<PersonId> persons, CancellationToken cancel = default)
+    public async Task<IReadOnlyDictionary<PersonId, string>> UserNamesAsync(
+        IReadOnlyCollection<PersonId> persons,
+        CancellationToken cancel = default
+    )
     {
         var names = new Dictionary<PersonId, string>();
         if (persons.Count > 0)
-            await database.ReadAsync(cancel, [.. ByPersons.Of(persons, row => names.TryAdd(row.Person(2), row.Text(0)))]);
+            await database.ReadAsync(
+                cancel,
+                [.. ByPersons.Of(persons, row => names.TryAdd(row.Person(2), row.Text(0)))]
+            );
         return names;
     }
 
     public Task SaveAsync(Account account, CancellationToken cancel = default)
     {
         List<Call> calls = [Putting(account)];
-        if (account.Email is { } email) calls.Add(PutEmail.With(account.Person, email));
+        if (account.Email is { } email)
+            calls.Add(PutEmail.With(account.Person, email));
         return database.WriteAsync(calls, cancel);
     }
 
     /// <summary>The same password under another hash, unless it was changed meanwhile.</summary>
-    public Task RenewHashAsync(Account account, string hash) => database.WriteAsync([PutHash.With(account.UserName, account.PasswordHash, hash)], default);
+    public Task RenewHashAsync(Account account, string hash) =>
+        database.WriteAsync([PutHash.With(account.UserName, account.PasswordHash, hash)], default);
 
-    internal static Call Putting(Account account) => Put.With(
-        Key(account.UserName), account.PasswordHash, account.Person, account.Enabled, account.Issuer, account.Sub, account.Place, account.Stamp, account.OneTime, account.OneTime ? account.OneTimeUntil : null);
+    internal static Call Putting(Account account) =>
+        Put.With(
+            Key(account.UserName),
+            account.PasswordHash,
+            account.Person,
+            account.Enabled,
+            account.Issuer,
+            account.Sub,
+            account.Place,
+            account.Stamp,
+            account.OneTime,
+            account.OneTime ? account.OneTimeUntil : null
+        );
 
     /// <summary>Reads within a step.</summary>
-    internal static Query Reading(PersonId person, Action<Account> each) => new(ByPerson.With(person), row => each(Read(row)));
-    internal static Query Reading(string userName, Action<Account> each) => new(ByName.With(Key(userName)), row => each(Read(row)));
-    internal static Query Reading(string issuer, string sub, Action<Account> each) => new(BySubject.With(issuer, sub), row => each(Read(row)));
+    internal static Query Reading(PersonId person, Action<Account> each) =>
+        new(ByPerson.With(person), row => each(Read(row)));
+
+    internal static Query Reading(string userName, Action<Account> each) =>
+        new(ByName.With(Key(userName)), row => each(Read(row)));
+
+    internal static Query Reading(string issuer, string sub, Action<Account> each) =>
+        new(BySubject.With(issuer, sub), row => each(Read(row)));
 
     internal static Query ReadingAll(Action<Account> each) => new(All.With(), row => each(Read(row)));
 
     /// <summary>As it is stored and compared, whichever way the keyboard gives its letters.</summary>
-    public static string Key(string userName) => Credentials.Normalized(string.Concat(userName.Where(letter => !char.IsControl(letter) && !char.IsSurrogate(letter)))).Trim().ToLowerInvariant();
+    public static string Key(string userName) =>
+        Credentials
+            .Normalized(string.Concat(userName.Where(letter => !char.IsControl(letter) && !char.IsSurrogate(letter))))
+            .Trim()
+            .ToLowerInvariant();
 
     private async Task<Account?> OneAsync(Call call, CancellationToken cancel)
     {
@@ -100,6 +174,21 @@ public sealed class AccountStore(IDatabase database)
         return found;
     }
 
-    private static Account Read(Row row) => new(
-        row.Text(0), row.TextOrNull(1), row.Person(2), row.Flag(3), row.Text(4), row.TextOrNull(5), row.TextOrNull(6), row.TextOrNull(7), row.Int(8)) { Stamp = row.Text(9), OneTime = row.Flag(10), OneTimeUntil = row.InstantOrNull(11) };
+    private static Account Read(Row row) =>
+        new(
+            row.Text(0),
+            row.TextOrNull(1),
+            row.Person(2),
+            row.Flag(3),
+            row.Text(4),
+            row.TextOrNull(5),
+            row.TextOrNull(6),
+            row.TextOrNull(7),
+            row.Int(8)
+        )
+        {
+            Stamp = row.Text(9),
+            OneTime = row.Flag(10),
+            OneTimeUntil = row.InstantOrNull(11),
+        };
 }

@@ -10,7 +10,13 @@ public static class Credentials
     /// <summary>One form of its letters, whichever the keyboard gives: ế is one letter on one and a letter with one or two marks on another.</summary>
     public static string Normalized(string typed)
     {
-        try { return typed.Normalize(); }
-        catch (ArgumentException) { return typed; } // half a letter
+        try
+        {
+            return typed.Normalize();
+        }
+        catch (ArgumentException)
+        {
+            return typed;
+        } // half a letter
     }
 }

@@ -9,15 +9,25 @@ namespace Procedures.Api.Storage.Access;
 internal sealed class StoredKeys(IDatabase database) : IXmlRepository
 {
     private static readonly Statement Read = new("select xml from data_protection_keys order by name");
-    private static readonly Statement Add = new("insert into data_protection_keys (name, xml) values ($1, $2) on conflict (name) do nothing", Str, Str);
+    private static readonly Statement Add = new(
+        "insert into data_protection_keys (name, xml) values ($1, $2) on conflict (name) do nothing",
+        Str,
+        Str
+    );
 
     public IReadOnlyCollection<XElement> GetAllElements()
     {
         var keys = new List<XElement>();
-        database.ReadAsync(CancellationToken.None, new Query(Read.With(), row => keys.Add(XElement.Parse(row.Text(0))))).GetAwaiter().GetResult();
+        database
+            .ReadAsync(CancellationToken.None, new Query(Read.With(), row => keys.Add(XElement.Parse(row.Text(0)))))
+            .GetAwaiter()
+            .GetResult();
         return keys;
     }
 
     public void StoreElement(XElement element, string friendlyName) =>
-        database.WriteAsync([Add.With(friendlyName, element.ToString(SaveOptions.DisableFormatting))]).GetAwaiter().GetResult();
+        database
+            .WriteAsync([Add.With(friendlyName, element.ToString(SaveOptions.DisableFormatting))])
+            .GetAwaiter()
+            .GetResult();
 }

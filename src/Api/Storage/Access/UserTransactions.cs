@@ -8,12 +8,20 @@ namespace Procedures.Api.Storage.Access;
 public sealed class UserTransactions(IDatabase database, ReferenceDataCache register, CaseClock clock)
 {
     /// <summary>What the act does not commit was never there.</summary>
-    public Task<T> RunAsync<T>(Func<UserChanges, Task<T>> act) => database.RunAsync(async session =>
-    {
-        // the lock; how many entries there will be is known later, and their numbers have no gaps
-        await AuditLog.NextAsync(session, 0);
-        var version = 0L;
-        await session.ReadAsync(new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)));
-        return await act(new UserChanges(session, (await register.AtAsync(version, session.ReadAsync)).Directory, clock));
-    }, alone: true);
+    public Task<T> RunAsync<T>(Func<UserChanges, Task<T>> act) =>
+        database.RunAsync(
+            async session =>
+            {
+                // the lock; how many entries there will be is known later, and their numbers have no gaps
+                await AuditLog.NextAsync(session, 0);
+                var version = 0L;
+                await session.ReadAsync(
+                    new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0))
+                );
+                return await act(
+                    new UserChanges(session, (await register.AtAsync(version, session.ReadAsync)).Directory, clock)
+                );
+            },
+            alone: true
+        );
 }

@@ -19,7 +19,8 @@ public sealed record Anchor(Instant Until, int Entries, int Cases, ImmutableArra
     public DateOnly Day => Until.Day.AddDays(-1);
 
     /// <summary>The seal as people compare it: groups of eight.</summary>
-    public string Code => string.Join(' ', Convert.ToHexStringLower(Hash.AsSpan()).Chunk(8).Select(group => new string(group)));
+    public string Code =>
+        string.Join(' ', Convert.ToHexStringLower(Hash.AsSpan()).Chunk(8).Select(group => new string(group)));
 }
 
 /// <param name="Next">cursor of the next page; null on the last</param>
@@ -35,26 +36,55 @@ public sealed record AnchorReport(int Anchors, int Entries, ImmutableArray<Ancho
 /// <summary>Seals the entries of all cases, day by day, and looks whether the seals still hold.</summary>
 public sealed class AnchorStore(IDatabase database)
 {
-    private static readonly Statement ReadLast = new("select until, entries, cases, hash from anchors order by until desc limit 1");
+    private static readonly Statement ReadLast = new(
+        "select until, entries, cases, hash from anchors order by until desc limit 1"
+    );
     private static readonly Statement ReadAll = new("select until, entries, cases, hash from anchors order by until");
-    private static readonly Statement ReadPage = new("select until, entries, cases, hash from anchors where until < $1 order by until desc limit $2", Long, Int);
-    private static readonly Statement ReadStretch = new("select case_id, number, hash from case_events where at >= $1 and at < $2 order by case_id, number", Long, Long);
-    private static readonly Statement ReadSealed = new("select case_id, number, hash, at from case_events where at < $1 order by case_id, number", Long);
+    private static readonly Statement ReadPage = new(
+        "select until, entries, cases, hash from anchors where until < $1 order by until desc limit $2",
+        Long,
+        Int
+    );
+    private static readonly Statement ReadStretch = new(
+        "select case_id, number, hash from case_events where at >= $1 and at < $2 order by case_id, number",
+        Long,
+        Long
+    );
+    private static readonly Statement ReadSealed = new(
+        "select case_id, number, hash, at from case_events where at < $1 order by case_id, number",
+        Long
+    );
+
     // not "on conflict": of two hosts the second must be told
-    private static readonly Statement Insert = new("insert into anchors (until, entries, cases, hash) values ($1, $2, $3, $4)", Long, Int, Int, Bytes);
+    private static readonly Statement Insert = new(
+        "insert into anchors (until, entries, cases, hash) values ($1, $2, $3, $4)",
+        Long,
+        Int,
+        Int,
+        Bytes
+    );
 
     /// <summary>Seals what was written before <paramref name="until"/> and is not sealed yet; null when that was done already, by this host or another.</summary>
     public async Task<Anchor?> TakeAsync(Instant until, CancellationToken cancel = default)
     {
         Anchor? last = null;
         await database.ReadAsync(cancel, new Query(ReadLast.With(), row => last = ReadAnchor(row)));
-        if (last is not null && last.Until >= until) return null;
+        if (last is not null && last.Until >= until)
+            return null;
         using var seal = new Seal(last, until);
-        await database.ReadAsync(cancel, new Query(ReadStretch.With(last?.Until ?? new Instant(long.MinValue), until), row => seal.Add(row.Case(0), row.Int(1), row.Bytes(2))));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadStretch.With(last?.Until ?? new Instant(long.MinValue), until), row =>
+                seal.Add(row.Case(0), row.Int(1), row.Bytes(2))
+            )
+        );
         var anchor = seal.Close();
         try
         {
-            await database.WriteAsync([Insert.With(anchor.Until, anchor.Entries, anchor.Cases, anchor.Hash.ToArray())], cancel);
+            await database.WriteAsync(
+                [Insert.With(anchor.Until, anchor.Entries, anchor.Cases, anchor.Hash.ToArray())],
+                cancel
+            );
             return anchor;
         }
         catch (LostRace)
@@ -69,7 +99,10 @@ public sealed class AnchorStore(IDatabase database)
         var before = Cursor.ReadPlace(cursor) is var (until, _) ? until : long.MaxValue;
         var page = new List<Anchor>(size + 1);
         await database.ReadAsync(cancel, new Query(ReadPage.With(before, size + 1), row => page.Add(ReadAnchor(row))));
-        return new([.. page.Take(size)], page.Count > size ? Cursor.Write(page[size - 1].Until.Milliseconds, "") : null);
+        return new(
+            [.. page.Take(size)],
+            page.Count > size ? Cursor.Write(page[size - 1].Until.Milliseconds, "") : null
+        );
     }
 
     /// <summary>Takes every seal again. Reads every entry once.</summary>
@@ -77,18 +110,26 @@ public sealed class AnchorStore(IDatabase database)
     {
         var anchors = new List<Anchor>();
         await database.ReadAsync(cancel, new Query(ReadAll.With(), row => anchors.Add(ReadAnchor(row))));
-        if (anchors.Count == 0) return new(0, 0, []);
+        if (anchors.Count == 0)
+            return new(0, 0, []);
         // each is held against the one before as it stands, so that a broken one does not break all that follow
-        var seals = anchors.Select((anchor, index) => new Seal(index == 0 ? null : anchors[index - 1], anchor.Until)).ToArray();
+        var seals = anchors
+            .Select((anchor, index) => new Seal(index == 0 ? null : anchors[index - 1], anchor.Until))
+            .ToArray();
         var ends = anchors.Select(anchor => anchor.Until.Milliseconds).ToArray();
         await database.ReadAsync(cancel, new Query(ReadSealed.With(anchors[^1].Until), row =>
-        {
-            var place = Array.BinarySearch(ends, row.Long(3));
-            seals[place >= 0 ? place + 1 : ~place].Add(row.Case(0), row.Int(1), row.Bytes(2));
-        }));
+            {
+                var place = Array.BinarySearch(ends, row.Long(3));
+                seals[place >= 0 ? place + 1 : ~place].Add(row.Case(0), row.Int(1), row.Bytes(2));
+            }));
         var again = seals.Select(seal => seal.Close()).ToArray();
-        foreach (var seal in seals) seal.Dispose();
-        return new(anchors.Count, again.Sum(anchor => anchor.Entries), [.. anchors.Where((anchor, index) => !anchor.Hash.AsSpan().SequenceEqual(again[index].Hash.AsSpan()))]);
+        foreach (var seal in seals)
+            seal.Dispose();
+        return new(
+            anchors.Count,
+            again.Sum(anchor => anchor.Entries),
+            [.. anchors.Where((anchor, index) => !anchor.Hash.AsSpan().SequenceEqual(again[index].Hash.AsSpan()))]
+        );
     }
 
     private static Anchor ReadAnchor(Row row) => new(row.Instant(0), row.Int(1), row.Int(2), [.. row.Bytes(3)]);
@@ -100,7 +141,8 @@ public sealed class AnchorStore(IDatabase database)
         private readonly byte[] envelope = new byte[20];
         private readonly Instant until;
         private CaseId? latest;
-        private int entries, cases;
+        private int entries,
+            cases;
 
         public Seal(Anchor? before, Instant until)
         {
@@ -113,7 +155,8 @@ public sealed class AnchorStore(IDatabase database)
 
         public void Add(CaseId @case, int number, byte[] entry)
         {
-            if (@case != latest) cases++;
+            if (@case != latest)
+                cases++;
             latest = @case;
             entries++;
             @case.Value.TryWriteBytes(envelope, bigEndian: true, out _);

@@ -8,8 +8,13 @@ public sealed class BackupKey(IConfiguration configuration)
     private const string Setting = "Backup:Key";
     private const int Least = 24;
 
-    public string? Value { get; } = configuration[Setting] is not { Length: > 0 } key ? null : key.Length >= Least ? key : throw new ConfigurationFaultException(
-        $"{Setting}: khóa cần ít nhất {Least} ký tự; một khóa tốt: openssl rand -base64 32.", $"{Setting}: a key has {Least} characters at least; a good one: openssl rand -base64 32.");
+    public string? Value { get; } =
+        configuration[Setting] is not { Length: > 0 } key ? null
+        : key.Length >= Least ? key
+        : throw new ConfigurationFaultException(
+            $"{Setting}: khóa cần ít nhất {Least} ký tự; một khóa tốt: openssl rand -base64 32.",
+            $"{Setting}: a key has {Least} characters at least; a good one: openssl rand -base64 32."
+        );
 
     public bool IsSet => Value is not null;
 }

@@ -11,8 +11,14 @@ internal sealed record BackupTable(string Name, string[] Columns, Column[] Types
     public static BackupTable Of(IEntityType type)
     {
         // what the database computes it computes again
-        var columns = type.GetProperties().Where(column => column.ValueGenerated != ValueGenerated.OnAddOrUpdate).ToArray();
-        return new(type.GetTableName()!, [.. columns.Select(column => $"\"{column.GetColumnName()}\"")], [.. columns.Select(ColumnOf)]);
+        var columns = type.GetProperties()
+            .Where(column => column.ValueGenerated != ValueGenerated.OnAddOrUpdate)
+            .ToArray();
+        return new(
+            type.GetTableName()!,
+            [.. columns.Select(column => $"\"{column.GetColumnName()}\"")],
+            [.. columns.Select(ColumnOf)]
+        );
     }
 
     public IEnumerable<object?[]> Rows(DbConnection connection, DbTransaction moment)
@@ -25,26 +31,29 @@ internal sealed record BackupTable(string Name, string[] Columns, Column[] Types
         while (reader.Read())
         {
             var values = new object?[Types.Length];
-            for (var i = 0; i < values.Length; i++) values[i] = reader.IsDBNull(i) ? null : Value(new Row(reader), i);
+            for (var i = 0; i < values.Length; i++)
+                values[i] = reader.IsDBNull(i) ? null : Value(new Row(reader), i);
             yield return values;
         }
     }
 
-    private object Value(Row row, int column) => Types[column] switch
-    {
-        Column.Case => row.Case(column),
-        Column.Int => row.Int(column),
-        Column.Long => row.Long(column),
-        Column.Str => row.Text(column),
-        Column.Day => row.Day(column),
-        Column.Bytes => row.Bytes(column),
-        Column.Flag => row.Flag(column),
-    };
+    private object Value(Row row, int column) =>
+        Types[column] switch
+        {
+            Column.Case => row.Case(column),
+            Column.Int => row.Int(column),
+            Column.Long => row.Long(column),
+            Column.Str => row.Text(column),
+            Column.Day => row.Day(column),
+            Column.Bytes => row.Bytes(column),
+            Column.Flag => row.Flag(column),
+        };
 
     private static Column ColumnOf(IProperty column)
     {
         var own = Nullable.GetUnderlyingType(column.ClrType) ?? column.ClrType;
-        if (own == typeof(CaseId)) return Column.Case;
+        if (own == typeof(CaseId))
+            return Column.Case;
         var stored = column.GetTypeMapping().Converter?.ProviderClrType ?? own;
         return Type.GetTypeCode(Nullable.GetUnderlyingType(stored) ?? stored) switch
         {
@@ -54,7 +63,9 @@ internal sealed record BackupTable(string Name, string[] Columns, Column[] Types
             TypeCode.Boolean => Column.Flag,
             _ when stored == typeof(DateOnly) => Column.Day,
             _ when stored == typeof(byte[]) => Column.Bytes,
-            _ => throw new InvalidOperationException($"No backup knows how {column.DeclaringType.ShortName()}.{column.Name} is stored."),
+            _ => throw new InvalidOperationException(
+                $"No backup knows how {column.DeclaringType.ShortName()}.{column.Name} is stored."
+            ),
         };
     }
 }

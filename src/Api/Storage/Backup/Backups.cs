@@ -23,19 +23,27 @@ public sealed class Backups
     // every host that starts notes some
     private static readonly Statement AnySetting = new("select 1 from settings limit 1");
 
-    private static readonly Statement AnyRestricted = new($"select 1 from {CaseRows.ForSystem} where {ByClass.NeedToKnow} limit 1");
+    private static readonly Statement AnyRestricted = new(
+        $"select 1 from {CaseRows.ForSystem} where {ByClass.NeedToKnow} limit 1"
+    );
 
     /// <summary>Writes the file whole or not at all; never over another one.</summary>
     /// <param name="forTests">a copy for whoever tries the program out: without need-to-know cases, keys and passwords</param>
     /// <returns>what whoever keeps the file has to know of its key</returns>
     public async Task<Text> WriteAsync(string file, bool forTests = false, CancellationToken cancel = default)
     {
-        if (!await store.ExistsAsync(cancel)) throw Absent();
-        if (File.Exists(file)) throw new ConfigurationFaultException($"Đã có tệp {file}; đề nghị ghi tên khác.", $"There is a file {file} already; write another name.");
+        if (!await store.ExistsAsync(cancel))
+            throw Absent();
+        if (File.Exists(file))
+            throw new ConfigurationFaultException(
+                $"Đã có tệp {file}; đề nghị ghi tên khác.",
+                $"There is a file {file} already; write another name."
+            );
         if (!key.IsSet && !forTests && await HasRestrictedAsync(cancel))
             throw new ConfigurationFaultException(
                 "Có hồ sơ hạn chế nên bản sao lưu phải được mã hóa. Đề nghị ghi Backup:Key vào cấu hình (một khóa tốt: openssl rand -base64 32) và cất khóa ở nơi khác.",
-                "There are restricted cases, so a backup has to be encrypted. Write Backup:Key into the settings (a good key: openssl rand -base64 32) and keep the key elsewhere, too.");
+                "There are restricted cases, so a backup has to be encrypted. Write Backup:Key into the settings (a good key: openssl rand -base64 32) and keep the key elsewhere, too."
+            );
         var part = file + ".part";
         // what is not encrypted yet never lies where backups are kept
         var clear = key.IsSet || forTests ? Aside() : part;
@@ -43,25 +51,31 @@ public sealed class Backups
         {
             Directory.CreateDirectory(Path.GetDirectoryName(file)!);
             // it holds all that the office knows, and the keys of its sessions
-            await using (File.Open(clear, Private(FileMode.Create)))
-            {
-            }
-            if (store is SqliteStore sqlite) await sqlite.SaveAsync(clear, cancel);
-            else await SaveAsync(clear, cancel);
-            if (forTests) await TestCopy.MakeAsync(clear, cancel);
+            await using (File.Open(clear, Private(FileMode.Create))) { }
+            if (store is SqliteStore sqlite)
+                await sqlite.SaveAsync(clear, cancel);
+            else
+                await SaveAsync(clear, cancel);
+            if (forTests)
+                await TestCopy.MakeAsync(clear, cancel);
             if (key.Value is { } secret)
             {
                 await using var from = File.OpenRead(clear);
                 await using var to = File.Open(part, Private(FileMode.Create));
                 EncryptedFile.Write(from, to, secret);
             }
-            else if (clear != part) await CopyFileAsync(clear, part, cancel);
+            else if (clear != part)
+                await CopyFileAsync(clear, part, cancel);
             File.Move(part, file);
             return Told(file);
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
-            throw new ConfigurationFaultException($"Không ghi được {file}: {refused.Message}", $"{file} cannot be written: {refused.Message}", refused);
+            throw new ConfigurationFaultException(
+                $"Không ghi được {file}: {refused.Message}",
+                $"{file} cannot be written: {refused.Message}",
+                refused
+            );
         }
         finally
         {
@@ -71,7 +85,8 @@ public sealed class Backups
     }
 
     /// <summary>A name beside the database itself, else among the files of whoever runs the program.</summary>
-    private string Aside() => store is SqliteStore own ? $"{own.File}.{Path.GetRandomFileName()}" : Path.GetTempFileName();
+    private string Aside() =>
+        store is SqliteStore own ? $"{own.File}.{Path.GetRandomFileName()}" : Path.GetTempFileName();
 
     private async Task<bool> HasRestrictedAsync(CancellationToken cancel)
     {
@@ -83,10 +98,24 @@ public sealed class Backups
     /// <summary>A lost key is missed on the day on which everything else is lost, too: it is spoken of every time, and of the old ones while files need them.</summary>
     private Text Told(string file)
     {
-        if (key.Value is not { } secret) return new("Tệp này không mã hóa: ai có tệp đọc được mọi hồ sơ. Đề nghị ghi Backup:Key vào cấu hình.", "It is not encrypted: whoever has it reads every case. Write Backup:Key into the settings.");
-        var others = Directory.EnumerateFiles(Path.GetDirectoryName(file)!, "*" + Path.GetExtension(file)).Count(other => NeedsAnother(other, secret));
-        var (vi, en) = ("Đã mã hóa bằng Backup:Key. Mất khóa thì không ai khôi phục được: đề nghị cất khóa ở nơi khác máy chủ này.", "It is encrypted with Backup:Key. Without the key nobody can restore it: keep the key on another machine than this, too.");
-        return others == 0 ? new(vi, en) : new($"{vi}\n{others} tệp khác trong thư mục này cần khóa trước đây: đề nghị giữ cả khóa đó.", $"{en}\n{others} other files in this folder need an earlier key: keep that one, too.");
+        if (key.Value is not { } secret)
+            return new(
+                "Tệp này không mã hóa: ai có tệp đọc được mọi hồ sơ. Đề nghị ghi Backup:Key vào cấu hình.",
+                "It is not encrypted: whoever has it reads every case. Write Backup:Key into the settings."
+            );
+        var others = Directory
+            .EnumerateFiles(Path.GetDirectoryName(file)!, "*" + Path.GetExtension(file))
+            .Count(other => NeedsAnother(other, secret));
+        var (vi, en) = (
+            "Đã mã hóa bằng Backup:Key. Mất khóa thì không ai khôi phục được: đề nghị cất khóa ở nơi khác máy chủ này.",
+            "It is encrypted with Backup:Key. Without the key nobody can restore it: keep the key on another machine than this, too."
+        );
+        return others == 0
+            ? new(vi, en)
+            : new(
+                $"{vi}\n{others} tệp khác trong thư mục này cần khóa trước đây: đề nghị giữ cả khóa đó.",
+                $"{en}\n{others} other files in this folder need an earlier key: keep that one, too."
+            );
     }
 
     private static bool NeedsAnother(string file, string secret)
@@ -104,34 +133,49 @@ public sealed class Backups
     /// <summary>Fills a database that nobody has worked with. The backup may be of an earlier version, and of the other database.</summary>
     public async Task RestoreAsync(string file, CancellationToken cancel = default)
     {
-        if (!File.Exists(file)) throw new ConfigurationFaultException($"Không có tệp {file}.", $"There is no file {file}.");
+        if (!File.Exists(file))
+            throw new ConfigurationFaultException($"Không có tệp {file}.", $"There is no file {file}.");
         await store.OwnAsync(cancel);
         if (await IsUsedAsync(cancel))
             throw new ConfigurationFaultException(
                 "Nơi khôi phục đã có dữ liệu. Đề nghị dừng máy chủ rồi chuyển tệp cũ đi nơi khác (SQLite), hoặc tạo cơ sở dữ liệu mới (PostgreSQL).",
-                "There is a database already. Stop the host and move its file away (SQLite), or create a new database (PostgreSQL).");
+                "There is a database already. Stop the host and move its file away (SQLite), or create a new database (PostgreSQL)."
+            );
         // the backup stays as it is: an earlier format is brought up to date in a copy
         var copy = store is SqliteStore own ? own.File + ".part" : Path.GetTempFileName();
         try
         {
-            if (EncryptedFile.Is(file)) await DecryptAsync(file, copy);
-            else await CopyFileAsync(file, copy, cancel);
+            if (EncryptedFile.Is(file))
+                await DecryptAsync(file, copy);
+            else
+                await CopyFileAsync(file, copy, cancel);
             // a database that was put aside after a power cut has its last steps in the log beside it
-            if (File.Exists(file + Log)) await CopyFileAsync(file + Log, copy + Log, cancel);
+            if (File.Exists(file + Log))
+                await CopyFileAsync(file + Log, copy + Log, cancel);
             await using (var backup = new SqliteStore(copy))
             {
-                if (!await IsOneAsync(backup, cancel)) throw new ConfigurationFaultException($"{file} không phải bản sao lưu của chương trình này.", $"{file} is no backup of this program.");
+                if (!await IsOneAsync(backup, cancel))
+                    throw new ConfigurationFaultException(
+                        $"{file} không phải bản sao lưu của chương trình này.",
+                        $"{file} is no backup of this program."
+                    );
                 await backup.MigrateAsync(cancel);
-                if (store is not SqliteStore) await FillAsync(backup, cancel);
+                if (store is not SqliteStore)
+                    await FillAsync(backup, cancel);
             }
-            if (store is not SqliteStore target) return;
+            if (store is not SqliteStore target)
+                return;
             // the log of a database that was taken away would be read into this one
             Remove(target.File, owned: true);
             File.Move(copy, target.File);
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
-            throw new ConfigurationFaultException($"Không khôi phục được từ {file}: {refused.Message}", $"{file} cannot be restored: {refused.Message}", refused);
+            throw new ConfigurationFaultException(
+                $"Không khôi phục được từ {file}: {refused.Message}",
+                $"{file} cannot be restored: {refused.Message}",
+                refused
+            );
         }
         finally
         {
@@ -142,7 +186,10 @@ public sealed class Backups
     private async Task DecryptAsync(string file, string copy)
     {
         if (key.Value is not { } secret)
-            throw new ConfigurationFaultException($"{file} đã được mã hóa. Đề nghị ghi Backup:Key của ngày sao lưu vào cấu hình.", $"{file} is encrypted. Write the Backup:Key of the day on which it was made into the settings.");
+            throw new ConfigurationFaultException(
+                $"{file} đã được mã hóa. Đề nghị ghi Backup:Key của ngày sao lưu vào cấu hình.",
+                $"{file} is encrypted. Write the Backup:Key of the day on which it was made into the settings."
+            );
         await using var from = File.OpenRead(file);
         await using var to = File.Open(copy, Private(FileMode.Create));
         try
@@ -153,18 +200,25 @@ public sealed class Backups
         {
             throw new ConfigurationFaultException(
                 $"Không đọc được {file} bằng Backup:Key trong cấu hình: khóa của ngày sao lưu là khóa khác, hoặc tệp không còn nguyên vẹn.",
-                $"{file} cannot be read with the Backup:Key of the settings: the key of the day on which it was made is another one, or the file is not whole.", unread);
+                $"{file} cannot be read with the Backup:Key of the settings: the key of the day on which it was made is another one, or the file is not whole.",
+                unread
+            );
         }
     }
 
-    public static ConfigurationFaultException Absent() => new(
-        "Chưa có cơ sở dữ liệu ở nơi đã ghi. Đề nghị kiểm tra Database:Sqlite (--data) hoặc Database:Postgres (--postgres).",
-        "There is no database of this program there. Check Database:Sqlite (--data) or Database:Postgres (--postgres).");
+    public static ConfigurationFaultException Absent() =>
+        new(
+            "Chưa có cơ sở dữ liệu ở nơi đã ghi. Đề nghị kiểm tra Database:Sqlite (--data) hoặc Database:Postgres (--postgres).",
+            "There is no database of this program there. Check Database:Sqlite (--data) or Database:Postgres (--postgres)."
+        );
 
     private async Task SaveAsync(string file, CancellationToken cancel)
     {
         if (!await store.IsCurrentAsync(cancel))
-            throw new ConfigurationFaultException("Cơ sở dữ liệu còn ở phiên bản trước; đề nghị sao lưu bằng chương trình của phiên bản đó, trước khi nâng cấp.", "The database is still of the version before; back it up with that version's program, before the upgrade.");
+            throw new ConfigurationFaultException(
+                "Cơ sở dữ liệu còn ở phiên bản trước; đề nghị sao lưu bằng chương trình của phiên bản đó, trước khi nâng cấp.",
+                "The database is still of the version before; back it up with that version's program, before the upgrade."
+            );
         await using var backup = new SqliteStore(file);
         await backup.MigrateAsync(cancel);
         await CopyAsync(store, backup, cancel);
@@ -177,9 +231,20 @@ public sealed class Backups
         // numbers that the database gives go on after the last one
         await using var db = store.Open();
         foreach (var table in db.Model.GetEntityTypes())
-            foreach (var column in table.GetProperties().Where(column => column.ValueGenerated == ValueGenerated.OnAdd && column.ClrType == typeof(long)))
-                await store.ReadAsync(cancel, new Query(new Statement(
-                    $"select setval(pg_get_serial_sequence('{table.GetTableName()}', '{column.GetColumnName()}'), (select coalesce(max({column.GetColumnName()}), 0) + 1 from {table.GetTableName()}), false)").With(), _ => { }));
+        foreach (
+            var column in table
+                .GetProperties()
+                .Where(column => column.ValueGenerated == ValueGenerated.OnAdd && column.ClrType == typeof(long))
+        )
+            await store.ReadAsync(
+                cancel,
+                new Query(
+                    new Statement(
+                        $"select setval(pg_get_serial_sequence('{table.GetTableName()}', '{column.GetColumnName()}'), (select coalesce(max({column.GetColumnName()}), 0) + 1 from {table.GetTableName()}), false)"
+                    ).With(),
+                    _ => { }
+                )
+            );
     }
 
     /// <summary>Every row of every table, as they were at one moment, in one transaction.</summary>
@@ -192,7 +257,17 @@ public sealed class Backups
         await db.Database.OpenConnectionAsync(cancel);
         var connection = db.Database.GetDbConnection();
         await using var moment = await connection.BeginTransactionAsync(IsolationLevel.RepeatableRead, cancel);
-        await to.ImportAsync([.. tables.Select(table => new ImportTable(table.Name, table.Columns, table.Types, table.Rows(connection, moment)))], cancel);
+        await to.ImportAsync(
+            [
+                .. tables.Select(table => new ImportTable(
+                    table.Name,
+                    table.Columns,
+                    table.Types,
+                    table.Rows(connection, moment)
+                )),
+            ],
+            cancel
+        );
     }
 
     private static async Task<bool> IsOneAsync(SqliteStore backup, CancellationToken cancel)
@@ -209,8 +284,10 @@ public sealed class Backups
 
     private async Task<bool> IsUsedAsync(CancellationToken cancel)
     {
-        if (store is SqliteStore own) return own.IsThere;
-        if (!await store.ExistsAsync(cancel)) return false;
+        if (store is SqliteStore own)
+            return own.IsThere;
+        if (!await store.ExistsAsync(cancel))
+            return false;
         var any = false;
         await store.ReadAsync(cancel, new Query(AnySetting.With(), _ => any = true));
         return any;
@@ -227,7 +304,8 @@ public sealed class Backups
     internal static FileStreamOptions Private(FileMode mode)
     {
         var options = new FileStreamOptions { Mode = mode, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        if (!OperatingSystem.IsWindows())
+            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         return options;
     }
 
@@ -235,7 +313,9 @@ public sealed class Backups
     /// <param name="owned">its lock is ours and stays</param>
     internal static void Remove(string file, bool owned = false)
     {
-        foreach (var end in (string[])["", Log, "-shm", "-journal"]) File.Delete(file + end);
-        if (!owned) File.Delete(file + ".lock");
+        foreach (var end in (string[])["", Log, "-shm", "-journal"])
+            File.Delete(file + end);
+        if (!owned)
+            File.Delete(file + ".lock");
     }
 }

@@ -8,6 +8,7 @@ namespace Procedures.Api.Storage.Backup;
 internal static class EncryptedFile
 {
     private const int Block = 1 << 16;
+
     /// <summary>How often the key is hashed, as RFC 4880 writes it: four million octets.</summary>
     private const int Hashed = 0xC0;
 
@@ -24,7 +25,13 @@ internal static class EncryptedFile
         var message = new PgpEncryptedDataGenerator(SymmetricKeyAlgorithmTag.Aes256, true, new SecureRandom());
         message.AddMethodUtf8(key.ToCharArray(), HashAlgorithmTag.Sha256, Hashed);
         using var encrypted = message.Open(target, new byte[Block]);
-        using var content = new PgpLiteralDataGenerator().Open(encrypted, PgpLiteralData.Binary, "procedures.db", DateTime.UnixEpoch, new byte[Block]);
+        using var content = new PgpLiteralDataGenerator().Open(
+            encrypted,
+            PgpLiteralData.Binary,
+            "procedures.db",
+            DateTime.UnixEpoch,
+            new byte[Block]
+        );
         clear.CopyTo(content, Block);
     }
 
@@ -40,10 +47,14 @@ internal static class EncryptedFile
     {
         try
         {
-            if (Open(file, key) is var (message, content) && new PgpObjectFactory(content).NextPgpObject() is PgpLiteralData data)
+            if (
+                Open(file, key) is var (message, content)
+                && new PgpObjectFactory(content).NextPgpObject() is PgpLiteralData data
+            )
             {
                 data.GetInputStream().CopyTo(clear, Block);
-                if (message.Verify()) return;
+                if (message.Verify())
+                    return;
             }
         }
         catch (Exception unread) when (unread is PgpException or EndOfStreamException)
@@ -57,7 +68,11 @@ internal static class EncryptedFile
     {
         try
         {
-            return new PgpObjectFactory(file).NextPgpObject() is PgpEncryptedDataList { Count: > 0 } list && list[0] is PgpPbeEncryptedData message ? (message, message.GetDataStreamUtf8(key.ToCharArray())) : null;
+            return
+                new PgpObjectFactory(file).NextPgpObject() is PgpEncryptedDataList { Count: > 0 } list
+                && list[0] is PgpPbeEncryptedData message
+                ? (message, message.GetDataStreamUtf8(key.ToCharArray()))
+                : null;
         }
         catch (PgpException)
         {

@@ -9,23 +9,38 @@ namespace Procedures.Api.Storage.Backup;
 /// <summary>Compares what campaigns count with what the cases say: each row with its case, each sum with its rows.</summary>
 internal static class SubCaseVerification
 {
-    private static readonly Statement ReadRow = new($"select grassroots, unit_path, state, result, done_on, late, next_due, added, undone_by, structure, shown, {SubCaseStatements.Days} from sub_cases where case_id = $1", Case);
+    private static readonly Statement ReadRow = new(
+        $"select grassroots, unit_path, state, result, done_on, late, next_due, added, undone_by, structure, shown, {SubCaseStatements.Days} from sub_cases where case_id = $1",
+        Case
+    );
 
     /// <summary>What does not agree; null when all does.</summary>
     public static async Task<string?> RowAsync(IDatabase database, CaseState @case, CancellationToken cancel)
     {
         string? fault = "is in no campaign's scope";
         await database.ReadAsync(cancel, new Query(ReadRow.With(@case.Id), row =>
-        {
-            // the way follows the tree, and who was taken out of the scope stays out
-            var expected = SubCaseCalls.RowOf(@case, row.Text(1), row.Organisation(0))! with { Added = row.Flag(7) };
-            var stored = expected with
             {
-                State = row.Text(2) == SubCaseRow.Removed ? expected.State : row.Text(2), Result = row.TextOrNull(3), DoneOn = row.DayOrNull(4), Late = row.Flag(5), NextDue = row.DayOrNull(6),
-                UndoneBy = row.TextOrNull(8), Structure = row.IntOrNull(9), Shown = row.TextOrNull(10), Milestones = SubCaseStatements.DaysOf(row, 11),
-            };
-            fault = SubCaseStatements.PutOf(stored).Values.SequenceEqual(SubCaseStatements.PutOf(expected).Values) ? null : "does not stand in its campaign as its entries say";
-        }));
+                // the way follows the tree, and who was taken out of the scope stays out
+                var expected = SubCaseCalls.RowOf(@case, row.Text(1), row.Organisation(0))! with
+                {
+                    Added = row.Flag(7),
+                };
+                var stored = expected with
+                {
+                    State = row.Text(2) == SubCaseRow.Removed ? expected.State : row.Text(2),
+                    Result = row.TextOrNull(3),
+                    DoneOn = row.DayOrNull(4),
+                    Late = row.Flag(5),
+                    NextDue = row.DayOrNull(6),
+                    UndoneBy = row.TextOrNull(8),
+                    Structure = row.IntOrNull(9),
+                    Shown = row.TextOrNull(10),
+                    Milestones = SubCaseStatements.DaysOf(row, 11),
+                };
+                fault = SubCaseStatements.PutOf(stored).Values.SequenceEqual(SubCaseStatements.PutOf(expected).Values)
+                    ? null
+                    : "does not stand in its campaign as its entries say";
+            }));
         return fault;
     }
 
@@ -33,8 +48,14 @@ internal static class SubCaseVerification
     public static async Task<List<string>> SumsAsync(IDatabase database, CancellationToken cancel)
     {
         var wrong = new List<string>();
-        await database.ReadAsync(cancel, new Query(SubCaseStatements.ReadWrong.With(), row =>
-            wrong.Add($"campaign {row.Case(0)}: \"{row.Text(3)}\" of organisation {row.Organisation(2)} is {-row.Int(4)} more than its rows say")));
+        await database.ReadAsync(
+            cancel,
+            new Query(SubCaseStatements.ReadWrong.With(), row =>
+                wrong.Add(
+                    $"campaign {row.Case(0)}: \"{row.Text(3)}\" of organisation {row.Organisation(2)} is {-row.Int(4)} more than its rows say"
+                )
+            )
+        );
         return wrong;
     }
 }

@@ -17,10 +17,12 @@ internal static class TestCopy
     private static readonly string These = $"(select id from {CaseRows.ForSystem} where {ByClass.NeedToKnow})";
 
     // a row of the register names the entry that it came of: "0193f0c1-…/12"
-    private static readonly string OfThese = $"substr(replace(cause, '-', ''), 1, 32) in (select lower(hex(id)) from {CaseRows.ForSystem} where {ByClass.NeedToKnow})";
+    private static readonly string OfThese =
+        $"substr(replace(cause, '-', ''), 1, 32) in (select lower(hex(id)) from {CaseRows.ForSystem} where {ByClass.NeedToKnow})";
 
     // what somebody has sent and no step has taken yet may belong to one of them
-    private static readonly string Files = $"(select id from files where case_id in {These} or (case_id is null and id not in (select file from imports where file is not null) and id not in (select file from papers where file is not null)))";
+    private static readonly string Files =
+        $"(select id from files where case_id in {These} or (case_id is null and id not in (select file from imports where file is not null) and id not in (select file from papers where file is not null)))";
 
     private static readonly string[] Credentials =
     [
@@ -38,11 +40,12 @@ internal static class TestCopy
         try
         {
             await using var copy = new SqliteStore(whole);
-            await copy.WriteAsync([.. Leaving(copy).Concat(Credentials).Select(sql => new Statement(sql).With())], cancel);
+            await copy.WriteAsync(
+                [.. Leaving(copy).Concat(Credentials).Select(sql => new Statement(sql).With())],
+                cancel
+            );
             await SignInKeys.ReplaceAsync(copy, cancel);
-            await using (File.Open(file, Backups.Private(FileMode.Create)))
-            {
-            }
+            await using (File.Open(file, Backups.Private(FileMode.Create))) { }
             await copy.SaveAsync(file, cancel);
         }
         finally
@@ -70,8 +73,12 @@ internal static class TestCopy
         yield return $"delete from outbox where case_id is null and {ByClass.NeedToKnow}";
         using var db = copy.Open();
         foreach (var table in db.Model.GetEntityTypes().Where(table => table.ClrType != typeof(CaseRow)))
-            foreach (var column in table.GetProperties().Where(column => (Nullable.GetUnderlyingType(column.ClrType) ?? column.ClrType) == typeof(CaseId)))
-                yield return $"delete from {table.GetTableName()} where \"{column.GetColumnName()}\" in {These}";
+        foreach (
+            var column in table
+                .GetProperties()
+                .Where(column => (Nullable.GetUnderlyingType(column.ClrType) ?? column.ClrType) == typeof(CaseId))
+        )
+            yield return $"delete from {table.GetTableName()} where \"{column.GetColumnName()}\" in {These}";
         // the daily anchors seal what is not here any more; the next one begins anew
         yield return "delete from anchors";
         yield return $"delete from {CaseRows.ForSystem} where {ByClass.NeedToKnow}";

@@ -15,85 +15,225 @@ namespace Procedures.Api.Storage.Campaigns;
 /// <summary>A campaign from its launch on.</summary>
 /// <param name="Id">the launching case</param>
 /// <param name="Total">how many cases there were to open</param>
-public sealed record StoredCampaign(CaseId Id, string Step, string Name, string Version, OrganisationId Organisation, Confidentiality Class, string State, Instant LaunchedAt, int Total, CampaignLaunched Launch, int Moves, int Told);
+public sealed record StoredCampaign(
+    CaseId Id,
+    string Step,
+    string Name,
+    string Version,
+    OrganisationId Organisation,
+    Confidentiality Class,
+    string State,
+    Instant LaunchedAt,
+    int Total,
+    CampaignLaunched Launch,
+    int Moves,
+    int Told
+);
 
 /// <summary>Somebody in a scope for whom a case is still to be opened.</summary>
 /// <param name="UnitPath">where he was when the scope was laid down, or moved last</param>
-public readonly record struct PlannedRow(long Row, OrganisationId Organisation, PersonId? Person, string UnitPath, OrganisationId Grassroots, bool Added);
+public readonly record struct PlannedRow(
+    long Row,
+    OrganisationId Organisation,
+    PersonId? Person,
+    string UnitPath,
+    OrganisationId Grassroots,
+    bool Added
+);
 
 /// <summary>The tables of campaigns. What a board shows is read here and never out of a case.</summary>
 public sealed class CampaignStore(IDatabase database)
 {
     private static readonly Statement ReadWork = new(
-        "select 1 from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item where w.case_id = $1 and w.step = $2 and w.state = 'open' and a.person = $3 and a.box in ('mine', 'queue') limit 1", Case, Str, Int);
+        "select 1 from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item where w.case_id = $1 and w.step = $2 and w.state = 'open' and a.person = $3 and a.box in ('mine', 'queue') limit 1",
+        Case,
+        Str,
+        Int
+    );
     private static readonly ManyStatement ReadOwn = new(
-        "select distinct c.case_id from campaigns c where c.case_id in ($keys) and exists (select 1 from sub_cases s where s.parent = c.case_id and s.unit_path >= $1 and s.unit_path < $2)", Case, Str, Str);
+        "select distinct c.case_id from campaigns c where c.case_id in ($keys) and exists (select 1 from sub_cases s where s.parent = c.case_id and s.unit_path >= $1 and s.unit_path < $2)",
+        Case,
+        Str,
+        Str
+    );
     private static readonly Statement ReadKeepers = new(
         """
         select distinct a.person, p.name from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item join persons p on p.id = a.person
         where w.case_id = $1 and w.step = $2 and w.state = 'open' and a.box in ('mine', 'queue') order by a.person
-        """, Case, Str);
+        """,
+        Case,
+        Str
+    );
     private const int ListSize = 50;
-    private const string Columns = "case_id, step, name, definition_version, organisation, class, state, launched_at, total, launch, moves, told";
+    private const string Columns =
+        "case_id, step, name, definition_version, organisation, class, state, launched_at, total, launch, moves, told";
 
-    private static readonly Statement ReadActive = new($"select {Columns} from campaigns where state in ('preparing', 'opening') or (moves > told and state <> 'ended') order by launched_at, case_id");
-    private static readonly Statement ReadRunning = new($"select {Columns} from campaigns where state = 'running' order by launched_at, case_id");
-    private static readonly Statement ReadEnding = new($"select {Columns} from campaigns where state in ('answered', 'withdrawn') order by launched_at, case_id");
-    private static readonly Statement ReadAnswers = new("select s.organisation, p.name, s.shown, s.person from sub_cases s left join persons p on p.id = s.person where s.parent = $1 and s.step = $2 and s.state in ('open', 'done', 'ended') and s.shown is not null order by s.\"row\"", Case, Str);
+    private static readonly Statement ReadActive = new(
+        $"select {Columns} from campaigns where state in ('preparing', 'opening') or (moves > told and state <> 'ended') order by launched_at, case_id"
+    );
+    private static readonly Statement ReadRunning = new(
+        $"select {Columns} from campaigns where state = 'running' order by launched_at, case_id"
+    );
+    private static readonly Statement ReadEnding = new(
+        $"select {Columns} from campaigns where state in ('answered', 'withdrawn') order by launched_at, case_id"
+    );
+    private static readonly Statement ReadAnswers = new(
+        "select s.organisation, p.name, s.shown, s.person from sub_cases s left join persons p on p.id = s.person where s.parent = $1 and s.step = $2 and s.state in ('open', 'done', 'ended') and s.shown is not null order by s.\"row\"",
+        Case,
+        Str
+    );
     private static readonly Statement ReadAny = new("select 1 from campaigns where state <> 'ended' limit 1");
-    private static readonly Statement ReadOne = new($"select {Columns} from campaigns where case_id = $1 order by step", Case);
-    private static readonly Statement ReadList = new($"select {Columns} from campaigns where launched_at < $1 or (launched_at = $1 and case_id < $2) order by launched_at desc, case_id desc limit {ListSize + 1}", Long, Case);
+    private static readonly Statement ReadOne = new(
+        $"select {Columns} from campaigns where case_id = $1 order by step",
+        Case
+    );
+    private static readonly Statement ReadList = new(
+        $"select {Columns} from campaigns where launched_at < $1 or (launched_at = $1 and case_id < $2) order by launched_at desc, case_id desc limit {ListSize + 1}",
+        Long,
+        Case
+    );
     private static readonly Statement ReadPlanned = new(
-        "select \"row\", organisation, person, unit_path, grassroots, added from sub_cases where parent = $1 and step = $2 and \"row\" > $3 and \"row\" < $4 and state = 'planned' order by \"row\" limit $5", Case, Str, Long, Long, Int);
+        "select \"row\", organisation, person, unit_path, grassroots, added from sub_cases where parent = $1 and step = $2 and \"row\" > $3 and \"row\" < $4 and state = 'planned' order by \"row\" limit $5",
+        Case,
+        Str,
+        Long,
+        Long,
+        Int
+    );
     private static readonly Statement ReadOpened = new(
-        "select \"row\", case_id from sub_cases where parent = $1 and step = $2 and \"row\" > $3 and state in ('open', 'done') and case_id is not null order by \"row\" limit $4", Case, Str, Long, Int);
-    private static readonly Statement Tell = new("update campaigns set told = $3 where case_id = $1 and step = $2 and told < $3", Case, Str, Int);
-    private static readonly Statement ReadState = new("select state from campaigns where case_id = $1 and step = $2", Case, Str);
+        "select \"row\", case_id from sub_cases where parent = $1 and step = $2 and \"row\" > $3 and state in ('open', 'done') and case_id is not null order by \"row\" limit $4",
+        Case,
+        Str,
+        Long,
+        Int
+    );
+    private static readonly Statement Tell = new(
+        "update campaigns set told = $3 where case_id = $1 and step = $2 and told < $3",
+        Case,
+        Str,
+        Int
+    );
+    private static readonly Statement ReadState = new(
+        "select state from campaigns where case_id = $1 and step = $2",
+        Case,
+        Str
+    );
     private static readonly Statement ReadLeaving = new(
-        $"select s.case_id, s.reason from sub_cases s join {CaseRows.ForSystem} c on c.id = s.case_id where s.parent = $1 and s.step = $2 and s.state = 'removed' and c.status in ('running', 'suspended') order by s.\"row\"", Case, Str);
+        $"select s.case_id, s.reason from sub_cases s join {CaseRows.ForSystem} c on c.id = s.case_id where s.parent = $1 and s.step = $2 and s.state = 'removed' and c.status in ('running', 'suspended') order by s.\"row\"",
+        Case,
+        Str
+    );
 
-    private static readonly Statement DropRows = new("delete from sub_cases where parent = $1 and step = $2", Case, Str);
-    private static readonly Statement DropCounts = new("delete from sub_case_counts where parent = $1 and step = $2", Case, Str);
+    private static readonly Statement DropRows = new(
+        "delete from sub_cases where parent = $1 and step = $2",
+        Case,
+        Str
+    );
+    private static readonly Statement DropCounts = new(
+        "delete from sub_case_counts where parent = $1 and step = $2",
+        Case,
+        Str
+    );
     private static readonly Statement Laid = new(
-        "update campaigns set state = 'opening', total = (select count(*) from sub_cases where parent = $1 and step = $2 and state = 'planned') where case_id = $1 and step = $2 and state = 'preparing'", Case, Str);
-    private static readonly Statement Move = new("update campaigns set state = $4 where case_id = $1 and step = $2 and state = $3", Case, Str, Str, Str);
+        "update campaigns set state = 'opening', total = (select count(*) from sub_cases where parent = $1 and step = $2 and state = 'planned') where case_id = $1 and step = $2 and state = 'preparing'",
+        Case,
+        Str
+    );
+    private static readonly Statement Move = new(
+        "update campaigns set state = $4 where case_id = $1 and step = $2 and state = $3",
+        Case,
+        Str,
+        Str,
+        Str
+    );
     private static readonly Statement Opened = new(
         """
         update campaigns set state = 'running' where case_id = $1 and step = $2 and state = 'opening' and not exists (select 1 from sub_cases where parent = $1 and step = $2 and state = 'planned')
-        """, Case, Str);
+        """,
+        Case,
+        Str
+    );
 
-    private static readonly Statement ReadCounts = new("select organisation, counted, n from sub_case_counts where parent = $1 and step = $2 and n <> 0", Case, Str);
-    private static readonly ManyStatement ReadManyCounts = new("select parent, step, organisation, counted, n from sub_case_counts where parent in ($keys) and n <> 0", Case);
+    private static readonly Statement ReadCounts = new(
+        "select organisation, counted, n from sub_case_counts where parent = $1 and step = $2 and n <> 0",
+        Case,
+        Str
+    );
+    private static readonly ManyStatement ReadManyCounts = new(
+        "select parent, step, organisation, counted, n from sub_case_counts where parent in ($keys) and n <> 0",
+        Case
+    );
+
     // of every procedure that is opened
     private static readonly Statement ReadOpen = new(
-        "select coalesce(sum(n), 0) from sub_case_counts where parent = $1 and step = $2 and (counted in ('planned', 'open') or counted like '_:planned' or counted like '_:open')", Case, Str);
+        "select coalesce(sum(n), 0) from sub_case_counts where parent = $1 and step = $2 and (counted in ('planned', 'open') or counted like '_:planned' or counted like '_:open')",
+        Case,
+        Str
+    );
 
-    private static readonly Statement[] ReadWaiting = [.. Enumerable.Range(1, Campaign.MostMilestones).Select(n => new Statement(
-        $"select due_{n}, organisation, count(*) from sub_cases where parent = $1 and step = $2 and state in ('open', 'done') and reached_{n} is null and due_{n} is not null group by due_{n}, organisation order by due_{n}, organisation", Case, Str))];
+    private static readonly Statement[] ReadWaiting =
+    [
+        .. Enumerable
+            .Range(1, Campaign.MostMilestones)
+            .Select(n => new Statement(
+                $"select due_{n}, organisation, count(*) from sub_cases where parent = $1 and step = $2 and state in ('open', 'done') and reached_{n} is null and due_{n} is not null group by due_{n}, organisation order by due_{n}, organisation",
+                Case,
+                Str
+            )),
+    ];
 
     private static readonly Statement Lay = new(
         "insert into sub_cases (parent, step, \"row\", organisation, person, unit_path, grassroots, state, added, late, reason) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)",
-        Case, Str, Long, Int, Int, Str, Int, Str, Flag, Flag, Str) { PutsRow = true };
+        Case,
+        Str,
+        Long,
+        Int,
+        Int,
+        Str,
+        Int,
+        Str,
+        Flag,
+        Flag,
+        Str
+    )
+    {
+        PutsRow = true,
+    };
 
     // whom somebody is taking out of the scope just now is looked at again later
     private readonly Statement holdPlanned = new($"{ReadPlanned.Sql}{database.SkipLocked}", ReadPlanned.Columns);
 
     /// <summary>Those whose scope or cases are not complete yet.</summary>
-    public Task<ImmutableArray<StoredCampaign>> UnfinishedAsync(CancellationToken cancel = default) => ListAsync(ReadActive.With(), cancel);
+    public Task<ImmutableArray<StoredCampaign>> UnfinishedAsync(CancellationToken cancel = default) =>
+        ListAsync(ReadActive.With(), cancel);
 
-    public Task<ImmutableArray<StoredCampaign>> RunningAsync(CancellationToken cancel = default) => ListAsync(ReadRunning.With(), cancel);
+    public Task<ImmutableArray<StoredCampaign>> RunningAsync(CancellationToken cancel = default) =>
+        ListAsync(ReadRunning.With(), cancel);
 
     /// <summary>Those whose cases are to end.</summary>
-    public Task<ImmutableArray<StoredCampaign>> EndingAsync(CancellationToken cancel = default) => ListAsync(ReadEnding.With(), cancel);
+    public Task<ImmutableArray<StoredCampaign>> EndingAsync(CancellationToken cancel = default) =>
+        ListAsync(ReadEnding.With(), cancel);
 
     /// <summary>What those who were asked have said so far.</summary>
-    public async Task<List<GivenAnswer>> AnswersAsync(StoredCampaign campaign, OrganisationDirectory directory, CancellationToken cancel)
+    public async Task<List<GivenAnswer>> AnswersAsync(
+        StoredCampaign campaign,
+        OrganisationDirectory directory,
+        CancellationToken cancel
+    )
     {
         var answers = new List<GivenAnswer>();
-        await database.ReadAsync(cancel, new Query(ReadAnswers.With(campaign.Id, campaign.Step), row => answers.Add(new(row.TextOrNull(1) ?? directory.NameOf(row.Organisation(0)), JsonElement.Parse(row.Text(2)))
-        {
-            Organisation = row.IntOrNull(3) is null ? row.Organisation(0) : null, Member = row.IntOrNull(3) is { } person ? new PersonId(person) : null,
-        })));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadAnswers.With(campaign.Id, campaign.Step), row =>
+                answers.Add(
+                    new(row.TextOrNull(1) ?? directory.NameOf(row.Organisation(0)), JsonElement.Parse(row.Text(2)))
+                    {
+                        Organisation = row.IntOrNull(3) is null ? row.Organisation(0) : null,
+                        Member = row.IntOrNull(3) is { } person ? new PersonId(person) : null,
+                    }
+                )
+            )
+        );
         return answers;
     }
 
@@ -106,134 +246,287 @@ public sealed class CampaignStore(IDatabase database)
     }
 
     /// <summary>The steps of a case that have been launched.</summary>
-    public Task<ImmutableArray<StoredCampaign>> OfAsync(CaseId @case, CancellationToken cancel = default) => ListAsync(ReadOne.With(@case), cancel);
+    public Task<ImmutableArray<StoredCampaign>> OfAsync(CaseId @case, CancellationToken cancel = default) =>
+        ListAsync(ReadOne.With(@case), cancel);
 
     /// <summary>The latest first.</summary>
-    public Task<ImmutableArray<StoredCampaign>> BeforeAsync(Instant launched, CaseId @case, CancellationToken cancel = default) => ListAsync(ReadList.With(launched, @case), cancel);
+    public Task<ImmutableArray<StoredCampaign>> BeforeAsync(
+        Instant launched,
+        CaseId @case,
+        CancellationToken cancel = default
+    ) => ListAsync(ReadList.With(launched, @case), cancel);
 
     /// <summary>Takes away what a host that died has laid down of a scope.</summary>
-    public Task ClearAsync(StoredCampaign campaign, CancellationToken cancel) => database.WriteAsync([DropRows.With(campaign.Id, campaign.Step), DropCounts.With(campaign.Id, campaign.Step)], cancel);
+    public Task ClearAsync(StoredCampaign campaign, CancellationToken cancel) =>
+        database.WriteAsync(
+            [DropRows.With(campaign.Id, campaign.Step), DropCounts.With(campaign.Id, campaign.Step)],
+            cancel
+        );
 
-    public Task LayAsync(StoredCampaign campaign, IEnumerable<InScope> block, OrganisationDirectory directory, DateOnly today, CancellationToken cancel)
+    public Task LayAsync(
+        StoredCampaign campaign,
+        IEnumerable<InScope> block,
+        OrganisationDirectory directory,
+        DateOnly today,
+        CancellationToken cancel
+    )
     {
         // many are of one cell
         var places = new Dictionary<OrganisationId, (string Path, OrganisationId Grassroots)>();
-        var calls = JoinedCalls.Of(block.Select(one => Lay.With(
-            campaign.Id, campaign.Step, one.Key.Row, one.Organisation, one.Person, PlaceOf(one.Organisation).Path, PlaceOf(one.Organisation).Grassroots,
-            one.Excluded is null ? SubCaseRow.Planned : SubCaseRow.Excluded, false, false, one.Excluded)));
+        var calls = JoinedCalls.Of(
+            block.Select(one =>
+                Lay.With(
+                    campaign.Id,
+                    campaign.Step,
+                    one.Key.Row,
+                    one.Organisation,
+                    one.Person,
+                    PlaceOf(one.Organisation).Path,
+                    PlaceOf(one.Organisation).Grassroots,
+                    one.Excluded is null ? SubCaseRow.Planned : SubCaseRow.Excluded,
+                    false,
+                    false,
+                    one.Excluded
+                )
+            )
+        );
         // a scope that is not complete is laid down anew
-        return database.RunRepeatableAsync(async session =>
-        {
-            await session.CommitAsync(calls);
-            ValueList.GiveBack(calls);
-            return true;
-        }, cancel);
+        return database.RunRepeatableAsync(
+            async session =>
+            {
+                await session.CommitAsync(calls);
+                ValueList.GiveBack(calls);
+                return true;
+            },
+            cancel
+        );
 
         (string Path, OrganisationId Grassroots) PlaceOf(OrganisationId organisation) =>
-            places.TryGetValue(organisation, out var place) ? place : places[organisation] = (directory.PathAt(organisation, today), SubCaseCalls.GrassrootsOf(organisation, directory, today));
+            places.TryGetValue(organisation, out var place)
+                ? place
+                : places[organisation] = (
+                    directory.PathAt(organisation, today),
+                    SubCaseCalls.GrassrootsOf(organisation, directory, today)
+                );
     }
 
     /// <summary>The scope is complete: from now on it changes by logged rows alone.</summary>
     public Task LaidAsync(StoredCampaign campaign, CancellationToken cancel) =>
-        database.WriteAsync([SubCaseStatements.HoldCampaign.With(campaign.Id, campaign.Step), SubCaseStatements.CountLaid.With(campaign.Id, campaign.Step), .. NotesOf(campaign), Laid.With(campaign.Id, campaign.Step)], cancel);
+        database.WriteAsync(
+            [
+                SubCaseStatements.HoldCampaign.With(campaign.Id, campaign.Step),
+                SubCaseStatements.CountLaid.With(campaign.Id, campaign.Step),
+                .. NotesOf(campaign),
+                Laid.With(campaign.Id, campaign.Step),
+            ],
+            cancel
+        );
 
     /// <summary>Who is in the scope without a case has a record that says why, written once with the scope.</summary>
     private static IEnumerable<Call> NotesOf(StoredCampaign campaign)
     {
-        if (campaign.Launch.Noted is not { } noted) return [];
+        if (campaign.Launch.Noted is not { } noted)
+            return [];
         var values = noted.Values.GetRawText();
         var head = $"{values[..^1]}{(values.Length > 2 ? "," : "")}{JsonSerializer.Serialize(noted.Reason)}:\"";
-        return [SubCaseStatements.NoteExcluded.With(campaign.Id, campaign.Step, noted.Record, campaign.LaunchedAt.Day, campaign.LaunchedAt, $"{campaign.Id}/{campaign.Step}", head, "\"}")];
+        return
+        [
+            SubCaseStatements.NoteExcluded.With(
+                campaign.Id,
+                campaign.Step,
+                noted.Record,
+                campaign.LaunchedAt.Day,
+                campaign.LaunchedAt,
+                $"{campaign.Id}/{campaign.Step}",
+                head,
+                "\"}"
+            ),
+        ];
     }
 
     /// <summary>All cases are open; false when somebody came into the scope meanwhile.</summary>
-    public async Task<bool> OpenedAsync(StoredCampaign campaign, CancellationToken cancel) => (await database.WriteAsync([Opened.With(campaign.Id, campaign.Step)], cancel))[0] == 1;
+    public async Task<bool> OpenedAsync(StoredCampaign campaign, CancellationToken cancel) =>
+        (await database.WriteAsync([Opened.With(campaign.Id, campaign.Step)], cancel))[0] == 1;
 
     /// <returns>false when it is in another state by now</returns>
-    public async Task<bool> MoveAsync(StoredCampaign campaign, string from, string to, CancellationToken cancel = default) => (await database.WriteAsync([Move.With(campaign.Id, campaign.Step, from, to)], cancel))[0] == 1;
+    public async Task<bool> MoveAsync(
+        StoredCampaign campaign,
+        string from,
+        string to,
+        CancellationToken cancel = default
+    ) => (await database.WriteAsync([Move.With(campaign.Id, campaign.Step, from, to)], cancel))[0] == 1;
 
     public async Task<string?> StateAsync(StoredCampaign campaign, CancellationToken cancel)
     {
         string? state = null;
-        await database.ReadAsync(cancel, new Query(ReadState.With(campaign.Id, campaign.Step), row => state = row.Text(0)));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadState.With(campaign.Id, campaign.Step), row => state = row.Text(0))
+        );
         return state;
     }
 
     /// <summary>For whom cases of one procedure are still to be opened.</summary>
     /// <param name="hold">within the commit that opens them: nobody else changes them until then</param>
-    public async Task<List<PlannedRow>> PlannedAsync(Func<Query[], Task> read, StoredCampaign campaign, int opens, long after, int count, bool hold)
+    public async Task<List<PlannedRow>> PlannedAsync(
+        Func<Query[], Task> read,
+        StoredCampaign campaign,
+        int opens,
+        long after,
+        int count,
+        bool hold
+    )
     {
         var rows = new List<PlannedRow>(count);
-        var asked = (hold ? holdPlanned : ReadPlanned).With(campaign.Id, campaign.Step, Math.Max(after, new ScopeKey(opens, 0).Row - 1), new ScopeKey(opens + 1, 0).Row, count);
-        await read([new Query(asked, row => rows.Add(new(row.Long(0), row.Organisation(1), row.PersonOrNull(2), row.Text(3), row.Organisation(4), row.Flag(5))))]);
+        var asked = (hold ? holdPlanned : ReadPlanned).With(
+            campaign.Id,
+            campaign.Step,
+            Math.Max(after, new ScopeKey(opens, 0).Row - 1),
+            new ScopeKey(opens + 1, 0).Row,
+            count
+        );
+        await read([
+            new Query(asked, row =>
+                rows.Add(
+                    new(
+                        row.Long(0),
+                        row.Organisation(1),
+                        row.PersonOrNull(2),
+                        row.Text(3),
+                        row.Organisation(4),
+                        row.Flag(5)
+                    )
+                )
+            ),
+        ]);
         return rows;
     }
 
     /// <summary>Cases whose subjects are no longer meant and that do not know it yet.</summary>
-    public async Task<List<(CaseId Case, string Ground)>> LeavingAsync(StoredCampaign campaign, CancellationToken cancel)
+    public async Task<List<(CaseId Case, string Ground)>> LeavingAsync(
+        StoredCampaign campaign,
+        CancellationToken cancel
+    )
     {
         var cases = new List<(CaseId, string)>();
-        await database.ReadAsync(cancel, new Query(ReadLeaving.With(campaign.Id, campaign.Step), row => cases.Add((row.Case(0), row.TextOrNull(1) ?? ""))));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadLeaving.With(campaign.Id, campaign.Step), row =>
+                cases.Add((row.Case(0), row.TextOrNull(1) ?? ""))
+            )
+        );
         return cases;
     }
 
     /// <summary>Cases that may still reach a milestone.</summary>
-    public async Task<List<(long Row, CaseId Case)>> OpenedAfterAsync(StoredCampaign campaign, long row, int count, CancellationToken cancel)
+    public async Task<List<(long Row, CaseId Case)>> OpenedAfterAsync(
+        StoredCampaign campaign,
+        long row,
+        int count,
+        CancellationToken cancel
+    )
     {
         var cases = new List<(long, CaseId)>(count);
-        await database.ReadAsync(cancel, new Query(ReadOpened.With(campaign.Id, campaign.Step, row, count), found => cases.Add((found.Long(0), found.Case(1)))));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadOpened.With(campaign.Id, campaign.Step, row, count), found =>
+                cases.Add((found.Long(0), found.Case(1)))
+            )
+        );
         return cases;
     }
 
     /// <summary>All cases know of so many moves.</summary>
-    public Task ToldAsync(StoredCampaign campaign, CancellationToken cancel) => database.WriteAsync([Tell.With(campaign.Id, campaign.Step, campaign.Moves)], cancel);
+    public Task ToldAsync(StoredCampaign campaign, CancellationToken cancel) =>
+        database.WriteAsync([Tell.With(campaign.Id, campaign.Step, campaign.Moves)], cancel);
 
     /// <summary>All that is counted, by grassroots organisation.</summary>
     /// <param name="opens">only of this one of the procedures that are opened, from 0</param>
-    public async Task<Dictionary<OrganisationId, Tally>> TalliesAsync(StoredCampaign campaign, DateOnly today, int? opens = null, CancellationToken cancel = default)
+    public async Task<Dictionary<OrganisationId, Tally>> TalliesAsync(
+        StoredCampaign campaign,
+        DateOnly today,
+        int? opens = null,
+        CancellationToken cancel = default
+    )
     {
         var tallies = new Dictionary<OrganisationId, Tally>();
         await database.ReadAsync(cancel, new Query(ReadCounts.With(campaign.Id, campaign.Step), row =>
-        {
-            var organisation = row.Organisation(0);
-            if (!tallies.TryGetValue(organisation, out var tally)) tallies.Add(organisation, tally = new Tally(today, opens));
-            tally.Add(row.Text(1), row.Int(2));
-        }));
+            {
+                var organisation = row.Organisation(0);
+                if (!tallies.TryGetValue(organisation, out var tally))
+                    tallies.Add(organisation, tally = new Tally(today, opens));
+                tally.Add(row.Text(1), row.Int(2));
+            }));
         return tallies;
     }
 
     /// <summary>The same of several campaigns, by launching case and step; of each what its board shows first.</summary>
-    public async Task<IReadOnlyDictionary<(CaseId, string), Dictionary<OrganisationId, Tally>>> TalliesAsync(IEnumerable<(StoredCampaign Campaign, int? Opens)> list, DateOnly today, CancellationToken cancel)
+    public async Task<IReadOnlyDictionary<(CaseId, string), Dictionary<OrganisationId, Tally>>> TalliesAsync(
+        IEnumerable<(StoredCampaign Campaign, int? Opens)> list,
+        DateOnly today,
+        CancellationToken cancel
+    )
     {
-        var all = list.ToDictionary(one => (one.Campaign.Id, one.Campaign.Step), one => (one.Opens, Tallies: new Dictionary<OrganisationId, Tally>()));
+        var all = list.ToDictionary(
+            one => (one.Campaign.Id, one.Campaign.Step),
+            one => (one.Opens, Tallies: new Dictionary<OrganisationId, Tally>())
+        );
         Query[] queries = [.. ReadManyCounts.Of(all.Keys.Select(key => key.Id), row =>
-        {
-            if (!all.TryGetValue((row.Case(0), row.Text(1)), out var found)) return;
-            if (!found.Tallies.TryGetValue(row.Organisation(2), out var tally)) found.Tallies.Add(row.Organisation(2), tally = new Tally(today, found.Opens));
-            tally.Add(row.Text(3), row.Int(4));
-        })];
-        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
+            {
+                if (!all.TryGetValue((row.Case(0), row.Text(1)), out var found))
+                    return;
+                if (!found.Tallies.TryGetValue(row.Organisation(2), out var tally))
+                    found.Tallies.Add(row.Organisation(2), tally = new Tally(today, found.Opens));
+                tally.Add(row.Text(3), row.Int(4));
+            })];
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
         return all.ToDictionary(one => one.Key, one => one.Value.Tallies);
     }
 
     /// <summary>The same of those alone who have a milestone of their own: looked up, for no sums are kept of them.</summary>
     /// <param name="path">of the unit in which they are</param>
-    public async Task<Dictionary<OrganisationId, Tally>> TalliesAsync(StoredCampaign campaign, int milestone, string path, DateOnly today, int? opens, CancellationToken cancel)
+    public async Task<Dictionary<OrganisationId, Tally>> TalliesAsync(
+        StoredCampaign campaign,
+        int milestone,
+        string path,
+        DateOnly today,
+        int? opens,
+        CancellationToken cancel
+    )
     {
         var tallies = new Dictionary<OrganisationId, Tally>();
-        await database.ReadAsync(cancel, new Query(SubCaseStatements.OfMilestone[milestone].With(campaign.Id, campaign.Step, path, SubCaseStore.EndOf(path)), row =>
-        {
-            if (!tallies.TryGetValue(row.Organisation(0), out var tally)) tallies.Add(row.Organisation(0), tally = new Tally(today, opens));
-            tally.Add(row.Text(1), (int)row.Long(2));
-        }));
+        await database.ReadAsync(
+            cancel,
+            new Query(
+                SubCaseStatements
+                    .OfMilestone[milestone]
+                    .With(campaign.Id, campaign.Step, path, SubCaseStore.EndOf(path)),
+                row =>
+                {
+                    if (!tallies.TryGetValue(row.Organisation(0), out var tally))
+                        tallies.Add(row.Organisation(0), tally = new Tally(today, opens));
+                    tally.Add(row.Text(1), (int)row.Long(2));
+                }
+            )
+        );
         return tallies;
     }
 
     /// <summary>Who has not reached a milestone yet, by its day and organisation.</summary>
-    public async Task<List<(DateOnly Due, OrganisationId Organisation, int Count)>> WaitingAsync(StoredCampaign campaign, int milestone, CancellationToken cancel)
+    public async Task<List<(DateOnly Due, OrganisationId Organisation, int Count)>> WaitingAsync(
+        StoredCampaign campaign,
+        int milestone,
+        CancellationToken cancel
+    )
     {
         var waiting = new List<(DateOnly, OrganisationId, int)>();
-        await database.ReadAsync(cancel, new Query(ReadWaiting[milestone].With(campaign.Id, campaign.Step), row => waiting.Add((row.Day(0), row.Organisation(1), (int)row.Long(2)))));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadWaiting[milestone].With(campaign.Id, campaign.Step), row =>
+                waiting.Add((row.Day(0), row.Organisation(1), (int)row.Long(2)))
+            )
+        );
         return waiting;
     }
 
@@ -241,39 +534,80 @@ public sealed class CampaignStore(IDatabase database)
     public async Task<int> OpenAsync(StoredCampaign campaign, CancellationToken cancel)
     {
         var open = 0;
-        await database.ReadAsync(cancel, new Query(ReadOpen.With(campaign.Id, campaign.Step), row => open = (int)row.Long(0)));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadOpen.With(campaign.Id, campaign.Step), row => open = (int)row.Long(0))
+        );
         return open;
     }
 
     private async Task<ImmutableArray<StoredCampaign>> ListAsync(Call call, CancellationToken cancel)
     {
         var campaigns = ImmutableArray.CreateBuilder<StoredCampaign>();
-        await database.ReadAsync(cancel, new Query(call, row => campaigns.Add(new(row.Case(0), row.Text(1), row.Text(2), row.Text(3), row.Organisation(4), (Confidentiality)row.Int(5), row.Text(6), row.Instant(7), row.Int(8),
-            (CampaignLaunched)CaseJson.ReadEvents(row.Text(9))[0], row.Int(10), row.Int(11)))));
+        await database.ReadAsync(
+            cancel,
+            new Query(call, row =>
+                campaigns.Add(
+                    new(
+                        row.Case(0),
+                        row.Text(1),
+                        row.Text(2),
+                        row.Text(3),
+                        row.Organisation(4),
+                        (Confidentiality)row.Int(5),
+                        row.Text(6),
+                        row.Instant(7),
+                        row.Int(8),
+                        (CampaignLaunched)CaseJson.ReadEvents(row.Text(9))[0],
+                        row.Int(10),
+                        row.Int(11)
+                    )
+                )
+            )
+        );
         return campaigns.ToImmutable();
     }
 
     /// <summary>Whether the launching step is this person's work.</summary>
-    public Task<bool> IsKeeperAsync(StoredCampaign campaign, PersonId person, CancellationToken cancel) => database.AnyAsync(ReadWork.With(campaign.Id, campaign.Step, person), cancel);
+    public Task<bool> IsKeeperAsync(StoredCampaign campaign, PersonId person, CancellationToken cancel) =>
+        database.AnyAsync(ReadWork.With(campaign.Id, campaign.Step, person), cancel);
 
     /// <summary>Everybody whose work the launching step is.</summary>
     public Task<List<(PersonId Person, string Name)>> KeepersAsync(StoredCampaign campaign, CancellationToken cancel) =>
         database.ListAsync(ReadKeepers.With(campaign.Id, campaign.Step), row => (row.Person(0), row.Text(1)), cancel);
 
     /// <summary>Those of the launching cases that count somebody in one of these units.</summary>
-    public async Task<HashSet<CaseId>> WithRowsInAsync(IEnumerable<string> paths, IEnumerable<CaseId> launching, CancellationToken cancel)
+    public async Task<HashSet<CaseId>> WithRowsInAsync(
+        IEnumerable<string> paths,
+        IEnumerable<CaseId> launching,
+        CancellationToken cancel
+    )
     {
         var found = new HashSet<CaseId>();
         CaseId[] ids = [.. launching];
-        Query[] queries = [.. paths.SelectMany(path => ReadOwn.Of(ids, row => found.Add(row.Case(0)), path, SubCaseStore.EndOf(path)))];
-        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
+        Query[] queries =
+        [
+            .. paths.SelectMany(path => ReadOwn.Of(ids, row => found.Add(row.Case(0)), path, SubCaseStore.EndOf(path))),
+        ];
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
         return found;
     }
 
     /// <summary>Every move of a milestone, the oldest first.</summary>
     public async Task<List<MilestoneMoved>> MovesAsync(StoredCampaign campaign, CancellationToken cancel)
     {
-        var entries = await database.ListAsync(StoredCases.ReadEntries.With(campaign.Id, int.MaxValue), row => Entries.Read(row), cancel);
-        return [.. entries.SelectMany(entry => entry.Events).OfType<MilestoneMoved>().Where(move => move.Step == campaign.Step)];
+        var entries = await database.ListAsync(
+            StoredCases.ReadEntries.With(campaign.Id, int.MaxValue),
+            row => Entries.Read(row),
+            cancel
+        );
+        return
+        [
+            .. entries
+                .SelectMany(entry => entry.Events)
+                .OfType<MilestoneMoved>()
+                .Where(move => move.Step == campaign.Step),
+        ];
     }
 }

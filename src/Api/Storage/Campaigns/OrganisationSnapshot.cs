@@ -13,33 +13,50 @@ public sealed class OrganisationSnapshot
         """
         select organisation, data from records where organisation is not null and kind in ('congress', 'profile') and valid_from <= $1 and (valid_to is null or valid_to >= $1) and state is null
         and unit_path >= $2 and unit_path < $3 and id not in (select replaces from records where replaces is not null and organisation is not null) order by id
-        """, Day, Str, Str);
-    private static readonly Statement ReadMembers = new("select cell, state, count(*) from persons where state in ('official', 'probationary') and unit_path >= $1 and unit_path < $2 group by cell, state", Str, Str);
+        """,
+        Day,
+        Str,
+        Str
+    );
+    private static readonly Statement ReadMembers = new(
+        "select cell, state, count(*) from persons where state in ('official', 'probationary') and unit_path >= $1 and unit_path < $2 group by cell, state",
+        Str,
+        Str
+    );
 
     private readonly Dictionary<(OrganisationId, string), Value> noted = [];
     private readonly Dictionary<OrganisationId, (int Officials, int Members)> counts = [];
 
     /// <param name="path">of the unit: "/1/12/"</param>
-    public static async Task<OrganisationSnapshot> ReadAsync(IDatabase database, DateOnly on, CancellationToken cancel, string path = OrganisationDirectory.Everywhere)
+    public static async Task<OrganisationSnapshot> ReadAsync(
+        IDatabase database,
+        DateOnly on,
+        CancellationToken cancel,
+        string path = OrganisationDirectory.Everywhere
+    )
     {
         var facts = new OrganisationSnapshot();
-        await database.ReadAsync(cancel,
-            new Query(ReadRecords.With(on, path, SubCaseStore.EndOf(path)), row =>
+        await database.ReadAsync(cancel, new Query(ReadRecords.With(on, path, SubCaseStore.EndOf(path)), row =>
             {
                 using var data = JsonDocument.Parse(row.Text(1));
                 // the latest one counts
-                foreach (var property in data.RootElement.EnumerateObject()) facts.noted[(row.Organisation(0), property.Name)] = Value.From(property.Value.Clone());
-            }),
-            new Query(ReadMembers.With(path, SubCaseStore.EndOf(path)), row =>
+                foreach (var property in data.RootElement.EnumerateObject())
+                    facts.noted[(row.Organisation(0), property.Name)] = Value.From(property.Value.Clone());
+            }), new Query(ReadMembers.With(path, SubCaseStore.EndOf(path)), row =>
             {
                 var (officials, members) = facts.counts.GetValueOrDefault(row.Organisation(0));
                 var n = (int)row.Long(2);
-                facts.counts[row.Organisation(0)] = (officials + (row.Text(1) == MemberStates.Official ? n : 0), members + n);
+                facts.counts[row.Organisation(0)] = (
+                    officials + (row.Text(1) == MemberStates.Official ? n : 0),
+                    members + n
+                );
             }));
         return facts;
     }
 
-    public Value Noted(OrganisationId organisation, string name) => noted.GetValueOrDefault((organisation, name), Value.Empty);
+    public Value Noted(OrganisationId organisation, string name) =>
+        noted.GetValueOrDefault((organisation, name), Value.Empty);
 
-    public int CountOf(OrganisationId organisation, bool officials) => counts.GetValueOrDefault(organisation) is var (official, members) && officials ? official : members;
+    public int CountOf(OrganisationId organisation, bool officials) =>
+        counts.GetValueOrDefault(organisation) is var (official, members) && officials ? official : members;
 }

@@ -10,37 +10,75 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Campaigns;
 
 /// <summary>People or organisations of a scope who get their cases in one commit, and are counted in it.</summary>
-public sealed class PlannedBlock(CampaignStore campaigns, ReferenceDataCache registers, CaseClock clock, StoredCampaign campaign, int opens, List<PlannedRow> rows, IReadOnlyList<OpenCase> openings) : OpeningPlan(openings)
+public sealed class PlannedBlock(
+    CampaignStore campaigns,
+    ReferenceDataCache registers,
+    CaseClock clock,
+    StoredCampaign campaign,
+    int opens,
+    List<PlannedRow> rows,
+    IReadOnlyList<OpenCase> openings
+) : OpeningPlan(openings)
 {
     private static readonly Statement ReadNumber = new($"select number from {CaseRows.ForSystem} where id = $1", Case);
     private static readonly Statement ReadName = new("select name from persons where id = $1", Int);
 
     private readonly SubCaseCount counts = new(campaign.Id, campaign.Step);
-    private readonly List<Call> moved = [], excluded = [];
+    private readonly List<Call> moved = [],
+        excluded = [];
 
     public long Last => rows[^1].Row;
     public override IEnumerable<Call> Before => counts.Calls.Concat(moved);
     public override IEnumerable<Call> After => excluded;
 
-    public override async Task<bool> StandsAsync(Func<Query[], Task> read) => (await campaigns.PlannedAsync(read, campaign, opens, rows[0].Row - 1, rows.Count, hold: true)).SequenceEqual(rows);
+    public override async Task<bool> StandsAsync(Func<Query[], Task> read) =>
+        (await campaigns.PlannedAsync(read, campaign, opens, rows[0].Row - 1, rows.Count, hold: true)).SequenceEqual(
+            rows
+        );
 
     public override async Task NoteAsync(Func<Query[], Task> read, int index, RunResult result)
     {
         var (row, opening) = (rows[index], Openings[index]);
         var planned = new SubCaseRow
         {
-            Parent = campaign.Id, Step = campaign.Step, Row = row.Row, Organisation = row.Organisation, Person = row.Person, UnitPath = row.UnitPath, Grassroots = row.Grassroots, State = SubCaseRow.Planned, Added = row.Added,
+            Parent = campaign.Id,
+            Step = campaign.Step,
+            Row = row.Row,
+            Organisation = row.Organisation,
+            Person = row.Person,
+            UnitPath = row.UnitPath,
+            Grassroots = row.Grassroots,
+            State = SubCaseRow.Planned,
+            Added = row.Added,
         };
         switch (result)
         {
             case RunResult.Done done:
                 var place = PlaceOf(row, opening);
-                if (place != (row.UnitPath, row.Grassroots)) moved.Add(SubCaseStatements.Place.With(campaign.Id, campaign.Step, row.Row, opening.Organisation, place.UnitPath, place.Grassroots));
-                counts.Change(planned, SubCaseCalls.RowOf(done.Case, place.UnitPath, place.Grassroots)! with { Added = row.Added });
+                if (place != (row.UnitPath, row.Grassroots))
+                    moved.Add(
+                        SubCaseStatements.Place.With(
+                            campaign.Id,
+                            campaign.Step,
+                            row.Row,
+                            opening.Organisation,
+                            place.UnitPath,
+                            place.Grassroots
+                        )
+                    );
+                counts.Change(
+                    planned,
+                    SubCaseCalls.RowOf(done.Case, place.UnitPath, place.Grassroots)! with
+                    {
+                        Added = row.Added,
+                    }
+                );
                 break;
             // who could not get a case stands in the scope with the reason, and is counted apart
             case RunResult.Refused refused:
-                var reason = refused.Other is { } other ? await OpenAlreadyAsync(row, other, read) : refused.Refusal.Sentence.Vi;
+                var reason = refused.Other is { } other
+                    ? await OpenAlreadyAsync(row, other, read)
+                    : refused.Refusal.Sentence.Vi;
                 excluded.Add(SubCaseStatements.Exclude.With(campaign.Id, campaign.Step, row.Row, reason));
                 counts.Change(planned, planned with { State = SubCaseRow.Excluded, Reason = reason });
                 break;
@@ -51,14 +89,17 @@ public sealed class PlannedBlock(CampaignStore campaigns, ReferenceDataCache reg
     private (string UnitPath, OrganisationId Grassroots) PlaceOf(PlannedRow row, OpenCase opening)
     {
         var (directory, today) = (registers.Current.Directory, clock.Today);
-        return directory.PathAt(opening.Organisation, today) is var path && path == row.UnitPath ? (path, row.Grassroots) : (path, SubCaseCalls.GrassrootsOf(opening.Organisation, directory, today));
+        return directory.PathAt(opening.Organisation, today) is var path && path == row.UnitPath
+            ? (path, row.Grassroots)
+            : (path, SubCaseCalls.GrassrootsOf(opening.Organisation, directory, today));
     }
 
     private async Task<string> OpenAlreadyAsync(PlannedRow row, CaseId other, Func<Query[], Task> read)
     {
         var (number, name) = ("", registers.Current.Directory.NameOf(row.Organisation));
         await read([new Query(ReadNumber.With(other), found => number = found.Text(0))]);
-        if (row.Person is { } person) await read([new Query(ReadName.With(person), found => name = found.Text(0))]);
+        if (row.Person is { } person)
+            await read([new Query(ReadName.With(person), found => name = found.Text(0))]);
         return CampaignRefusals.OpenAlready(name, number).Sentence.Vi;
     }
 }

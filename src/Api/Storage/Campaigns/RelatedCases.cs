@@ -17,30 +17,89 @@ internal static class RelatedCases
         from sub_cases s join campaigns m on m.case_id = s.parent and m.step = s.step join organisations o on o.id = s.organisation left join persons p on p.id = s.person left join {CaseRows.ForSystem} c on c.id = s.case_id
         where s.parent = $1 and s.unit_path >= $2 and s.unit_path < $3 and s.state in ('planned', 'open', 'done', 'ended') and (s.case_id is null or (s.case_id <> $4 and c.procedure = $5 and c.{ByClass.Open}))
         order by s.unit_path, s."row"
-        """, Case, Str, Str, Case, Str);
+        """,
+        Case,
+        Str,
+        Str,
+        Case,
+        Str
+    );
 
-    private static Statement About(string subject, Column type) => new(
-        $"""
-        select c.id, c.subject_name, coalesce(s.state, case c.status when 'finished' then 'done' when 'withdrawn' then 'ended' else 'open' end), m.definition_version, s.step, coalesce(s."row", 0), {SubCaseStatements.Days}
-        from {CaseRows.ForAnybody} c left join sub_cases s on s.case_id = c.id left join campaigns m on m.case_id = s.parent and m.step = s.step
-        where {subject} and c.procedure = $2 and c.id <> $3 order by c.opened_at, c.number
-        """, type, Str, Case);
+    private static Statement About(string subject, Column type) =>
+        new(
+            $"""
+            select c.id, c.subject_name, coalesce(s.state, case c.status when 'finished' then 'done' when 'withdrawn' then 'ended' else 'open' end), m.definition_version, s.step, coalesce(s."row", 0), {SubCaseStatements.Days}
+            from {CaseRows.ForAnybody} c left join sub_cases s on s.case_id = c.id left join campaigns m on m.case_id = s.parent and m.step = s.step
+            where {subject} and c.procedure = $2 and c.id <> $3 order by c.opened_at, c.number
+            """,
+            type,
+            Str,
+            Case
+        );
 
-    private static readonly Statement ReadAboutPerson = About("c.subject_person = $1", Int), ReadAboutOrganisation = About($"c.organisation = $1 and c.subject_kind = '{Subject.OrganisationKind}'", Int);
+    private static readonly Statement ReadAboutPerson = About("c.subject_person = $1", Int),
+        ReadAboutOrganisation = About($"c.organisation = $1 and c.subject_kind = '{Subject.OrganisationKind}'", Int);
 
-    public static async Task<ImmutableArray<RelatedCase>> ReadAsync(Func<Query[], Task> read, RelatedFact fact) => (await ReadManyAsync(read, [fact]))[0];
+    public static async Task<ImmutableArray<RelatedCase>> ReadAsync(Func<Query[], Task> read, RelatedFact fact) =>
+        (await ReadManyAsync(read, [fact]))[0];
 
     /// <summary>What many cases ask, in the same order; one that several of them ask about is read once.</summary>
-    public static async Task<ImmutableArray<RelatedCase>[]> ReadManyAsync(Func<Query[], Task> read, IReadOnlyList<RelatedFact> facts)
+    public static async Task<ImmutableArray<RelatedCase>[]> ReadManyAsync(
+        Func<Query[], Task> read,
+        IReadOnlyList<RelatedFact> facts
+    )
     {
         var found = facts.Select(_ => new List<(CaseId? Id, RelatedCase Case)>()).ToArray();
-        await read([.. facts.Zip(found, (fact, rows) => new Query(CallOf(fact), row => rows.Add((row.CaseOrNull(0), new(row.Text(1), row.TextOrNull(3), row.TextOrNull(4), row.Long(5), row.Text(2), SubCaseStatements.DaysOf(row, 6), null)))))]);
-        CaseId[] looked = [.. facts.Zip(found).Where(one => one.First.WithStates).SelectMany(one => one.Second).Select(row => row.Id).OfType<CaseId>().Distinct()];
+        await read([
+            .. facts.Zip(found, (fact, rows) =>
+                new Query(CallOf(fact), row =>
+                    rows.Add(
+                        (
+                            row.CaseOrNull(0),
+                            new(
+                                row.Text(1),
+                                row.TextOrNull(3),
+                                row.TextOrNull(4),
+                                row.Long(5),
+                                row.Text(2),
+                                SubCaseStatements.DaysOf(row, 6),
+                                null
+                            )
+                        )
+                    )
+                )
+            ),
+        ]);
+        CaseId[] looked =
+        [
+            .. facts
+                .Zip(found)
+                .Where(one => one.First.WithStates)
+                .SelectMany(one => one.Second)
+                .Select(row => row.Id)
+                .OfType<CaseId>()
+                .Distinct(),
+        ];
         var states = looked.Length == 0 ? [] : await StoredCases.ReadAsync(read, looked);
-        return [.. facts.Zip(found, (fact, rows) => rows.Select(row => fact.WithStates && row.Id is { } id && states.TryGetValue(id, out var state) ? row.Case with { Case = state } : row.Case).ToImmutableArray())];
+        return
+        [
+            .. facts.Zip(found, (fact, rows) =>
+                rows.Select(row =>
+                        fact.WithStates && row.Id is { } id && states.TryGetValue(id, out var state)
+                            ? row.Case with
+                            {
+                                Case = state,
+                            }
+                            : row.Case
+                    )
+                    .ToImmutableArray()
+            ),
+        ];
     }
 
     private static Call CallOf(RelatedFact fact) =>
-        fact.Within is { } path ? ReadWithin.With(fact.Campaign, path, SubCaseStore.EndOf(path), fact.Case, fact.Procedure)
-        : fact.Person is { } person ? ReadAboutPerson.With(person, fact.Procedure, fact.Case) : ReadAboutOrganisation.With(fact.Organisation, fact.Procedure, fact.Case);
+        fact.Within is { } path
+            ? ReadWithin.With(fact.Campaign, path, SubCaseStore.EndOf(path), fact.Case, fact.Procedure)
+        : fact.Person is { } person ? ReadAboutPerson.With(person, fact.Procedure, fact.Case)
+        : ReadAboutOrganisation.With(fact.Organisation, fact.Procedure, fact.Case);
 }

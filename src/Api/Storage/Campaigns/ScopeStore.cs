@@ -9,7 +9,13 @@ namespace Procedures.Api.Storage.Campaigns;
 
 /// <summary>Somebody whom a launch means.</summary>
 /// <param name="Excluded">why he gets no case: an id of the drawing</param>
-public sealed record InScope(ScopeKey Key, OrganisationId Organisation, PersonId? Person, string Name, string? Excluded = null);
+public sealed record InScope(
+    ScopeKey Key,
+    OrganisationId Organisation,
+    PersonId? Person,
+    string Name,
+    string? Excluded = null
+);
 
 /// <summary>Reads the register of a counting day, for whoever looks for the scope of a campaign.</summary>
 public sealed class ScopeStore(IDatabase database)
@@ -17,24 +23,44 @@ public sealed class ScopeStore(IDatabase database)
     // what is read of more people than this outlives the collector's next round
     private const int Page = 1_000;
 
-    private static readonly Statement ReadPeople = new("select id from persons where unit_path >= $1 and unit_path < $2", Str, Str);
-    private static readonly Statement ReadMembers = Reading(Said("record")), ReadStates = Reading($"p.name, {Said("state")}, {Said("organisation")}");
+    private static readonly Statement ReadPeople = new(
+        "select id from persons where unit_path >= $1 and unit_path < $2",
+        Str,
+        Str
+    );
+    private static readonly Statement ReadMembers = Reading(Said("record")),
+        ReadStates = Reading($"p.name, {Said("state")}, {Said("organisation")}");
 
     // Neither a join nor the index of paths is left to choose: with them PostgreSQL reads the whole province for each page. Of a person's rows over the day the one written last answers.
-    private static Statement Reading(string columns) => new(
-        $"""
-        select p.id, {columns} from (select id, name, (select max(n.id) from member_rows n where n.person = persons.id and n.valid_from <= $3 and (n.valid_to is null or n.valid_to >= $3)) as answers
-        from persons where id >= $1 and id <= $2 and unit_path || '' >= $4 and unit_path || '' < $5) p order by p.id
-        """, Int, Int, Day, Str, Str);
+    private static Statement Reading(string columns) =>
+        new(
+            $"""
+            select p.id, {columns} from (select id, name, (select max(n.id) from member_rows n where n.person = persons.id and n.valid_from <= $3 and (n.valid_to is null or n.valid_to >= $3)) as answers
+            from persons where id >= $1 and id <= $2 and unit_path || '' >= $4 and unit_path || '' < $5) p order by p.id
+            """,
+            Int,
+            Int,
+            Day,
+            Str,
+            Str
+        );
 
     private static string Said(string column) => $"(select r.{column} from member_rows r where r.id = p.answers)";
 
-    public Task<OrganisationSnapshot> OrganisationsAsync(DateOnly on, CancellationToken cancel, string path = OrganisationDirectory.Everywhere) =>
-        OrganisationSnapshot.ReadAsync(database, on, cancel, path);
+    public Task<OrganisationSnapshot> OrganisationsAsync(
+        DateOnly on,
+        CancellationToken cancel,
+        string path = OrganisationDirectory.Everywhere
+    ) => OrganisationSnapshot.ReadAsync(database, on, cancel, path);
 
     /// <summary>The people of a unit, page by page. A page is valid until the next one is asked for.</summary>
     /// <param name="plain">only name, state and cell are wanted, so nobody's whole record is read</param>
-    public async IAsyncEnumerable<List<MemberRecord>> MembersAsync(string path, DateOnly on, bool plain, [EnumeratorCancellation] CancellationToken cancel)
+    public async IAsyncEnumerable<List<MemberRecord>> MembersAsync(
+        string path,
+        DateOnly on,
+        bool plain,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
         var end = SubCaseStore.EndOf(path);
         var people = await database.ListAsync(ReadPeople.With(path, end), row => row.Int(0), cancel);
@@ -43,12 +69,20 @@ public sealed class ScopeStore(IDatabase database)
         foreach (var ids in people.Chunk(Page))
         {
             page.Clear();
-            await database.ReadAsync(cancel, new Query((plain ? ReadStates : ReadMembers).With(ids[0], ids[^1], on, path, end), row =>
-            {
-                // of some nothing is known on that day
-                if (row.TextOrNull(plain ? 2 : 1) is not { } known) return;
-                page.Add(plain ? new MemberRecord(row.Person(0), row.Text(1), null, "", "", known, row.Organisation(3)) : MemberJson.Read(known));
-            }));
+            await database.ReadAsync(
+                cancel,
+                new Query((plain ? ReadStates : ReadMembers).With(ids[0], ids[^1], on, path, end), row =>
+                {
+                    // of some nothing is known on that day
+                    if (row.TextOrNull(plain ? 2 : 1) is not { } known)
+                        return;
+                    page.Add(
+                        plain
+                            ? new MemberRecord(row.Person(0), row.Text(1), null, "", "", known, row.Organisation(3))
+                            : MemberJson.Read(known)
+                    );
+                })
+            );
             yield return page;
         }
     }

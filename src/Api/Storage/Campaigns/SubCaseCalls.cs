@@ -12,40 +12,100 @@ namespace Procedures.Api.Storage.Campaigns;
 internal static class SubCaseCalls
 {
     /// <summary>The row of a sub-case as its state gives it; null for a case of its own.</summary>
-    public static SubCaseRow? RowOf(CaseState @case, string unitPath, OrganisationId grassroots) => @case.Parent is not { } parent ? null : new SubCaseRow
-    {
-        Parent = parent.Case, Step = parent.Step, Row = parent.Row, CaseId = @case.Id, Organisation = @case.Organisation, Person = @case.Subject.Person, UnitPath = unitPath, Grassroots = grassroots,
-        State = @case.Outcome == ScopeChange.OutOfScope ? SubCaseRow.Removed : parent.Progress?.Done is not null ? SubCaseRow.Done : @case.IsClosed ? SubCaseRow.Ended : SubCaseRow.Open,
-        Result = parent.Progress?.Result, DoneOn = parent.Progress?.Done, UndoneBy = parent.Progress?.UndoneBy, Structure = parent.Progress is { Structure: > 0 and var structure } ? structure : null, Shown = parent.Progress?.Shown?.GetRawText(),
-        Late = parent.Progress?.WasLate ?? false, NextDue = parent.Progress?.NextDue, Milestones = parent.Progress?.Milestones ?? [],
-    };
+    public static SubCaseRow? RowOf(CaseState @case, string unitPath, OrganisationId grassroots) =>
+        @case.Parent is not { } parent
+            ? null
+            : new SubCaseRow
+            {
+                Parent = parent.Case,
+                Step = parent.Step,
+                Row = parent.Row,
+                CaseId = @case.Id,
+                Organisation = @case.Organisation,
+                Person = @case.Subject.Person,
+                UnitPath = unitPath,
+                Grassroots = grassroots,
+                State =
+                    @case.Outcome == ScopeChange.OutOfScope ? SubCaseRow.Removed
+                    : parent.Progress?.Done is not null ? SubCaseRow.Done
+                    : @case.IsClosed ? SubCaseRow.Ended
+                    : SubCaseRow.Open,
+                Result = parent.Progress?.Result,
+                DoneOn = parent.Progress?.Done,
+                UndoneBy = parent.Progress?.UndoneBy,
+                Structure = parent.Progress is { Structure: > 0 and var structure } ? structure : null,
+                Shown = parent.Progress?.Shown?.GetRawText(),
+                Late = parent.Progress?.WasLate ?? false,
+                NextDue = parent.Progress?.NextDue,
+                Milestones = parent.Progress?.Milestones ?? [],
+            };
 
     /// <summary>Of a new sub-case its row alone: whoever opens a block of them counts the block.</summary>
     /// <param name="moved">it hangs elsewhere in the tree than before the step</param>
-    public static IEnumerable<Call> OfSubCase(CaseState? before, CaseState after, string unitPath, bool moved, OrganisationDirectory directory, DateOnly today)
+    public static IEnumerable<Call> OfSubCase(
+        CaseState? before,
+        CaseState after,
+        string unitPath,
+        bool moved,
+        OrganisationDirectory directory,
+        DateOnly today
+    )
     {
-        if (after.Parent is null) return [];
+        if (after.Parent is null)
+            return [];
         var grassroots = GrassrootsOf(after.Organisation, directory, today);
-        if (before is null) return [SubCaseStatements.BeginOf(RowOf(after, unitPath, grassroots)!)];
+        if (before is null)
+            return [SubCaseStatements.BeginOf(RowOf(after, unitPath, grassroots)!)];
         var put = SubCaseStatements.PutOf(RowOf(after, unitPath, grassroots)!);
-        return !moved && put.Values.SequenceEqual(SubCaseStatements.PutOf(RowOf(before, unitPath, grassroots)!).Values) ? []
-            : [SubCaseStatements.HoldCase.With(after.Id), SubCaseStatements.UncountCase.With(after.Id), put, SubCaseStatements.CountCase.With(after.Id)];
+        return !moved && put.Values.SequenceEqual(SubCaseStatements.PutOf(RowOf(before, unitPath, grassroots)!).Values)
+            ? []
+            :
+            [
+                SubCaseStatements.HoldCase.With(after.Id),
+                SubCaseStatements.UncountCase.With(after.Id),
+                put,
+                SubCaseStatements.CountCase.With(after.Id),
+            ];
     }
 
     /// <summary>What the entry launches, adjusts or ends.</summary>
-    public static IEnumerable<Call> OfCampaigns(CaseState? before, CaseState after, CaseEntry entry, Definition definition, ReferenceData register, DateOnly today)
+    public static IEnumerable<Call> OfCampaigns(
+        CaseState? before,
+        CaseState after,
+        CaseEntry entry,
+        Definition definition,
+        ReferenceData register,
+        DateOnly today
+    )
     {
         foreach (var @event in entry.Events)
             switch (@event)
             {
                 case CampaignLaunched launched:
-                    yield return SubCaseStatements.Launch.With(after.Id, launched.Step, launched.Name, after.DefinitionVersion, after.Organisation, ClassOf(after, launched.Step, definition, register), entry.At, CaseJson.Write([launched]));
+                    yield return SubCaseStatements.Launch.With(
+                        after.Id,
+                        launched.Step,
+                        launched.Name,
+                        after.DefinitionVersion,
+                        after.Organisation,
+                        ClassOf(after, launched.Step, definition, register),
+                        entry.At,
+                        CaseJson.Write([launched])
+                    );
                     break;
                 case MilestoneMoved moved:
-                    yield return SubCaseStatements.MoveMilestone.With(after.Id, moved.Step, CaseJson.Write([moved.Launch]));
+                    yield return SubCaseStatements.MoveMilestone.With(
+                        after.Id,
+                        moved.Step,
+                        CaseJson.Write([moved.Launch])
+                    );
                     break;
                 case AskingEnded ended:
-                    yield return SubCaseStatements.EndAsking.With(after.Id, ended.Step, ended.Answered ? CampaignStates.Answered : CampaignStates.Withdrawn);
+                    yield return SubCaseStatements.EndAsking.With(
+                        after.Id,
+                        ended.Step,
+                        ended.Answered ? CampaignStates.Answered : CampaignStates.Withdrawn
+                    );
                     break;
                 case ScopeAdjusted adjusted:
                     foreach (var change in adjusted.Changes)
@@ -54,26 +114,58 @@ internal static class SubCaseCalls
                         yield return SubCaseStatements.HoldRows.With(row);
                         yield return SubCaseStatements.UncountRows.With(row);
                         yield return change.Added
-                            ? SubCaseStatements.Plan.With(after.Id, adjusted.Step, change.Row, change.Organisation, change.Person, PathOf(change.Organisation, register.Directory, today), GrassrootsOf(change.Organisation, register.Directory, today))
+                            ? SubCaseStatements.Plan.With(
+                                after.Id,
+                                adjusted.Step,
+                                change.Row,
+                                change.Organisation,
+                                change.Person,
+                                PathOf(change.Organisation, register.Directory, today),
+                                GrassrootsOf(change.Organisation, register.Directory, today)
+                            )
                             : SubCaseStatements.Remove.With(after.Id, adjusted.Step, change.Row, change.Ground);
                         yield return SubCaseStatements.CountRows.With(row);
                     }
                     yield return SubCaseStatements.Reopen.With(after.Id, adjusted.Step);
                     break;
             }
-        if (before is null) yield break;
+        if (before is null)
+            yield break;
         foreach (var step in after.WorkItems.Values.Select(item => item.Step).Distinct())
-            if (before.Visits.ContainsKey(step) && definition.Nodes.GetValueOrDefault(step)?.Campaign is not null && before.WorkItems.Values.All(item => item.Step != step)) yield return SubCaseStatements.Resume.With(after.Id, step);
+            if (
+                before.Visits.ContainsKey(step)
+                && definition.Nodes.GetValueOrDefault(step)?.Campaign is not null
+                && before.WorkItems.Values.All(item => item.Step != step)
+            )
+                yield return SubCaseStatements.Resume.With(after.Id, step);
         foreach (var step in before.WorkItems.Values.Select(item => item.Step).Distinct())
-            if (definition.Nodes.GetValueOrDefault(step)?.Campaign is not null && after.WorkItems.Values.All(item => item.Step != step)) yield return SubCaseStatements.End.With(after.Id, step);
+            if (
+                definition.Nodes.GetValueOrDefault(step)?.Campaign is not null
+                && after.WorkItems.Values.All(item => item.Step != step)
+            )
+                yield return SubCaseStatements.End.With(after.Id, step);
     }
 
     /// <summary>As secret as the launching step, and as whatever it opens: its counts tell of them.</summary>
-    private static Confidentiality ClassOf(CaseState @case, string step, Definition definition, ReferenceData register) =>
-        (definition.Nodes[step].Campaign?.Opens ?? []).Select(opens => register.Definitions.Latest(opens.Procedure)?.Class ?? @case.Class).Append(Projection.ClassOf(step, @case.Class, definition)).Max();
+    private static Confidentiality ClassOf(
+        CaseState @case,
+        string step,
+        Definition definition,
+        ReferenceData register
+    ) =>
+        (definition.Nodes[step].Campaign?.Opens ?? [])
+            .Select(opens => register.Definitions.Latest(opens.Procedure)?.Class ?? @case.Class)
+            .Append(Projection.ClassOf(step, @case.Class, definition))
+            .Max();
 
-    public static OrganisationId GrassrootsOf(OrganisationId organisation, OrganisationDirectory directory, DateOnly today) =>
-        directory.Find(organisation) is null ? organisation : directory.Place(Places.Grassroots, organisation, today) ?? organisation;
+    public static OrganisationId GrassrootsOf(
+        OrganisationId organisation,
+        OrganisationDirectory directory,
+        DateOnly today
+    ) =>
+        directory.Find(organisation) is null
+            ? organisation
+            : directory.Place(Places.Grassroots, organisation, today) ?? organisation;
 
     private static string PathOf(OrganisationId organisation, OrganisationDirectory directory, DateOnly today) =>
         directory.Find(organisation) is null ? OrganisationDirectory.Everywhere : directory.PathAt(organisation, today);

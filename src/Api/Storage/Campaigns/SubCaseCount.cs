@@ -16,47 +16,93 @@ internal sealed class SubCaseCount(CaseId parent, string step)
 
     public void Change(SubCaseRow before, SubCaseRow after)
     {
-        if (runs is [.., var last] && AreAlike(last.Before, before) && AreAlike(last.After, after)) runs[^1] = last with { Count = last.Count + 1 };
-        else runs.Add((before, after, 1));
+        if (runs is [.., var last] && AreAlike(last.Before, before) && AreAlike(last.After, after))
+            runs[^1] = last with { Count = last.Count + 1 };
+        else
+            runs.Add((before, after, 1));
     }
 
     /// <summary>In their order, and each commune's number of rows even where it stays: two who count in the same communes come one after the other.</summary>
-    public IEnumerable<Call> Calls => runs.SelectMany(run => Changes(run.Before, -run.Count).Concat(Changes(run.After, run.Count))).AggregateBy(one => one.Key, 0, (sum, one) => sum + one.By)
-        .Where(one => one.Value != 0 || one.Key.Counted.Length == 0)
-        .OrderBy(one => one.Key.Organisation.Value).ThenBy(one => one.Key.Counted, StringComparer.Ordinal).Select(one => SubCaseStatements.AddCount.With(parent, step, one.Key.Organisation, one.Key.Counted, one.Value));
+    public IEnumerable<Call> Calls =>
+        runs.SelectMany(run => Changes(run.Before, -run.Count).Concat(Changes(run.After, run.Count)))
+            .AggregateBy(one => one.Key, 0, (sum, one) => sum + one.By)
+            .Where(one => one.Value != 0 || one.Key.Counted.Length == 0)
+            .OrderBy(one => one.Key.Organisation.Value)
+            .ThenBy(one => one.Key.Counted, StringComparer.Ordinal)
+            .Select(one =>
+                SubCaseStatements.AddCount.With(parent, step, one.Key.Organisation, one.Key.Counted, one.Value)
+            );
 
-    private static IEnumerable<((OrganisationId Organisation, string Counted) Key, int By)> Changes(SubCaseRow row, int by) => Of(row).Prepend("").Select(counted => ((row.Grassroots, counted), by));
+    private static IEnumerable<((OrganisationId Organisation, string Counted) Key, int By)> Changes(
+        SubCaseRow row,
+        int by
+    ) => Of(row).Prepend("").Select(counted => ((row.Grassroots, counted), by));
 
     /// <summary>In all that <see cref="Of"/> looks at.</summary>
     private static bool AreAlike(SubCaseRow one, SubCaseRow other) =>
-        (one.Grassroots, ScopeKey.Of(one.Row).Opens, one.State, one.Reason, one.Added, one.Result, one.Late, one.NextDue, one.Structure, one.UndoneBy)
-        == (other.Grassroots, ScopeKey.Of(other.Row).Opens, other.State, other.Reason, other.Added, other.Result, other.Late, other.NextDue, other.Structure, other.UndoneBy)
+        (
+            one.Grassroots,
+            ScopeKey.Of(one.Row).Opens,
+            one.State,
+            one.Reason,
+            one.Added,
+            one.Result,
+            one.Late,
+            one.NextDue,
+            one.Structure,
+            one.UndoneBy
+        )
+            == (
+                other.Grassroots,
+                ScopeKey.Of(other.Row).Opens,
+                other.State,
+                other.Reason,
+                other.Added,
+                other.Result,
+                other.Late,
+                other.NextDue,
+                other.Structure,
+                other.UndoneBy
+            )
         && one.Milestones.AsSpan().SequenceEqual(other.Milestones.AsSpan());
 
     /// <summary>Where a row is counted, in front of it the number of its procedure.</summary>
     private static IEnumerable<string> Of(SubCaseRow row)
     {
         var opens = ScopeKey.Of(row.Row).Opens;
-        return opens == 0 ? CountedOf(row) : CountedOf(row).Select(counted => string.Create(CultureInfo.InvariantCulture, $"{opens}:{counted}"));
+        return opens == 0
+            ? CountedOf(row)
+            : CountedOf(row).Select(counted => string.Create(CultureInfo.InvariantCulture, $"{opens}:{counted}"));
     }
 
     private static IEnumerable<string> CountedOf(SubCaseRow row)
     {
         yield return row.State;
-        if (row.State == SubCaseRow.Excluded) yield return $"x.{row.Reason}";
-        else if (row.Added) yield return "added";
-        if (row.State is not (SubCaseRow.Open or SubCaseRow.Done or SubCaseRow.Ended)) yield break;
-        if (row.Result is { } result) yield return $"r.{result}";
-        if (row.Late) yield return "late";
-        else if (row.NextDue is { } next) yield return $"next.{Text(next)}";
-        if (row.State == SubCaseRow.Done && row.Structure is { } structure) yield return string.Create(CultureInfo.InvariantCulture, $"s.{structure}");
-        if (row.State != SubCaseRow.Done && row.UndoneBy is { } step) yield return $"u.{step}";
+        if (row.State == SubCaseRow.Excluded)
+            yield return $"x.{row.Reason}";
+        else if (row.Added)
+            yield return "added";
+        if (row.State is not (SubCaseRow.Open or SubCaseRow.Done or SubCaseRow.Ended))
+            yield break;
+        if (row.Result is { } result)
+            yield return $"r.{result}";
+        if (row.Late)
+            yield return "late";
+        else if (row.NextDue is { } next)
+            yield return $"next.{Text(next)}";
+        if (row.State == SubCaseRow.Done && row.Structure is { } structure)
+            yield return string.Create(CultureInfo.InvariantCulture, $"s.{structure}");
+        if (row.State != SubCaseRow.Done && row.UndoneBy is { } step)
+            yield return $"u.{step}";
         for (var n = 1; n <= row.Milestones.Length; n++)
         {
             var (due, reached) = row.Milestones[n - 1];
-            if (reached is not null) yield return $"m.{n}";
-            else if (due is { } day) yield return $"w.{n}.{Text(day)}";
-            if (reached > due) yield return $"l.{n}";
+            if (reached is not null)
+                yield return $"m.{n}";
+            else if (due is { } day)
+                yield return $"w.{n}.{Text(day)}";
+            if (reached > due)
+                yield return $"l.{n}";
         }
     }
 

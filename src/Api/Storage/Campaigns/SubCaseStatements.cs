@@ -16,14 +16,14 @@ namespace Procedures.Api.Storage.Campaigns;
 internal static class SubCaseStatements
 {
     private static readonly int[] Milestones = [.. Enumerable.Range(1, Campaign.MostMilestones)];
+
     /// <summary>The columns of all milestones.</summary>
     public static readonly string Days = string.Join(", ", Milestones.Select(n => $"due_{n}, reached_{n}"));
 
     private const string Begun = "('open', 'done', 'ended')";
     private const int Single = 6;
 
-    private static readonly string Counted =
-        $"""
+    private static readonly string Counted = $"""
         case k.i when 0 then '' when 1 then s.state
         when 2 then case when s.added and s.state <> 'excluded' then 'added' end
         when 3 then case when s.result is not null and s.state in {Begun} then 'r.' || s.result end
@@ -40,35 +40,58 @@ internal static class SubCaseStatements
         """;
 
     // the first column is the same for all procedures
-    private const string Key = "case when opens = 0 or counted = '' then counted else cast(opens as varchar(10)) || ':' || counted end as counted";
+    private const string Key =
+        "case when opens = 0 or counted = '' then counted else cast(opens as varchar(10)) || ':' || counted end as counted";
 
     private static readonly string Numbers = NumbersTo(Single + Campaign.MostMilestones * 2 + 1);
 
-    private static string NumbersTo(int last) => string.Join(" union all ", Enumerable.Range(0, last + 1).Select(number => number == 0 ? "select 0 as i" : $"select {number}"));
+    private static string NumbersTo(int last) =>
+        string.Join(
+            " union all ",
+            Enumerable.Range(0, last + 1).Select(number => number == 0 ? "select 0 as i" : $"select {number}")
+        );
 
     // whoever waits for his case has nothing but a state, and may have been added: at a launch that is most of all rows
-    private static Statement Count(int sign, string which, params Column[] columns) => new(
-        $"""
-        insert into sub_case_counts (parent, step, organisation, counted, n)
-        select parent, step, grassroots, counted, cast({sign} * count(*) as integer) from
-        (select parent, step, grassroots, {Key} from (select s.parent, s.step, s.grassroots, s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where {which} and (k.i <= 2 or s.state <> 'planned')) two where counted is not null) one
-        where counted is not null group by parent, step, grassroots, counted order by parent, step, grassroots, counted
-        on conflict (parent, step, organisation, counted) do update set n = sub_case_counts.n + excluded.n
-        """, columns);
+    private static Statement Count(int sign, string which, params Column[] columns) =>
+        new(
+            $"""
+            insert into sub_case_counts (parent, step, organisation, counted, n)
+            select parent, step, grassroots, counted, cast({sign} * count(*) as integer) from
+            (select parent, step, grassroots, {Key} from (select s.parent, s.step, s.grassroots, s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where {which} and (k.i <= 2 or s.state <> 'planned')) two where counted is not null) one
+            where counted is not null group by parent, step, grassroots, counted order by parent, step, grassroots, counted
+            on conflict (parent, step, organisation, counted) do update set n = sub_case_counts.n + excluded.n
+            """,
+            columns
+        );
 
-    private const string OfCase = "s.case_id = $1", OfRows = "s.parent = $1 and s.step = $2 and s.\"row\" >= $3 and s.\"row\" <= $4", OfUnit = "s.parent = $1 and s.unit_path = $2", OfAll = "s.parent = $1 and s.step = $2";
+    private const string OfCase = "s.case_id = $1",
+        OfRows = "s.parent = $1 and s.step = $2 and s.\"row\" >= $3 and s.\"row\" <= $4",
+        OfUnit = "s.parent = $1 and s.unit_path = $2",
+        OfAll = "s.parent = $1 and s.step = $2";
 
-    public static readonly Statement CountCase = Count(1, OfCase, Case), UncountCase = Count(-1, OfCase, Case);
-    public static readonly Statement CountRows = Count(1, OfRows, Case, Str, Long, Long), UncountRows = Count(-1, OfRows, Case, Str, Long, Long);
+    public static readonly Statement CountCase = Count(1, OfCase, Case),
+        UncountCase = Count(-1, OfCase, Case);
+    public static readonly Statement CountRows = Count(1, OfRows, Case, Str, Long, Long),
+        UncountRows = Count(-1, OfRows, Case, Str, Long, Long);
 
     /// <summary>Adds to what is kept, where somebody has counted it himself: see <see cref="SubCaseCount"/>.</summary>
     public static readonly Statement AddCount = new(
         """
         insert into sub_case_counts (parent, step, organisation, counted, n) values ($1, $2, $3, $4, $5)
         on conflict (parent, step, organisation, counted) do update set n = sub_case_counts.n + excluded.n
-        """, Case, Str, Int, Str, Int) { PutsRow = true };
+        """,
+        Case,
+        Str,
+        Int,
+        Str,
+        Int
+    )
+    {
+        PutsRow = true,
+    };
 
-    public static readonly Statement CountUnit = Count(1, OfUnit, Case, Str), UncountUnit = Count(-1, OfUnit, Case, Str);
+    public static readonly Statement CountUnit = Count(1, OfUnit, Case, Str),
+        UncountUnit = Count(-1, OfUnit, Case, Str);
 
     /// <summary>A scope that has just been laid down: whoever is in it is planned, or has a reason for having no case. Rows that are alike are taken together first, for everybody who writes waits for this.</summary>
     public static readonly Statement CountLaid = new(
@@ -76,34 +99,61 @@ internal static class SubCaseStatements
         insert into sub_case_counts (parent, step, organisation, counted, n)
         select $1, $2, grassroots, counted, cast(sum(n) as integer) from (select grassroots, n, {Key} from
         (select grassroots, opens, n, case k.i when 0 then '' when 1 then state when 2 then case when state = 'excluded' then 'x.' || coalesce(reason, '') end end as counted from
-        (select grassroots, "row" >> 32 as opens, state, reason, count(*) as n from sub_cases s where {OfAll} group by 1, 2, 3, 4) alike cross join ({NumbersTo(2)}) k) two where counted is not null) one
+        (select grassroots, "row" >> 32 as opens, state, reason, count(*) as n from sub_cases s where {OfAll} group by 1, 2, 3, 4) alike cross join ({NumbersTo(
+            2
+        )}) k) two where counted is not null) one
         where true group by grassroots, counted order by grassroots, counted
         on conflict (parent, step, organisation, counted) do update set n = sub_case_counts.n + excluded.n
-        """, Case, Str);
+        """,
+        Case,
+        Str
+    );
 
     /// <summary>The same of a unit, read and not written: for those below the grassroots organisations, of which no sums are kept.</summary>
     public static readonly Statement Within = new(
         $"""
         select counted, count(*) from (select {Key} from (select s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where s.parent = $1 and s.step = $2 and s.unit_path >= $3 and s.unit_path < $4) two) one
         where counted is not null group by counted
-        """, Case, Str, Str, Str);
+        """,
+        Case,
+        Str,
+        Str,
+        Str
+    );
 
     /// <summary>The same of several campaigns.</summary>
     public static readonly ManyStatement WithinMany = new(
         $"""
         select parent, step, counted, count(*) from (select parent, step, {Key} from (select s.parent, s.step, s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where s.parent in ($keys) and s.unit_path >= $1 and s.unit_path < $2) two) one
         where counted is not null group by parent, step, counted
-        """, Case, Str, Str);
+        """,
+        Case,
+        Str,
+        Str
+    );
 
     /// <summary>For whom alone there is a milestone: those who have a day for it, or have reached it.</summary>
-    public static string Has(int milestone) => $"(s.due_{milestone + 1} is not null or s.reached_{milestone + 1} is not null)";
+    public static string Has(int milestone) =>
+        $"(s.due_{milestone + 1} is not null or s.reached_{milestone + 1} is not null)";
 
     /// <summary>The same of those alone for whom there is a milestone, by grassroots organisation.</summary>
-    public static readonly ImmutableArray<Statement> OfMilestone = [.. Enumerable.Range(0, Campaign.MostMilestones).Select(milestone => new Statement(
-        $"""
-        select grassroots, counted, count(*) from (select grassroots, {Key} from (select s.grassroots, s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where {OfAll} and s.unit_path >= $3 and s.unit_path < $4 and {Has(milestone)}) two) one
-        where counted is not null group by grassroots, counted
-        """, Case, Str, Str, Str))];
+    public static readonly ImmutableArray<Statement> OfMilestone =
+    [
+        .. Enumerable
+            .Range(0, Campaign.MostMilestones)
+            .Select(milestone => new Statement(
+                $"""
+                select grassroots, counted, count(*) from (select grassroots, {Key} from (select s.grassroots, s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where {OfAll} and s.unit_path >= $3 and s.unit_path < $4 and {Has(
+                    milestone
+                )}) two) one
+                where counted is not null group by grassroots, counted
+                """,
+                Case,
+                Str,
+                Str,
+                Str
+            )),
+    ];
 
     /// <summary>What the rows of all campaigns come to, less what is kept of it, where that is not the same. One statement sees one moment, whoever writes meanwhile.</summary>
     public static readonly Statement ReadWrong = new(
@@ -112,12 +162,23 @@ internal static class SubCaseStatements
         (select parent, step, grassroots, counted, 1 as n from (select parent, step, grassroots, {Key} from (select s.parent, s.step, s.grassroots, s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k) two) one where counted is not null
         union all select parent, step, organisation, counted, -n from sub_case_counts) both_sides
         group by parent, step, grassroots, counted having sum(n) <> 0 order by parent, step, grassroots, counted
-        """);
+        """
+    );
 
     /// <summary>Holds a sub-case's row before it is counted anew.</summary>
     public static readonly Statement HoldCase = new("update sub_cases set state = state where case_id = $1", Case);
-    public static readonly Statement HoldRows = new("update sub_cases set state = state where parent = $1 and step = $2 and \"row\" >= $3 and \"row\" <= $4", Case, Str, Long, Long);
-    public static readonly Statement HoldUnit = new("update sub_cases set state = state where parent = $1 and unit_path = $2", Case, Str);
+    public static readonly Statement HoldRows = new(
+        "update sub_cases set state = state where parent = $1 and step = $2 and \"row\" >= $3 and \"row\" <= $4",
+        Case,
+        Str,
+        Long,
+        Long
+    );
+    public static readonly Statement HoldUnit = new(
+        "update sub_cases set state = state where parent = $1 and unit_path = $2",
+        Case,
+        Str
+    );
 
     // who was taken out of the scope stays out, whatever his case does
     public static readonly Statement Put = new(
@@ -128,26 +189,108 @@ internal static class SubCaseStatements
         state = case when sub_cases.state = 'removed' then 'removed' else excluded.state end, result = excluded.result, done_on = excluded.done_on, late = excluded.late, next_due = excluded.next_due,
         undone_by = excluded.undone_by, structure = excluded.structure, shown = excluded.shown,
         {string.Join(", ", Milestones.Select(n => $"due_{n} = excluded.due_{n}, reached_{n} = excluded.reached_{n}"))}
-        """, [Case, Str, Long, Case, Int, Int, Str, Int, Str, Str, Day, Flag, Day, Flag, Str, Int, Str, .. Enumerable.Repeat(Day, Campaign.MostMilestones * 2)]) { PutsRow = true };
+        """,
+        [
+            Case,
+            Str,
+            Long,
+            Case,
+            Int,
+            Int,
+            Str,
+            Int,
+            Str,
+            Str,
+            Day,
+            Flag,
+            Day,
+            Flag,
+            Str,
+            Int,
+            Str,
+            .. Enumerable.Repeat(Day, Campaign.MostMilestones * 2),
+        ]
+    )
+    {
+        PutsRow = true,
+    };
 
     /// <summary>
     /// A new case in a row that was planned, by how many milestones its campaign has: of all that comes later the row says nothing yet. Where it hangs is left as it was laid down, so that no index of
     /// that is touched: see <see cref="Place"/>.
     /// </summary>
-    private static readonly ImmutableArray<Statement> Begin = [.. Enumerable.Range(0, Campaign.MostMilestones + 1).Select(milestones =>
-    {
-        string[] days = [.. Enumerable.Range(1, milestones).SelectMany(n => new[] { $"due_{n}", $"reached_{n}" })];
-        string[] columns = ["parent", "step", "\"row\"", "case_id", "organisation", "person", "unit_path", "grassroots", "state", "late", "next_due", "added", .. days];
-        return new Statement(
-            $"""
-            insert into sub_cases ({string.Join(", ", columns)}) values ({string.Join(", ", columns.Select((_, at) => $"${at + 1}"))})
-            on conflict (parent, step, "row") do update set state = case when sub_cases.state = 'removed' then 'removed' else excluded.state end,
-            {string.Join(", ", columns.Where(column => column is "case_id" or "late" or "next_due" || days.Contains(column)).Select(column => $"{column} = excluded.{column}"))}
-            """, [Case, Str, Long, Case, Int, Int, Str, Int, Str, Flag, Day, Flag, .. Enumerable.Repeat(Day, days.Length)]) { PutsRow = true };
-    })];
+    private static readonly ImmutableArray<Statement> Begin =
+    [
+        .. Enumerable
+            .Range(0, Campaign.MostMilestones + 1)
+            .Select(milestones =>
+            {
+                string[] days =
+                [
+                    .. Enumerable.Range(1, milestones).SelectMany(n => new[] { $"due_{n}", $"reached_{n}" }),
+                ];
+                string[] columns =
+                [
+                    "parent",
+                    "step",
+                    "\"row\"",
+                    "case_id",
+                    "organisation",
+                    "person",
+                    "unit_path",
+                    "grassroots",
+                    "state",
+                    "late",
+                    "next_due",
+                    "added",
+                    .. days,
+                ];
+                return new Statement(
+                    $"""
+                    insert into sub_cases ({string.Join(", ", columns)}) values ({string.Join(
+                        ", ",
+                        columns.Select((_, at) => $"${at + 1}")
+                    )})
+                    on conflict (parent, step, "row") do update set state = case when sub_cases.state = 'removed' then 'removed' else excluded.state end,
+                    {string.Join(
+                        ", ",
+                        columns.Where(column =>
+                            column is "case_id" or "late" or "next_due" || days.Contains(column)
+                        ).Select(column => $"{column} = excluded.{column}")
+                    )}
+                    """,
+                    [
+                        Case,
+                        Str,
+                        Long,
+                        Case,
+                        Int,
+                        Int,
+                        Str,
+                        Int,
+                        Str,
+                        Flag,
+                        Day,
+                        Flag,
+                        .. Enumerable.Repeat(Day, days.Length),
+                    ]
+                )
+                {
+                    PutsRow = true,
+                };
+            }),
+    ];
 
     /// <summary>Its case hangs elsewhere than where it was planned.</summary>
-    public static readonly Statement Place = new("update sub_cases set organisation = $4, unit_path = $5, grassroots = $6 where parent = $1 and step = $2 and \"row\" = $3", Case, Str, Long, Int, Str, Int);
+    public static readonly Statement Place = new(
+        "update sub_cases set organisation = $4, unit_path = $5, grassroots = $6 where parent = $1 and step = $2 and \"row\" = $3",
+        Case,
+        Str,
+        Long,
+        Int,
+        Str,
+        Int
+    );
 
     // "added" is who was not meant at the launch: not who was taken out and comes back
     /// <summary>Into the scope, or into it again.</summary>
@@ -155,33 +298,93 @@ internal static class SubCaseStatements
         $"""
         insert into sub_cases (parent, step, "row", organisation, person, unit_path, grassroots, state, added, late) values ($1, $2, $3, $4, $5, $6, $7, 'planned', true, false)
         on conflict (parent, step, "row") do update set state = 'planned', added = sub_cases.added or sub_cases.state = 'excluded', reason = null, case_id = null, result = null, done_on = null, late = false, next_due = null, undone_by = null, structure = null, shown = null,
-        {string.Join(", ", Milestones.Select(n => $"due_{n} = null, reached_{n} = null"))}, organisation = excluded.organisation, unit_path = excluded.unit_path, grassroots = excluded.grassroots
-        """, Case, Str, Long, Int, Int, Str, Int);
+        {string.Join(
+            ", ",
+            Milestones.Select(n => $"due_{n} = null, reached_{n} = null")
+        )}, organisation = excluded.organisation, unit_path = excluded.unit_path, grassroots = excluded.grassroots
+        """,
+        Case,
+        Str,
+        Long,
+        Int,
+        Int,
+        Str,
+        Int
+    );
 
-    public static readonly Statement Remove = new("update sub_cases set state = 'removed', reason = $4 where parent = $1 and step = $2 and \"row\" = $3", Case, Str, Long, Str);
+    public static readonly Statement Remove = new(
+        "update sub_cases set state = 'removed', reason = $4 where parent = $1 and step = $2 and \"row\" = $3",
+        Case,
+        Str,
+        Long,
+        Str
+    );
 
     /// <summary>Gets no case after all.</summary>
-    public static readonly Statement Exclude = new("update sub_cases set state = 'excluded', reason = $4 where parent = $1 and step = $2 and \"row\" = $3", Case, Str, Long, Str);
+    public static readonly Statement Exclude = new(
+        "update sub_cases set state = 'excluded', reason = $4 where parent = $1 and step = $2 and \"row\" = $3",
+        Case,
+        Str,
+        Long,
+        Str
+    );
 
-    public static readonly Statement ReadStanding = new($"select s.state, s.done_on, c.number from sub_cases s left join {CaseRows.ForSystem} c on c.id = s.case_id where s.parent = $1 and s.step = $2 and s.\"row\" = $3", Case, Str, Long);
+    public static readonly Statement ReadStanding = new(
+        $"select s.state, s.done_on, c.number from sub_cases s left join {CaseRows.ForSystem} c on c.id = s.case_id where s.parent = $1 and s.step = $2 and s.\"row\" = $3",
+        Case,
+        Str,
+        Long
+    );
 
-    public static readonly Statement MoveUnit = new("update sub_cases set unit_path = $3, grassroots = $4 where parent = $1 and unit_path = $2", Case, Str, Str, Int);
+    public static readonly Statement MoveUnit = new(
+        "update sub_cases set unit_path = $3, grassroots = $4 where parent = $1 and unit_path = $2",
+        Case,
+        Str,
+        Str,
+        Int
+    );
 
     public static readonly Statement Launch = new(
         """
         insert into campaigns (case_id, step, name, definition_version, organisation, class, state, launched_at, total, launch, moves, told) values ($1, $2, $3, $4, $5, $6, 'preparing', $7, 0, $8, 0, 0)
         on conflict (case_id, step) do nothing
-        """, Case, Str, Str, Str, Int, Int, Long, Str);
+        """,
+        Case,
+        Str,
+        Str,
+        Str,
+        Int,
+        Int,
+        Long,
+        Str
+    );
 
-    public static readonly Statement MoveMilestone = new("update campaigns set launch = $3, moves = moves + 1 where case_id = $1 and step = $2", Case, Str, Str);
+    public static readonly Statement MoveMilestone = new(
+        "update campaigns set launch = $3, moves = moves + 1 where case_id = $1 and step = $2",
+        Case,
+        Str,
+        Str
+    );
 
-    public static readonly Statement ReadLaunch = new("select launch from campaigns where case_id = $1 and step = $2", Case, Str);
+    public static readonly Statement ReadLaunch = new(
+        "select launch from campaigns where case_id = $1 and step = $2",
+        Case,
+        Str
+    );
 
     /// <summary>There is something to open, or to end, once more.</summary>
-    public static readonly Statement Reopen = new("update campaigns set state = 'opening' where case_id = $1 and step = $2 and state = 'running'", Case, Str);
+    public static readonly Statement Reopen = new(
+        "update campaigns set state = 'opening' where case_id = $1 and step = $2 and state = 'running'",
+        Case,
+        Str
+    );
 
     /// <summary>The case has come back to a step that was over: what is open is waited for again.</summary>
-    public static readonly Statement Resume = new("update campaigns set state = 'running' where case_id = $1 and step = $2 and state = 'ended'", Case, Str);
+    public static readonly Statement Resume = new(
+        "update campaigns set state = 'running' where case_id = $1 and step = $2 and state = 'ended'",
+        Case,
+        Str
+    );
 
     /// <summary>The register notes everybody who gets no case, with the reason.</summary>
     public static readonly Statement NoteExcluded = new(
@@ -189,30 +392,97 @@ internal static class SubCaseStatements
         insert into records (kind, person, organisation, unit_path, valid_from, recorded_at, cause, data)
         select $3, person, case when person is null then organisation end, unit_path, $4, $5, $6, $7 || reason || $8 from sub_cases where parent = $1 and step = $2 and state = 'excluded' and reason is not null
         and exists (select 1 from campaigns where case_id = $1 and step = $2 and state = 'preparing') order by "row"
-        """, Case, Str, Str, Day, Long, Str, Str, Str);
+        """,
+        Case,
+        Str,
+        Str,
+        Day,
+        Long,
+        Str,
+        Str,
+        Str
+    );
 
     /// <summary>Holds the campaign before its scope is closed.</summary>
-    public static readonly Statement HoldCampaign = new("update campaigns set state = state where case_id = $1 and step = $2", Case, Str);
+    public static readonly Statement HoldCampaign = new(
+        "update campaigns set state = state where case_id = $1 and step = $2",
+        Case,
+        Str
+    );
 
-    public static readonly Statement End = new("update campaigns set state = 'ended' where case_id = $1 and step = $2 and state not in ('answered', 'withdrawn')", Case, Str);
+    public static readonly Statement End = new(
+        "update campaigns set state = 'ended' where case_id = $1 and step = $2 and state not in ('answered', 'withdrawn')",
+        Case,
+        Str
+    );
 
     /// <summary>Its cases are to end, too.</summary>
-    public static readonly Statement EndAsking = new("update campaigns set state = $3 where case_id = $1 and step = $2", Case, Str, Str);
+    public static readonly Statement EndAsking = new(
+        "update campaigns set state = $3 where case_id = $1 and step = $2",
+        Case,
+        Str,
+        Str
+    );
 
     /// <summary>What <see cref="Days"/> gives, from that column on.</summary>
-    public static ImmutableArray<MilestoneDay> DaysOf(Row row, int first) => [.. Enumerable.Range(0, Campaign.MostMilestones).Select(n => new MilestoneDay(row.DayOrNull(first + n * 2), row.DayOrNull(first + n * 2 + 1)))];
+    public static ImmutableArray<MilestoneDay> DaysOf(Row row, int first) =>
+        [
+            .. Enumerable
+                .Range(0, Campaign.MostMilestones)
+                .Select(n => new MilestoneDay(row.DayOrNull(first + n * 2), row.DayOrNull(first + n * 2 + 1))),
+        ];
 
-    public static Call PutOf(SubCaseRow row) => Put.With([
-        row.Parent, row.Step, row.Row, row.CaseId, row.Organisation, row.Person, row.UnitPath, row.Grassroots, row.State, row.Result, row.DoneOn, row.Late, row.NextDue, row.Added, row.UndoneBy, row.Structure, row.Shown,
-        .. Enumerable.Range(0, Campaign.MostMilestones).SelectMany(n => n < row.Milestones.Length ? new object?[] { row.Milestones[n].Due, row.Milestones[n].Reached } : [null, null]),
-    ]);
+    public static Call PutOf(SubCaseRow row) =>
+        Put.With([
+            row.Parent,
+            row.Step,
+            row.Row,
+            row.CaseId,
+            row.Organisation,
+            row.Person,
+            row.UnitPath,
+            row.Grassroots,
+            row.State,
+            row.Result,
+            row.DoneOn,
+            row.Late,
+            row.NextDue,
+            row.Added,
+            row.UndoneBy,
+            row.Structure,
+            row.Shown,
+            .. Enumerable
+                .Range(0, Campaign.MostMilestones)
+                .SelectMany(n =>
+                    n < row.Milestones.Length
+                        ? new object?[] { row.Milestones[n].Due, row.Milestones[n].Reached }
+                        : [null, null]
+                ),
+        ]);
 
     /// <summary>The row of a case that has just been opened.</summary>
     public static Call BeginOf(SubCaseRow row)
     {
-        if (row is not { Result: null, DoneOn: null, UndoneBy: null, Structure: null, Shown: null }) return PutOf(row);
+        if (row is not { Result: null, DoneOn: null, UndoneBy: null, Structure: null, Shown: null })
+            return PutOf(row);
         var days = new object?[row.Milestones.Length * 2];
-        for (var n = 0; n < row.Milestones.Length; n++) (days[n * 2], days[n * 2 + 1]) = (row.Milestones[n].Due, row.Milestones[n].Reached);
-        return Begin[row.Milestones.Length].With([row.Parent, row.Step, row.Row, row.CaseId, row.Organisation, row.Person, row.UnitPath, row.Grassroots, row.State, row.Late, row.NextDue, row.Added, .. days]);
+        for (var n = 0; n < row.Milestones.Length; n++)
+            (days[n * 2], days[n * 2 + 1]) = (row.Milestones[n].Due, row.Milestones[n].Reached);
+        return Begin[row.Milestones.Length]
+            .With([
+                row.Parent,
+                row.Step,
+                row.Row,
+                row.CaseId,
+                row.Organisation,
+                row.Person,
+                row.UnitPath,
+                row.Grassroots,
+                row.State,
+                row.Late,
+                row.NextDue,
+                row.Added,
+                .. days,
+            ]);
     }
 }

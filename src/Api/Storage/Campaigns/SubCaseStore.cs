@@ -20,7 +20,18 @@ public sealed record SubCaseFilter(string Show, string? Cursor = null, UnitFilte
     /// <summary>Of this one of the procedures that the step opens, from 0; null: of all.</summary>
     public int? Opens { get; init; }
 
-    public const string All = "all", Open = "open", Done = "done", Late = "late", Added = "added", Excluded = "excluded", Removed = "removed", Missed = "missed", Reached = "reached", Result = "result", Structure = "structure", Undone = "undone";
+    public const string All = "all",
+        Open = "open",
+        Done = "done",
+        Late = "late",
+        Added = "added",
+        Excluded = "excluded",
+        Removed = "removed",
+        Missed = "missed",
+        Reached = "reached",
+        Result = "result",
+        Structure = "structure",
+        Undone = "undone";
 }
 
 public sealed record ListedSubCase(SubCaseRow Row, string? Number, string? Name);
@@ -29,29 +40,67 @@ public sealed record ListedSubCase(SubCaseRow Row, string? Number, string? Name)
 /// <param name="IsOwn">it waits for the viewer</param>
 /// <param name="Sheet">where it stands on a shared sheet; a need-to-know one has a page of its own</param>
 /// <param name="IsVeiled">a need-to-know step of somebody else: only its neutral name is told</param>
-public sealed record OpenWork(WorkItemKey Key, string Step, PersonId? Holder, DateOnly? Due, bool IsOwn, string? Sheet, bool IsVeiled);
+public sealed record OpenWork(
+    WorkItemKey Key,
+    string Step,
+    PersonId? Holder,
+    DateOnly? Due,
+    bool IsOwn,
+    string? Sheet,
+    bool IsVeiled
+);
 
 /// <summary>The lists behind the numbers of a board, page by page; never a case's state.</summary>
 public sealed class SubCaseStore(IDatabase database)
 {
     /// <summary>A plan is compared on so many days.</summary>
     public const int PlanDays = 5;
-    private static readonly ImmutableArray<Statement> ReadPlan = [.. Enumerable.Range(1, Campaign.MostMilestones).Select(n => new Statement(
-        $"""
-        select {string.Join(", ", Enumerable.Range(5, PlanDays).Select(day => $"count(case when due_{n} <= ${day} then 1 end), count(case when reached_{n} <= ${day} then 1 end)"))}
-        from sub_cases where parent = $1 and step = $2 and unit_path >= $3 and unit_path < $4 and state in ('open', 'done', 'ended')
-        """, [Case, Str, Str, Str, .. Enumerable.Repeat(Day, PlanDays)]))];
+    private static readonly ImmutableArray<Statement> ReadPlan =
+    [
+        .. Enumerable
+            .Range(1, Campaign.MostMilestones)
+            .Select(n => new Statement(
+                $"""
+                select {string.Join(
+                    ", ",
+                    Enumerable.Range(5, PlanDays).Select(day =>
+                        $"count(case when due_{n} <= ${day} then 1 end), count(case when reached_{n} <= ${day} then 1 end)"
+                    )
+                )}
+                from sub_cases where parent = $1 and step = $2 and unit_path >= $3 and unit_path < $4 and state in ('open', 'done', 'ended')
+                """,
+                [Case, Str, Str, Str, .. Enumerable.Repeat(Day, PlanDays)]
+            )),
+    ];
     private const int MostGone = 20;
+
     // whose case has ended without being done is not meant any more either; why, somebody has to say
     private static readonly Statement ReadGone = new(
         $"""
         select s.organisation, o.dissolved, o.successor from sub_cases s join organisations o on o.id = s.organisation
         where s.parent = $1 and s.step = $2 and s.person is null and ((s.state in ('planned', 'open') and o.dissolved < $3) or s.state = 'ended') order by s."row" limit {MostGone}
-        """, Case, Str, Day);
-    private static readonly Statement ReadRows = new("select \"row\" from sub_cases where parent = $1 and step = $2", Case, Str);
-    private static readonly Statement ReadTogether = new("select distinct case_id from sub_cases where parent = $1 and unit_path >= $2 and unit_path < $3 and case_id is not null", Case, Str, Str);
+        """,
+        Case,
+        Str,
+        Day
+    );
+    private static readonly Statement ReadRows = new(
+        "select \"row\" from sub_cases where parent = $1 and step = $2",
+        Case,
+        Str
+    );
+    private static readonly Statement ReadTogether = new(
+        "select distinct case_id from sub_cases where parent = $1 and unit_path >= $2 and unit_path < $3 and case_id is not null",
+        Case,
+        Str,
+        Str
+    );
     private static readonly Statement ReadWithout = new(
-        "select distinct coalesce(p.name, o.name), s.reason, s.step from sub_cases s join organisations o on o.id = s.organisation left join persons p on p.id = s.person where s.parent = $1 and s.unit_path >= $2 and s.unit_path < $3 and s.state = 'excluded' order by 1", Case, Str, Str);
+        "select distinct coalesce(p.name, o.name), s.reason, s.step from sub_cases s join organisations o on o.id = s.organisation left join persons p on p.id = s.person where s.parent = $1 and s.unit_path >= $2 and s.unit_path < $3 and s.state = 'excluded' order by 1",
+        Case,
+        Str,
+        Str
+    );
     public const int Size = 50;
     private static readonly DateOnly Never = new(9999, 12, 31);
 
@@ -61,62 +110,194 @@ public sealed class SubCaseStore(IDatabase database)
     private static readonly ConcurrentDictionary<(string Filter, bool ByDue), Statement> Statements = [];
 
     // what is late comes first in one commune; over many they stand in the order of the tree
-    private static Statement Reading(string filter, bool byDue) => Statements.GetOrAdd((filter, byDue), key => new Statement(
-        $"""
-        select {Columns} from sub_cases s left join {CaseRows.ForViewer} c on c.id = s.case_id left join persons p on p.id = s.person
-        where s.parent = $1 and s.step = $2 and s.unit_path >= $3 and s.unit_path < $4 and (c.class is null or c.{ByClass.Open} or $10) and $9 is not null and ({key.Filter}) and ($14 is null or s."row" >> 32 = $14)
-        and ($11 is null or exists (select 1 from organisations o where o.id = s.grassroots and o.kind = $11)) and ($12 is null or exists (select 1 from organisations o where o.id = s.grassroots and o.area = $12))
-        and ($13 is null or exists (select 1 from organisation_flags f where s.unit_path like '%/' || f.organisation || '/%' and f.flag = $13 and f.valid_from <= $9 and (f.valid_to is null or f.valid_to >= $9)))
-        and {(key.ByDue ? "(coalesce(s.next_due, $5) > $6 or (coalesce(s.next_due, $5) = $6 and (s.unit_path > $7 or (s.unit_path = $7 and s.\"row\" > $8))))" : "$5 >= $6 and (s.unit_path > $7 or (s.unit_path = $7 and s.\"row\" > $8))")}
-        order by {(key.ByDue ? "coalesce(s.next_due, $5), " : "")}s.unit_path, s."row" limit {Size + 1}
-        """.Replace("$today", "$9", StringComparison.Ordinal), Case, Str, Str, Str, Day, Day, Str, Long, Day, Flag, Str, Str, Str, Long));
+    private static Statement Reading(string filter, bool byDue) =>
+        Statements.GetOrAdd((filter, byDue), key => new Statement(
+            $"""
+            select {Columns} from sub_cases s left join {CaseRows.ForViewer} c on c.id = s.case_id left join persons p on p.id = s.person
+            where s.parent = $1 and s.step = $2 and s.unit_path >= $3 and s.unit_path < $4 and (c.class is null or c.{ByClass.Open} or $10) and $9 is not null and ({key.Filter}) and ($14 is null or s."row" >> 32 = $14)
+            and ($11 is null or exists (select 1 from organisations o where o.id = s.grassroots and o.kind = $11)) and ($12 is null or exists (select 1 from organisations o where o.id = s.grassroots and o.area = $12))
+            and ($13 is null or exists (select 1 from organisation_flags f where s.unit_path like '%/' || f.organisation || '/%' and f.flag = $13 and f.valid_from <= $9 and (f.valid_to is null or f.valid_to >= $9)))
+            and {(
+                key.ByDue
+                    ? "(coalesce(s.next_due, $5) > $6 or (coalesce(s.next_due, $5) = $6 and (s.unit_path > $7 or (s.unit_path = $7 and s.\"row\" > $8))))"
+                    : "$5 >= $6 and (s.unit_path > $7 or (s.unit_path = $7 and s.\"row\" > $8))"
+            )}
+            order by {(key.ByDue ? "coalesce(s.next_due, $5), " : "")}s.unit_path, s."row" limit {Size + 1}
+            """.Replace("$today", "$9", StringComparison.Ordinal),
+            Case,
+            Str,
+            Str,
+            Str,
+            Day,
+            Day,
+            Str,
+            Long,
+            Day,
+            Flag,
+            Str,
+            Str,
+            Str,
+            Long
+        ));
 
     /// <param name="path">of the unit: "/1/12/"</param>
     /// <param name="knows">he belongs to the circle of a need-to-know campaign</param>
-    public async Task<(ImmutableArray<ListedSubCase> Items, string? Next)> ReadAsync(StoredCampaign campaign, Campaign drawn, string path, SubCaseFilter filter, bool byDue, bool knows, DateOnly today, CancellationToken cancel)
+    public async Task<(ImmutableArray<ListedSubCase> Items, string? Next)> ReadAsync(
+        StoredCampaign campaign,
+        Campaign drawn,
+        string path,
+        SubCaseFilter filter,
+        bool byDue,
+        bool knows,
+        DateOnly today,
+        CancellationToken cancel
+    )
     {
-        if (ConditionOf(filter.Show, drawn) is not { } condition) return ([], null);
-        if (filter.Units?.MilestoneIn(drawn) is { } only) condition += $" and {SubCaseStatements.Has(only)}";
-        var after = Cursor.Read(filter.Cursor, 3) is [var due, var unit, var number] && DateOnly.TryParseExact(due, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) && long.TryParse(number, CultureInfo.InvariantCulture, out var last)
-            ? (day, unit, last) : (DateOnly.MinValue, "", -1L);
+        if (ConditionOf(filter.Show, drawn) is not { } condition)
+            return ([], null);
+        if (filter.Units?.MilestoneIn(drawn) is { } only)
+            condition += $" and {SubCaseStatements.Has(only)}";
+        var after =
+            Cursor.Read(filter.Cursor, 3) is [var due, var unit, var number]
+            && DateOnly.TryParseExact(due, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+            && long.TryParse(number, CultureInfo.InvariantCulture, out var last)
+                ? (day, unit, last)
+                : (DateOnly.MinValue, "", -1L);
         var rows = ImmutableArray.CreateBuilder<ListedSubCase>();
-        await database.ReadAsync(cancel, new Query(Reading(condition, byDue).With(campaign.Id, campaign.Step, path, EndOf(path), Never, after.Item1, after.Item2, after.Item3, today, knows, filter.Units?.Kind, filter.Units?.Area, filter.Units?.Mark, filter.Opens is { } opens ? (long)opens : null), row => rows.Add(Read(campaign, row))));
-        if (rows.Count <= Size) return (rows.ToImmutable(), null);
+        await database.ReadAsync(
+            cancel,
+            new Query(
+                Reading(condition, byDue)
+                    .With(
+                        campaign.Id,
+                        campaign.Step,
+                        path,
+                        EndOf(path),
+                        Never,
+                        after.Item1,
+                        after.Item2,
+                        after.Item3,
+                        today,
+                        knows,
+                        filter.Units?.Kind,
+                        filter.Units?.Area,
+                        filter.Units?.Mark,
+                        filter.Opens is { } opens ? (long)opens : null
+                    ),
+                row => rows.Add(Read(campaign, row))
+            )
+        );
+        if (rows.Count <= Size)
+            return (rows.ToImmutable(), null);
         var end = rows[Size - 1].Row;
-        return ([.. rows.Take(Size)], Cursor.Write((end.NextDue ?? Never).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture), end.UnitPath, end.Row));
+        return (
+            [.. rows.Take(Size)],
+            Cursor.Write(
+                (end.NextDue ?? Never).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
+                end.UnitPath,
+                end.Row
+            )
+        );
     }
 
     /// <summary>What is counted in a unit below the grassroots organisations, out of its rows.</summary>
-    public async Task<Tally> TallyAsync(StoredCampaign campaign, string path, DateOnly today, CancellationToken cancel, int? opens = null)
+    public async Task<Tally> TallyAsync(
+        StoredCampaign campaign,
+        string path,
+        DateOnly today,
+        CancellationToken cancel,
+        int? opens = null
+    )
     {
         var tally = new Tally(today, opens);
-        await database.ReadAsync(cancel, new Query(SubCaseStatements.Within.With(campaign.Id, campaign.Step, path, EndOf(path)), row => tally.Add(row.Text(0), (int)row.Long(1))));
+        await database.ReadAsync(
+            cancel,
+            new Query(SubCaseStatements.Within.With(campaign.Id, campaign.Step, path, EndOf(path)), row =>
+                tally.Add(row.Text(0), (int)row.Long(1))
+            )
+        );
         return tally;
     }
 
     /// <summary>The same of several campaigns, by launching case and step, as a <see cref="Tally"/> takes it.</summary>
-    public async Task<ILookup<(CaseId, string), (string Counted, int N)>> CountsAsync(IEnumerable<CaseId> launching, string path, CancellationToken cancel)
+    public async Task<ILookup<(CaseId, string), (string Counted, int N)>> CountsAsync(
+        IEnumerable<CaseId> launching,
+        string path,
+        CancellationToken cancel
+    )
     {
         var counts = new List<((CaseId, string) Of, (string, int) One)>();
-        Query[] queries = [.. SubCaseStatements.WithinMany.Of(launching, row => counts.Add(((row.Case(0), row.Text(1)), (row.Text(2), (int)row.Long(3)))), path, EndOf(path))];
-        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
+        Query[] queries =
+        [
+            .. SubCaseStatements.WithinMany.Of(
+                launching,
+                row => counts.Add(((row.Case(0), row.Text(1)), (row.Text(2), (int)row.Long(3)))),
+                path,
+                EndOf(path)
+            ),
+        ];
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
         return counts.ToLookup(one => one.Of, one => one.One);
     }
 
     /// <summary>The open work of these cases that is due first.</summary>
-    public async Task<IReadOnlyDictionary<CaseId, OpenWork>> WorkAsync(IReadOnlyCollection<CaseId> cases, PersonId viewer, CancellationToken cancel)
+    public async Task<IReadOnlyDictionary<CaseId, OpenWork>> WorkAsync(
+        IReadOnlyCollection<CaseId> cases,
+        PersonId viewer,
+        CancellationToken cancel
+    )
     {
-        if (cases.Count == 0) return ImmutableDictionary<CaseId, OpenWork>.Empty;
+        if (cases.Count == 0)
+            return ImmutableDictionary<CaseId, OpenWork>.Empty;
         await using var db = database.Open();
-        var items = await db.WorkItems.Where(item => cases.Contains(item.CaseId) && item.State == WorkItemRow.Open)
+        var items = await db
+            .WorkItems.Where(item => cases.Contains(item.CaseId) && item.State == WorkItemRow.Open)
             .Select(item => new
             {
-                item.CaseId, item.Step, item.Due, item.Item, item.SheetGroup, IsSecret = item.Class >= NeedToKnow.From,
-                IsOwn = db.WorkItemAssignees.Any(one => one.CaseId == item.CaseId && one.Item == item.Item && one.Person == viewer && (one.Box == WorkItemAssigneeRow.Mine || one.Box == WorkItemAssigneeRow.Queue)),
-                Holder = db.WorkItemAssignees.Where(one => one.CaseId == item.CaseId && one.Item == item.Item && (one.Box == WorkItemAssigneeRow.Mine || one.Box == WorkItemAssigneeRow.Queue)).OrderBy(one => one.Person).Select(one => (PersonId?)one.Person).FirstOrDefault(),
-            }).ToListAsync(cancel);
-        return items.GroupBy(item => item.CaseId).ToDictionary(group => group.Key, group => group.OrderBy(item => item.IsSecret && !item.IsOwn).ThenBy(item => item.Due ?? Never).ThenBy(item => item.Item)
-            .Select(item => new OpenWork(new(item.CaseId, item.Item), item.Step, item.Holder, item.Due, item.IsOwn, item.IsSecret ? null : item.SheetGroup, item.IsSecret && !item.IsOwn)).First());
+                item.CaseId,
+                item.Step,
+                item.Due,
+                item.Item,
+                item.SheetGroup,
+                IsSecret = item.Class >= NeedToKnow.From,
+                IsOwn = db.WorkItemAssignees.Any(one =>
+                    one.CaseId == item.CaseId
+                    && one.Item == item.Item
+                    && one.Person == viewer
+                    && (one.Box == WorkItemAssigneeRow.Mine || one.Box == WorkItemAssigneeRow.Queue)
+                ),
+                Holder = db
+                    .WorkItemAssignees.Where(one =>
+                        one.CaseId == item.CaseId
+                        && one.Item == item.Item
+                        && (one.Box == WorkItemAssigneeRow.Mine || one.Box == WorkItemAssigneeRow.Queue)
+                    )
+                    .OrderBy(one => one.Person)
+                    .Select(one => (PersonId?)one.Person)
+                    .FirstOrDefault(),
+            })
+            .ToListAsync(cancel);
+        return items
+            .GroupBy(item => item.CaseId)
+            .ToDictionary(
+                group => group.Key,
+                group =>
+                    group
+                        .OrderBy(item => item.IsSecret && !item.IsOwn)
+                        .ThenBy(item => item.Due ?? Never)
+                        .ThenBy(item => item.Item)
+                        .Select(item => new OpenWork(
+                            new(item.CaseId, item.Item),
+                            item.Step,
+                            item.Holder,
+                            item.Due,
+                            item.IsOwn,
+                            item.IsSecret ? null : item.SheetGroup,
+                            item.IsSecret && !item.IsOwn
+                        ))
+                        .First()
+            );
     }
 
     public static string EndOf(string path) => string.Concat(path.AsSpan(0, path.Length - 1), "0");
@@ -124,7 +305,12 @@ public sealed class SubCaseStore(IDatabase database)
     private static string? ConditionOf(string show, Campaign drawn)
     {
         var (kind, id) = show.Split('.', 2) is [var head, var rest] ? (head, rest) : (show, null);
-        var milestone = id is null ? -1 : drawn.Milestones.Select((one, at) => (one, at)).FirstOrDefault(one => one.one.Id == id, (null!, -1)).Item2;
+        var milestone = id is null
+            ? -1
+            : drawn
+                .Milestones.Select((one, at) => (one, at))
+                .FirstOrDefault(one => one.one.Id == id, (null!, -1))
+                .Item2;
         var n = milestone + 1;
         const string begun = "s.state in ('open', 'done', 'ended')";
         return (kind, id) switch
@@ -138,12 +324,18 @@ public sealed class SubCaseStore(IDatabase database)
             (SubCaseFilter.Removed, null) => "s.state = 'removed'",
             (SubCaseFilter.Undone, null) => $"{begun} and s.state <> 'done' and s.undone_by is not null",
             (SubCaseFilter.Undone, not null) when IsId(id) => $"{begun} and s.state <> 'done' and s.undone_by = '{id}'",
-            (SubCaseFilter.Structure, not null) when drawn.Structure.Index().FirstOrDefault(one => one.Item.Id == id) is { Item: not null, Index: var at } => $"s.state = 'done' and (s.structure & {1 << at}) <> 0",
+            (SubCaseFilter.Structure, not null)
+                when drawn.Structure.Index().FirstOrDefault(one => one.Item.Id == id)
+                    is { Item: not null, Index: var at } => $"s.state = 'done' and (s.structure & {1 << at}) <> 0",
             (SubCaseFilter.Reached, not null) when milestone >= 0 => $"{begun} and s.reached_{n} is not null",
-            (SubCaseFilter.Late, not null) when milestone >= 0 => $"{begun} and (s.reached_{n} > s.due_{n} or (s.reached_{n} is null and s.due_{n} < $today))",
-            (SubCaseFilter.Missed, not null) when milestone >= 0 => $"{begun} and s.reached_{n} is null and s.due_{n} < $today",
-            (SubCaseFilter.Result, not null) when IsId(id) => $"{begun} and (s.result = '{id}' or s.result like '{id}{ResultKey.Separator}%')",
-            (SubCaseFilter.Excluded, not null) when drawn.Excluded.Any(one => one.Id == id) && IsId(id) => $"s.state = 'excluded' and s.reason = '{id}'",
+            (SubCaseFilter.Late, not null) when milestone >= 0 =>
+                $"{begun} and (s.reached_{n} > s.due_{n} or (s.reached_{n} is null and s.due_{n} < $today))",
+            (SubCaseFilter.Missed, not null) when milestone >= 0 =>
+                $"{begun} and s.reached_{n} is null and s.due_{n} < $today",
+            (SubCaseFilter.Result, not null) when IsId(id) =>
+                $"{begun} and (s.result = '{id}' or s.result like '{id}{ResultKey.Separator}%')",
+            (SubCaseFilter.Excluded, not null) when drawn.Excluded.Any(one => one.Id == id) && IsId(id) =>
+                $"s.state = 'excluded' and s.reason = '{id}'",
             _ => null,
         };
 
@@ -154,32 +346,71 @@ public sealed class SubCaseStore(IDatabase database)
     private static ListedSubCase Read(StoredCampaign campaign, Row row)
     {
         const int first = 16;
-        return new(new SubCaseRow
-        {
-            Parent = campaign.Id, Step = campaign.Step, Row = row.Long(0), CaseId = row.CaseOrNull(1), Organisation = row.Organisation(2), Person = row.PersonOrNull(3), UnitPath = row.Text(4), Grassroots = row.Organisation(5),
-            State = row.Text(6), Added = row.Flag(7), Reason = row.TextOrNull(8), Result = row.TextOrNull(9), DoneOn = row.DayOrNull(10), Late = row.Flag(11), NextDue = row.DayOrNull(12),
-            UndoneBy = row.TextOrNull(13), Structure = row.IntOrNull(14), Shown = row.TextOrNull(15), Milestones = SubCaseStatements.DaysOf(row, first),
-        }, row.TextOrNull(first + Campaign.MostMilestones * 2), row.TextOrNull(first + Campaign.MostMilestones * 2 + 1));
+        return new(
+            new SubCaseRow
+            {
+                Parent = campaign.Id,
+                Step = campaign.Step,
+                Row = row.Long(0),
+                CaseId = row.CaseOrNull(1),
+                Organisation = row.Organisation(2),
+                Person = row.PersonOrNull(3),
+                UnitPath = row.Text(4),
+                Grassroots = row.Organisation(5),
+                State = row.Text(6),
+                Added = row.Flag(7),
+                Reason = row.TextOrNull(8),
+                Result = row.TextOrNull(9),
+                DoneOn = row.DayOrNull(10),
+                Late = row.Flag(11),
+                NextDue = row.DayOrNull(12),
+                UndoneBy = row.TextOrNull(13),
+                Structure = row.IntOrNull(14),
+                Shown = row.TextOrNull(15),
+                Milestones = SubCaseStatements.DaysOf(row, first),
+            },
+            row.TextOrNull(first + Campaign.MostMilestones * 2),
+            row.TextOrNull(first + Campaign.MostMilestones * 2 + 1)
+        );
     }
 
     /// <summary>How many sub-cases of a unit were to reach a milestone by each of <see cref="PlanDays"/> days, and how many had reached it.</summary>
-    public Task<(int Planned, int Reached)[]> PlanAsync(StoredCampaign campaign, int milestone, string path, DateOnly[] days, CancellationToken cancel) => database.SingleAsync(
-        ReadPlan[milestone].With([campaign.Id, campaign.Step, path, EndOf(path), .. days]),
-        row => days.Select((_, index) => ((int)row.Long(index * 2), (int)row.Long(index * 2 + 1))).ToArray(),
-        cancel);
+    public Task<(int Planned, int Reached)[]> PlanAsync(
+        StoredCampaign campaign,
+        int milestone,
+        string path,
+        DateOnly[] days,
+        CancellationToken cancel
+    ) =>
+        database.SingleAsync(
+            ReadPlan[milestone].With([campaign.Id, campaign.Step, path, EndOf(path), .. days]),
+            row => days.Select((_, index) => ((int)row.Long(index * 2), (int)row.Long(index * 2 + 1))).ToArray(),
+            cancel
+        );
 
     /// <summary>The first organisations of a scope that were dissolved, or whose case has ended without being done.</summary>
-    public Task<List<(OrganisationId Organisation, DateOnly? Dissolved, bool HasSuccessor)>> GoneAsync(StoredCampaign campaign, DateOnly today, CancellationToken cancel) =>
-        database.ListAsync(ReadGone.With(campaign.Id, campaign.Step, today), row => (row.Organisation(0), row.DayOrNull(1), !row.IsNull(2)), cancel);
+    public Task<List<(OrganisationId Organisation, DateOnly? Dissolved, bool HasSuccessor)>> GoneAsync(
+        StoredCampaign campaign,
+        DateOnly today,
+        CancellationToken cancel
+    ) =>
+        database.ListAsync(
+            ReadGone.With(campaign.Id, campaign.Step, today),
+            row => (row.Organisation(0), row.DayOrNull(1), !row.IsNull(2)),
+            cancel
+        );
 
     /// <summary>The keys of everybody in a scope.</summary>
     public async Task<HashSet<long>> RowsAsync(StoredCampaign campaign, CancellationToken cancel) =>
         [.. await database.ListAsync(ReadRows.With(campaign.Id, campaign.Step), row => row.Long(0), cancel)];
 
     /// <summary>The ids of a campaign's cases in a unit. The caller reads the cases for its viewer.</summary>
-    public Task<List<CaseId>> CasesWithinAsync(CaseId launching, string path) => database.ListAsync(ReadTogether.With(launching, path, EndOf(path)), row => row.Case(0));
+    public Task<List<CaseId>> CasesWithinAsync(CaseId launching, string path) =>
+        database.ListAsync(ReadTogether.With(launching, path, EndOf(path)), row => row.Case(0));
 
     /// <summary>Who in a unit gets no case of a campaign, by name.</summary>
     public Task<List<(string Name, string? Reason, string Step)>> ExcludedWithinAsync(CaseId launching, string path) =>
-        database.ListAsync(ReadWithout.With(launching, path, EndOf(path)), row => (row.Text(0), row.TextOrNull(1), row.Text(2)));
+        database.ListAsync(ReadWithout.With(launching, path, EndOf(path)), row =>
+            (row.Text(0), row.TextOrNull(1), row.Text(2))
+        );
 }

@@ -15,22 +15,30 @@ public sealed class Tally(DateOnly today, int? opens = null)
     public int Excluded { get; private set; }
     public int Removed { get; private set; }
     public int Added { get; private set; }
+
     /// <summary>Cases of which something is late, or was.</summary>
     public int Late { get; private set; }
+
     /// <summary>By milestone.</summary>
     public int[] Reached { get; } = new int[Campaign.MostMilestones];
     public int[] LateAt { get; } = new int[Campaign.MostMilestones];
+
     /// <summary>Of these, those that are still not reached.</summary>
     public int[] Missed { get; } = new int[Campaign.MostMilestones];
     public SortedDictionary<string, int> Results { get; } = new(StringComparer.Ordinal);
+
     /// <summary>The same by the groups in which results are bounded.</summary>
     public Dictionary<(string Result, string Group), int> Groups { get; } = [];
+
     /// <summary>Of a bounded result: how many there may be.</summary>
     public SortedDictionary<string, int> Allowed { get; } = new(StringComparer.Ordinal);
+
     /// <summary>What the done ones are like: how many have which <see cref="StructureMark"/>.</summary>
     public Dictionary<int, int> Marks { get; } = [];
+
     /// <summary>Those that were done and are so no more, by the step after which.</summary>
     public SortedDictionary<string, int> Undone { get; } = new(StringComparer.Ordinal);
+
     /// <summary>Why those got no case who are in the scope.</summary>
     public SortedDictionary<string, int> Reasons { get; } = new(StringComparer.Ordinal);
 
@@ -43,7 +51,8 @@ public sealed class Tally(DateOnly today, int? opens = null)
     {
         var counts = new int[campaign.Structure.Length];
         foreach (var (mark, n) in Marks)
-            foreach (var (at, count) in StructureMark.Read(mark, campaign.Structure).Index()) counts[at] += count * n;
+        foreach (var (at, count) in StructureMark.Read(mark, campaign.Structure).Index())
+            counts[at] += count * n;
         return counts;
     }
 
@@ -52,35 +61,68 @@ public sealed class Tally(DateOnly today, int? opens = null)
     {
         foreach (var result in campaign.Results)
         {
-            if (result.Most is not { } most || rule(most.Rule).Content is not CapRule cap) continue;
-            var sizes = Groups.Where(group => most.Among.Contains(group.Key.Result)).GroupBy(group => group.Key.Group).ToDictionary(group => group.Key, group => group.Sum(one => one.Value));
-            Allowed[result.Id] = Allowance.Of(cap, sizes, campaign.Groups is { } order && rule(order).Content is ListRule list ? list.Items : []);
+            if (result.Most is not { } most || rule(most.Rule).Content is not CapRule cap)
+                continue;
+            var sizes = Groups
+                .Where(group => most.Among.Contains(group.Key.Result))
+                .GroupBy(group => group.Key.Group)
+                .ToDictionary(group => group.Key, group => group.Sum(one => one.Value));
+            Allowed[result.Id] = Allowance.Of(
+                cap,
+                sizes,
+                campaign.Groups is { } order && rule(order).Content is ListRule list ? list.Items : []
+            );
         }
     }
 
     public void Add(string counted, int n)
     {
-        if (counted.Length > 1 && char.IsAsciiDigit(counted[0]) && counted.IndexOf(':', StringComparison.Ordinal) is > 0 and var end)
+        if (
+            counted.Length > 1
+            && char.IsAsciiDigit(counted[0])
+            && counted.IndexOf(':', StringComparison.Ordinal) is > 0 and var end
+        )
         {
-            if (opens is null || opens == int.Parse(counted.AsSpan(0, end), CultureInfo.InvariantCulture)) AddOverrides(counted[(end + 1)..], n);
+            if (opens is null || opens == int.Parse(counted.AsSpan(0, end), CultureInfo.InvariantCulture))
+                AddOverrides(counted[(end + 1)..], n);
         }
-        else if (opens is null or 0) AddOverrides(counted, n);
+        else if (opens is null or 0)
+            AddOverrides(counted, n);
     }
 
     private void AddOverrides(string counted, int n)
     {
         switch (counted)
         {
-            case "": break;
-            case "planned": Planned += n; break;
-            case "open": Open += n; break;
-            case "done": Done += n; break;
-            case "ended": Ended += n; break;
-            case "excluded": Excluded += n; break;
-            case "removed": Removed += n; break;
-            case "added": Added += n; break;
-            case "late": Late += n; break;
-            default: AddNamed(counted, n); break;
+            case "":
+                break;
+            case "planned":
+                Planned += n;
+                break;
+            case "open":
+                Open += n;
+                break;
+            case "done":
+                Done += n;
+                break;
+            case "ended":
+                Ended += n;
+                break;
+            case "excluded":
+                Excluded += n;
+                break;
+            case "removed":
+                Removed += n;
+                break;
+            case "added":
+                Added += n;
+                break;
+            case "late":
+                Late += n;
+                break;
+            default:
+                AddNamed(counted, n);
+                break;
         }
     }
 
@@ -94,19 +136,31 @@ public sealed class Tally(DateOnly today, int? opens = null)
         Removed += other.Removed;
         Added += other.Added;
         Late += other.Late;
-        for (var i = 0; i < Reached.Length; i++) (Reached[i], LateAt[i], Missed[i]) = (Reached[i] + other.Reached[i], LateAt[i] + other.LateAt[i], Missed[i] + other.Missed[i]);
-        foreach (var (result, n) in other.Results) Results[result] = Results.GetValueOrDefault(result) + n;
-        foreach (var (group, n) in other.Groups) Groups[group] = Groups.GetValueOrDefault(group) + n;
-        foreach (var (result, n) in other.Allowed) Allowed[result] = Allowed.GetValueOrDefault(result) + n;
-        foreach (var (mark, n) in other.Marks) Marks[mark] = Marks.GetValueOrDefault(mark) + n;
-        foreach (var (step, n) in other.Undone) Undone[step] = Undone.GetValueOrDefault(step) + n;
-        foreach (var (reason, n) in other.Reasons) Reasons[reason] = Reasons.GetValueOrDefault(reason) + n;
+        for (var i = 0; i < Reached.Length; i++)
+            (Reached[i], LateAt[i], Missed[i]) = (
+                Reached[i] + other.Reached[i],
+                LateAt[i] + other.LateAt[i],
+                Missed[i] + other.Missed[i]
+            );
+        foreach (var (result, n) in other.Results)
+            Results[result] = Results.GetValueOrDefault(result) + n;
+        foreach (var (group, n) in other.Groups)
+            Groups[group] = Groups.GetValueOrDefault(group) + n;
+        foreach (var (result, n) in other.Allowed)
+            Allowed[result] = Allowed.GetValueOrDefault(result) + n;
+        foreach (var (mark, n) in other.Marks)
+            Marks[mark] = Marks.GetValueOrDefault(mark) + n;
+        foreach (var (step, n) in other.Undone)
+            Undone[step] = Undone.GetValueOrDefault(step) + n;
+        foreach (var (reason, n) in other.Reasons)
+            Reasons[reason] = Reasons.GetValueOrDefault(reason) + n;
     }
 
     private void AddNamed(string counted, int n)
     {
         var dot = counted.IndexOf('.', StringComparison.Ordinal);
-        if (dot < 0) return;
+        if (dot < 0)
+            return;
         var kind = counted[..dot];
         var rest = counted.AsSpan(dot + 1);
         switch (kind)
@@ -116,24 +170,37 @@ public sealed class Tally(DateOnly today, int? opens = null)
                 Results[key.Result] = Results.GetValueOrDefault(key.Result) + n;
                 Groups[key] = Groups.GetValueOrDefault(key) + n;
                 break;
-            case "x": Reasons[rest.ToString()] = Reasons.GetValueOrDefault(rest.ToString()) + n; break;
-            case "u": Undone[rest.ToString()] = Undone.GetValueOrDefault(rest.ToString()) + n; break;
+            case "x":
+                Reasons[rest.ToString()] = Reasons.GetValueOrDefault(rest.ToString()) + n;
+                break;
+            case "u":
+                Undone[rest.ToString()] = Undone.GetValueOrDefault(rest.ToString()) + n;
+                break;
             case "s":
                 var mark = int.Parse(rest, CultureInfo.InvariantCulture);
                 Marks[mark] = Marks.GetValueOrDefault(mark) + n;
                 break;
-            case "next": if (IsPast(rest)) Late += n; break;
-            case "m": Reached[Number(rest)] += n; break;
-            case "l": LateAt[Number(rest)] += n; break;
+            case "next":
+                if (IsPast(rest))
+                    Late += n;
+                break;
+            case "m":
+                Reached[Number(rest)] += n;
+                break;
+            case "l":
+                LateAt[Number(rest)] += n;
+                break;
             case "w":
-                if (!IsPast(rest[2..])) break;
+                if (!IsPast(rest[2..]))
+                    break;
                 LateAt[Number(rest[..1])] += n;
                 Missed[Number(rest[..1])] += n;
                 break;
         }
     }
 
-    private bool IsPast(ReadOnlySpan<char> day) => DateOnly.ParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture) < today;
+    private bool IsPast(ReadOnlySpan<char> day) =>
+        DateOnly.ParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture) < today;
 
     private static int Number(ReadOnlySpan<char> number) => int.Parse(number, CultureInfo.InvariantCulture) - 1;
 }

@@ -11,19 +11,38 @@ public sealed record UnitFilter(string? Kind = null, string? Area = null, string
     public string? Kind { get; init; } = Filled(Kind);
     public string? Area { get; init; } = Filled(Area);
     public string? Mark { get; init; } = Filled(Mark);
+
     /// <summary>Of a campaign that opens several: the procedure whose cases are counted; null: the first.</summary>
-    public string? Procedure { get; init => field = Filled(value); }
+    public string? Procedure
+    {
+        get;
+        init => field = Filled(value);
+    }
+
     /// <summary>Id of a milestone that only some have: "đại hội điểm".</summary>
-    public string? Only { get; init => field = Filled(value); }
+    public string? Only
+    {
+        get;
+        init => field = Filled(value);
+    }
 
     public bool Holds(OrganisationId id, OrganisationDirectory directory, DateOnly today) =>
-        directory.Get(id) is var organisation && (Kind is null || organisation.Kind == Kind) && (Area is null || organisation.Area == Area) && (Mark is null || IsMarked(id, Mark, directory, today));
+        directory.Get(id) is var organisation
+        && (Kind is null || organisation.Kind == Kind)
+        && (Area is null || organisation.Area == Area)
+        && (Mark is null || IsMarked(id, Mark, directory, today));
 
     /// <summary>What a commune is, all in it are.</summary>
-    public static bool IsMarked(OrganisationId id, string mark, OrganisationDirectory directory, DateOnly today) => directory.AncestorsAt(id, today).Prepend(id).Any(one => directory.HasFlag(one, mark, today));
+    public static bool IsMarked(OrganisationId id, string mark, OrganisationDirectory directory, DateOnly today) =>
+        directory.AncestorsAt(id, today).Prepend(id).Any(one => directory.HasFlag(one, mark, today));
 
     private static string? Filled(string? word) => string.IsNullOrEmpty(word) ? null : word;
 
     /// <summary>The milestone's place in the drawing; null: all sub-cases are counted.</summary>
-    public int? MilestoneIn(Campaign drawn) => drawn.Milestones.Index().Where(one => one.Item is { When: not null, Due: not null } && one.Item.Id == Only).Select(one => (int?)one.Index).FirstOrDefault();
+    public int? MilestoneIn(Campaign drawn) =>
+        drawn
+            .Milestones.Index()
+            .Where(one => one.Item is { When: not null, Due: not null } && one.Item.Id == Only)
+            .Select(one => (int?)one.Index)
+            .FirstOrDefault();
 }

@@ -14,13 +14,20 @@ namespace Procedures.Api.Storage.Cases;
 
 /// <summary>A case as one person may see it: secret steps outside whose circle he stands are taken out of everything.</summary>
 /// <param name="Drawings">the versions of its procedure, as far as the same person may know them</param>
-public sealed record FoundCase(CaseState State, ImmutableArray<CaseEntry> Entries, string UnitPath, SeenDrawings Drawings)
+public sealed record FoundCase(
+    CaseState State,
+    ImmutableArray<CaseEntry> Entries,
+    string UnitPath,
+    SeenDrawings Drawings
+)
 {
     /// <summary>What is said to wait where nothing else does: the neutral name of a secret step.</summary>
     public Text? Meanwhile { get; init; }
 
     /// <summary>The version on which it runs.</summary>
-    public Definition Drawing => Drawings.Find(State.DefinitionVersion) ?? throw new KeyNotFoundException($"There is no version {State.DefinitionVersion} of {State.Procedure}.");
+    public Definition Drawing =>
+        Drawings.Find(State.DefinitionVersion)
+        ?? throw new KeyNotFoundException($"There is no version {State.DefinitionVersion} of {State.Procedure}.");
 }
 
 /// <param name="Whole">he belongs to the circle of the case; for all others its secret steps are drawn nowhere</param>
@@ -30,7 +37,12 @@ public sealed record SeenDrawings(DefinitionBook Book, bool Whole, IReadOnlyColl
     /// <summary>All that he needs to know of a need-to-know case; null: there is no such limit.</summary>
     public IReadOnlyCollection<string>? Only { get; init; }
 
-    public Definition? Find(string versionId) => Book.Find(versionId)?.Disclosing(Disclosed) is { } drawn ? Whole ? drawn : (Only is null ? drawn : drawn.Showing(Only)).ForOutsiders() : null;
+    public Definition? Find(string versionId) =>
+        Book.Find(versionId)?.Disclosing(Disclosed) is { } drawn
+            ? Whole
+                ? drawn
+                : (Only is null ? drawn : drawn.Showing(Only)).ForOutsiders()
+            : null;
 }
 
 public sealed record FoundWorkItem(FoundCase Case, WorkItem Item, Draft? Draft)
@@ -40,11 +52,31 @@ public sealed record FoundWorkItem(FoundCase Case, WorkItem Item, Draft? Draft)
 
 /// <param name="InTrouble">only those with a parked token</param>
 public sealed record CaseFilter(
-    string? Procedure = null, OrganisationId? Organisation = null, CaseStatus? Status = null, string? Query = null, string? Cursor = null, int Size = 50, bool InTrouble = false, PersonId? Subject = null);
+    string? Procedure = null,
+    OrganisationId? Organisation = null,
+    CaseStatus? Status = null,
+    string? Query = null,
+    string? Cursor = null,
+    int Size = 50,
+    bool InTrouble = false,
+    PersonId? Subject = null
+);
 
 public sealed record CaseListRow(
-    CaseId Id, string Number, string Procedure, string DefinitionVersion, OrganisationId Organisation, string SubjectName, PersonId? SubjectPerson, CaseStatus Status, string? Outcome,
-    Instant OpenedAt, Instant? ClosedAt, int Faults, Confidentiality Class)
+    CaseId Id,
+    string Number,
+    string Procedure,
+    string DefinitionVersion,
+    OrganisationId Organisation,
+    string SubjectName,
+    PersonId? SubjectPerson,
+    CaseStatus Status,
+    string? Outcome,
+    Instant OpenedAt,
+    Instant? ClosedAt,
+    int Faults,
+    Confidentiality Class
+)
 {
     /// <summary>The open step that is due first, of those that everybody who sees the case may see.</summary>
     public OpenStep? Waits { get; init; }
@@ -68,13 +100,33 @@ public sealed record ChainReport(bool Whole, int Entries, int? BrokenAt);
 /// <summary>Cases through the gate.</summary>
 public sealed class CaseStore(IDatabase database, ReferenceDataCache register, DraftStore drafts, CaseClock clock)
 {
-    private static readonly Statement ReadAny = new($"select {StoredCases.Of("cases")}, unit_path from {CaseRows.ForSystem} where id = $1", Case);
-    private static readonly Statement ReadCase = new($"select {StoredCases.Of("cases")}, unit_path from {CaseRows.ForViewer} where id = $1 and {CircleStatements.Exists}", Case, Int, Str, Long);
-    private static readonly Statement ReadEntries = new($"select {Entries.Columns} from case_events where case_id = $1 and {CircleStatements.Exists} order by number", Case, Int, Str, Long);
+    private static readonly Statement ReadAny = new(
+        $"select {StoredCases.Of("cases")}, unit_path from {CaseRows.ForSystem} where id = $1",
+        Case
+    );
+    private static readonly Statement ReadCase = new(
+        $"select {StoredCases.Of("cases")}, unit_path from {CaseRows.ForViewer} where id = $1 and {CircleStatements.Exists}",
+        Case,
+        Int,
+        Str,
+        Long
+    );
+    private static readonly Statement ReadEntries = new(
+        $"select {Entries.Columns} from case_events where case_id = $1 and {CircleStatements.Exists} order by number",
+        Case,
+        Int,
+        Str,
+        Long
+    );
     private static readonly Statement ReadCircle = new(
-        "select w.class, a.role, a.organisation from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.case_id = $1 and a.person = $2", Case, Int);
+        "select w.class, a.role, a.organisation from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.case_id = $1 and a.person = $2",
+        Case,
+        Int
+    );
     private static readonly Statement ReadChain = new(
-        $"select {Entries.Columns}, format, digest, hash from case_events where case_id = $1 order by number", Case);
+        $"select {Entries.Columns}, format, digest, hash from case_events where case_id = $1 order by number",
+        Case
+    );
 
     /// <summary>Null when there is none, or none for these eyes.</summary>
     public async Task<FoundCase?> FindAsync(ReadScope scope, CaseId id, CancellationToken cancel = default)
@@ -84,72 +136,172 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
         var entries = ImmutableArray.CreateBuilder<CaseEntry>();
         var (worked, knowsSecret) = (scope.IsHost, scope.IsHost);
         // what he has done in this very request counts: whoever opens a case is in its circle from that moment on
-        if (scope.Now < clock.Now) scope = scope with { Now = clock.Now };
+        if (scope.Now < clock.Now)
+            scope = scope with { Now = clock.Now };
         object[] eyes = [id, scope.Person, CircleStatements.Inspected(scope), scope.Now];
-        await database.ReadAsync(cancel,
-            new Query(scope.IsHost ? ReadAny.With(id) : ReadCase.With(eyes), row => (state, unitPath) = (StoredCases.StateOf(row, 0), row.Text(1))),
-            new Query(scope.IsHost ? StoredCases.ReadEntries.With(id, int.MaxValue) : ReadEntries.With(eyes), row => entries.Add(Entries.Read(row))),
+        await database.ReadAsync(
+            cancel,
+            new Query(scope.IsHost ? ReadAny.With(id) : ReadCase.With(eyes), row =>
+                (state, unitPath) = (StoredCases.StateOf(row, 0), row.Text(1))
+            ),
+            new Query(scope.IsHost ? StoredCases.ReadEntries.With(id, int.MaxValue) : ReadEntries.With(eyes), row =>
+                entries.Add(Entries.Read(row))
+            ),
             new Query(ReadCircle.With(id, scope.Person), row =>
             {
-                if (!scope.Lost.Contains((row.Text(1), row.Organisation(2)))) (worked, knowsSecret) = (true, knowsSecret || ((Confidentiality)row.Int(0)).IsNeedToKnow());
-            }));
-        if (unitPath is null) return null;
-        state ??= StoredCases.Fold(entries) ?? await StoredCases.OutlineAsync(queries => database.ReadAsync(cancel, queries), id);
-        if (state.Circle is not null && !scope.IsHost) return await InCircleAsync(scope, new FoundCase(state, entries.ToImmutable(), unitPath, new SeenDrawings(register.Current.Definitions, Whole: true, state.Disclosed)), cancel);
-        if (!worked && (state.Class.IsNeedToKnow() || !scope.Covers(unitPath))) return null;
-        var found = new FoundCase(state, entries.ToImmutable(), unitPath, new SeenDrawings(register.Current.Definitions, knowsSecret, state.Disclosed));
+                if (!scope.Lost.Contains((row.Text(1), row.Organisation(2))))
+                    (worked, knowsSecret) = (true, knowsSecret || ((Confidentiality)row.Int(0)).IsNeedToKnow());
+            })
+        );
+        if (unitPath is null)
+            return null;
+        state ??= StoredCases.Fold(entries)
+            ?? await StoredCases.OutlineAsync(queries => database.ReadAsync(cancel, queries), id);
+        if (state.Circle is not null && !scope.IsHost)
+            return await InCircleAsync(
+                scope,
+                new FoundCase(
+                    state,
+                    entries.ToImmutable(),
+                    unitPath,
+                    new SeenDrawings(register.Current.Definitions, Whole: true, state.Disclosed)
+                ),
+                cancel
+            );
+        if (!worked && (state.Class.IsNeedToKnow() || !scope.Covers(unitPath)))
+            return null;
+        var found = new FoundCase(
+            state,
+            entries.ToImmutable(),
+            unitPath,
+            new SeenDrawings(register.Current.Definitions, knowsSecret, state.Disclosed)
+        );
         return knowsSecret ? found : Redaction.Of(found, VersionsOf(state), scope.Person);
     }
 
     /// <summary>A case around which a circle is drawn, for somebody in it: his look is written down before he sees anything.</summary>
     private async Task<FoundCase?> InCircleAsync(ReadScope scope, FoundCase found, CancellationToken cancel)
     {
-        if (Circles.StepsOf(found.State, scope, register.Current.Definitions) is not { } steps) return null;
+        if (Circles.StepsOf(found.State, scope, register.Current.Definitions) is not { } steps)
+            return null;
         await database.WriteAsync([Circles.Looked(found.State.Id, scope)], cancel);
-        if (steps.Count == 0) return found;
-        var told = Redaction.Of(found with { State = found.State with { Class = Confidentiality.B }, Drawings = found.Drawings with { Whole = false, Only = steps } }, Circles.VersionsOf(found.State, steps, register.Current.Definitions), scope.Person);
+        if (steps.Count == 0)
+            return found;
+        var told = Redaction.Of(
+            found with
+            {
+                State = found.State with { Class = Confidentiality.B },
+                Drawings = found.Drawings with { Whole = false, Only = steps },
+            },
+            Circles.VersionsOf(found.State, steps, register.Current.Definitions),
+            scope.Person
+        );
         // a remark or an event may tell of any step
-        return told with { State = Circles.Part(told.State, found.State.Class, steps), Entries = [.. told.Entries.Where(entry => !entry.Events.Any(@event => @event is CommentAdded or InterruptRaised))] };
+        return told with
+        {
+            State = Circles.Part(told.State, found.State.Class, steps),
+            Entries =
+            [
+                .. told.Entries.Where(entry => !entry.Events.Any(@event => @event is CommentAdded or InterruptRaised)),
+            ],
+        };
     }
 
     /// <summary>The states of these cases as far as these eyes see them, all in one go: for lists, which need no history.</summary>
-    public async Task<IReadOnlyDictionary<CaseId, CaseState>> StatesAsync(ReadScope scope, IReadOnlyCollection<CaseId> ids, CancellationToken cancel = default)
+    public async Task<IReadOnlyDictionary<CaseId, CaseState>> StatesAsync(
+        ReadScope scope,
+        IReadOnlyCollection<CaseId> ids,
+        CancellationToken cancel = default
+    )
     {
-        if (ids.Count == 0) return ImmutableDictionary<CaseId, CaseState>.Empty;
+        if (ids.Count == 0)
+            return ImmutableDictionary<CaseId, CaseState>.Empty;
         var (visible, known) = await SeenAsync(scope, ids, cancel);
         var states = await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), visible);
-        return states.Select(pair => (pair.Key, State: Circles.Told(pair.Value, scope, register.Current.Definitions, known.Contains(pair.Key)))).Where(one => one.State is not null).ToDictionary(one => one.Key, one => one.State!);
+        return states
+            .Select(pair =>
+                (
+                    pair.Key,
+                    State: Circles.Told(pair.Value, scope, register.Current.Definitions, known.Contains(pair.Key))
+                )
+            )
+            .Where(one => one.State is not null)
+            .ToDictionary(one => one.Key, one => one.State!);
     }
 
     /// <summary>Which of these cases exist for these eyes, and of which they know the secret steps.</summary>
-    public async Task<(IReadOnlyCollection<CaseId> Visible, IReadOnlySet<CaseId> Known)> SeenAsync(ReadScope scope, IReadOnlyCollection<CaseId> ids, CancellationToken cancel = default)
+    public async Task<(IReadOnlyCollection<CaseId> Visible, IReadOnlySet<CaseId> Known)> SeenAsync(
+        ReadScope scope,
+        IReadOnlyCollection<CaseId> ids,
+        CancellationToken cancel = default
+    )
     {
         await using var db = database.Open();
-        var visible = await db.CasesVisibleTo(scope).Where(row => ids.Contains(row.Id)).Select(row => row.Id).ToListAsync(cancel);
-        return (visible, (scope.IsHost ? visible : await Gate.SecretCircle(db, scope).Where(id => ids.Contains(id)).ToListAsync(cancel)).ToHashSet());
+        var visible = await db.CasesVisibleTo(scope)
+            .Where(row => ids.Contains(row.Id))
+            .Select(row => row.Id)
+            .ToListAsync(cancel);
+        return (
+            visible,
+            (
+                scope.IsHost
+                    ? visible
+                    : await Gate.SecretCircle(db, scope).Where(id => ids.Contains(id)).ToListAsync(cancel)
+            ).ToHashSet()
+        );
     }
 
     private Definition[] VersionsOf(CaseState state) => VersionsOf(state, register.Current.Definitions);
 
     /// <summary>Every version on which the case has run, the one of today last.</summary>
-    internal static Definition[] VersionsOf(CaseState state, DefinitionBook book) => [.. (state.RanOn ?? []).Where(version => version != state.DefinitionVersion).Append(state.DefinitionVersion).Select(book.Find).OfType<Definition>().Select(version => version.Disclosing(state.Disclosed))];
+    internal static Definition[] VersionsOf(CaseState state, DefinitionBook book) =>
+        [
+            .. (state.RanOn ?? [])
+                .Where(version => version != state.DefinitionVersion)
+                .Append(state.DefinitionVersion)
+                .Select(book.Find)
+                .OfType<Definition>()
+                .Select(version => version.Disclosing(state.Disclosed)),
+        ];
 
     /// <summary>The case as somebody sees it who names something in it of which he may not know; null when he names no such thing.</summary>
     /// <param name="read">within the step that would do what he asks</param>
-    internal static async Task<CaseState?> WithoutAsync(CaseState @case, Command command, ReferenceData register, Instant now, Func<Query[], Task> read)
+    internal static async Task<CaseState?> WithoutAsync(
+        CaseState @case,
+        Command command,
+        ReferenceData register,
+        Instant now,
+        Func<Query[], Task> read
+    )
     {
-        if (command.By.Person is not { } person || !command.FitsIn(@case)) return null;
+        if (command.By.Person is not { } person || !command.FitsIn(@case))
+            return null;
         var (scope, knows) = (ReadScope.Of(person, register.Directory, now.Day) with { Now = now }, false);
         // of who stands outside a drawn circle the engine knows nothing but that
-        if (@case.Circle is not null) return Circles.Told(@case, scope, register.Definitions, whole: true) is { } part && !command.FitsIn(part) ? part : null;
+        if (@case.Circle is not null)
+            return Circles.Told(@case, scope, register.Definitions, whole: true) is { } part && !command.FitsIn(part)
+                ? part
+                : null;
         var seen = Redaction.Of(@case, VersionsOf(@case, register.Definitions), person);
-        if (command.FitsIn(seen)) return null;
-        await read([new Query(ReadCircle.With(@case.Id, person), row => knows |= ((Confidentiality)row.Int(0)).IsNeedToKnow() && !scope.Lost.Contains((row.Text(1), row.Organisation(2))))]);
+        if (command.FitsIn(seen))
+            return null;
+        await read([
+            new Query(ReadCircle.With(@case.Id, person), row =>
+                knows |=
+                    ((Confidentiality)row.Int(0)).IsNeedToKnow()
+                    && !scope.Lost.Contains((row.Text(1), row.Organisation(2)))
+            ),
+        ]);
         return knows ? null : seen;
     }
 
     /// <summary>An open work item with what the person has typed into it.</summary>
-    public async Task<FoundWorkItem?> WorkItemAsync(ReadScope scope, CaseId id, int item, CancellationToken cancel = default) =>
+    public async Task<FoundWorkItem?> WorkItemAsync(
+        ReadScope scope,
+        CaseId id,
+        int item,
+        CancellationToken cancel = default
+    ) =>
         await FindAsync(scope, id, cancel) is { } found && found.State.WorkItems.TryGetValue(item, out var open)
             ? new FoundWorkItem(found, open, await drafts.FindAsync(id, item, scope.Person, cancel))
             : null;
@@ -159,13 +311,18 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
     {
         await using var db = database.Open();
         var rows = db.CasesVisibleTo(scope);
-        if (filter.Procedure is { } procedure) rows = rows.Where(row => row.Procedure == procedure);
-        if (filter.Status is { } status) rows = rows.Where(row => row.Status == status);
-        if (filter.InTrouble) rows = rows.Where(row => row.Faults > 0);
-        if (filter.Subject is { } subject) rows = rows.Where(row => row.SubjectPerson == subject);
+        if (filter.Procedure is { } procedure)
+            rows = rows.Where(row => row.Procedure == procedure);
+        if (filter.Status is { } status)
+            rows = rows.Where(row => row.Status == status);
+        if (filter.InTrouble)
+            rows = rows.Where(row => row.Faults > 0);
+        if (filter.Subject is { } subject)
+            rows = rows.Where(row => row.SubjectPerson == subject);
         if (filter.Organisation is { } organisation)
         {
-            if (PathOf(organisation) is not { } path) return new([], null);
+            if (PathOf(organisation) is not { } path)
+                return new([], null);
             rows = rows.Where(Gate.Within<CaseRow>(path, row => row.UnitPath));
         }
         rows = rows.Matching(filter.Query, row => row.Search);
@@ -173,50 +330,118 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
         {
             var before = new Instant(opened);
 #pragma warning disable CA1309 // becomes SQL, where the column's collation compares byte by byte
-            rows = rows.Where(row => row.OpenedAt < before || (row.OpenedAt == before && string.Compare(row.Number, number) < 0));
+            rows = rows.Where(row =>
+                row.OpenedAt < before || (row.OpenedAt == before && string.Compare(row.Number, number) < 0)
+            );
 #pragma warning restore CA1309
         }
         var size = Cursor.Size(filter.Size);
-        var page = await rows.OrderByDescending(row => row.OpenedAt).ThenByDescending(row => row.Number).Take(size + 1)
+        var page = await rows.OrderByDescending(row => row.OpenedAt)
+            .ThenByDescending(row => row.Number)
+            .Take(size + 1)
             .Select(row => new CaseListRow(
-                row.Id, row.Number, row.Procedure, row.DefinitionVersion, row.Organisation, row.SubjectName, row.SubjectPerson, row.Status, row.Outcome, row.OpenedAt, row.ClosedAt, row.Faults, row.Class))
+                row.Id,
+                row.Number,
+                row.Procedure,
+                row.DefinitionVersion,
+                row.Organisation,
+                row.SubjectName,
+                row.SubjectPerson,
+                row.Status,
+                row.Outcome,
+                row.OpenedAt,
+                row.ClosedAt,
+                row.Faults,
+                row.Class
+            ))
             .ToListAsync(cancel);
-        var ids = page.Take(size).Where(row => row.Status is CaseStatus.Running or CaseStatus.Suspended).Select(row => row.Id).ToArray();
-        var open = ids.Length == 0 ? [] : (await db.WorkItems.Where(item => item.State == WorkItemRow.Open && ids.Contains(item.CaseId))
-            .Select(item => new { item.CaseId, item.Item, item.Class, Step = new OpenStep(item.Step, item.Due, item.Statutory) { Item = item.Item } }).ToListAsync(cancel))
-            .GroupBy(item => item.CaseId).ToDictionary(items => items.Key, items => items.OrderBy(item => item.Class.IsNeedToKnow()).ThenBy(item => item.Step.Due ?? DateOnly.MaxValue).ThenBy(item => item.Item).First());
-        return new([.. page.Take(size).Select(row => !open.TryGetValue(row.Id, out var waits) ? row
-            : row with { Waits = waits.Class.IsNeedToKnow() && !row.Class.IsNeedToKnow() ? new(waits.Step.Step, null, false) { IsSecret = true } : waits.Step })], page.Count > size ? Cursor.Write(page[size - 1].OpenedAt.Milliseconds, page[size - 1].Number) : null);
+        var ids = page.Take(size)
+            .Where(row => row.Status is CaseStatus.Running or CaseStatus.Suspended)
+            .Select(row => row.Id)
+            .ToArray();
+        var open = ids.Length == 0 ? [] : (
+                    await db
+                        .WorkItems.Where(item => item.State == WorkItemRow.Open && ids.Contains(item.CaseId))
+                        .Select(item => new
+                        {
+                            item.CaseId,
+                            item.Item,
+                            item.Class,
+                            Step = new OpenStep(item.Step, item.Due, item.Statutory) { Item = item.Item },
+                        })
+                        .ToListAsync(cancel)
+                ).GroupBy(item => item.CaseId).ToDictionary(items => items.Key, items => items.OrderBy(item => item.Class.IsNeedToKnow()).ThenBy(item => item.Step.Due ?? DateOnly.MaxValue).ThenBy(item => item.Item).First());
+        return new(
+            [
+                .. page.Take(size)
+                    .Select(row =>
+                        !open.TryGetValue(row.Id, out var waits)
+                            ? row
+                            : row with
+                            {
+                                Waits =
+                                    waits.Class.IsNeedToKnow() && !row.Class.IsNeedToKnow()
+                                        ? new(waits.Step.Step, null, false) { IsSecret = true }
+                                        : waits.Step,
+                            }
+                    ),
+            ],
+            page.Count > size ? Cursor.Write(page[size - 1].OpenedAt.Milliseconds, page[size - 1].Number) : null
+        );
     }
 
     /// <summary>How many cases of a state these eyes see.</summary>
-    public async Task<int> CountAsync(ReadScope scope, CaseStatus status, bool inTrouble = false, CancellationToken cancel = default)
+    public async Task<int> CountAsync(
+        ReadScope scope,
+        CaseStatus status,
+        bool inTrouble = false,
+        CancellationToken cancel = default
+    )
     {
         await using var db = database.Open();
-        return await db.CasesVisibleTo(scope).CountAsync(row => row.Status == status && (!inTrouble || row.Faults > 0), cancel);
+        return await db.CasesVisibleTo(scope)
+            .CountAsync(row => row.Status == status && (!inTrouble || row.Faults > 0), cancel);
     }
 
     /// <summary>Whether nobody has changed the history behind the product's back. Null when there is no such case for these eyes.</summary>
     public async Task<ChainReport?> VerifyChainAsync(ReadScope scope, CaseId id, CancellationToken cancel = default)
     {
-        if (await FindAsync(scope, id, cancel) is not { } seen) return null;
+        if (await FindAsync(scope, id, cancel) is not { } seen)
+            return null;
         var (previous, count, broken) = (EventChain.Start, 0, (int?)null);
         await database.ReadAsync(cancel, new Query(ReadChain.With(id), row =>
-        {
-            count++;
-            if (broken is null && !Fits(id, row, count, previous)) broken = row.Int(0);
-            previous = row.Bytes(10);
-        }));
+            {
+                count++;
+                if (broken is null && !Fits(id, row, count, previous))
+                    broken = row.Int(0);
+                previous = row.Bytes(10);
+            }));
         // who does not see every entry is not told how many there are
-        return new(broken is null, seen.Entries.Length, broken is { } at ? seen.Entries.Count(entry => entry.Number < at) + 1 : null);
+        return new(
+            broken is null,
+            seen.Entries.Length,
+            broken is { } at ? seen.Entries.Count(entry => entry.Number < at) + 1 : null
+        );
     }
 
     internal static bool Fits(CaseId id, Row row, int number, byte[] previous)
     {
-        var entry = new CaseEntry(row.Int(0), row.Instant(1), row.PersonOrNull(2), row.Text(3), row.TextOrNull(4), row.OrganisationOrNull(5), row.Day(6), []);
+        var entry = new CaseEntry(
+            row.Int(0),
+            row.Instant(1),
+            row.PersonOrNull(2),
+            row.Text(3),
+            row.TextOrNull(4),
+            row.OrganisationOrNull(5),
+            row.Day(6),
+            []
+        );
         var digest = row.Bytes(9);
         return entry.Number == number
-            && (row.BytesOrNull(7) is not { } payload || EventChain.DigestOf(Packed.Open(payload)).AsSpan().SequenceEqual(digest))
+            && (
+                row.BytesOrNull(7) is not { } payload
+                || EventChain.DigestOf(Packed.Open(payload)).AsSpan().SequenceEqual(digest)
+            )
             && EventChain.HashOf(id, entry, row.Int(8), digest, previous).AsSpan().SequenceEqual(row.Bytes(10));
     }
 

@@ -13,14 +13,34 @@ namespace Procedures.Api.Storage.Cases;
 
 /// <param name="Late">true: past their day; false: not yet; null: all</param>
 /// <param name="Today">the day of the case clock</param>
-public sealed record DeadlineFilter(OrganisationId? Organisation = null, bool? Late = null, string? Cursor = null, int Size = 50, DateOnly? Today = null)
+public sealed record DeadlineFilter(
+    OrganisationId? Organisation = null,
+    bool? Late = null,
+    string? Cursor = null,
+    int Size = 50,
+    DateOnly? Today = null
+)
 {
     /// <summary>Only the cases of the organisation itself.</summary>
     public bool Itself { get; init; }
 }
 
 public sealed record DeadlineListRow(
-    CaseId Case, string Number, string Procedure, string DefinitionVersion, string SubjectName, OrganisationId Organisation, int Deadline, string Of, bool IsSpan, bool Statutory, DateOnly Due, bool Passed, bool Resting, int? WorkItem);
+    CaseId Case,
+    string Number,
+    string Procedure,
+    string DefinitionVersion,
+    string SubjectName,
+    OrganisationId Organisation,
+    int Deadline,
+    string Of,
+    bool IsSpan,
+    bool Statutory,
+    DateOnly Due,
+    bool Passed,
+    bool Resting,
+    int? WorkItem
+);
 
 public sealed record DeadlineListing(ImmutableArray<DeadlineListRow> Items, string? Next);
 
@@ -31,41 +51,96 @@ public sealed class DeadlineStore
     private readonly ReferenceDataCache register;
     private readonly CaseClock clock;
 
-    public DeadlineStore(IDatabase database, ReferenceDataCache register, CaseClock clock) => (this.database, this.register, this.clock) = (database, register, clock);
+    public DeadlineStore(IDatabase database, ReferenceDataCache register, CaseClock clock) =>
+        (this.database, this.register, this.clock) = (database, register, clock);
 
     /// <summary>Earliest first.</summary>
-    public async Task<DeadlineListing> ListAsync(ReadScope scope, DeadlineFilter filter, CancellationToken cancel = default)
+    public async Task<DeadlineListing> ListAsync(
+        ReadScope scope,
+        DeadlineFilter filter,
+        CancellationToken cancel = default
+    )
     {
         await using var db = database.Open();
         var cases = db.CasesVisibleTo(scope);
         if (filter.Organisation is { } organisation)
         {
             var directory = register.Current.Directory;
-            if (directory.Find(organisation) is null) return new([], null);
-            cases = filter.Itself ? cases.Where(row => row.Organisation == organisation) : cases.Where(Gate.Within<CaseRow>(directory.PathAt(organisation, clock.Today), row => row.UnitPath));
+            if (directory.Find(organisation) is null)
+                return new([], null);
+            cases = filter.Itself
+                ? cases.Where(row => row.Organisation == organisation)
+                : cases.Where(Gate.Within<CaseRow>(directory.PathAt(organisation, clock.Today), row => row.UnitPath));
         }
         var known = Gate.SecretCircle(db, scope);
-        var rows = db.Deadlines.Where(row => !row.IsWait && !row.IsReminder && (row.Class < NeedToKnow.From || scope.IsHost || known.Contains(row.CaseId)))
+        var rows = db
+            .Deadlines.Where(row =>
+                !row.IsWait
+                && !row.IsReminder
+                && (row.Class < NeedToKnow.From || scope.IsHost || known.Contains(row.CaseId))
+            )
             .Join(cases, row => row.CaseId, row => row.Id, (deadline, @case) => new { deadline, @case });
         var today = filter.Today ?? clock.Today;
-        string[] days = [.. register.Current.Definitions.Published.SelectMany(definition => definition.Spans).Where(span => span.ComesByItself).Select(span => span.Id)];
+        string[] days =
+        [
+            .. register
+                .Current.Definitions.Published.SelectMany(definition => definition.Spans)
+                .Where(span => span.ComesByItself)
+                .Select(span => span.Id),
+        ];
         rows = rows.Where(row => !row.deadline.IsSpan || row.deadline.Due >= today || !days.Contains(row.deadline.Of));
-        if (filter.Late is true) rows = rows.Where(row => row.deadline.Due < today && !row.deadline.Resting);
-        if (filter.Late is false) rows = rows.Where(row => row.deadline.Due >= today || row.deadline.Resting);
-        if (Cursor.Read(filter.Cursor, 3) is [var day, var id, var number] && int.TryParse(day, NumberStyles.None, CultureInfo.InvariantCulture, out var dayNumber)
-            && Guid.TryParse(id, out var key) && int.TryParse(number, CultureInfo.InvariantCulture, out var last))
+        if (filter.Late is true)
+            rows = rows.Where(row => row.deadline.Due < today && !row.deadline.Resting);
+        if (filter.Late is false)
+            rows = rows.Where(row => row.deadline.Due >= today || row.deadline.Resting);
+        if (
+            Cursor.Read(filter.Cursor, 3) is [var day, var id, var number]
+            && int.TryParse(day, NumberStyles.None, CultureInfo.InvariantCulture, out var dayNumber)
+            && Guid.TryParse(id, out var key)
+            && int.TryParse(number, CultureInfo.InvariantCulture, out var last)
+        )
         {
-            var (due, @case) = (DateOnly.FromDayNumber(Math.Min(dayNumber, DateOnly.MaxValue.DayNumber)), new CaseId(key));
-            rows = rows.Where(row => row.deadline.Due >= due
-                && (row.deadline.Due > due || row.deadline.CaseId.CompareTo(@case) > 0 || (row.deadline.CaseId == @case && row.deadline.Deadline > last)));
+            var (due, @case) = (
+                DateOnly.FromDayNumber(Math.Min(dayNumber, DateOnly.MaxValue.DayNumber)),
+                new CaseId(key)
+            );
+            rows = rows.Where(row =>
+                row.deadline.Due >= due
+                && (
+                    row.deadline.Due > due
+                    || row.deadline.CaseId.CompareTo(@case) > 0
+                    || (row.deadline.CaseId == @case && row.deadline.Deadline > last)
+                )
+            );
         }
         var size = Cursor.Size(filter.Size);
-        var page = await rows.OrderBy(row => row.deadline.Due).ThenBy(row => row.deadline.CaseId).ThenBy(row => row.deadline.Deadline).Take(size + 1)
+        var page = await rows.OrderBy(row => row.deadline.Due)
+            .ThenBy(row => row.deadline.CaseId)
+            .ThenBy(row => row.deadline.Deadline)
+            .Take(size + 1)
             .Select(row => new DeadlineListRow(
-                row.@case.Id, row.@case.Number, row.@case.Procedure, row.@case.DefinitionVersion, row.@case.SubjectName, row.@case.Organisation, row.deadline.Deadline, row.deadline.Of, row.deadline.IsSpan,
-                row.deadline.Statutory, row.deadline.Due, row.deadline.Passed, row.deadline.Resting, row.deadline.WorkItem))
+                row.@case.Id,
+                row.@case.Number,
+                row.@case.Procedure,
+                row.@case.DefinitionVersion,
+                row.@case.SubjectName,
+                row.@case.Organisation,
+                row.deadline.Deadline,
+                row.deadline.Of,
+                row.deadline.IsSpan,
+                row.deadline.Statutory,
+                row.deadline.Due,
+                row.deadline.Passed,
+                row.deadline.Resting,
+                row.deadline.WorkItem
+            ))
             .ToListAsync(cancel);
-        return new([.. page.Take(size)], page.Count > size ? Cursor.Write(page[size - 1].Due.DayNumber, page[size - 1].Case, page[size - 1].Deadline) : null);
+        return new(
+            [.. page.Take(size)],
+            page.Count > size
+                ? Cursor.Write(page[size - 1].Due.DayNumber, page[size - 1].Case, page[size - 1].Deadline)
+                : null
+        );
     }
 }
 
@@ -76,7 +151,11 @@ public sealed class DueDeadlineStore
 {
     private const long Lease = 60_000;
 
-    private static readonly Statement ReadNext = new("select min(next_at) from deadlines where next_at is not null and next_at <= $1 and (claimed_until is null or claimed_until < $2)", Long, Long);
+    private static readonly Statement ReadNext = new(
+        "select min(next_at) from deadlines where next_at is not null and next_at <= $1 and (claimed_until is null or claimed_until < $2)",
+        Long,
+        Long
+    );
 
     private readonly IDatabase database;
     private readonly TimeProvider time;
@@ -90,27 +169,50 @@ public sealed class DueDeadlineStore
             update deadlines set claimed_until = $2 where (case_id, deadline) in (select case_id, deadline from deadlines
             where next_at is not null and next_at <= $1 and (claimed_until is null or claimed_until < $3) order by next_at, case_id limit $4{database.SkipLocked})
             returning case_id, deadline, next_at
-            """, Long, Long, Long, Int);
+            """,
+            Long,
+            Long,
+            Long,
+            Int
+        );
     }
 
     /// <summary>Takes in hand what fell due by <paramref name="now"/> (case time), the earliest first. What is not acted on within a minute can be taken again.</summary>
-    public async Task<ImmutableArray<DueDeadline>> ClaimAsync(Instant now, int limit, CancellationToken cancel = default)
+    public async Task<ImmutableArray<DueDeadline>> ClaimAsync(
+        Instant now,
+        int limit,
+        CancellationToken cancel = default
+    )
     {
         var real = Instant.From(time.GetUtcNow()).Milliseconds;
-        return await database.RunAsync(async session =>
-        {
-            var due = new List<DueDeadline>();
-            await session.ReadAsync(new Query(claim.With(now, real + Lease, real, limit), row => due.Add(new(row.Case(0), row.Int(1), row.Instant(2)))));
-            await session.CommitAsync([]);
-            return due.OrderBy(row => row.At).ThenBy(row => row.Case.Value).ThenBy(row => row.Deadline).ToImmutableArray();
-        }, alone: true, cancel);
+        return await database.RunAsync(
+            async session =>
+            {
+                var due = new List<DueDeadline>();
+                await session.ReadAsync(
+                    new Query(claim.With(now, real + Lease, real, limit), row =>
+                        due.Add(new(row.Case(0), row.Int(1), row.Instant(2)))
+                    )
+                );
+                await session.CommitAsync([]);
+                return due.OrderBy(row => row.At)
+                    .ThenBy(row => row.Case.Value)
+                    .ThenBy(row => row.Deadline)
+                    .ToImmutableArray();
+            },
+            alone: true,
+            cancel
+        );
     }
 
     /// <summary>The earliest instant at or before <paramref name="now"/> for which something is left to do and nobody has it in hand; a movable clock goes from one to the next.</summary>
     public async Task<Instant?> NextAsync(Instant now, CancellationToken cancel = default)
     {
         Instant? next = null;
-        await database.ReadAsync(cancel, new Query(ReadNext.With(now, Instant.From(time.GetUtcNow())), row => next = row.InstantOrNull(0)));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadNext.With(now, Instant.From(time.GetUtcNow())), row => next = row.InstantOrNull(0))
+        );
         return next;
     }
 }

@@ -15,9 +15,12 @@ public abstract record FileSaving
     private FileSaving() { }
 
     public sealed record Saved(StoredFile File) : FileSaving;
+
     public sealed record TooLarge : FileSaving;
+
     /// <summary>Whoever sends it has sent very much of late.</summary>
     public sealed record TooMuch : FileSaving;
+
     /// <summary>Its content is none of the kinds that are taken; its name does not count.</summary>
     public sealed record WrongType : FileSaving;
 }
@@ -29,25 +32,64 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
     private static readonly TimeSpan OrphanAge = TimeSpan.FromDays(1);
 
     private static readonly Statement Begin = new(
-        "insert into files (id, name, type, size, sha256, uploaded_by, uploaded_at, class) values ($1, $2, $3, -1, '', $4, $5, 0)", Str, Str, Str, Int, Long);
-    private static readonly Statement AddPart = new("insert into file_parts (file_id, number, content) values ($1, $2, $3)", Str, Int, Bytes);
-    private static readonly Statement Finish = new("update files set size = $2, sha256 = $3 where id = $1", Str, Long, Str);
+        "insert into files (id, name, type, size, sha256, uploaded_by, uploaded_at, class) values ($1, $2, $3, -1, '', $4, $5, 0)",
+        Str,
+        Str,
+        Str,
+        Int,
+        Long
+    );
+    private static readonly Statement AddPart = new(
+        "insert into file_parts (file_id, number, content) values ($1, $2, $3)",
+        Str,
+        Int,
+        Bytes
+    );
+    private static readonly Statement Finish = new(
+        "update files set size = $2, sha256 = $3 where id = $1",
+        Str,
+        Long,
+        Str
+    );
     private static readonly Statement DropParts = new("delete from file_parts where file_id = $1", Str);
     private static readonly Statement Drop = new("delete from files where id = $1 and case_id is null", Str);
-    private static readonly Statement Find = new("select name, type, size, sha256, uploaded_by, case_id from files where id = $1 and size >= 0", Str);
+    private static readonly Statement Find = new(
+        "select name, type, size, sha256, uploaded_by, case_id from files where id = $1 and size >= 0",
+        Str
+    );
     private static readonly Statement OfCase = new("select id, name from files where case_id = $1 and size >= 0", Case);
-    private static readonly Statement ReadPart = new("select content from file_parts where file_id = $1 and number = $2", Str, Int);
-    private static readonly Statement Orphans = new("select id from files where case_id is null and uploaded_at < $1 and not exists (select 1 from imports where file = files.id) and not exists (select 1 from papers where file = files.id) limit 100", Long);
+    private static readonly Statement ReadPart = new(
+        "select content from file_parts where file_id = $1 and number = $2",
+        Str,
+        Int
+    );
+    private static readonly Statement Orphans = new(
+        "select id from files where case_id is null and uploaded_at < $1 and not exists (select 1 from imports where file = files.id) and not exists (select 1 from papers where file = files.id) limit 100",
+        Long
+    );
 
     /// <summary>Takes an upload as it comes, never whole in memory.</summary>
     /// <param name="anyType">whoever reads it says himself what he can read</param>
-    public async Task<FileSaving> SaveAsync(Stream content, string name, PersonId by, long largest, bool anyType = false, CancellationToken cancel = default)
+    public async Task<FileSaving> SaveAsync(
+        Stream content,
+        string name,
+        PersonId by,
+        long largest,
+        bool anyType = false,
+        CancellationToken cancel = default
+    )
     {
         var buffer = ArrayPool<byte>.Shared.Rent(PartSize);
         try
         {
-            var read = await content.ReadAtLeastAsync(buffer.AsMemory(0, PartSize), PartSize, throwOnEndOfStream: false, cancel);
-            if ((FileTypes.Of(buffer.AsSpan(0, read)) ?? (anyType ? FileTypes.Any : null)) is not { } type) return new FileSaving.WrongType();
+            var read = await content.ReadAtLeastAsync(
+                buffer.AsMemory(0, PartSize),
+                PartSize,
+                throwOnEndOfStream: false,
+                cancel
+            );
+            if ((FileTypes.Of(buffer.AsSpan(0, read)) ?? (anyType ? FileTypes.Any : null)) is not { } type)
+                return new FileSaving.WrongType();
             var id = Guid.CreateVersion7().ToString("N");
             name = FileTypes.CleanName(name);
             await database.WriteAsync([Begin.With(id, name, type, by, Instant.From(time.GetUtcNow()))], cancel);
@@ -56,14 +98,26 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
             for (var number = 0; read > 0; number++)
             {
                 size += read;
-                if ((size > largest ? new FileSaving.TooLarge() : allowances.TryTake(by, read) ? null : (FileSaving)new FileSaving.TooMuch()) is { } refused)
+                if (
+                    (
+                        size > largest ? new FileSaving.TooLarge()
+                        : allowances.TryTake(by, read) ? null
+                        : (FileSaving)new FileSaving.TooMuch()
+                    ) is
+                    { } refused
+                )
                 {
                     await database.WriteAsync([DropParts.With(id), Drop.With(id)], cancel);
                     return refused;
                 }
                 hash.AppendData(buffer, 0, read);
                 await database.WriteAsync([AddPart.With(id, number, buffer.AsSpan(0, read).ToArray())], cancel);
-                read = await content.ReadAtLeastAsync(buffer.AsMemory(0, PartSize), PartSize, throwOnEndOfStream: false, cancel);
+                read = await content.ReadAtLeastAsync(
+                    buffer.AsMemory(0, PartSize),
+                    PartSize,
+                    throwOnEndOfStream: false,
+                    cancel
+                );
             }
             var sha256 = Convert.ToHexStringLower(hash.GetHashAndReset());
             await database.WriteAsync([Finish.With(id, size, sha256)], cancel);
@@ -82,21 +136,30 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
         CaseId? @case = null;
         var by = default(PersonId);
         await database.ReadAsync(cancel, new Query(Find.With(id), row =>
-        {
-            file = new(id, row.Text(0), row.Long(2), row.Text(3), row.Text(1));
-            (by, @case) = (row.Person(4), row.CaseOrNull(5));
-        }));
-        if (file is null) return null;
-        if (@case is not { } linked) return by == scope.Person ? file : null;
+            {
+                file = new(id, row.Text(0), row.Long(2), row.Text(3), row.Text(1));
+                (by, @case) = (row.Person(4), row.CaseOrNull(5));
+            }));
+        if (file is null)
+            return null;
+        if (@case is not { } linked)
+            return by == scope.Person ? file : null;
         // whoever may read where it was handed in may read the file
-        return await cases.FindAsync(scope, linked, cancel) is { } found && found.Entries.Any(entry => CaseJson.Write(entry.Events).Contains(id, StringComparison.Ordinal)) ? file : null;
+        return
+            await cases.FindAsync(scope, linked, cancel) is { } found
+            && found.Entries.Any(entry => CaseJson.Write(entry.Events).Contains(id, StringComparison.Ordinal))
+            ? file
+            : null;
     }
 
     /// <summary>A scan that stands in a register of papers. Who may read the register is asked before.</summary>
     public async Task<StoredFile?> OfRegisterAsync(string id, CancellationToken cancel = default)
     {
         StoredFile? file = null;
-        await database.ReadAsync(cancel, new Query(Find.With(id), row => file = new(id, row.Text(0), row.Long(2), row.Text(3), row.Text(1))));
+        await database.ReadAsync(
+            cancel,
+            new Query(Find.With(id), row => file = new(id, row.Text(0), row.Long(2), row.Text(3), row.Text(1)))
+        );
         return file;
     }
 
@@ -114,8 +177,12 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
         for (long sent = 0, number = 0; sent < file.Size; number++)
         {
             byte[] part = [];
-            await database.ReadAsync(cancel, new Query(ReadPart.With(file.Id, (int)number), row => part = row.Bytes(0)));
-            if (part.Length == 0) throw new InvalidDataException($"Part {number} of file {file.Id} is missing.");
+            await database.ReadAsync(
+                cancel,
+                new Query(ReadPart.With(file.Id, (int)number), row => part = row.Bytes(0))
+            );
+            if (part.Length == 0)
+                throw new InvalidDataException($"Part {number} of file {file.Id} is missing.");
             await to.WriteAsync(part, cancel);
             sent += part.Length;
         }
@@ -131,10 +198,15 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
         while (true)
         {
             var orphans = new List<string>();
-            await database.ReadAsync(cancel, new Query(Orphans.With(Instant.From(time.GetUtcNow() - OrphanAge)), row => orphans.Add(row.Text(0))));
-            foreach (var id in orphans) await database.WriteAsync([DropParts.With(id), Drop.With(id)], cancel);
+            await database.ReadAsync(
+                cancel,
+                new Query(Orphans.With(Instant.From(time.GetUtcNow() - OrphanAge)), row => orphans.Add(row.Text(0)))
+            );
+            foreach (var id in orphans)
+                await database.WriteAsync([DropParts.With(id), Drop.With(id)], cancel);
             dropped += orphans.Count;
-            if (orphans.Count < 100) return dropped;
+            if (orphans.Count < 100)
+                return dropped;
         }
     }
 }
@@ -154,10 +226,15 @@ public static class FileTypes
 
     public static string? Of(ReadOnlySpan<byte> start)
     {
-        if (start.StartsWith((ReadOnlySpan<byte>)[0x89, (byte)'P', (byte)'N', (byte)'G', 0x0D, 0x0A, 0x1A, 0x0A])) return "image/png";
-        if (start.StartsWith((ReadOnlySpan<byte>)[0xFF, 0xD8, 0xFF])) return "image/jpeg";
+        if (start.StartsWith((ReadOnlySpan<byte>)[0x89, (byte)'P', (byte)'N', (byte)'G', 0x0D, 0x0A, 0x1A, 0x0A]))
+            return "image/png";
+        if (start.StartsWith((ReadOnlySpan<byte>)[0xFF, 0xD8, 0xFF]))
+            return "image/jpeg";
         if (start.StartsWith("PK\u0003\u0004"u8))
-            return start.IndexOf("mimetypeapplication/vnd.oasis.opendocument.text"u8) >= 0 ? Odt : start.IndexOf("word/"u8) >= 0 ? Docx : start.IndexOf("xl/"u8) >= 0 ? Xlsx : null;
+            return start.IndexOf("mimetypeapplication/vnd.oasis.opendocument.text"u8) >= 0 ? Odt
+                : start.IndexOf("word/"u8) >= 0 ? Docx
+                : start.IndexOf("xl/"u8) >= 0 ? Xlsx
+                : null;
         return start[..Math.Min(start.Length, BeforePdf)].IndexOf("%PDF-"u8) >= 0 ? "application/pdf" : null;
     }
 
@@ -165,7 +242,13 @@ public static class FileTypes
     public static string CleanName(string name)
     {
         var last = name.Replace('\\', '/').Split('/')[^1];
-        var clean = new string([.. Spelling.Of(last).Where(letter => !char.IsControl(letter) && letter is not ('<' or '>' or ':' or '"' or '|' or '?' or '*'))]).Trim(' ', '.');
+        var clean = new string([
+            .. Spelling
+                .Of(last)
+                .Where(letter =>
+                    !char.IsControl(letter) && letter is not ('<' or '>' or ':' or '"' or '|' or '?' or '*')
+                ),
+        ]).Trim(' ', '.');
         return clean.Length == 0 ? "tep" : Spelling.Shorten(clean, LongestName);
     }
 }

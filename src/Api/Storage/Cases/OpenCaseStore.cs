@@ -14,32 +14,58 @@ public readonly record struct OpenCaseNumber(PersonId? Person, OrganisationId Or
 /// <summary>Small questions about open cases, which commands ask before they change something.</summary>
 public sealed class OpenCaseStore(IDatabase database)
 {
-    private static readonly Statement OfProcedure = new($"select subject_kind, subject_person, organisation, number from {CaseRows.ForAnybody} c where procedure = $1 and status in ('running', 'suspended')", Str);
-    private static readonly Statement CountAt = new($"select count(*), count(parent) from {CaseRows.ForAnybody} c where organisation = $1 and status in ('running', 'suspended')", Int);
-    private static readonly Statement SubCasesAbout = new($"select id from {CaseRows.ForSystem} where subject_person = $1 and parent is not null and status in ('running', 'suspended') order by opened_at", Int);
-    private static readonly Statement CasesBelow = new($"select id from {CaseRows.ForAnybody} c where unit_path >= $1 and unit_path < $2 and status in ('running', 'suspended')", Str, Str);
-    private static readonly Statement Every = new($"select subject_name, id, case when status = 'running' then version end from {CaseRows.ForSystem}");
+    private static readonly Statement OfProcedure = new(
+        $"select subject_kind, subject_person, organisation, number from {CaseRows.ForAnybody} c where procedure = $1 and status in ('running', 'suspended')",
+        Str
+    );
+    private static readonly Statement CountAt = new(
+        $"select count(*), count(parent) from {CaseRows.ForAnybody} c where organisation = $1 and status in ('running', 'suspended')",
+        Int
+    );
+    private static readonly Statement SubCasesAbout = new(
+        $"select id from {CaseRows.ForSystem} where subject_person = $1 and parent is not null and status in ('running', 'suspended') order by opened_at",
+        Int
+    );
+    private static readonly Statement CasesBelow = new(
+        $"select id from {CaseRows.ForAnybody} c where unit_path >= $1 and unit_path < $2 and status in ('running', 'suspended')",
+        Str,
+        Str
+    );
+    private static readonly Statement Every = new(
+        $"select subject_name, id, case when status = 'running' then version end from {CaseRows.ForSystem}"
+    );
 
     /// <summary>Need-to-know cases are not among them.</summary>
-    public Task<List<OpenCaseNumber>> OfProcedureAsync(string procedure, CancellationToken cancel) => database.ListAsync(
-        OfProcedure.With(procedure),
-        row => new OpenCaseNumber(row.Text(0) == Subject.OrganisationKind ? null : row.PersonOrNull(1), row.Organisation(2), row.Text(3)),
-        cancel);
+    public Task<List<OpenCaseNumber>> OfProcedureAsync(string procedure, CancellationToken cancel) =>
+        database.ListAsync(
+            OfProcedure.With(procedure),
+            row => new OpenCaseNumber(
+                row.Text(0) == Subject.OrganisationKind ? null : row.PersonOrNull(1),
+                row.Organisation(2),
+                row.Text(3)
+            ),
+            cancel
+        );
 
     /// <summary>Need-to-know cases are not counted.</summary>
-    public Task<(long Open, long OfCampaigns)> CountAtAsync(OrganisationId organisation) => database.SingleAsync(CountAt.With(organisation), row => (row.Long(0), row.Long(1)));
+    public Task<(long Open, long OfCampaigns)> CountAtAsync(OrganisationId organisation) =>
+        database.SingleAsync(CountAt.With(organisation), row => (row.Long(0), row.Long(1)));
 
     /// <summary>Those of a unit and below. Need-to-know cases are not among them.</summary>
-    public Task<List<CaseId>> WithinAsync(string path) => database.ListAsync(CasesBelow.With(path, SubCaseStore.EndOf(path)), row => row.Case(0));
+    public Task<List<CaseId>> WithinAsync(string path) =>
+        database.ListAsync(CasesBelow.With(path, SubCaseStore.EndOf(path)), row => row.Case(0));
 
     /// <summary>What campaigns have opened about a member, also in secret. For the system: nobody is shown them.</summary>
-    public Task<List<CaseId>> SubCasesAboutAsync(PersonId person, CancellationToken cancel) => database.ListAsync(SubCasesAbout.With(person), row => row.Case(0), cancel);
+    public Task<List<CaseId>> SubCasesAboutAsync(PersonId person, CancellationToken cancel) =>
+        database.ListAsync(SubCasesAbout.With(person), row => row.Case(0), cancel);
 
     /// <summary>Every case, with its version while it runs. For the demo, which plays the officials.</summary>
     public Task<List<(string Subject, CaseId Id, int? RunningVersion)>> EveryAsync(CancellationToken cancel) =>
         database.ListAsync(Every.With(), row => (row.Text(0), row.Case(1), row.IntOrNull(2)), cancel);
 
     /// <summary>The whole states of cases that were found here. For the system: nobody is shown them.</summary>
-    public async Task<IReadOnlyDictionary<CaseId, CaseState>> StatesAsync(IEnumerable<CaseId> cases, CancellationToken cancel = default) =>
-        await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), cases);
+    public async Task<IReadOnlyDictionary<CaseId, CaseState>> StatesAsync(
+        IEnumerable<CaseId> cases,
+        CancellationToken cancel = default
+    ) => await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), cases);
 }

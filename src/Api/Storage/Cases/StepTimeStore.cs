@@ -21,17 +21,35 @@ public sealed class StepTimeStore(IDatabase database)
 
     /// <param name="scope">the eyes: cases that they may not know of are left out</param>
     /// <returns>in how many cases, and each handling in them</returns>
-    public async Task<(int Cases, ImmutableArray<StepTime> Times)> OfAsync(string version, ReadScope scope, DateOnly today, CancellationToken cancel = default)
+    public async Task<(int Cases, ImmutableArray<StepTime> Times)> OfAsync(
+        string version,
+        ReadScope scope,
+        DateOnly today,
+        CancellationToken cancel = default
+    )
     {
         List<CaseId> ids;
         await using (var db = database.Open())
-            ids = await db.CasesVisibleTo(scope).Where(row => row.DefinitionVersion == version).OrderByDescending(row => row.OpenedAt).Take(MostCases).Select(row => row.Id).ToListAsync(cancel);
+            ids = await db.CasesVisibleTo(scope)
+                .Where(row => row.DefinitionVersion == version)
+                .OrderByDescending(row => row.OpenedAt)
+                .Take(MostCases)
+                .Select(row => row.Id)
+                .ToListAsync(cancel);
         var times = ImmutableArray.CreateBuilder<StepTime>();
         foreach (var block in ids.Chunk(Block))
         {
             var cases = block.ToDictionary(id => id, _ => new List<CaseEntry>());
-            await database.ReadAsync(cancel, [.. block.Select(id => new Query(StoredCases.ReadEntries.With(id, int.MaxValue), row => cases[id].Add(Entries.Read(row))))]);
-            foreach (var entries in cases.Values) Add(entries, today, times);
+            await database.ReadAsync(
+                cancel,
+                [
+                    .. block.Select(id => new Query(StoredCases.ReadEntries.With(id, int.MaxValue), row =>
+                        cases[id].Add(Entries.Read(row))
+                    )),
+                ]
+            );
+            foreach (var entries in cases.Values)
+                Add(entries, today, times);
         }
         return (ids.Count, times.ToImmutable());
     }
@@ -43,22 +61,55 @@ public sealed class StepTimeStore(IDatabase database)
         // a step that is done in parts takes from the first opening to the last completion
         var begun = new Dictionary<string, DateOnly>();
         foreach (var entry in entries)
-            foreach (var @event in entry.Events)
-                switch (@event)
-                {
-                    case WorkItemOpened { Item: var next }: open[next.Id] = begun.TryGetValue(next.Step, out var first) ? next with { OpenedOn = first } : next; break;
-                    case WorkItemRedrawn redrawn: open[redrawn.Item.Id] = redrawn.Item; break;
-                    case DeadlineChanged { Deadline: { WorkItem: { } item, IsWait: false, Reminder: null } deadline }: due[item] = deadline.Due; break;
-                    case WorkItemClosed closed: open.Remove(closed.WorkItem); begun.Remove(closed.Step); break;
-                    case PartVoided voided: open.Remove(voided.WorkItem); break;
-                    case WorkItemCompleted { Next: not null } part when open.Remove(part.WorkItem, out var here): begun[part.Step] = here.OpenedOn; break;
-                    case TakenBack taken: open = taken.Before.WorkItems.ToDictionary(); break;
-                    case MigrationUndone undone: open = undone.Before.WorkItems.ToDictionary(); break;
-                    case WorkItemCompleted done when open.Remove(done.WorkItem, out var item):
-                        begun.Remove(done.Step);
-                        times.Add(new StepTime(done.Step, item.OpenedOn, done.On < item.OpenedOn ? item.OpenedOn : done.On, entry.Events.OfType<DeadlineEnded>().Any(ended => ended.Of == done.Step && ended.LateDays > 0)));
-                        break;
-                }
-        times.AddRange(open.Values.Select(item => new StepTime(item.Step, item.OpenedOn, null, due.TryGetValue(item.Id, out var day) && day < today)));
+        foreach (var @event in entry.Events)
+            switch (@event)
+            {
+                case WorkItemOpened { Item: var next }:
+                    open[next.Id] = begun.TryGetValue(next.Step, out var first) ? next with { OpenedOn = first } : next;
+                    break;
+                case WorkItemRedrawn redrawn:
+                    open[redrawn.Item.Id] = redrawn.Item;
+                    break;
+                case DeadlineChanged { Deadline: { WorkItem: { } item, IsWait: false, Reminder: null } deadline }:
+                    due[item] = deadline.Due;
+                    break;
+                case WorkItemClosed closed:
+                    open.Remove(closed.WorkItem);
+                    begun.Remove(closed.Step);
+                    break;
+                case PartVoided voided:
+                    open.Remove(voided.WorkItem);
+                    break;
+                case WorkItemCompleted { Next: not null } part when open.Remove(part.WorkItem, out var here):
+                    begun[part.Step] = here.OpenedOn;
+                    break;
+                case TakenBack taken:
+                    open = taken.Before.WorkItems.ToDictionary();
+                    break;
+                case MigrationUndone undone:
+                    open = undone.Before.WorkItems.ToDictionary();
+                    break;
+                case WorkItemCompleted done when open.Remove(done.WorkItem, out var item):
+                    begun.Remove(done.Step);
+                    times.Add(
+                        new StepTime(
+                            done.Step,
+                            item.OpenedOn,
+                            done.On < item.OpenedOn ? item.OpenedOn : done.On,
+                            entry
+                                .Events.OfType<DeadlineEnded>()
+                                .Any(ended => ended.Of == done.Step && ended.LateDays > 0)
+                        )
+                    );
+                    break;
+            }
+        times.AddRange(
+            open.Values.Select(item => new StepTime(
+                item.Step,
+                item.OpenedOn,
+                null,
+                due.TryGetValue(item.Id, out var day) && day < today
+            ))
+        );
     }
 }

@@ -7,7 +7,6 @@ namespace Procedures.Api.Storage.Database;
 public sealed class ConfigurationFaultException(string message, Exception? cause = null) : Exception(message, cause)
 {
     /// <summary>The same in both languages.</summary>
-    public ConfigurationFaultException(string vi, string en, Exception? cause = null) : this($"{vi}\n{en}", cause)
-    {
-    }
+    public ConfigurationFaultException(string vi, string en, Exception? cause = null)
+        : this($"{vi}\n{en}", cause) { }
 }

@@ -12,20 +12,24 @@ public static class Cursor
     public static string Write(params ReadOnlySpan<object> parts)
     {
         var text = new StringBuilder();
-        foreach (var part in parts) text.Append(CultureInfo.InvariantCulture, $"{part}\n");
+        foreach (var part in parts)
+            text.Append(CultureInfo.InvariantCulture, $"{part}\n");
         return Base64Url.EncodeToString(Encoding.UTF8.GetBytes(text.ToString()));
     }
 
     public static string[]? Read(string? cursor, int parts)
     {
-        if (string.IsNullOrEmpty(cursor) || cursor.Length > 2000 || !Base64Url.IsValid(cursor)) return null;
+        if (string.IsNullOrEmpty(cursor) || cursor.Length > 2000 || !Base64Url.IsValid(cursor))
+            return null;
         var read = Encoding.UTF8.GetString(Base64Url.DecodeFromChars(cursor)).Split('\n');
         // no database takes a NUL in a text
         return read.Length == parts + 1 && !read.Any(part => part.Contains('\0')) ? read[..parts] : null;
     }
 
     public static (long, string)? ReadPlace(string? cursor) =>
-        Read(cursor, 2) is { } parts && long.TryParse(parts[0], CultureInfo.InvariantCulture, out var number) ? (number, parts[1]) : null;
+        Read(cursor, 2) is { } parts && long.TryParse(parts[0], CultureInfo.InvariantCulture, out var number)
+            ? (number, parts[1])
+            : null;
 
     public static int Size(int asked) => Math.Clamp(asked, 1, 200);
 }
@@ -34,13 +38,16 @@ public static class Cursor
 internal sealed class SealedCursor(IDataProtectionProvider? protection)
 {
     // a host without pages keeps no keys, and its cursors are of no use to others
-    private readonly IDataProtector protector = (protection ?? new EphemeralDataProtectionProvider()).CreateProtector("storage.cursor");
+    private readonly IDataProtector protector = (protection ?? new EphemeralDataProtectionProvider()).CreateProtector(
+        "storage.cursor"
+    );
 
     public string Write(params ReadOnlySpan<object> parts) => protector.Protect(Cursor.Write(parts));
 
     public string[]? Read(string? cursor, int parts)
     {
-        if (string.IsNullOrEmpty(cursor) || cursor.Length > 4000) return null;
+        if (string.IsNullOrEmpty(cursor) || cursor.Length > 4000)
+            return null;
         try
         {
             return Cursor.Read(protector.Unprotect(cursor), parts);

@@ -7,5 +7,6 @@ public static class DatabaseFaults
 {
     /// <summary>Whether an exception says that the database did not answer, or refused to work.</summary>
     public static bool IsAway(Exception exception) =>
-        exception is DbException or DbUpdateException or TimeoutException || exception.InnerException is DbException or TimeoutException;
+        exception is DbException or DbUpdateException or TimeoutException
+        || exception.InnerException is DbException or TimeoutException;
 }

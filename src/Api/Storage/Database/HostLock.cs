@@ -23,7 +23,8 @@ internal static class HostLock
             {
                 return Take(full);
             }
-            catch (ConfigurationFaultException refused) when (refused.InnerException is IOException held && Held.Contains(held.HResult) && waited < Leaving)
+            catch (ConfigurationFaultException refused)
+                when (refused.InnerException is IOException held && Held.Contains(held.HResult) && waited < Leaving)
             {
                 await Task.Delay(Pause, cancel);
             }
@@ -41,13 +42,17 @@ internal static class HostLock
         {
             throw new ConfigurationFaultException(
                 $"Database:Sqlite: một máy chủ khác đang chạy trên {full}. Đề nghị dừng máy chủ đó trước, hoặc dùng PostgreSQL nếu cần nhiều máy chủ.",
-                $"Database:Sqlite: another host works on {full}. Stop it first; several hosts need PostgreSQL.", held);
+                $"Database:Sqlite: another host works on {full}. Stop it first; several hosts need PostgreSQL.",
+                held
+            );
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
             throw new ConfigurationFaultException(
                 $"Database:Sqlite: không ghi được vào thư mục của {full}. Đề nghị ghi tên tệp trong thư mục mà người dùng này ghi được. {refused.Message}",
-                $"Database:Sqlite: the folder of {full} cannot be written to. Name a file in a folder that this user may write to. {refused.Message}", refused);
+                $"Database:Sqlite: the folder of {full} cannot be written to. Name a file in a folder that this user may write to. {refused.Message}",
+                refused
+            );
         }
     }
 }

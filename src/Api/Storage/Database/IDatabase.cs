@@ -19,7 +19,8 @@ public interface IDatabase
     /// The same for a step alone that is found undone and run again if it is lost: its commit need not come to the disk by itself. A power cut may take the latest of such steps, and never half
     /// of one; the next commit of anybody else, and so whatever is done because of them, brings them there first.
     /// </summary>
-    Task<T> RunRepeatableAsync<T>(Func<ITransaction, Task<T>> step, CancellationToken cancel) => RunAsync(step, alone: true, cancel);
+    Task<T> RunRepeatableAsync<T>(Func<ITransaction, Task<T>> step, CancellationToken cancel) =>
+        RunAsync(step, alone: true, cancel);
 
     /// <summary>Reads, in one round trip where the database can.</summary>
     Task ReadAsync(CancellationToken cancel, params Query[] queries);
@@ -31,9 +32,7 @@ public interface IDatabase
     /// While a clock that can be moved goes through its days nobody waits for any single commit, and they need not come to the disk one by one: a power cut takes the latest of
     /// them, and never half of one. The first commit after it has ended brings all of them there.
     /// </summary>
-    void Hurry(bool on)
-    {
-    }
+    void Hurry(bool on) { }
 
     /// <summary>How many have had to share the database with others so far: while it grows, whoever writes a great deal writes less at a time.</summary>
     long Waited => 0;

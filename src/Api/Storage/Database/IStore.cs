@@ -9,14 +9,14 @@ internal interface IStore : IDatabase, IAsyncDisposable
     Task OwnAsync(CancellationToken cancel = default) => Task.CompletedTask;
 
     /// <summary>Whether there is a database of this product, of whatever version.</summary>
-    async Task<bool> ExistsAsync(CancellationToken cancel = default) => await SchemaVersion.ReadAsync(this, cancel) is not null;
+    async Task<bool> ExistsAsync(CancellationToken cancel = default) =>
+        await SchemaVersion.ReadAsync(this, cancel) is not null;
 
     /// <summary>Whether the schema is this program's.</summary>
     Task<bool> IsCurrentAsync(CancellationToken cancel = default);
 
     /// <summary>Brings the schema up to date.</summary>
     Task MigrateAsync(CancellationToken cancel = default);
-
 }
 
 /// <summary>Rows to import into a table, column by column as named.</summary>

@@ -8,6 +8,7 @@ internal sealed class JoinedCalls
 {
     /// <summary>So many rows go as lists; to make and to plan these is not worth it for fewer.</summary>
     private const int Many = 24;
+
     // few: each is a statement that every connection prepares
     private static readonly int[] Sizes = [8, 4, 2];
 
@@ -17,7 +18,8 @@ internal sealed class JoinedCalls
     public static List<Call> Of(IEnumerable<Call> calls)
     {
         var all = new JoinedCalls();
-        foreach (var call in calls) all.Add(call);
+        foreach (var call in calls)
+            all.Add(call);
         return all.Finish();
     }
 
@@ -29,14 +31,17 @@ internal sealed class JoinedCalls
             return;
         }
         var at = 0;
-        while (at < tables.Count && tables[at].Statement != call.Statement) at++;
-        if (at == tables.Count) tables.Add(new Table(call.Statement));
+        while (at < tables.Count && tables[at].Statement != call.Statement)
+            at++;
+        if (at == tables.Count)
+            tables.Add(new Table(call.Statement));
         tables[at].Add(call);
     }
 
     public List<Call> Finish()
     {
-        foreach (var table in tables) table.MoveTo(joined);
+        foreach (var table in tables)
+            table.MoveTo(joined);
         tables.Clear();
         return joined;
     }
@@ -52,20 +57,27 @@ internal sealed class JoinedCalls
         public void Add(Call row)
         {
             few.Add(row);
-            if (columns is null && few.Count < Many) return;
+            if (columns is null && few.Count < Many)
+                return;
             columns ??= Array.ConvertAll(statement.Columns, column => new ValueList(column));
             foreach (var one in few)
-                for (var i = 0; i < columns.Length; i++) columns[i].Add(one.Values[i]);
+                for (var i = 0; i < columns.Length; i++)
+                    columns[i].Add(one.Values[i]);
             few.Clear();
         }
 
         public void MoveTo(List<Call> calls)
         {
-            if (columns is not null) calls.Add(statement.OfLists().With([.. ValueList.Finish(columns)]));
-            for (var at = 0; at < few.Count;)
+            if (columns is not null)
+                calls.Add(statement.OfLists().With([.. ValueList.Finish(columns)]));
+            for (var at = 0; at < few.Count; )
             {
                 var size = Array.Find(Sizes, size => size <= few.Count - at);
-                calls.Add(size == 0 ? few[at] : statement.OfRows(size).With([.. few.Skip(at).Take(size).SelectMany(call => call.Values)]));
+                calls.Add(
+                    size == 0
+                        ? few[at]
+                        : statement.OfRows(size).With([.. few.Skip(at).Take(size).SelectMany(call => call.Values)])
+                );
                 at += Math.Max(size, 1);
             }
         }

@@ -10,17 +10,36 @@ internal sealed class ManyStatement(string sql, Column key, params Column[] othe
 {
     private static readonly int[] Sizes = [1, 10, 50, 200, Most];
 
-    private readonly Statement[] ofSize = [.. Sizes.Select(size => new Statement(
-        sql.Replace("$keys", string.Join(", ", Enumerable.Range(others.Length + 1, size).Select(number => $"${number}")), StringComparison.Ordinal), [.. others, .. Enumerable.Repeat(key, size)]))];
+    private readonly Statement[] ofSize =
+    [
+        .. Sizes.Select(size => new Statement(
+            sql.Replace(
+                "$keys",
+                string.Join(", ", Enumerable.Range(others.Length + 1, size).Select(number => $"${number}")),
+                StringComparison.Ordinal
+            ),
+            [.. others, .. Enumerable.Repeat(key, size)]
+        )),
+    ];
 
     /// <summary>So many keys go in one query; of more there are several.</summary>
     public const int Most = 500;
 
     /// <summary>Without a key there is nothing to ask.</summary>
     /// <param name="values">of the other parameters</param>
-    public IEnumerable<Query> Of<T>(IEnumerable<T> keys, Action<Row> each, params object?[] values) => keys.Distinct().Chunk(Most).Select(some =>
-    {
-        var at = Array.FindIndex(Sizes, size => size >= some.Length);
-        return new Query(ofSize[at].With([.. values, .. some.Concat(Enumerable.Repeat(some[^1], Sizes[at] - some.Length)).Cast<object?>()]), each);
-    });
+    public IEnumerable<Query> Of<T>(IEnumerable<T> keys, Action<Row> each, params object?[] values) =>
+        keys.Distinct()
+            .Chunk(Most)
+            .Select(some =>
+            {
+                var at = Array.FindIndex(Sizes, size => size >= some.Length);
+                return new Query(
+                    ofSize[at]
+                        .With([
+                            .. values,
+                            .. some.Concat(Enumerable.Repeat(some[^1], Sizes[at] - some.Length)).Cast<object?>(),
+                        ]),
+                    each
+                );
+            });
 }

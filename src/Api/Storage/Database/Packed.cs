@@ -18,6 +18,7 @@ internal static class Packed
 
     // the first byte counts them from 1; what is new is packed with the last
     private static readonly Way[] Ways = [new("packed-1"), new("packed-2")];
+
     // one for each core, so that nobody waits for another's; the bag has those of threads that were interrupted
     private static readonly Compressor?[] OfCore = new Compressor?[Environment.ProcessorCount];
     private static readonly ConcurrentBag<Compressor> Packers = [];
@@ -27,7 +28,8 @@ internal static class Packed
     public static byte[] Of(ReadOnlySpan<byte> text)
     {
         var core = Thread.GetCurrentProcessorId() % OfCore.Length;
-        var packer = Interlocked.Exchange(ref OfCore[core], null) ?? (Packers.TryTake(out var idle) ? idle : NewPacker());
+        var packer = Interlocked.Exchange(ref OfCore[core], null)
+            ?? (Packers.TryTake(out var idle) ? idle : NewPacker());
         var packed = ArrayPool<byte>.Shared.Rent(1 + Compressor.GetCompressBound(text.Length));
         try
         {
@@ -37,15 +39,20 @@ internal static class Packed
         finally
         {
             ArrayPool<byte>.Shared.Return(packed);
-            if (Interlocked.CompareExchange(ref OfCore[core], packer, null) is not null) Packers.Add(packer);
+            if (Interlocked.CompareExchange(ref OfCore[core], packer, null) is not null)
+                Packers.Add(packer);
         }
     }
 
     /// <summary>The text again, as UTF-8.</summary>
     public static ReadOnlySpan<byte> Open(byte[] packed)
     {
-        if (packed[0] is (byte)'[' or (byte)'{') return packed;
-        return (Ways.ElementAtOrDefault(packed[0] - 1) ?? throw new InvalidDataException($"Nobody here can read what was packed in way {packed[0]}.")).Open(packed.AsSpan(1));
+        if (packed[0] is (byte)'[' or (byte)'{')
+            return packed;
+        return (
+            Ways.ElementAtOrDefault(packed[0] - 1)
+            ?? throw new InvalidDataException($"Nobody here can read what was packed in way {packed[0]}.")
+        ).Open(packed.AsSpan(1));
     }
 
     private static Compressor NewPacker()
@@ -59,7 +66,8 @@ internal static class Packed
 
     private static byte[] Resource(string name)
     {
-        using var stream = typeof(Packed).Assembly.GetManifestResourceStream(name) ?? throw new InvalidOperationException($"The program comes without {name}.");
+        using var stream = typeof(Packed).Assembly.GetManifestResourceStream(name)
+            ?? throw new InvalidOperationException($"The program comes without {name}.");
         var bytes = new byte[stream.Length];
         stream.ReadExactly(bytes);
         return bytes;

@@ -18,14 +18,22 @@ internal sealed class PostgresLists : PgTypeInfoResolverFactory, IPgTypeInfoReso
 
     private sealed class Converter : PgStreamingConverter<ValueList>
     {
-        public override Size GetSize(SizeContext context, ValueList value, ref object? writeState) => value.Bytes.Length;
+        public override Size GetSize(SizeContext context, ValueList value, ref object? writeState) =>
+            value.Bytes.Length;
 
         public override void Write(PgWriter writer, ValueList value) => writer.WriteBytes(value.Bytes.Span);
 
-        public override ValueTask WriteAsync(PgWriter writer, ValueList value, CancellationToken cancellationToken = default) => writer.WriteBytesAsync(value.Bytes, cancellationToken);
+        public override ValueTask WriteAsync(
+            PgWriter writer,
+            ValueList value,
+            CancellationToken cancellationToken = default
+        ) => writer.WriteBytesAsync(value.Bytes, cancellationToken);
 
         public override ValueList Read(PgReader reader) => throw new NotSupportedException();
 
-        public override ValueTask<ValueList> ReadAsync(PgReader reader, CancellationToken cancellationToken = default) => throw new NotSupportedException();
+        public override ValueTask<ValueList> ReadAsync(
+            PgReader reader,
+            CancellationToken cancellationToken = default
+        ) => throw new NotSupportedException();
     }
 }

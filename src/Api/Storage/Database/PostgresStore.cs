@@ -15,10 +15,18 @@ internal sealed class PostgresStore : IStore
 {
     private static readonly Statement TakeNumbers = new(
         "insert into case_numbers (prefix, year, last) values ($1, $2, $3) on conflict (prefix, year) do update set last = case_numbers.last + $3 returning last",
-        Column.Str, Column.Int, Column.Int);
+        Column.Str,
+        Column.Int,
+        Column.Int
+    );
     private static readonly Call[] Begin = [new Statement("begin").With()];
+
     // the log is on the disk a moment later, and before any commit that waits for it
-    private static readonly Call[] BeginRepeatable = [.. Begin, new Statement("set local synchronous_commit = off").With()];
+    private static readonly Call[] BeginRepeatable =
+    [
+        .. Begin,
+        new Statement("set local synchronous_commit = off").With(),
+    ];
     private static readonly Call Commit = new Statement("commit").With();
     private static readonly Call Rollback = new Statement("rollback").With();
 
@@ -30,13 +38,23 @@ internal sealed class PostgresStore : IStore
     public PostgresStore(string connectionString, ICommandWatch? watch = null)
     {
         this.watch = watch;
-        var settings = new NpgsqlConnectionStringBuilder(connectionString) { MaxAutoPrepare = 120, AutoPrepareMinUsages = 2, NoResetOnClose = true, IncludeErrorDetail = false };
+        var settings = new NpgsqlConnectionStringBuilder(connectionString)
+        {
+            MaxAutoPrepare = 120,
+            AutoPrepareMinUsages = 2,
+            NoResetOnClose = true,
+            IncludeErrorDetail = false,
+        };
         var builder = new NpgsqlDataSourceBuilder(settings.ConnectionString);
 #pragma warning disable NPG9001 // plug-ins are experimental in Npgsql, and the only way to send a list as it is
         builder.AddTypeInfoResolverFactory(new PostgresLists());
 #pragma warning restore NPG9001
         source = builder.Build();
-        options = new DbContextOptionsBuilder<PostgresDb>().UseNpgsql(source).AddInterceptors(new WithoutNul()).UseQueryTrackingBehavior(QueryTrackingBehavior.NoTracking).Options;
+        options = new DbContextOptionsBuilder<PostgresDb>()
+            .UseNpgsql(source)
+            .AddInterceptors(new WithoutNul())
+            .UseQueryTrackingBehavior(QueryTrackingBehavior.NoTracking)
+            .Options;
     }
 
     public string SkipLocked => " for update skip locked";
@@ -46,9 +64,11 @@ internal sealed class PostgresStore : IStore
 
     public ProceduresDb Open() => new PostgresDb(options);
 
-    public Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, bool alone, CancellationToken cancel) => RunAsync(step, Begin, cancel);
+    public Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, bool alone, CancellationToken cancel) =>
+        RunAsync(step, Begin, cancel);
 
-    public Task<T> RunRepeatableAsync<T>(Func<ITransaction, Task<T>> step, CancellationToken cancel) => RunAsync(step, BeginRepeatable, cancel);
+    public Task<T> RunRepeatableAsync<T>(Func<ITransaction, Task<T>> step, CancellationToken cancel) =>
+        RunAsync(step, BeginRepeatable, cancel);
 
     private async Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, Call[] begin, CancellationToken cancel)
     {
@@ -81,19 +101,35 @@ internal sealed class PostgresStore : IStore
     {
         await using var connection = await source.OpenConnectionAsync();
         await using var transaction = await connection.BeginTransactionAsync();
-        await using var command = new NpgsqlCommand("select pg_advisory_xact_lock(hashtextextended($1, 0))", connection, transaction) { Parameters = { new() { Value = name } } };
+        await using var command = new NpgsqlCommand(
+            "select pg_advisory_xact_lock(hashtextextended($1, 0))",
+            connection,
+            transaction
+        )
+        {
+            Parameters = { new() { Value = name } },
+        };
         await command.ExecuteNonQueryAsync();
         return await work();
     }
 
-    public bool IsPassing(Exception exception) => exception is NpgsqlException { IsTransient: true } or TimeoutException
-        || exception is PostgresException { SqlState: PostgresErrorCodes.AdminShutdown or PostgresErrorCodes.CrashShutdown or PostgresErrorCodes.CannotConnectNow };
+    public bool IsPassing(Exception exception) =>
+        exception is NpgsqlException { IsTransient: true } or TimeoutException
+        || exception
+            is PostgresException
+            {
+                SqlState: PostgresErrorCodes.AdminShutdown
+                    or PostgresErrorCodes.CrashShutdown
+                    or PostgresErrorCodes.CannotConnectNow
+            };
 
-    public Task<bool> IsCurrentAsync(CancellationToken cancel) => SchemaVersion.IsCurrentAsync(this, SqlMigrations.Postgres, cancel);
+    public Task<bool> IsCurrentAsync(CancellationToken cancel) =>
+        SchemaVersion.IsCurrentAsync(this, SqlMigrations.Postgres, cancel);
 
     public async Task MigrateAsync(CancellationToken cancel)
     {
-        if (await IsCurrentAsync(cancel)) return;
+        if (await IsCurrentAsync(cancel))
+            return;
         await using var connection = await OpenOrCreateAsync(cancel);
         await SqlMigrations.Postgres.ApplyAsync(connection, cancel: cancel);
     }
@@ -118,13 +154,18 @@ internal sealed class PostgresStore : IStore
         await using var transaction = await connection.BeginTransactionAsync(cancel);
         foreach (var table in tables)
         {
-            await using var copy = await connection.BeginBinaryImportAsync($"copy {table.Name} ({string.Join(", ", table.Columns)}) from stdin (format binary)", cancel);
+            await using var copy = await connection.BeginBinaryImportAsync(
+                $"copy {table.Name} ({string.Join(", ", table.Columns)}) from stdin (format binary)",
+                cancel
+            );
             foreach (var row in table.Rows)
             {
                 await copy.StartRowAsync(cancel);
                 for (var i = 0; i < row.Length; i++)
-                    if (Value(row[i]) is { } value) await copy.WriteAsync(value, TypeOf(table.Types[i]), cancel);
-                    else await copy.WriteNullAsync(cancel);
+                    if (Value(row[i]) is { } value)
+                        await copy.WriteAsync(value, TypeOf(table.Types[i]), cancel);
+                    else
+                        await copy.WriteNullAsync(cancel);
             }
             await copy.CompleteAsync(cancel);
         }
@@ -135,17 +176,27 @@ internal sealed class PostgresStore : IStore
     // empty is read from end to end, also by statements that are planned now and used when it is large.
     public Task MeasureAsync(CancellationToken cancel) => MeasureAsync("pg_relation_size(oid) > 0", cancel);
 
-    public Task MeasureGrownAsync(CancellationToken cancel) => MeasureAsync("pg_relation_size(oid) > 0 and pg_relation_size(oid) >= 2 * relpages::bigint * current_setting('block_size')::bigint", cancel);
+    public Task MeasureGrownAsync(CancellationToken cancel) =>
+        MeasureAsync(
+            "pg_relation_size(oid) > 0 and pg_relation_size(oid) >= 2 * relpages::bigint * current_setting('block_size')::bigint",
+            cancel
+        );
 
     private async Task MeasureAsync(string which, CancellationToken cancel)
     {
         var tables = new List<string>();
-        await using (var filled = source.CreateCommand($"select quote_ident(relname) from pg_class where relnamespace = current_schema()::regnamespace and relkind = 'r' and {which}"))
+        await using (
+            var filled = source.CreateCommand(
+                $"select quote_ident(relname) from pg_class where relnamespace = current_schema()::regnamespace and relkind = 'r' and {which}"
+            )
+        )
         {
             await using var reader = await filled.ExecuteReaderAsync(cancel);
-            while (await reader.ReadAsync(cancel)) tables.Add(reader.GetString(0));
+            while (await reader.ReadAsync(cancel))
+                tables.Add(reader.GetString(0));
         }
-        if (tables.Count == 0) return;
+        if (tables.Count == 0)
+            return;
         await using var command = source.CreateCommand($"analyze {string.Join(", ", tables)}");
         await command.ExecuteNonQueryAsync(cancel);
     }
@@ -159,7 +210,8 @@ internal sealed class PostgresStore : IStore
         await using var reader = await batch.ExecuteReaderAsync(cancel);
         foreach (var query in queries)
         {
-            while (await reader.ReadAsync(cancel)) query.Each(new Row(reader));
+            while (await reader.ReadAsync(cancel))
+                query.Each(new Row(reader));
             await reader.NextResultAsync(cancel);
         }
     }
@@ -167,7 +219,8 @@ internal sealed class PostgresStore : IStore
     private async Task<int[]> WriteAsync(NpgsqlConnection connection, IEnumerable<Call> calls, CancellationToken cancel)
     {
         await using var batch = Batch(connection, calls);
-        if (batch.BatchCommands.Count == 0) return [];
+        if (batch.BatchCommands.Count == 0)
+            return [];
         try
         {
             await batch.ExecuteNonQueryAsync(cancel);
@@ -177,7 +230,8 @@ internal sealed class PostgresStore : IStore
             throw new LostRace(e);
         }
         var touched = new int[batch.BatchCommands.Count];
-        for (var i = 0; i < touched.Length; i++) touched[i] = batch.BatchCommands[i].RecordsAffected;
+        for (var i = 0; i < touched.Length; i++)
+            touched[i] = batch.BatchCommands[i].RecordsAffected;
         return touched;
     }
 
@@ -191,29 +245,48 @@ internal sealed class PostgresStore : IStore
             for (var i = 0; i < call.Values.Length; i++)
             {
                 var column = call.Statement.Columns[i];
-                command.Parameters.Add(call.Statement.ListsOf is not null ? new NpgsqlParameter { NpgsqlDbType = NpgsqlDbType.Array | TypeOf(column), Value = call.Values[i] }
-                    : new NpgsqlParameter { NpgsqlDbType = TypeOf(column), Value = Value(call.Values[i]) ?? DBNull.Value });
+                command.Parameters.Add(
+                    call.Statement.ListsOf is not null
+                        ? new NpgsqlParameter
+                        {
+                            NpgsqlDbType = NpgsqlDbType.Array | TypeOf(column),
+                            Value = call.Values[i],
+                        }
+                        : new NpgsqlParameter
+                        {
+                            NpgsqlDbType = TypeOf(column),
+                            Value = Value(call.Values[i]) ?? DBNull.Value,
+                        }
+                );
             }
             batch.BatchCommands.Add(command);
         }
-        watch?.Before(string.Join("; ", batch.BatchCommands.Cast<NpgsqlBatchCommand>().Select(command => command.CommandText)));
+        watch?.Before(
+            string.Join("; ", batch.BatchCommands.Cast<NpgsqlBatchCommand>().Select(command => command.CommandText))
+        );
         return batch;
     }
 
     private static object? Value(object? value) => value is CaseId id ? id.Value : Call.Plain(value);
 
-    private static NpgsqlDbType TypeOf(Column column) => column switch
-    {
-        Column.Case => NpgsqlDbType.Uuid,
-        Column.Int => NpgsqlDbType.Integer,
-        Column.Long => NpgsqlDbType.Bigint,
-        Column.Str => NpgsqlDbType.Text,
-        Column.Day => NpgsqlDbType.Date,
-        Column.Bytes => NpgsqlDbType.Bytea,
-        Column.Flag => NpgsqlDbType.Boolean,
-    };
+    private static NpgsqlDbType TypeOf(Column column) =>
+        column switch
+        {
+            Column.Case => NpgsqlDbType.Uuid,
+            Column.Int => NpgsqlDbType.Integer,
+            Column.Long => NpgsqlDbType.Bigint,
+            Column.Str => NpgsqlDbType.Text,
+            Column.Day => NpgsqlDbType.Date,
+            Column.Bytes => NpgsqlDbType.Bytea,
+            Column.Flag => NpgsqlDbType.Boolean,
+        };
 
-    private sealed class Session(PostgresStore store, NpgsqlConnection connection, Call[] begin, CancellationToken cancel) : ITransaction
+    private sealed class Session(
+        PostgresStore store,
+        NpgsqlConnection connection,
+        Call[] begin,
+        CancellationToken cancel
+    ) : ITransaction
     {
         private bool began;
 
@@ -237,11 +310,14 @@ internal sealed class PostgresStore : IStore
         }
 
         public Task<int[]> WriteAsync(IReadOnlyList<Call> calls) =>
-            began ? store.WriteAsync(connection, calls, cancel) : throw new InvalidOperationException("A step that writes ahead takes a number first.");
+            began
+                ? store.WriteAsync(connection, calls, cancel)
+                : throw new InvalidOperationException("A step that writes ahead takes a number first.");
 
         public async Task CommitAsync(IEnumerable<Call> calls)
         {
-            if (begin != BeginRepeatable) Interlocked.Increment(ref store.steps);
+            if (begin != BeginRepeatable)
+                Interlocked.Increment(ref store.steps);
             var joined = JoinedCalls.Of(calls);
             await store.WriteAsync(connection, began ? joined.Append(Commit) : joined, cancel);
             began = false;
@@ -250,7 +326,8 @@ internal sealed class PostgresStore : IStore
         /// <summary>A step that took a number and then was refused, or failed, gives it back.</summary>
         public async Task LeaveAsync()
         {
-            if (!began || connection.State != System.Data.ConnectionState.Open) return;
+            if (!began || connection.State != System.Data.ConnectionState.Open)
+                return;
             await store.WriteAsync(connection, [Rollback], CancellationToken.None);
         }
     }

@@ -3,7 +3,12 @@ namespace Procedures.Api.Storage.Database;
 /// <summary>The common case of reading: one statement, whose rows become a list.</summary>
 internal static class RowLists
 {
-    public static async Task<List<T>> ListAsync<T>(this IDatabase database, Call call, Func<Row, T> read, CancellationToken cancel = default)
+    public static async Task<List<T>> ListAsync<T>(
+        this IDatabase database,
+        Call call,
+        Func<Row, T> read,
+        CancellationToken cancel = default
+    )
     {
         var rows = new List<T>();
         await database.ReadAsync(cancel, new Query(call, row => rows.Add(read(row))));
@@ -18,8 +23,12 @@ internal static class RowLists
     }
 
     /// <summary>For a statement that always has one row, such as a count.</summary>
-    public static async Task<T> SingleAsync<T>(this IDatabase database, Call call, Func<Row, T> read, CancellationToken cancel = default) =>
-        (await database.ListAsync(call, read, cancel)).Single();
+    public static async Task<T> SingleAsync<T>(
+        this IDatabase database,
+        Call call,
+        Func<Row, T> read,
+        CancellationToken cancel = default
+    ) => (await database.ListAsync(call, read, cancel)).Single();
 
     public static async Task<bool> AnyAsync(this IDatabase database, Call call, CancellationToken cancel = default) =>
         (await database.ListAsync(call, _ => true, cancel)).Count > 0;

@@ -4,6 +4,11 @@ internal static class SearchPatterns
 {
     /// <summary>The words of a search, each as a LIKE pattern with \ before what LIKE would take for its own.</summary>
     public static IEnumerable<string> Of(string? query) =>
-        Folded.Of(query).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(8)
-            .Select(word => $"%{word.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("%", "\\%", StringComparison.Ordinal).Replace("_", "\\_", StringComparison.Ordinal)}%");
+        Folded
+            .Of(query)
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Take(8)
+            .Select(word =>
+                $"%{word.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("%", "\\%", StringComparison.Ordinal).Replace("_", "\\_", StringComparison.Ordinal)}%"
+            );
 }

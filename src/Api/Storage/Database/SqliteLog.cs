@@ -10,8 +10,10 @@ internal sealed class SqliteLog : IDisposable
 {
     // 16 MB: a page that many steps touch is written to its place once for all of them
     private const int Enough = 4_000;
+
     // 64 MB: a reader looks for each page in all of it
     private const int Most = 16_000;
+
     // whoever reads for longer, as a backup does, holds nobody up
     private const int LongestWait = 50;
 
@@ -20,8 +22,10 @@ internal sealed class SqliteLog : IDisposable
     private readonly Lock bringing = new();
     private readonly Thread thread;
     private volatile bool closed;
+
     // pages that were written since some were brought last; and since the log was begun anew
-    private int left, length;
+    private int left,
+        length;
 
     /// <param name="session">its own: no other thread uses it</param>
     public SqliteLog(SqliteSession session)
@@ -38,7 +42,8 @@ internal sealed class SqliteLog : IDisposable
         if (length >= Most)
         {
             // SQLite turns away whoever comes while another brings pages; a reader who was in the way is looked for again soon
-            lock (bringing) length = writer.Checkpoint(raw.SQLITE_CHECKPOINT_RESTART, LongestWait) ? 0 : Most - Enough;
+            lock (bringing)
+                length = writer.Checkpoint(raw.SQLITE_CHECKPOINT_RESTART, LongestWait) ? 0 : Most - Enough;
             Volatile.Write(ref left, 0);
         }
         else if (Interlocked.Add(ref left, pages) >= Enough)
@@ -60,6 +65,7 @@ internal sealed class SqliteLog : IDisposable
     private void Work()
     {
         while (waiting.WaitOne() && !closed)
-            lock (bringing) session.Checkpoint(raw.SQLITE_CHECKPOINT_PASSIVE, 0);
+            lock (bringing)
+                session.Checkpoint(raw.SQLITE_CHECKPOINT_PASSIVE, 0);
     }
 }

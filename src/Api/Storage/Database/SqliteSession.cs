@@ -10,12 +10,18 @@ namespace Procedures.Api.Storage.Database;
 /// </summary>
 internal sealed class SqliteSession : IDisposable
 {
-    private static readonly string[] Names = [.. Enumerable.Range(1, 2 * ManyStatement.Most).Select(i => "$" + i.ToString(CultureInfo.InvariantCulture))];
+    private static readonly string[] Names =
+    [
+        .. Enumerable.Range(1, 2 * ManyStatement.Most).Select(i => "$" + i.ToString(CultureInfo.InvariantCulture)),
+    ];
 
-    private static readonly Call Begin = new Statement("begin").With(), Commit = new Statement("commit").With();
+    private static readonly Call Begin = new Statement("begin").With(),
+        Commit = new Statement("commit").With();
     private static readonly object Unknown = new();
+
     // milliseconds
     private const int LongestWait = 10_000;
+
     // SQLITE_DBSTATUS_CACHE_WRITE
     private const int PagesWritten = 9;
     private const int RowsAtOnce = 25;
@@ -35,7 +41,8 @@ internal sealed class SqliteSession : IDisposable
         // A commit is on the disk before anybody is answered; readers never wait for the writer.
         // Pages come from the log to their places by SqliteLog.
         using var settings = connection.CreateCommand();
-        settings.CommandText = $"pragma journal_mode = wal; pragma synchronous = full; pragma wal_autocheckpoint = 0; pragma busy_timeout = {LongestWait.ToString(CultureInfo.InvariantCulture)}; pragma cache_size = -{cache.ToString(CultureInfo.InvariantCulture)}; pragma temp_store = memory;";
+        settings.CommandText =
+            $"pragma journal_mode = wal; pragma synchronous = full; pragma wal_autocheckpoint = 0; pragma busy_timeout = {LongestWait.ToString(CultureInfo.InvariantCulture)}; pragma cache_size = -{cache.ToString(CultureInfo.InvariantCulture)}; pragma temp_store = memory;";
         settings.ExecuteNonQuery();
     }
 
@@ -44,7 +51,8 @@ internal sealed class SqliteSession : IDisposable
         foreach (var query in queries)
         {
             using var reader = Bind(query.Call).ExecuteReader();
-            while (reader.Read()) query.Each(new Row(reader));
+            while (reader.Read())
+                query.Each(new Row(reader));
         }
     }
 
@@ -80,7 +88,8 @@ internal sealed class SqliteSession : IDisposable
         for (var i = 0; i < call.Values.Length; i++)
         {
             // rows of one table that come one after the other have most in common, and a statement keeps what it was given; bytes may have been changed in their place
-            if (call.Statement.Columns[i] != Column.Bytes && Equals(bound[i], call.Values[i])) continue;
+            if (call.Statement.Columns[i] != Column.Bytes && Equals(bound[i], call.Values[i]))
+                continue;
             bound[i] = Unknown;
             Check(SqliteValues.Bind(statement, places[i], Call.Plain(call.Values[i])));
             bound[i] = call.Values[i];
@@ -92,7 +101,12 @@ internal sealed class SqliteSession : IDisposable
     private int Run(Statement one, object?[] lists)
     {
         // of each column where its next value stands, and the one that the statement still has in that place
-        var (count, touched, next, kept) = (((ValueList)lists[0]!).Count, 0, new int[lists.Length], new int[lists.Length]);
+        var (count, touched, next, kept) = (
+            ((ValueList)lists[0]!).Count,
+            0,
+            new int[lists.Length],
+            new int[lists.Length]
+        );
         Array.Fill(next, ValueList.First);
         for (var (row, before) = (0, 0); row < count; row += before)
         {
@@ -105,7 +119,10 @@ internal sealed class SqliteSession : IDisposable
                 {
                     var entry = list.At(at);
                     var old = rows == before ? list.At(was) : [];
-                    if (!entry.SequenceEqual(old)) Check(SqliteValues.Bind(statement, places[i * lists.Length + column], one.Columns[column], entry));
+                    if (!entry.SequenceEqual(old))
+                        Check(
+                            SqliteValues.Bind(statement, places[i * lists.Length + column], one.Columns[column], entry)
+                        );
                     (at, was) = (at + entry.Length, was + old.Length);
                 }
                 (kept[column], next[column]) = (next[column], at);
@@ -115,17 +132,29 @@ internal sealed class SqliteSession : IDisposable
         return touched;
     }
 
-    private Prepared Prepare(Statement statement) => writes.TryGetValue(statement, out var prepared) ? prepared : writes[statement] = Prepare(statement.Sql, statement.Columns.Length);
+    private Prepared Prepare(Statement statement) =>
+        writes.TryGetValue(statement, out var prepared)
+            ? prepared
+            : writes[statement] = Prepare(statement.Sql, statement.Columns.Length);
 
     // "or fail": SQLite keeps no copy of each page to take back this one statement, for the whole step is taken back when it fails
-    private Prepared PrepareRows(Statement one, int rows) => listed.TryGetValue((one, rows), out var prepared) ? prepared
-        : listed[(one, rows)] = Prepare(one.OfRows(rows).Sql.Replace("insert into", "insert or fail into", StringComparison.Ordinal), one.Columns.Length * rows);
+    private Prepared PrepareRows(Statement one, int rows) =>
+        listed.TryGetValue((one, rows), out var prepared)
+            ? prepared
+            : listed[(one, rows)] = Prepare(
+                one.OfRows(rows).Sql.Replace("insert into", "insert or fail into", StringComparison.Ordinal),
+                one.Columns.Length * rows
+            );
 
     private Prepared Prepare(string sql, int parameters)
     {
         Check(raw.sqlite3_prepare_v2(connection.Handle, sql, out var made));
         // SQLite numbers $2 before $1 where it stands first
-        return new(made, [.. Names.Take(parameters).Select(name => raw.sqlite3_bind_parameter_index(made, name))], new object?[parameters]);
+        return new(
+            made,
+            [.. Names.Take(parameters).Select(name => raw.sqlite3_bind_parameter_index(made, name))],
+            new object?[parameters]
+        );
     }
 
     private int Step(sqlite3_stmt statement)
@@ -142,7 +171,8 @@ internal sealed class SqliteSession : IDisposable
     }
 
     /// <summary>So many pages have gone to the log since it was asked last.</summary>
-    public int TakeWritten() => raw.sqlite3_db_status(connection.Handle, PagesWritten, out var pages, out _, 1) == raw.SQLITE_OK ? pages : 0;
+    public int TakeWritten() =>
+        raw.sqlite3_db_status(connection.Handle, PagesWritten, out var pages, out _, 1) == raw.SQLITE_OK ? pages : 0;
 
     /// <summary>Brings pages of the log to their places: all of them, or as many as others leave it within that time. What it cannot bring is as safe in the log.</summary>
     /// <param name="wait">milliseconds</param>
@@ -165,8 +195,10 @@ internal sealed class SqliteSession : IDisposable
 
     public void Dispose()
     {
-        foreach (var command in prepared.Values) command.Dispose();
-        foreach (var write in writes.Values.Concat(listed.Values)) write.Statement.Dispose();
+        foreach (var command in prepared.Values)
+            command.Dispose();
+        foreach (var write in writes.Values.Concat(listed.Values))
+            write.Statement.Dispose();
         connection.Dispose();
     }
 
@@ -176,30 +208,39 @@ internal sealed class SqliteSession : IDisposable
         {
             command = connection.CreateCommand();
             command.CommandText = call.Statement.Sql;
-            for (var i = 0; i < call.Statement.Columns.Length; i++) command.Parameters.Add(new SqliteParameter(Names[i], TypeOf(call.Statement.Columns[i])));
+            for (var i = 0; i < call.Statement.Columns.Length; i++)
+                command.Parameters.Add(new SqliteParameter(Names[i], TypeOf(call.Statement.Columns[i])));
             prepared.Add(call.Statement, command);
         }
-        for (var i = 0; i < call.Values.Length; i++) command.Parameters[i].Value = Value(call.Values[i]);
+        for (var i = 0; i < call.Values.Length; i++)
+            command.Parameters[i].Value = Value(call.Values[i]);
         watch?.Before(call.Statement.Sql);
         return command;
     }
 
     private void Check(int result)
     {
-        if (result != raw.SQLITE_OK) throw Failed(result);
+        if (result != raw.SQLITE_OK)
+            throw Failed(result);
     }
 
     private SqliteException Failed(int result) =>
-        new(raw.sqlite3_errmsg(connection.Handle).utf8_to_string(), result & 0xFF, raw.sqlite3_extended_errcode(connection.Handle));
+        new(
+            raw.sqlite3_errmsg(connection.Handle).utf8_to_string(),
+            result & 0xFF,
+            raw.sqlite3_extended_errcode(connection.Handle)
+        );
 
-    private static object Value(object? value) => value is CaseId id ? id.Value.ToByteArray(bigEndian: true) : Call.Plain(value) ?? DBNull.Value;
+    private static object Value(object? value) =>
+        value is CaseId id ? id.Value.ToByteArray(bigEndian: true) : Call.Plain(value) ?? DBNull.Value;
 
-    private static SqliteType TypeOf(Column column) => column switch
-    {
-        Column.Case or Column.Bytes => SqliteType.Blob,
-        Column.Int or Column.Long or Column.Flag => SqliteType.Integer,
-        Column.Str or Column.Day => SqliteType.Text,
-    };
+    private static SqliteType TypeOf(Column column) =>
+        column switch
+        {
+            Column.Case or Column.Bytes => SqliteType.Blob,
+            Column.Int or Column.Long or Column.Flag => SqliteType.Integer,
+            Column.Str or Column.Day => SqliteType.Text,
+        };
 
     /// <param name="Bound">the values of the last time; at first all are null, as in the statement</param>
     private sealed record Prepared(sqlite3_stmt Statement, int[] Places, object?[] Bound);

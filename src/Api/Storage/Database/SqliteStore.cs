@@ -11,7 +11,8 @@ namespace Procedures.Api.Storage.Database;
 /// </summary>
 internal sealed class SqliteStore : IStore
 {
-    private readonly string connectionString, pooled;
+    private readonly string connectionString,
+        pooled;
     private readonly ICommandWatch? watch;
     private readonly DbContextOptions<SqliteDb> options;
     private readonly ConcurrentBag<SqliteSession> readers = [];
@@ -29,12 +30,24 @@ internal sealed class SqliteStore : IStore
     public SqliteStore(string file, ICommandWatch? watch = null)
     {
         (File, this.watch) = (file, watch);
-        var builder = new SqliteConnectionStringBuilder { DataSource = file, Pooling = false, DefaultTimeout = 10 };
+        var builder = new SqliteConnectionStringBuilder
+        {
+            DataSource = file,
+            Pooling = false,
+            DefaultTimeout = 10,
+        };
         connectionString = builder.ConnectionString;
         pooled = new SqliteConnectionStringBuilder { DataSource = file, DefaultTimeout = 10 }.ConnectionString;
-        options = new DbContextOptionsBuilder<SqliteDb>().UseSqlite(pooled)
-            .UseQueryTrackingBehavior(QueryTrackingBehavior.NoTracking).Options;
-        writer = new(() => new SqliteWriter(new SqliteSession(connectionString, cache: 16_000, watch), new SqliteLog(new SqliteSession(connectionString))));
+        options = new DbContextOptionsBuilder<SqliteDb>()
+            .UseSqlite(pooled)
+            .UseQueryTrackingBehavior(QueryTrackingBehavior.NoTracking)
+            .Options;
+        writer = new(() =>
+            new SqliteWriter(
+                new SqliteSession(connectionString, cache: 16_000, watch),
+                new SqliteLog(new SqliteSession(connectionString))
+            )
+        );
     }
 
     internal long Commits => writer.Value.Commits;
@@ -55,7 +68,8 @@ internal sealed class SqliteStore : IStore
 
     public async Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, bool alone, CancellationToken cancel)
     {
-        if (alone) return await writer.Value.AloneAsync(step);
+        if (alone)
+            return await writer.Value.AloneAsync(step);
         var reader = Take();
         try
         {
@@ -67,7 +81,8 @@ internal sealed class SqliteStore : IStore
         }
     }
 
-    public Task<T> RunRepeatableAsync<T>(Func<ITransaction, Task<T>> step, CancellationToken cancel) => writer.Value.AloneAsync(step, repeatable: true);
+    public Task<T> RunRepeatableAsync<T>(Func<ITransaction, Task<T>> step, CancellationToken cancel) =>
+        writer.Value.AloneAsync(step, repeatable: true);
 
     public Task ReadAsync(CancellationToken cancel, params Query[] queries)
     {
@@ -83,7 +98,8 @@ internal sealed class SqliteStore : IStore
         }
     }
 
-    public Task<int[]> WriteAsync(IReadOnlyList<Call> calls, CancellationToken cancel) => writer.Value.WriteAsync(calls);
+    public Task<int[]> WriteAsync(IReadOnlyList<Call> calls, CancellationToken cancel) =>
+        writer.Value.WriteAsync(calls);
 
     public void Hurry(bool on) => writer.Value.Hurries = on;
 
@@ -94,9 +110,11 @@ internal sealed class SqliteStore : IStore
     /// <summary>Opening a file that is not there makes it, and one that is empty is written to.</summary>
     public bool IsThere => new FileInfo(File) is { Exists: true, Length: > 0 };
 
-    public async Task<bool> ExistsAsync(CancellationToken cancel) => IsThere && await SchemaVersion.ReadAsync(this, cancel) is not null;
+    public async Task<bool> ExistsAsync(CancellationToken cancel) =>
+        IsThere && await SchemaVersion.ReadAsync(this, cancel) is not null;
 
-    public async Task<bool> IsCurrentAsync(CancellationToken cancel) => IsThere && await SchemaVersion.IsCurrentAsync(this, SqlMigrations.Sqlite, cancel);
+    public async Task<bool> IsCurrentAsync(CancellationToken cancel) =>
+        IsThere && await SchemaVersion.IsCurrentAsync(this, SqlMigrations.Sqlite, cancel);
 
     /// <summary>Writes the database of this moment into an empty file; steps go on meanwhile.</summary>
     public async Task SaveAsync(string into, CancellationToken cancel)
@@ -112,7 +130,8 @@ internal sealed class SqliteStore : IStore
 
     public async Task MigrateAsync(CancellationToken cancel)
     {
-        if (await IsCurrentAsync(cancel)) return;
+        if (await IsCurrentAsync(cancel))
+            return;
         // nobody may work on it meanwhile
         await using var alone = owned is null ? await HostLock.TakeAsync(File, cancel) : null;
         await using var connection = new SqliteConnection(connectionString);
@@ -122,7 +141,8 @@ internal sealed class SqliteStore : IStore
         await SqlMigrations.Sqlite.ApplyAsync(connection, cancel: cancel);
     }
 
-    public Task ImportAsync(IReadOnlyList<ImportTable> tables, CancellationToken cancel) => writer.Value.ImportAsync(tables);
+    public Task ImportAsync(IReadOnlyList<ImportTable> tables, CancellationToken cancel) =>
+        writer.Value.ImportAsync(tables);
 
     // every row of an index is looked at: with a limit it takes a state that half the people have for a rare one
     public Task MeasureAsync(CancellationToken cancel) => MeasureAsync("analyze");
@@ -130,15 +150,39 @@ internal sealed class SqliteStore : IStore
     public async Task MeasureGrownAsync(CancellationToken cancel)
     {
         var (known, grown) = (new Dictionary<string, long>(), new List<string>());
-        await ReadAsync(cancel, new Query(new Statement("select name, 0 from sqlite_master where type = 'table' and name not like 'sqlite%'").With(), row => known.Add(row.Text(0), 0)));
+        await ReadAsync(
+            cancel,
+            new Query(
+                new Statement(
+                    "select name, 0 from sqlite_master where type = 'table' and name not like 'sqlite%'"
+                ).With(),
+                row => known.Add(row.Text(0), 0)
+            )
+        );
         // it is there once anything was measured
-        await ReadAsync(cancel, new Query(new Statement("select 1 from sqlite_master where name = 'sqlite_stat1'").With(), _ => grown.Add("sqlite_stat1")));
-        if (grown.Remove("sqlite_stat1")) await ReadAsync(cancel, new Query(new Statement("select tbl, max(cast(stat as integer)) from sqlite_stat1 group by tbl").With(), row => known[row.Text(0)] = row.Long(1)));
+        await ReadAsync(
+            cancel,
+            new Query(new Statement("select 1 from sqlite_master where name = 'sqlite_stat1'").With(), _ =>
+                grown.Add("sqlite_stat1")
+            )
+        );
+        if (grown.Remove("sqlite_stat1"))
+            await ReadAsync(
+                cancel,
+                new Query(
+                    new Statement("select tbl, max(cast(stat as integer)) from sqlite_stat1 group by tbl").With(),
+                    row => known[row.Text(0)] = row.Long(1)
+                )
+            );
         // rows are numbered as they come, so that the last number says how many there are and costs nothing
-        await ReadAsync(cancel, [.. known.Select(table => new Query(new Statement($"select max(rowid) from \"{table.Key}\"").With(), row =>
-        {
-            if (!row.IsNull(0) && row.Long(0) >= 2 * table.Value) grown.Add(table.Key);
-        }))]);
+        await ReadAsync(
+            cancel,
+            [.. known.Select(table => new Query(new Statement($"select max(rowid) from \"{table.Key}\"").With(), row =>
+                {
+                    if (!row.IsNull(0) && row.Long(0) >= 2 * table.Value)
+                        grown.Add(table.Key);
+                }))]
+        );
         // whoever writes waits for one table at a time
         await MeasureAsync([.. grown.Select(table => $"analyze \"{table}\"")]);
     }
@@ -146,11 +190,14 @@ internal sealed class SqliteStore : IStore
     public async ValueTask DisposeAsync()
     {
         // the container knows it by two interfaces, and disposes of it for each
-        if (isDisposed) return;
+        if (isDisposed)
+            return;
         isDisposed = true;
-        if (writer.IsValueCreated) await writer.Value.DisposeAsync();
+        if (writer.IsValueCreated)
+            await writer.Value.DisposeAsync();
         CloseIdle();
-        if (owned is not null) await owned.DisposeAsync();
+        if (owned is not null)
+            await owned.DisposeAsync();
     }
 
     /// <summary>Looks again at tables that have become ten times as large.</summary>
@@ -161,20 +208,23 @@ internal sealed class SqliteStore : IStore
 
     private async Task MeasureAsync(params IEnumerable<string> statements)
     {
-        foreach (var statement in statements) await writer.Value.MeasureAsync(statement);
+        foreach (var statement in statements)
+            await writer.Value.MeasureAsync(statement);
         // open connections go on with the sizes that they read first
         CloseIdle();
     }
 
     private void CloseIdle()
     {
-        while (readers.TryTake(out var reader)) reader.Dispose();
+        while (readers.TryTake(out var reader))
+            reader.Dispose();
         // a pool is found by the very text of its connection string; what stays open keeps its log beside the file
         using var last = new SqliteConnection(pooled);
         SqliteConnection.ClearPool(last);
     }
 
-    private SqliteSession Take() => readers.TryTake(out var reader) ? reader : new SqliteSession(connectionString, watch: watch);
+    private SqliteSession Take() =>
+        readers.TryTake(out var reader) ? reader : new SqliteSession(connectionString, watch: watch);
 
     /// <summary>A step that reads here and hands its rows to the writer.</summary>
     private sealed class Outside(SqliteSession reader, SqliteWriter writer) : ITransaction
@@ -185,9 +235,11 @@ internal sealed class SqliteStore : IStore
             return Task.CompletedTask;
         }
 
-        public Task<int> TakeNumbersAsync(string prefix, int year, int count) => throw new InvalidOperationException("A step that takes a number runs alone.");
+        public Task<int> TakeNumbersAsync(string prefix, int year, int count) =>
+            throw new InvalidOperationException("A step that takes a number runs alone.");
 
-        public Task<int[]> WriteAsync(IReadOnlyList<Call> calls) => throw new InvalidOperationException("A step that writes ahead runs alone.");
+        public Task<int[]> WriteAsync(IReadOnlyList<Call> calls) =>
+            throw new InvalidOperationException("A step that writes ahead runs alone.");
 
         public Task CommitAsync(IEnumerable<Call> calls) => writer.WriteAsync([.. calls]);
     }

@@ -18,19 +18,26 @@ internal sealed class SqliteWriter : IAsyncDisposable
     private static readonly Call RollbackPiece = new Statement("rollback to piece").With();
     private static readonly Statement TakeNumbers = new(
         "insert into case_numbers (prefix, year, last) values ($1, $2, $3) on conflict (prefix, year) do update set last = case_numbers.last + $3 returning last",
-        Column.Str, Column.Int, Column.Int);
+        Column.Str,
+        Column.Int,
+        Column.Int
+    );
 
     private readonly SqliteSession session;
     private readonly SqliteLog log;
     private readonly Lock turn = new();
     private readonly Queue<IPiece> queue = [];
     private readonly List<IPiece> done = new(MostInOneCommit);
+
     // does not spin: while it waits, the cores belong to the steps
     private readonly AutoResetEvent waiting = new(false);
     private readonly Thread thread;
+
     // under the turn: whether somebody writes, and whether anybody may come
-    private bool busy, closed;
+    private bool busy,
+        closed;
     private volatile bool hurries;
+
     // as the connection was told last
     private bool hurried;
 
@@ -51,7 +58,8 @@ internal sealed class SqliteWriter : IAsyncDisposable
     {
         get
         {
-            lock (turn) return queue.Count;
+            lock (turn)
+                return queue.Count;
         }
     }
 
@@ -62,45 +70,56 @@ internal sealed class SqliteWriter : IAsyncDisposable
         thread.Start();
     }
 
-    public Task<int[]> WriteAsync(IReadOnlyList<Call> calls) => EnqueueAsync(session =>
-    {
-        var touched = new int[calls.Count];
-        for (var i = 0; i < touched.Length; i++) touched[i] = session.Execute(calls[i]);
-        return (touched, true);
-    });
+    public Task<int[]> WriteAsync(IReadOnlyList<Call> calls) =>
+        EnqueueAsync(session =>
+        {
+            var touched = new int[calls.Count];
+            for (var i = 0; i < touched.Length; i++)
+                touched[i] = session.Execute(calls[i]);
+            return (touched, true);
+        });
 
     /// <summary>Runs a whole step here, between the others: it may take numbers, and it sees everything that was done before it.</summary>
     /// <param name="repeatable">it would be run again if it was lost, and is not waited for until it is on the disk</param>
-    public Task<T> AloneAsync<T>(Func<ITransaction, Task<T>> step, bool repeatable = false) => EnqueueAsync(session =>
-    {
-        var inside = new Inside(session);
-        return (step(inside).GetAwaiter().GetResult(), inside.Committed);
-    }, repeatable);
+    public Task<T> AloneAsync<T>(Func<ITransaction, Task<T>> step, bool repeatable = false) =>
+        EnqueueAsync(
+            session =>
+            {
+                var inside = new Inside(session);
+                return (step(inside).GetAwaiter().GetResult(), inside.Committed);
+            },
+            repeatable
+        );
 
-    public Task ImportAsync(IReadOnlyList<ImportTable> tables) => EnqueueAsync(session =>
-    {
-        foreach (var table in tables)
+    public Task ImportAsync(IReadOnlyList<ImportTable> tables) =>
+        EnqueueAsync(session =>
         {
-            var insert = new Statement(
-                $"insert into {table.Name} ({string.Join(", ", table.Columns)}) values ({string.Join(", ", Enumerable.Range(1, table.Columns.Length).Select(i => $"${i}"))})",
-                table.Types);
-            foreach (var row in table.Rows) session.Execute(new Call(insert, row));
-        }
-        return (0, true);
-    });
+            foreach (var table in tables)
+            {
+                var insert = new Statement(
+                    $"insert into {table.Name} ({string.Join(", ", table.Columns)}) values ({string.Join(", ", Enumerable.Range(1, table.Columns.Length).Select(i => $"${i}"))})",
+                    table.Types
+                );
+                foreach (var row in table.Rows)
+                    session.Execute(new Call(insert, row));
+            }
+            return (0, true);
+        });
 
-    public Task MeasureAsync(string statement) => EnqueueAsync(session =>
-    {
-        session.Execute(statement);
-        return (0, true);
-    });
+    public Task MeasureAsync(string statement) =>
+        EnqueueAsync(session =>
+        {
+            session.Execute(statement);
+            return (0, true);
+        });
 
     public ValueTask DisposeAsync()
     {
         lock (turn)
         {
             closed = true;
-            if (!busy) waiting.Set();
+            if (!busy)
+                waiting.Set();
         }
         thread.Join();
         log.Dispose();
@@ -114,7 +133,8 @@ internal sealed class SqliteWriter : IAsyncDisposable
         var piece = new Piece<T>(work, repeatable);
         lock (turn)
         {
-            if (closed) return Task.FromException<T>(new ObjectDisposedException(nameof(SqliteWriter)));
+            if (closed)
+                return Task.FromException<T>(new ObjectDisposedException(nameof(SqliteWriter)));
             queue.Enqueue(piece);
             if (busy)
             {
@@ -133,8 +153,10 @@ internal sealed class SqliteWriter : IAsyncDisposable
     {
         lock (turn)
         {
-            if (queue.Count == 0) busy = false;
-            if (busy || closed) waiting.Set();
+            if (queue.Count == 0)
+                busy = false;
+            if (busy || closed)
+                waiting.Set();
         }
     }
 
@@ -143,14 +165,17 @@ internal sealed class SqliteWriter : IAsyncDisposable
         while (true)
         {
             waiting.WaitOne();
-            while (Goes()) WriteWaiting();
+            while (Goes())
+                WriteWaiting();
             lock (turn)
-                if (closed && !busy) return;
+                if (closed && !busy)
+                    return;
         }
 
         bool Goes()
         {
-            lock (turn) return busy = queue.Count > 0;
+            lock (turn)
+                return busy = queue.Count > 0;
         }
     }
 
@@ -166,7 +191,8 @@ internal sealed class SqliteWriter : IAsyncDisposable
 
     private bool IsNextRepeatable()
     {
-        lock (turn) return queue.TryPeek(out var next) && next.IsRepeatable;
+        lock (turn)
+            return queue.TryPeek(out var next) && next.IsRepeatable;
     }
 
     /// <summary>One commit of what waits. Only who has made the writer busy comes here.</summary>
@@ -176,7 +202,8 @@ internal sealed class SqliteWriter : IAsyncDisposable
         var repeatable = IsNextRepeatable();
         try
         {
-            if (hurried != (hurries || repeatable)) session.Execute((hurried = !hurried) ? "pragma synchronous = normal" : "pragma synchronous = full");
+            if (hurried != (hurries || repeatable))
+                session.Execute((hurried = !hurried) ? "pragma synchronous = normal" : "pragma synchronous = full");
             session.Execute(Begin);
             while (done.Count < MostInOneCommit && Next(repeatable, out var piece))
             {
@@ -192,22 +219,29 @@ internal sealed class SqliteWriter : IAsyncDisposable
         {
             // Begin or commit failed (disk full, file gone): none of them happened.
             Abandon();
-            if (done.Count == 0 && Next(repeatable, out var first)) done.Add(first!);
-            foreach (var piece in done) piece.Fail(failed);
+            if (done.Count == 0 && Next(repeatable, out var first))
+                done.Add(first!);
+            foreach (var piece in done)
+                piece.Fail(failed);
             return;
         }
-        foreach (var piece in done) piece.Answer();
+        foreach (var piece in done)
+            piece.Answer();
         log.Grew(session.TakeWritten(), session);
     }
 
     /// <param name="alone">nothing was done before it in this transaction: going back to the beginning takes back this piece and nothing else</param>
     private void Try(IPiece piece, bool alone)
     {
-        if (!alone) session.Execute(Savepoint);
+        if (!alone)
+            session.Execute(Savepoint);
         var keep = piece.Run(session);
-        if (!keep) session.Execute(alone ? Rollback : RollbackPiece);
-        if (!alone) session.Execute(Release);
-        else if (!keep) session.Execute(Begin);
+        if (!keep)
+            session.Execute(alone ? Rollback : RollbackPiece);
+        if (!alone)
+            session.Execute(Release);
+        else if (!keep)
+            session.Execute(Begin);
     }
 
     private void Abandon()
@@ -228,6 +262,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
     {
         /// <summary>Does the work; false when it failed or was refused and must leave nothing behind.</summary>
         bool Run(SqliteSession session);
+
         /// <summary>Is run again if it is lost.</summary>
         bool IsRepeatable { get; }
         void Answer();
@@ -265,8 +300,10 @@ internal sealed class SqliteWriter : IAsyncDisposable
 
         public void Answer()
         {
-            if (failure is null) answer.SetResult(result!);
-            else answer.SetException(failure);
+            if (failure is null)
+                answer.SetResult(result!);
+            else
+                answer.SetException(failure);
         }
 
         public void Fail(Exception exception) => answer.TrySetException(failure ?? exception);
@@ -290,11 +327,13 @@ internal sealed class SqliteWriter : IAsyncDisposable
             return Task.FromResult(last - count + 1);
         }
 
-        public Task<int[]> WriteAsync(IReadOnlyList<Call> calls) => Task.FromResult(calls.Select(session.Execute).ToArray());
+        public Task<int[]> WriteAsync(IReadOnlyList<Call> calls) =>
+            Task.FromResult(calls.Select(session.Execute).ToArray());
 
         public Task CommitAsync(IEnumerable<Call> calls)
         {
-            foreach (var call in calls) session.Execute(call);
+            foreach (var call in calls)
+                session.Execute(call);
             Committed = true;
             return Task.CompletedTask;
         }

@@ -6,7 +6,16 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>How a value goes to the database.</summary>
-internal enum Column { Case, Int, Long, Str, Day, Bytes, Flag }
+internal enum Column
+{
+    Case,
+    Int,
+    Long,
+    Str,
+    Day,
+    Bytes,
+    Flag,
+}
 
 /// <summary>
 /// A statement of the hot path, in SQL that both databases read, with numbered parameters ($1, $2 …) of fixed types: it is prepared once for each
@@ -17,37 +26,64 @@ internal sealed class Statement(string sql, params Column[] columns)
     private const string Values = "values (";
 
     private readonly ConcurrentDictionary<int, Statement> joined = new();
-    private Statement? listed, fresh;
+    private Statement? listed,
+        fresh;
 
     public string Sql { get; } = sql;
     public Column[] Columns { get; } = columns;
+
     /// <summary>Puts one row and asks for no other, and could put several: nothing but the list of values speaks of parameters.</summary>
     public bool PutsRow { get; init; }
+
     /// <summary>Puts any number of that statement's rows: each parameter is the <see cref="ValueList"/> of its column. The words are PostgreSQL's; SQLite is given the rows.</summary>
     public Statement? ListsOf { get; private init; }
 
     public Call With(params object?[] values) =>
-        values.Length == Columns.Length ? new Call(this, values) : throw new ArgumentException($"{values.Length} values for {Columns.Length} parameters: {Sql}");
+        values.Length == Columns.Length
+            ? new Call(this, values)
+            : throw new ArgumentException($"{values.Length} values for {Columns.Length} parameters: {Sql}");
 
     /// <summary>The same for a row that cannot be there yet: it is not looked for first.</summary>
-    public Statement OfNew() => fresh ?? Interlocked.CompareExchange(ref fresh, new Statement(Sql[..Place().End], Columns) { PutsRow = PutsRow }, null) ?? fresh;
+    public Statement OfNew() =>
+        fresh
+        ?? Interlocked.CompareExchange(
+            ref fresh,
+            new Statement(Sql[..Place().End], Columns) { PutsRow = PutsRow },
+            null
+        )
+        ?? fresh;
 
     public Statement OfLists()
     {
-        if (listed is not null) return listed;
+        if (listed is not null)
+            return listed;
         var (begin, end) = Place();
-        return listed = new Statement($"{Sql[..begin]}select * from unnest({string.Join(", ", Columns.Select((_, at) => $"${at + 1}"))}){Sql[end..]}", Columns) { ListsOf = this };
+        return listed = new Statement(
+            $"{Sql[..begin]}select * from unnest({string.Join(", ", Columns.Select((_, at) => $"${at + 1}"))}){Sql[end..]}",
+            Columns
+        )
+        {
+            ListsOf = this,
+        };
     }
 
     public Statement OfRows(int count) => joined.GetOrAdd(count, count =>
-    {
-        var (begin, end) = Place();
-        var rows = Enumerable.Range(0, count).Select(row => $"({string.Join(", ", Enumerable.Range(row * Columns.Length + 1, Columns.Length).Select(number => $"${number}"))})");
-        return new Statement($"{Sql[..begin]}values {string.Join(", ", rows)}{Sql[end..]}", [.. Enumerable.Repeat(Columns, count).SelectMany(columns => columns)]);
-    });
+        {
+            var (begin, end) = Place();
+            var rows = Enumerable
+                .Range(0, count)
+                .Select(row =>
+                    $"({string.Join(", ", Enumerable.Range(row * Columns.Length + 1, Columns.Length).Select(number => $"${number}"))})"
+                );
+            return new Statement(
+                $"{Sql[..begin]}values {string.Join(", ", rows)}{Sql[end..]}",
+                [.. Enumerable.Repeat(Columns, count).SelectMany(columns => columns)]
+            );
+        });
 
     /// <summary>Where the row stands.</summary>
-    private (int Begin, int End) Place() => Sql.IndexOf(Values, StringComparison.Ordinal) is var begin ? (begin, Sql.IndexOf(')', begin) + 1) : default;
+    private (int Begin, int End) Place() =>
+        Sql.IndexOf(Values, StringComparison.Ordinal) is var begin ? (begin, Sql.IndexOf(')', begin) + 1) : default;
 }
 
 /// <summary>A statement and its values: our own types or plain ones.</summary>
@@ -58,30 +94,35 @@ public sealed class Call
     internal Statement Statement { get; }
     internal object?[] Values { get; }
 
-    internal void Deconstruct(out Statement statement, out object?[] values) => (statement, values) = (Statement, Values);
+    internal void Deconstruct(out Statement statement, out object?[] values) =>
+        (statement, values) = (Statement, Values);
 
     /// <summary>Our types become what columns hold.</summary>
-    internal static object? Plain(object? value) => value switch
-    {
-        // PostgreSQL has no such letter; nobody types it on purpose
-        string text => text.Contains('\0', StringComparison.Ordinal) ? text.Replace("\0", "", StringComparison.Ordinal) : text,
-        PersonId or OrganisationId or Confidentiality or KnownPart => (int)Number(value),
-        Instant => Number(value),
-        CaseStatus status => CaseStatusNames.NameOf(status),
-        _ => value,
-    };
+    internal static object? Plain(object? value) =>
+        value switch
+        {
+            // PostgreSQL has no such letter; nobody types it on purpose
+            string text => text.Contains('\0', StringComparison.Ordinal)
+                ? text.Replace("\0", "", StringComparison.Ordinal)
+                : text,
+            PersonId or OrganisationId or Confidentiality or KnownPart => (int)Number(value),
+            Instant => Number(value),
+            CaseStatus status => CaseStatusNames.NameOf(status),
+            _ => value,
+        };
 
     /// <summary>What a column of numbers holds of it.</summary>
-    internal static long Number(object value) => value switch
-    {
-        int number => number,
-        PersonId person => person.Value,
-        OrganisationId organisation => organisation.Value,
-        Instant instant => instant.Milliseconds,
-        Confidentiality confidentiality => (int)confidentiality,
-        KnownPart part => (int)part,
-        _ => (long)value,
-    };
+    internal static long Number(object value) =>
+        value switch
+        {
+            int number => number,
+            PersonId person => person.Value,
+            OrganisationId organisation => organisation.Value,
+            Instant instant => instant.Milliseconds,
+            Confidentiality confidentiality => (int)confidentiality,
+            KnownPart part => (int)part,
+            _ => (long)value,
+        };
 }
 
 /// <summary>A statement whose rows are wanted.</summary>

@@ -17,7 +17,8 @@ internal sealed class ValueList(Column column)
     private static readonly int DayZero = new DateOnly(2000, 1, 1).DayNumber;
 
     private byte[] bytes = ArrayPool<byte>.Shared.Rent(4_096);
-    private int start, length = First;
+    private int start,
+        length = First;
     private bool misses;
 
     public int Count { get; private set; }
@@ -37,13 +38,27 @@ internal sealed class ValueList(Column column)
         }
         switch (column)
         {
-            case Column.Case: ((CaseId)value).Value.TryWriteBytes(Next(16), bigEndian: true, out _); break;
-            case Column.Int: BinaryPrimitives.WriteInt32BigEndian(Next(sizeof(int)), checked((int)Call.Number(value))); break;
-            case Column.Long: BinaryPrimitives.WriteInt64BigEndian(Next(sizeof(long)), Call.Number(value)); break;
-            case Column.Str: Add((string)Call.Plain(value)!); break;
-            case Column.Day: BinaryPrimitives.WriteInt32BigEndian(Next(sizeof(int)), ((DateOnly)value).DayNumber - DayZero); break;
-            case Column.Bytes: ((byte[])value).CopyTo(Next(((byte[])value).Length)); break;
-            case Column.Flag: Next(1)[0] = (bool)value ? (byte)1 : (byte)0; break;
+            case Column.Case:
+                ((CaseId)value).Value.TryWriteBytes(Next(16), bigEndian: true, out _);
+                break;
+            case Column.Int:
+                BinaryPrimitives.WriteInt32BigEndian(Next(sizeof(int)), checked((int)Call.Number(value)));
+                break;
+            case Column.Long:
+                BinaryPrimitives.WriteInt64BigEndian(Next(sizeof(long)), Call.Number(value));
+                break;
+            case Column.Str:
+                Add((string)Call.Plain(value)!);
+                break;
+            case Column.Day:
+                BinaryPrimitives.WriteInt32BigEndian(Next(sizeof(int)), ((DateOnly)value).DayNumber - DayZero);
+                break;
+            case Column.Bytes:
+                ((byte[])value).CopyTo(Next(((byte[])value).Length));
+                break;
+            case Column.Flag:
+                Next(1)[0] = (bool)value ? (byte)1 : (byte)0;
+                break;
         }
     }
 
@@ -67,13 +82,18 @@ internal sealed class ValueList(Column column)
         foreach (var call in calls.Where(call => call.Statement.ListsOf is not null))
         {
             var lent = ((ValueList)call.Values[0]!).bytes;
-            foreach (var list in call.Values.Cast<ValueList>()) list.bytes = [];
+            foreach (var list in call.Values.Cast<ValueList>())
+                list.bytes = [];
             ArrayPool<byte>.Shared.Return(lent);
         }
     }
 
     /// <summary>The value that stands there, with its length in front: the next one follows it.</summary>
-    public ReadOnlySpan<byte> At(int at) => bytes.AsSpan(start + at, sizeof(int) + Math.Max(BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(start + at)), 0));
+    public ReadOnlySpan<byte> At(int at) =>
+        bytes.AsSpan(
+            start + at,
+            sizeof(int) + Math.Max(BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(start + at)), 0)
+        );
 
     /// <param name="entry">what <see cref="At"/> gives</param>
     /// <returns>false: it is missing</returns>
@@ -83,13 +103,15 @@ internal sealed class ValueList(Column column)
         return BinaryPrimitives.ReadInt32BigEndian(entry) != Missing;
     }
 
-    public static DateOnly DayOf(ReadOnlySpan<byte> value) => DateOnly.FromDayNumber(BinaryPrimitives.ReadInt32BigEndian(value) + DayZero);
+    public static DateOnly DayOf(ReadOnlySpan<byte> value) =>
+        DateOnly.FromDayNumber(BinaryPrimitives.ReadInt32BigEndian(value) + DayZero);
 
     private void WriteHead()
     {
         // one dimension, whether any is missing, PostgreSQL's number of the type, how many, counted from 1
         ReadOnlySpan<int> head = [1, misses ? 1 : 0, TypeOf(column), Count, 1];
-        for (var i = 0; i < head.Length; i++) BinaryPrimitives.WriteInt32BigEndian(bytes.AsSpan(i * sizeof(int)), head[i]);
+        for (var i = 0; i < head.Length; i++)
+            BinaryPrimitives.WriteInt32BigEndian(bytes.AsSpan(i * sizeof(int)), head[i]);
     }
 
     private void Add(string text) => Encoding.UTF8.GetBytes(text, Next(Encoding.UTF8.GetByteCount(text)));
@@ -115,8 +137,15 @@ internal sealed class ValueList(Column column)
         return bytes.AsSpan(length - size, size);
     }
 
-    private static int TypeOf(Column column) => column switch
-    {
-        Column.Case => 2950, Column.Int => 23, Column.Long => 20, Column.Str => 25, Column.Day => 1082, Column.Bytes => 17, Column.Flag => 16,
-    };
+    private static int TypeOf(Column column) =>
+        column switch
+        {
+            Column.Case => 2950,
+            Column.Int => 23,
+            Column.Long => 20,
+            Column.Str => 25,
+            Column.Day => 1082,
+            Column.Bytes => 17,
+            Column.Flag => 16,
+        };
 }

@@ -6,10 +6,16 @@ namespace Procedures.Api.Storage.Database;
 /// <summary>PostgreSQL takes no NUL in a text and would answer as if it were broken: whoever looks for one looks for the text without it.</summary>
 internal sealed class WithoutNul : DbCommandInterceptor
 {
-    public override ValueTask<InterceptionResult<DbDataReader>> ReaderExecutingAsync(DbCommand command, CommandEventData eventData, InterceptionResult<DbDataReader> result, CancellationToken cancellationToken = default)
+    public override ValueTask<InterceptionResult<DbDataReader>> ReaderExecutingAsync(
+        DbCommand command,
+        CommandEventData eventData,
+        InterceptionResult<DbDataReader> result,
+        CancellationToken cancellationToken = default
+    )
     {
         foreach (DbParameter parameter in command.Parameters)
-            if (parameter.Value is string text && text.Contains('\0', StringComparison.Ordinal)) parameter.Value = Call.Plain(text);
+            if (parameter.Value is string text && text.Contains('\0', StringComparison.Ordinal))
+                parameter.Value = Call.Plain(text);
         return ValueTask.FromResult(result);
     }
 }

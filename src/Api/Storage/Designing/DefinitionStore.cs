@@ -19,11 +19,26 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache regis
         select $1, $2, $3, $4 and not exists (select 1 from definitions where procedure = $2 and version > $3)
           and (exists (select 1 from definitions where procedure = $2 and published) or not exists (select 1 from definitions where procedure = $2 and published_at is not null)), $5, $6, $7,
         (select coalesce(max(revision), 0) + 1 from definitions where procedure = $2), $7, '', $8 on conflict do nothing
-        """, Str, Str, Int, Flag, Str, Str, Long, Long);
+        """,
+        Str,
+        Str,
+        Int,
+        Flag,
+        Str,
+        Str,
+        Long,
+        Long
+    );
     internal static readonly Statement Supersede = new(
-        "update definitions set published = $3 where procedure = $2 and version_id <> $1 and published and exists (select 1 from definitions where version_id = $1 and published)", Str, Str, Flag);
+        "update definitions set published = $3 where procedure = $2 and version_id <> $1 and published and exists (select 1 from definitions where version_id = $1 and published)",
+        Str,
+        Str,
+        Flag
+    );
     private static readonly Statement ReadJson = new("select json from definitions where version_id = $1", Str);
-    internal static readonly Statement MoveVersion = new("update register_version set version = version + 1 where id = 1");
+    internal static readonly Statement MoveVersion = new(
+        "update register_version set version = version + 1 where id = 1"
+    );
 
     /// <summary>The latest published version of each procedure that can be begun.</summary>
     public IReadOnlyList<Definition> Published => [.. register.Current.Definitions.Published];
@@ -35,7 +50,8 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache regis
 
     /// <summary>The version of a case; refuses one that is not here.</summary>
     public Definition Get(string procedure, string versionId) =>
-        register.Current.Definitions.Find(versionId) ?? throw new KeyNotFoundException($"There is no version {versionId} of {procedure}.");
+        register.Current.Definitions.Find(versionId)
+        ?? throw new KeyNotFoundException($"There is no version {versionId} of {procedure}.");
 
     /// <summary>The file as it was imported.</summary>
     public async Task<string?> JsonAsync(string versionId, CancellationToken cancel = default)
@@ -51,9 +67,14 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache regis
     public async Task<bool> ImportAsync(string json, bool publish, CancellationToken cancel = default)
     {
         var document = WorkflowDocument.Parse(json);
-        if (publish && DefinitionChecks.Errors(document, register.CheckFacts()) is { IsEmpty: false } errors) throw new DefinitionRefusedException(errors);
-        var touched = await database.WriteAsync([.. Adding(document.ToDefinition(), json, publish), MoveVersion.With()], cancel);
-        if (touched[0] == 0) return false;
+        if (publish && DefinitionChecks.Errors(document, register.CheckFacts()) is { IsEmpty: false } errors)
+            throw new DefinitionRefusedException(errors);
+        var touched = await database.WriteAsync(
+            [.. Adding(document.ToDefinition(), json, publish), MoveVersion.With()],
+            cancel
+        );
+        if (touched[0] == 0)
+            return false;
         await register.RefreshAsync(cancel);
         return true;
     }
@@ -62,7 +83,8 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache regis
     internal async Task ImportFilesAsync(string folder, CancellationToken cancel)
     {
         var files = await NewFilesAsync(folder, cancel);
-        if (files.Count == 0) return;
+        if (files.Count == 0)
+            return;
         // one may open cases of another, so each is checked as if all were here
         var definitions = register.Current.Definitions.With(files.Select(file => file.Definition));
         var facts = ReferenceDataCache.CheckFacts(register.Current with { Definitions = definitions }, today: null);
@@ -71,7 +93,10 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache regis
             if (DefinitionChecks.Errors(file.Document, facts) is { IsEmpty: false } errors)
                 throw new ConfigurationFaultException($"{file.Path}: {new DefinitionRefusedException(errors).Message}");
         }
-        await database.WriteAsync([.. files.SelectMany(file => Adding(file.Definition, file.Json, publish: true)), MoveVersion.With()], cancel);
+        await database.WriteAsync(
+            [.. files.SelectMany(file => Adding(file.Definition, file.Json, publish: true)), MoveVersion.With()],
+            cancel
+        );
         await register.ReloadAsync(definitions, cancel);
     }
 
@@ -80,11 +105,19 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache regis
     private async Task<List<ShippedFile>> NewFilesAsync(string folder, CancellationToken cancel)
     {
         var files = new List<ShippedFile>();
-        foreach (var path in Directory.EnumerateFiles(folder, "workflow.json", SearchOption.AllDirectories).Order(StringComparer.Ordinal))
+        foreach (
+            var path in Directory
+                .EnumerateFiles(folder, "workflow.json", SearchOption.AllDirectories)
+                .Order(StringComparer.Ordinal)
+        )
         {
             var json = await File.ReadAllTextAsync(path, cancel);
             using var plain = JsonDocument.Parse(json);
-            if (plain.RootElement.TryGetProperty("id", out var id) && register.Current.Definitions.Has(id.GetString() ?? "")) continue;
+            if (
+                plain.RootElement.TryGetProperty("id", out var id)
+                && register.Current.Definitions.Has(id.GetString() ?? "")
+            )
+                continue;
             var document = WorkflowDocument.Parse(json);
             files.Add(new(path, json, document, document.ToDefinition()));
         }
@@ -97,7 +130,16 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache regis
         var now = Instant.From(time.GetUtcNow());
         return
         [
-            Insert.With(definition.VersionId, definition.Id, definition.Version, publish, definition.Name.Vi, json, now, publish ? now : null),
+            Insert.With(
+                definition.VersionId,
+                definition.Id,
+                definition.Version,
+                publish,
+                definition.Name.Vi,
+                json,
+                now,
+                publish ? now : null
+            ),
             Supersede.With(definition.VersionId, definition.Id, false),
             .. publish ? SwitchStore.OfNew(definition) : [],
         ];
@@ -106,7 +148,13 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache regis
 
 /// <summary>A drawing that may not be published; says why, problem by problem.</summary>
 public sealed class DefinitionRefusedException(ImmutableArray<DefinitionProblem> problems)
-    : Exception("Không công bố được quy trình. / The procedure cannot be published.\n" + string.Join('\n', problems.Select(problem => $"{problem.Path}: {problem.Sentence.Vi} / {problem.Sentence.En}")))
+    : Exception(
+        "Không công bố được quy trình. / The procedure cannot be published.\n"
+            + string.Join(
+                '\n',
+                problems.Select(problem => $"{problem.Path}: {problem.Sentence.Vi} / {problem.Sentence.En}")
+            )
+    )
 {
     public ImmutableArray<DefinitionProblem> Problems { get; } = problems;
 }

@@ -16,58 +16,139 @@ namespace Procedures.Api.Storage.Designing;
 /// <param name="Undone">its publication was undone before anybody acted under it</param>
 /// <param name="IsLatest">no later version of the procedure is here</param>
 public sealed record DefinitionVersion(
-    string Id, string Procedure, int Version, bool Published, string Name, Instant CreatedAt, int Revision, Instant SavedAt, string AuthorName, Instant? PublishedAt, string? Reason, bool Undone, bool IsLatest)
+    string Id,
+    string Procedure,
+    int Version,
+    bool Published,
+    string Name,
+    Instant CreatedAt,
+    int Revision,
+    Instant SavedAt,
+    string AuthorName,
+    Instant? PublishedAt,
+    string? Reason,
+    bool Undone,
+    bool IsLatest
+)
 {
-    public const string Draft = "draft", InForce = "published", Retired = "retired", TakenBack = "undone";
+    public const string Draft = "draft",
+        InForce = "published",
+        Retired = "retired",
+        TakenBack = "undone";
 
     public bool IsDraft => PublishedAt is null;
-    public string State => IsDraft ? Draft : Published ? InForce : Undone ? TakenBack : Retired;
+    public string State =>
+        IsDraft ? Draft
+        : Published ? InForce
+        : Undone ? TakenBack
+        : Retired;
 }
 
 /// <summary>What somebody wants to save: the drawing, on top of which version and revision he drew it.</summary>
 /// <param name="Revision">null: the version's id says it alone</param>
 /// <param name="OnTop">the version that he edited; null: the revision says it alone, or the procedure is new</param>
-public sealed record DefinitionSaving(string Procedure, string? OnTop, int? Revision, string Name, Func<string, int, string> Json, PersonId Author, string AuthorName);
+public sealed record DefinitionSaving(
+    string Procedure,
+    string? OnTop,
+    int? Revision,
+    string Name,
+    Func<string, int, string> Json,
+    PersonId Author,
+    string AuthorName
+);
 
 /// <summary>The versions of all procedures for those who draw them. Cases ask <see cref="DefinitionStore"/>, which knows those that were published.</summary>
-public sealed class DefinitionVersionStore(IDatabase database, ReferenceDataCache register, TimeProvider time, CaseClock clock)
+public sealed class DefinitionVersionStore(
+    IDatabase database,
+    ReferenceDataCache register,
+    TimeProvider time,
+    CaseClock clock
+)
 {
     private const string Columns =
         "version_id, procedure, version, published, name, created_at, revision, saved_at, author_name, published_at, reason, exists (select 1 from publications where publications.version_id = definitions.version_id and undone_at is not null)";
 
-    private static readonly Statement ReadAll = new($"select {Columns} from definitions order by procedure, version desc");
-    private static readonly Statement ReadOf = new($"select {Columns} from definitions where procedure = $1 order by version desc", Str);
+    private static readonly Statement ReadAll = new(
+        $"select {Columns} from definitions order by procedure, version desc"
+    );
+    private static readonly Statement ReadOf = new(
+        $"select {Columns} from definitions where procedure = $1 order by version desc",
+        Str
+    );
     private static readonly Statement ReadJson = new("select json from definitions where version_id = $1", Str);
     private static readonly Statement Insert = new(
         """
         insert into definitions (version_id, procedure, version, published, name, json, created_at, revision, saved_at, author, author_name)
         select $1, $2, $3, $4, $5, $6, $7, $8, $7, $9, $10 where not exists (select 1 from definitions where procedure = $2 and version >= $3) on conflict do nothing
-        """, Str, Str, Int, Flag, Str, Str, Long, Int, Int, Str);
+        """,
+        Str,
+        Str,
+        Int,
+        Flag,
+        Str,
+        Str,
+        Long,
+        Int,
+        Int,
+        Str
+    );
     private static readonly Statement Update = new(
         "update definitions set name = $3, json = $4, revision = revision + 1, saved_at = $5, author = $6, author_name = $7 where version_id = $1 and revision = $2 and published_at is null",
-        Str, Int, Str, Str, Long, Int, Str);
+        Str,
+        Int,
+        Str,
+        Str,
+        Long,
+        Int,
+        Str
+    );
     private static readonly Statement PublishDraft = new(
-        "update definitions set published = $3, published_at = $4, reason = $5, author = $6, author_name = $7 where version_id = $1 and revision = $2 and published_at is null", Str, Int, Flag, Long, Str, Int, Str);
-    private static readonly Statement SetPublished = new("update definitions set published = $2 where version_id = $1 and published <> $2 and published_at is not null", Str, Flag);
+        "update definitions set published = $3, published_at = $4, reason = $5, author = $6, author_name = $7 where version_id = $1 and revision = $2 and published_at is null",
+        Str,
+        Int,
+        Flag,
+        Long,
+        Str,
+        Int,
+        Str
+    );
+    private static readonly Statement SetPublished = new(
+        "update definitions set published = $2 where version_id = $1 and published <> $2 and published_at is not null",
+        Str,
+        Flag
+    );
+
     // the latest is asked for in the statement itself: a case that is opened meanwhile keeps its version
-    private static readonly Statement Delete = new($"delete from definitions where version_id = $1 and not published and not exists (select 1 from {CaseRows.ForSystem} where definition_version = $1)", Str);
-    private static readonly Statement ReadPublished = new("select published from definitions where version_id = $1", Str);
-    private static readonly Statement HasCases = new($"select exists (select 1 from {CaseRows.ForSystem} where definition_version = $1)", Str);
+    private static readonly Statement Delete = new(
+        $"delete from definitions where version_id = $1 and not published and not exists (select 1 from {CaseRows.ForSystem} where definition_version = $1)",
+        Str
+    );
+    private static readonly Statement ReadPublished = new(
+        "select published from definitions where version_id = $1",
+        Str
+    );
+    private static readonly Statement HasCases = new(
+        $"select exists (select 1 from {CaseRows.ForSystem} where definition_version = $1)",
+        Str
+    );
 
     /// <summary>Puts a version into force or out of it, for who has more to write in the same commit.</summary>
     public static Call Setting(string versionId, bool inForce) => SetPublished.With(versionId, inForce);
 
-    public static Query InForce(string versionId, Action<bool> found) => new(ReadPublished.With(versionId), row => found(row.Flag(0)));
+    public static Query InForce(string versionId, Action<bool> found) =>
+        new(ReadPublished.With(versionId), row => found(row.Flag(0)));
 
     public Instant Now => Instant.From(time.GetUtcNow());
 
     /// <summary>A new version's id, as Elsa's are: 64 random bits.</summary>
     public static string NewId() => Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8));
 
-    public Task<ImmutableArray<DefinitionVersion>> AllAsync(CancellationToken cancel = default) => ReadAsync(ReadAll.With(), cancel);
+    public Task<ImmutableArray<DefinitionVersion>> AllAsync(CancellationToken cancel = default) =>
+        ReadAsync(ReadAll.With(), cancel);
 
     /// <summary>The versions of a procedure, the latest first.</summary>
-    public Task<ImmutableArray<DefinitionVersion>> OfAsync(string procedure, CancellationToken cancel = default) => ReadAsync(ReadOf.With(procedure), cancel);
+    public Task<ImmutableArray<DefinitionVersion>> OfAsync(string procedure, CancellationToken cancel = default) =>
+        ReadAsync(ReadOf.With(procedure), cancel);
 
     public async Task<string?> JsonAsync(string versionId, CancellationToken cancel = default)
     {
@@ -77,11 +158,18 @@ public sealed class DefinitionVersionStore(IDatabase database, ReferenceDataCach
     }
 
     /// <summary>Several drawings in one journey, by version.</summary>
-    public async Task<IReadOnlyDictionary<string, string>> JsonAsync(IEnumerable<string> versionIds, CancellationToken cancel = default)
+    public async Task<IReadOnlyDictionary<string, string>> JsonAsync(
+        IEnumerable<string> versionIds,
+        CancellationToken cancel = default
+    )
     {
         var found = new Dictionary<string, string>();
-        Query[] queries = [.. versionIds.Distinct().Select(id => new Query(ReadJson.With(id), row => found[id] = row.Text(0)))];
-        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
+        Query[] queries =
+        [
+            .. versionIds.Distinct().Select(id => new Query(ReadJson.With(id), row => found[id] = row.Text(0))),
+        ];
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
         return found;
     }
 
@@ -93,33 +181,77 @@ public sealed class DefinitionVersionStore(IDatabase database, ReferenceDataCach
     {
         var versions = await OfAsync(saving.Procedure, cancel);
         var latest = versions.FirstOrDefault();
-        if (latest is null ? saving.Revision is not null : (saving.OnTop is { } on && on != latest.Id) || (saving.Revision is { } seen && seen != latest.Revision) || (saving.OnTop ?? (object?)saving.Revision) is null)
+        if (
+            latest is null
+                ? saving.Revision is not null
+                : (saving.OnTop is { } on && on != latest.Id)
+                    || (saving.Revision is { } seen && seen != latest.Revision)
+                    || (saving.OnTop ?? (object?)saving.Revision) is null
+        )
             return null;
-        var (id, number) = latest is { IsDraft: true } ? (latest.Id, latest.Version) : (NewId(), (latest?.Version ?? 0) + 1);
+        var (id, number) = latest is { IsDraft: true }
+            ? (latest.Id, latest.Version)
+            : (NewId(), (latest?.Version ?? 0) + 1);
         var json = saving.Json(id, number);
-        var touched = await database.WriteAsync([latest is { IsDraft: true }
-            ? Update.With(id, latest.Revision, saving.Name, json, Now, saving.Author, saving.AuthorName)
-            : Insert.With(id, saving.Procedure, number, false, saving.Name, json, Now, (latest?.Revision ?? 0) + 1, saving.Author, saving.AuthorName)], cancel);
-        return touched[0] == 0 ? null : (await OfAsync(saving.Procedure, cancel)).FirstOrDefault(version => version.Id == id);
+        var touched = await database.WriteAsync(
+            [
+                latest is { IsDraft: true }
+                    ? Update.With(id, latest.Revision, saving.Name, json, Now, saving.Author, saving.AuthorName)
+                    : Insert.With(
+                        id,
+                        saving.Procedure,
+                        number,
+                        false,
+                        saving.Name,
+                        json,
+                        Now,
+                        (latest?.Revision ?? 0) + 1,
+                        saving.Author,
+                        saving.AuthorName
+                    ),
+            ],
+            cancel
+        );
+        return touched[0] == 0
+            ? null
+            : (await OfAsync(saving.Procedure, cancel)).FirstOrDefault(version => version.Id == id);
     }
 
     /// <summary>New cases begin with this draft from now on; the version before it is retired. <paramref name="also"/> is written with it.</summary>
     /// <param name="json">the drawing</param>
     /// <returns>false when the draft was saved, published or deleted meanwhile</returns>
-    public async Task<bool> PublishAsync(DefinitionVersion draft, string json, string? reason, PersonId author, string authorName, CancellationToken cancel = default, params Call[] also)
+    public async Task<bool> PublishAsync(
+        DefinitionVersion draft,
+        string json,
+        string? reason,
+        PersonId author,
+        string authorName,
+        CancellationToken cancel = default,
+        params Call[] also
+    )
     {
         var touched = await database.WriteAsync(
-        [
-            PublishDraft.With(draft.Id, draft.Revision, true, Now, reason, author, authorName), DefinitionStore.Supersede.With(draft.Id, draft.Procedure, false),
-            FirstDayStore.OfNew(draft.Procedure, draft.Id, clock.Today), .. SwitchStore.OfNew(WorkflowDocument.Parse(json).ToDefinition()), .. also, DefinitionStore.MoveVersion.With(),
-        ], cancel);
+            [
+                PublishDraft.With(draft.Id, draft.Revision, true, Now, reason, author, authorName),
+                DefinitionStore.Supersede.With(draft.Id, draft.Procedure, false),
+                FirstDayStore.OfNew(draft.Procedure, draft.Id, clock.Today),
+                .. SwitchStore.OfNew(WorkflowDocument.Parse(json).ToDefinition()),
+                .. also,
+                DefinitionStore.MoveVersion.With(),
+            ],
+            cancel
+        );
         await register.RefreshAsync(cancel);
         return touched[0] > 0;
     }
 
     /// <summary>Puts a version that was published before back into force, in the place of another.</summary>
-    public async Task<bool> PutBackAsync(string versionId, string inPlaceOf, CancellationToken cancel = default, params Call[] also) =>
-        await MoveAsync(cancel, [SetPublished.With(inPlaceOf, false), SetPublished.With(versionId, true), .. also]);
+    public async Task<bool> PutBackAsync(
+        string versionId,
+        string inPlaceOf,
+        CancellationToken cancel = default,
+        params Call[] also
+    ) => await MoveAsync(cancel, [SetPublished.With(inPlaceOf, false), SetPublished.With(versionId, true), .. also]);
 
     public async Task<bool> HasCasesAsync(string versionId, CancellationToken cancel = default)
     {
@@ -129,7 +261,8 @@ public sealed class DefinitionVersionStore(IDatabase database, ReferenceDataCach
     }
 
     /// <summary>Deletes a version that is not in force and has no cases.</summary>
-    public async Task<bool> DeleteAsync(string versionId, CancellationToken cancel = default) => await MoveAsync(cancel, Delete.With(versionId));
+    public async Task<bool> DeleteAsync(string versionId, CancellationToken cancel = default) =>
+        await MoveAsync(cancel, Delete.With(versionId));
 
     private async Task<bool> MoveAsync(CancellationToken cancel, params Call[] calls)
     {
@@ -141,9 +274,28 @@ public sealed class DefinitionVersionStore(IDatabase database, ReferenceDataCach
     private async Task<ImmutableArray<DefinitionVersion>> ReadAsync(Call call, CancellationToken cancel)
     {
         var found = ImmutableArray.CreateBuilder<DefinitionVersion>();
-        await database.ReadAsync(cancel, new Query(call, row => found.Add(new(
-            row.Text(0), row.Text(1), row.Int(2), row.Flag(3), row.Text(4), row.Instant(5), row.Int(6), row.Instant(7), row.Text(8), row.InstantOrNull(9), row.TextOrNull(10), row.Flag(11),
-            IsLatest: found.Count == 0 || found[^1].Procedure != row.Text(1)))));
+        await database.ReadAsync(
+            cancel,
+            new Query(call, row =>
+                found.Add(
+                    new(
+                        row.Text(0),
+                        row.Text(1),
+                        row.Int(2),
+                        row.Flag(3),
+                        row.Text(4),
+                        row.Instant(5),
+                        row.Int(6),
+                        row.Instant(7),
+                        row.Text(8),
+                        row.InstantOrNull(9),
+                        row.TextOrNull(10),
+                        row.Flag(11),
+                        IsLatest: found.Count == 0 || found[^1].Procedure != row.Text(1)
+                    )
+                )
+            )
+        );
         return found.ToImmutable();
     }
 }

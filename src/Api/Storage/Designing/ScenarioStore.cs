@@ -13,9 +13,18 @@ public sealed record StoredScenario(string Name, string Json, string? Author, In
 /// <summary>The stories of each procedure: files beside its drawing, and what administrators saved.</summary>
 public sealed class ScenarioStore
 {
-    private static readonly Statement List = new("select name, json, author, at from scenarios where procedure = $1 order by name", Str);
+    private static readonly Statement List = new(
+        "select name, json, author, at from scenarios where procedure = $1 order by name",
+        Str
+    );
     private static readonly Statement Put = new(
-        "insert into scenarios (procedure, name, json, author, at) values ($1, $2, $3, $4, $5) on conflict (procedure, name) do update set json = $3, author = $4, at = $5", Str, Str, Str, Str, Long);
+        "insert into scenarios (procedure, name, json, author, at) values ($1, $2, $3, $4, $5) on conflict (procedure, name) do update set json = $3, author = $4, at = $5",
+        Str,
+        Str,
+        Str,
+        Str,
+        Long
+    );
     private static readonly Statement Drop = new("delete from scenarios where procedure = $1 and name = $2", Str, Str);
 
     private readonly IDatabase database;
@@ -25,8 +34,14 @@ public sealed class ScenarioStore
     public ScenarioStore(IDatabase database, TimeProvider time, string folder)
     {
         (this.database, this.time) = (database, time);
-        shipped = Directory.EnumerateFiles(folder, "*.json", SearchOption.AllDirectories).Where(file => Path.GetFileName(Path.GetDirectoryName(file)) == "scenarios").Order(StringComparer.Ordinal)
-            .ToLookup(file => Path.GetFileName(Path.GetDirectoryName(Path.GetDirectoryName(file)))!, file => new StoredScenario(Path.GetFileNameWithoutExtension(file), File.ReadAllText(file), null, null));
+        shipped = Directory
+            .EnumerateFiles(folder, "*.json", SearchOption.AllDirectories)
+            .Where(file => Path.GetFileName(Path.GetDirectoryName(file)) == "scenarios")
+            .Order(StringComparer.Ordinal)
+            .ToLookup(
+                file => Path.GetFileName(Path.GetDirectoryName(Path.GetDirectoryName(file)))!,
+                file => new StoredScenario(Path.GetFileNameWithoutExtension(file), File.ReadAllText(file), null, null)
+            );
     }
 
     public bool IsShipped(string procedure, string name) => shipped[procedure].Any(one => one.Name == name);
@@ -35,13 +50,24 @@ public sealed class ScenarioStore
     public async Task<ImmutableArray<StoredScenario>> OfAsync(string procedure, CancellationToken cancel = default)
     {
         var saved = new List<StoredScenario>();
-        await database.ReadAsync(cancel, new Query(List.With(procedure), row => saved.Add(new(row.Text(0), row.Text(1), row.Text(2), row.Instant(3)))));
+        await database.ReadAsync(
+            cancel,
+            new Query(List.With(procedure), row =>
+                saved.Add(new(row.Text(0), row.Text(1), row.Text(2), row.Instant(3)))
+            )
+        );
         return [.. shipped[procedure], .. saved];
     }
 
-    public Task SaveAsync(string procedure, string name, string json, string author, CancellationToken cancel = default) =>
-        database.WriteAsync([Put.With(procedure, name, json, author, Instant.From(time.GetUtcNow()))], cancel);
+    public Task SaveAsync(
+        string procedure,
+        string name,
+        string json,
+        string author,
+        CancellationToken cancel = default
+    ) => database.WriteAsync([Put.With(procedure, name, json, author, Instant.From(time.GetUtcNow()))], cancel);
 
     /// <returns>false when there is none</returns>
-    public async Task<bool> DeleteAsync(string procedure, string name, CancellationToken cancel = default) => (await database.WriteAsync([Drop.With(procedure, name)], cancel))[0] > 0;
+    public async Task<bool> DeleteAsync(string procedure, string name, CancellationToken cancel = default) =>
+        (await database.WriteAsync([Drop.With(procedure, name)], cancel))[0] > 0;
 }

@@ -19,9 +19,17 @@ public readonly record struct FigureCase(CaseId? Case, OrganisationId Organisati
 /// <summary>
 /// The cases behind the figures of a unit, one by one: a figure is the sum of the rows that its list shows. Need-to-know cases are among none of them.
 /// </summary>
-public sealed class FigureCaseStore(IDatabase database, CampaignStore campaigns, FigureStore reads, ReferenceDataCache register)
+public sealed class FigureCaseStore(
+    IDatabase database,
+    CampaignStore campaigns,
+    FigureStore reads,
+    ReferenceDataCache register
+)
 {
-    private static readonly ManyStatement ReadNames = new($"select id, number, subject_name from {CaseRows.ForAnybody} c where id in ($keys)", Column.Case);
+    private static readonly ManyStatement ReadNames = new(
+        $"select id, number, subject_name from {CaseRows.ForAnybody} c where id in ($keys)",
+        Column.Case
+    );
 
     /// <summary>A task may be due long after its programme was begun.</summary>
     private const int YearsBack = 2;
@@ -37,52 +45,130 @@ public sealed class FigureCaseStore(IDatabase database, CampaignStore campaigns,
         select c.id, c.organisation, c.opened_at, case when c.outcome is not null or exists (select 1 from work_items w where w.case_id = c.id and w.outcome = $6) then 1 else 0 end
         from {CaseRows.ForAnybody} c where c.procedure = $1 and {Opened} >= $2 and {Opened} < $3 and (c.unit_path || '') >= $4 and (c.unit_path || '') < $5
         and c.status <> 'withdrawn' and (c.outcome is null or c.outcome <> $7)
-        """, Str, Long, Long, Str, Str, Str, Str);
+        """,
+        Str,
+        Long,
+        Long,
+        Str,
+        Str,
+        Str,
+        Str
+    );
 
-    private static readonly string OfCampaigns = $"from {CaseRows.ForAnybody} c join campaigns p on p.case_id = c.id join sub_cases s on s.parent = p.case_id and s.step = p.step where c.procedure = $1 and {Opened} >= $2 and {Opened} < $3 and s.unit_path >= $4 and s.unit_path < $5 and p.{ByClass.Open} and {InScope}";
+    private static readonly string OfCampaigns =
+        $"from {CaseRows.ForAnybody} c join campaigns p on p.case_id = c.id join sub_cases s on s.parent = p.case_id and s.step = p.step where c.procedure = $1 and {Opened} >= $2 and {Opened} < $3 and s.unit_path >= $4 and s.unit_path < $5 and p.{ByClass.Open} and {InScope}";
 
-    private static readonly Statement ReadTasks = new($"select s.case_id, s.organisation, s.state, s.done_on, s.result, p.definition_version, p.step, {SubCaseStatements.Days} {OfCampaigns}", Str, Long, Long, Str, Str);
+    private static readonly Statement ReadTasks = new(
+        $"select s.case_id, s.organisation, s.state, s.done_on, s.result, p.definition_version, p.step, {SubCaseStatements.Days} {OfCampaigns}",
+        Str,
+        Long,
+        Long,
+        Str,
+        Str
+    );
 
     // an answer has one milestone; whoever is due and has not given one has reached nobody
     private static readonly Statement ReadTexts = new(
-        $"select c.id, c.organisation, s.due_1, s.shown, case when s.reached_1 is null then 0 else 1 end, count(*) {OfCampaigns} and c.status <> 'withdrawn' and s.due_1 >= $6 and s.due_1 <= $7 group by 1, 2, 3, 4, 5", Str, Long, Long, Str, Str, Day, Day);
+        $"select c.id, c.organisation, s.due_1, s.shown, case when s.reached_1 is null then 0 else 1 end, count(*) {OfCampaigns} and c.status <> 'withdrawn' and s.due_1 >= $6 and s.due_1 <= $7 group by 1, 2, 3, 4, 5",
+        Str,
+        Long,
+        Long,
+        Str,
+        Str,
+        Day,
+        Day
+    );
 
     private static readonly Statement ReadCongresses = new(
-        $"select s.case_id, s.organisation, s.state, s.done_on from sub_cases s where s.parent = $1 and s.step = $2 and s.unit_path >= $3 and s.unit_path < $4 and (s.state = 'planned' or {InScope}) and s.\"row\" >= $5 and s.\"row\" < $6", Case, Str, Str, Str, Long, Long);
+        $"select s.case_id, s.organisation, s.state, s.done_on from sub_cases s where s.parent = $1 and s.step = $2 and s.unit_path >= $3 and s.unit_path < $4 and (s.state = 'planned' or {InScope}) and s.\"row\" >= $5 and s.\"row\" < $6",
+        Case,
+        Str,
+        Str,
+        Str,
+        Long,
+        Long
+    );
 
     /// <summary>Whether a figure counts cases.</summary>
-    public static bool Has(string figure) => figure is Figure.Proposals or Figure.Informed or Figure.Tasks or Figure.TasksInTime or Figure.Congresses or Figure.LateTransfers;
+    public static bool Has(string figure) =>
+        figure
+            is Figure.Proposals
+                or Figure.Informed
+                or Figure.Tasks
+                or Figure.TasksInTime
+                or Figure.Congresses
+                or Figure.LateTransfers;
 
     /// <summary>By figure; one of which nothing can be known in the period is missing.</summary>
     /// <param name="path">the unit's own way</param>
     /// <param name="only">null: all figures that count cases</param>
-    public async Task<IReadOnlyDictionary<string, IReadOnlyList<FigureCase>>> OfAsync(string path, FigurePeriod period, DateOnly today, string? only = null, CancellationToken cancel = default)
+    public async Task<IReadOnlyDictionary<string, IReadOnlyList<FigureCase>>> OfAsync(
+        string path,
+        FigurePeriod period,
+        DateOnly today,
+        string? only = null,
+        CancellationToken cancel = default
+    )
     {
         var found = new Dictionary<string, IReadOnlyList<FigureCase>>();
         var queries = new List<Query>();
         var definitions = register.Current.Definitions;
-        object[] begun = [Instant.StartOf(period.First.AddYears(-YearsBack)), Instant.StartOf(period.Last.AddDays(1)), path, SubCaseStore.EndOf(path)];
+        object[] begun =
+        [
+            Instant.StartOf(period.First.AddYears(-YearsBack)),
+            Instant.StartOf(period.Last.AddDays(1)),
+            path,
+            SubCaseStore.EndOf(path),
+        ];
         if (Wanted(Figure.Proposals) is { } proposals)
             foreach (var (procedure, feed) in definitions.Feeds(FigureFeed.Proposals))
-                queries.Add(new(ReadProposals.With(procedure, Instant.StartOf(period.First), begun[1], path, begun[3], feed.Counts ?? "", feed.LeavesOut ?? ""), row => proposals.Add(new(row.Case(0), row.Organisation(1), new(row.Int(3), 1), row.Instant(2).Day))));
+                queries.Add(
+                    new(
+                        ReadProposals.With(
+                            procedure,
+                            Instant.StartOf(period.First),
+                            begun[1],
+                            path,
+                            begun[3],
+                            feed.Counts ?? "",
+                            feed.LeavesOut ?? ""
+                        ),
+                        row =>
+                            proposals.Add(new(row.Case(0), row.Organisation(1), new(row.Int(3), 1), row.Instant(2).Day))
+                    )
+                );
         var (tasks, inTime) = (Wanted(Figure.Tasks), Wanted(Figure.TasksInTime));
-        if (tasks is not null || inTime is not null) 
+        if (tasks is not null || inTime is not null)
             foreach (var (procedure, feed) in definitions.Feeds(FigureFeed.Tasks))
-                queries.Add(new(ReadTasks.With([procedure, .. begun]), row => AddTask(row, feed, period, tasks, inTime)));
+                queries.Add(
+                    new(ReadTasks.With([procedure, .. begun]), row => AddTask(row, feed, period, tasks, inTime))
+                );
         var texts = new Dictionary<CaseId, FigureCase>();
-        if (Wanted(Figure.Informed) is not null) 
+        if (Wanted(Figure.Informed) is not null)
             foreach (var procedure in definitions.ProceduresFeeding(FigureFeed.Informed))
-                queries.Add(new(ReadTexts.With([procedure, .. begun, period.First, period.Last]), row => AddText(row, texts)));
-        if (queries.Count > 0) await database.ReadAsync(cancel, [.. queries]);
-        if (found.ContainsKey(Figure.Informed)) found[Figure.Informed] = [.. texts.Values];
-        if (only is null or Figure.Congresses && await CongressesAsync(path, period, cancel) is { } congresses) found[Figure.Congresses] = congresses;
+                queries.Add(
+                    new(ReadTexts.With([procedure, .. begun, period.First, period.Last]), row => AddText(row, texts))
+                );
+        if (queries.Count > 0)
+            await database.ReadAsync(cancel, [.. queries]);
+        if (found.ContainsKey(Figure.Informed))
+            found[Figure.Informed] = [.. texts.Values];
+        if (only is null or Figure.Congresses && await CongressesAsync(path, period, cancel) is { } congresses)
+            found[Figure.Congresses] = congresses;
         // what was late on another day nobody knows any more
-        if (only is null or Figure.LateTransfers && period.Last == today) found[Figure.LateTransfers] = await reads.LateCasesAsync(definitions.ProceduresFeeding(FigureFeed.Transfers), path, today, cancel);
+        if (only is null or Figure.LateTransfers && period.Last == today)
+            found[Figure.LateTransfers] = await reads.LateCasesAsync(
+                definitions.ProceduresFeeding(FigureFeed.Transfers),
+                path,
+                today,
+                cancel
+            );
         return found;
 
         List<FigureCase>? Wanted(string figure)
         {
-            if (only is not null && only != figure) return null;
+            if (only is not null && only != figure)
+                return null;
             var rows = new List<FigureCase>();
             found[figure] = rows;
             return rows;
@@ -90,60 +176,135 @@ public sealed class FigureCaseStore(IDatabase database, CampaignStore campaigns,
     }
 
     /// <summary>What a figure comes to.</summary>
-    public static FigureNumber NumberOf(string figure, IReadOnlyList<FigureCase> rows) => figure == Figure.LateTransfers ? new(rows.Count) : FigureNumber.Sum(rows.Select(row => row.Counts));
+    public static FigureNumber NumberOf(string figure, IReadOnlyList<FigureCase> rows) =>
+        figure == Figure.LateTransfers ? new(rows.Count) : FigureNumber.Sum(rows.Select(row => row.Counts));
 
-    private void AddTask(Row row, FigureFeed feed, FigurePeriod period, List<FigureCase>? tasks, List<FigureCase>? inTime)
+    private void AddTask(
+        Row row,
+        FigureFeed feed,
+        FigurePeriod period,
+        List<FigureCase>? tasks,
+        List<FigureCase>? inTime
+    )
     {
         const int first = 7;
-        if (register.Current.Definitions.Find(row.Text(5))?.Nodes.GetValueOrDefault(row.Text(6))?.Campaign is not { } drawn) return;
-        var milestone = drawn.Milestones.Index().Where(one => one.Item.Due is not null).Select(one => one.Index).DefaultIfEmpty(-1).First();
-        if (milestone < 0 || row.DayOrNull(first + milestone * 2) is not { } due || !period.Covers(due)) return;
+        if (
+            register.Current.Definitions.Find(row.Text(5))?.Nodes.GetValueOrDefault(row.Text(6))?.Campaign
+            is not { } drawn
+        )
+            return;
+        var milestone = drawn
+            .Milestones.Index()
+            .Where(one => one.Item.Due is not null)
+            .Select(one => one.Index)
+            .DefaultIfEmpty(-1)
+            .First();
+        if (milestone < 0 || row.DayOrNull(first + milestone * 2) is not { } due || !period.Covers(due))
+            return;
         var isDone = row.Text(2) == "done" && row.DayOrNull(3) <= period.Last;
         tasks?.Add(new(row.CaseOrNull(0), row.Organisation(1), new(isDone ? 1 : 0, 1), due));
-        if (isDone) inTime?.Add(new(row.CaseOrNull(0), row.Organisation(1), new(ResultKey.Read(row.TextOrNull(4) ?? "").Result == feed.Counts ? 1 : 0, 1), due));
+        if (isDone)
+            inTime?.Add(
+                new(
+                    row.CaseOrNull(0),
+                    row.Organisation(1),
+                    new(ResultKey.Read(row.TextOrNull(4) ?? "").Result == feed.Counts ? 1 : 0, 1),
+                    due
+                )
+            );
     }
 
     private static void AddText(Row row, Dictionary<CaseId, FigureCase> texts)
     {
         var (text, cells) = (row.Case(0), row.Long(5));
         using var shown = JsonDocument.Parse(row.TextOrNull(3) ?? "{}");
-        var (reached, expected) = (Value.At(shown.RootElement, "reached").Whole ?? 0, Value.At(shown.RootElement, "expected").Whole ?? 0);
+        var (reached, expected) = (
+            Value.At(shown.RootElement, "reached").Whole ?? 0,
+            Value.At(shown.RootElement, "expected").Whole ?? 0
+        );
         var here = new FigureNumber(row.Int(4) == 0 ? 0 : reached * cells, expected * cells);
-        texts[text] = texts.TryGetValue(text, out var before) ? before with { Counts = FigureNumber.Sum([before.Counts, here]) } : new(text, row.Organisation(1), here, row.Day(2));
+        texts[text] = texts.TryGetValue(text, out var before)
+            ? before with
+            {
+                Counts = FigureNumber.Sum([before.Counts, here]),
+            }
+            : new(text, row.Organisation(1), here, row.Day(2));
     }
 
     /// <summary>The cells in the scope of the period's campaign, and which of them have held their congress by its end; null: there was none.</summary>
-    private async Task<IReadOnlyList<FigureCase>?> CongressesAsync(string path, FigurePeriod period, CancellationToken cancel)
+    private async Task<IReadOnlyList<FigureCase>?> CongressesAsync(
+        string path,
+        FigurePeriod period,
+        CancellationToken cancel
+    )
     {
-        if (await CampaignAsync(period, cancel) is not var (stored, opens)) return null;
+        if (await CampaignAsync(period, cancel) is not var (stored, opens))
+            return null;
         var rows = new List<FigureCase>();
-        await database.ReadAsync(cancel, new Query(ReadCongresses.With(stored.Id, stored.Step, path, SubCaseStore.EndOf(path), new ScopeKey(opens, 0).Row, new ScopeKey(opens + 1, 0).Row), row =>
-        {
-            var held = row.Text(2) == "done" ? row.DayOrNull(3) : null;
-            rows.Add(new(row.CaseOrNull(0), row.Organisation(1), new(held <= period.Last ? 1 : 0, 1), held));
-        }));
+        await database.ReadAsync(
+            cancel,
+            new Query(
+                ReadCongresses.With(
+                    stored.Id,
+                    stored.Step,
+                    path,
+                    SubCaseStore.EndOf(path),
+                    new ScopeKey(opens, 0).Row,
+                    new ScopeKey(opens + 1, 0).Row
+                ),
+                row =>
+                {
+                    var held = row.Text(2) == "done" ? row.DayOrNull(3) : null;
+                    rows.Add(new(row.CaseOrNull(0), row.Organisation(1), new(held <= period.Last ? 1 : 0, 1), held));
+                }
+            )
+        );
         return rows;
     }
 
     /// <summary>The latest campaign of cells' congresses that was launched by the end of a period, and which of its procedures they are.</summary>
-    private async Task<(StoredCampaign Campaign, int Opens)?> CampaignAsync(FigurePeriod period, CancellationToken cancel)
+    private async Task<(StoredCampaign Campaign, int Opens)?> CampaignAsync(
+        FigurePeriod period,
+        CancellationToken cancel
+    )
     {
         var congresses = register.Current.Definitions.ProceduresFeeding(FigureFeed.Congresses);
-        foreach (var stored in await campaigns.BeforeAsync(Instant.StartOf(period.Last.AddDays(1)), new CaseId(Guid.Empty), cancel))
+        foreach (
+            var stored in await campaigns.BeforeAsync(
+                Instant.StartOf(period.Last.AddDays(1)),
+                new CaseId(Guid.Empty),
+                cancel
+            )
+        )
         {
-            if (stored.Class.IsNeedToKnow() || register.Current.Definitions.Find(stored.Version)?.Nodes.GetValueOrDefault(stored.Step)?.Campaign is not { } drawn) continue;
-            var opens = drawn.Opens.Index().Where(one => congresses.Contains(one.Item.Procedure)).Select(one => one.Index).DefaultIfEmpty(-1).First();
-            if (opens >= 0) return (stored, opens);
+            if (
+                stored.Class.IsNeedToKnow()
+                || register.Current.Definitions.Find(stored.Version)?.Nodes.GetValueOrDefault(stored.Step)?.Campaign
+                    is not { } drawn
+            )
+                continue;
+            var opens = drawn
+                .Opens.Index()
+                .Where(one => congresses.Contains(one.Item.Procedure))
+                .Select(one => one.Index)
+                .DefaultIfEmpty(-1)
+                .First();
+            if (opens >= 0)
+                return (stored, opens);
         }
         return null;
     }
 
     /// <summary>Number and subject of cases that a figure counts.</summary>
-    public async Task<Dictionary<CaseId, (string Number, string Name)>> NamesAsync(IEnumerable<CaseId> ids, CancellationToken cancel)
+    public async Task<Dictionary<CaseId, (string Number, string Name)>> NamesAsync(
+        IEnumerable<CaseId> ids,
+        CancellationToken cancel
+    )
     {
         var names = new Dictionary<CaseId, (string, string)>();
         Query[] queries = [.. ReadNames.Of(ids, row => names[row.Case(0)] = (row.Text(1), row.Text(2)))];
-        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
         return names;
     }
 }

@@ -10,42 +10,108 @@ public sealed class FigureEntryStore(IDatabase database)
 {
     private const string Columns = "kind, figure, first_day, last_day, number, source";
 
-    private static readonly Statement ReadOf = new($"select {Columns} from figure_entries where organisation = $1 order by id", Int);
-    private static readonly Statement ReadTargets = new("select organisation, number from figure_entries where kind = 'target' and figure = $1 and first_day = $2 and last_day = $3 order by id", Str, Day, Day);
+    private static readonly Statement ReadOf = new(
+        $"select {Columns} from figure_entries where organisation = $1 order by id",
+        Int
+    );
+    private static readonly Statement ReadTargets = new(
+        "select organisation, number from figure_entries where kind = 'target' and figure = $1 and first_day = $2 and last_day = $3 order by id",
+        Str,
+        Day,
+        Day
+    );
     private static readonly Statement Put = new(
-        $"insert into figure_entries (organisation, {Columns}, at, \"by\") values ($1, $2, $3, $4, $5, $6, $7, $8, $9)", Int, Str, Str, Day, Day, Long, Str, Long, Int);
+        $"insert into figure_entries (organisation, {Columns}, at, \"by\") values ($1, $2, $3, $4, $5, $6, $7, $8, $9)",
+        Int,
+        Str,
+        Str,
+        Day,
+        Day,
+        Long,
+        Str,
+        Long,
+        Int
+    );
     private static readonly Statement ReadTyped = new(
-        "select organisation, figure, number, source from figure_entries where kind = 'typed' and first_day = $1 and last_day = $2 order by id", Day, Day);
+        "select organisation, figure, number, source from figure_entries where kind = 'typed' and first_day = $1 and last_day = $2 order by id",
+        Day,
+        Day
+    );
 
     /// <summary>Those of an organisation that stand.</summary>
-    public async Task<ImmutableArray<FigureEntry>> OfAsync(OrganisationId organisation, CancellationToken cancel = default)
+    public async Task<ImmutableArray<FigureEntry>> OfAsync(
+        OrganisationId organisation,
+        CancellationToken cancel = default
+    )
     {
         var entries = new List<FigureEntry>();
-        await database.ReadAsync(cancel, new Query(ReadOf.With(organisation), row => entries.Add(new(row.Text(0), row.Text(1), new(row.Day(2), row.Day(3)), row.IsNull(4) ? null : row.Long(4), row.Text(5)))));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadOf.With(organisation), row =>
+                entries.Add(
+                    new(
+                        row.Text(0),
+                        row.Text(1),
+                        new(row.Day(2), row.Day(3)),
+                        row.IsNull(4) ? null : row.Long(4),
+                        row.Text(5)
+                    )
+                )
+            )
+        );
         return FigureEntry.Standing(entries);
     }
 
     /// <summary>What every organisation has to reach.</summary>
-    public async Task<IReadOnlyDictionary<OrganisationId, long>> TargetsAsync(string figure, FigurePeriod year, CancellationToken cancel = default)
+    public async Task<IReadOnlyDictionary<OrganisationId, long>> TargetsAsync(
+        string figure,
+        FigurePeriod year,
+        CancellationToken cancel = default
+    )
     {
         var targets = new Dictionary<OrganisationId, long>();
         await database.ReadAsync(cancel, new Query(ReadTargets.With(figure, year.First, year.Last), row =>
-        {
-            if (row.IsNull(1)) targets.Remove(row.Organisation(0));
-            else targets[row.Organisation(0)] = row.Long(1);
-        }));
+            {
+                if (row.IsNull(1))
+                    targets.Remove(row.Organisation(0));
+                else
+                    targets[row.Organisation(0)] = row.Long(1);
+            }));
         return targets;
     }
 
     /// <summary>What each organisation has typed for each figure of a period.</summary>
-    public async Task<Dictionary<(OrganisationId Organisation, string Figure), FigureEntry>> TypedAsync(FigurePeriod period, CancellationToken cancel)
+    public async Task<Dictionary<(OrganisationId Organisation, string Figure), FigureEntry>> TypedAsync(
+        FigurePeriod period,
+        CancellationToken cancel
+    )
     {
         var typed = new Dictionary<(OrganisationId, string), FigureEntry>();
-        await database.ReadAsync(cancel, new Query(ReadTyped.With(period.First, period.Last), row =>
-            typed[(row.Organisation(0), row.Text(1))] = new(FigureEntry.Typed, row.Text(1), period, row.IsNull(2) ? null : row.Long(2), row.Text(3))));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadTyped.With(period.First, period.Last), row =>
+                typed[(row.Organisation(0), row.Text(1))] = new(
+                    FigureEntry.Typed,
+                    row.Text(1),
+                    period,
+                    row.IsNull(2) ? null : row.Long(2),
+                    row.Text(3)
+                )
+            )
+        );
         return typed;
     }
 
     public static Call Adding(OrganisationId organisation, FigureEntry entry, Instant at, PersonId by) =>
-        Put.With(organisation, entry.Kind, entry.Figure, entry.Period.First, entry.Period.Last, entry.Number, entry.Source, at, by);
+        Put.With(
+            organisation,
+            entry.Kind,
+            entry.Figure,
+            entry.Period.First,
+            entry.Period.Last,
+            entry.Number,
+            entry.Source,
+            at,
+            by
+        );
 }

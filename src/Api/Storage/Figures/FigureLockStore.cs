@@ -16,49 +16,117 @@ public sealed record FigureLock(Instant At, PersonId By, IReadOnlyDictionary<str
 public sealed class FigureLockStore(IDatabase database, ReferenceDataCache register)
 {
     private static readonly Statement ReadOne = new(
-        "select at, \"by\", figures from figure_locks where first_day = $1 and last_day = $2 and organisation = $3 and undone_at is null order by id desc limit 1", Day, Day, Int);
-    private static readonly Statement ReadAll = new("select organisation, at, \"by\", figures from figure_locks where first_day = $1 and last_day = $2 and undone_at is null order by id", Day, Day);
-    private static readonly Statement ReadWho = new("select organisation from figure_locks where first_day = $1 and last_day = $2 and undone_at is null", Day, Day);
+        "select at, \"by\", figures from figure_locks where first_day = $1 and last_day = $2 and organisation = $3 and undone_at is null order by id desc limit 1",
+        Day,
+        Day,
+        Int
+    );
+    private static readonly Statement ReadAll = new(
+        "select organisation, at, \"by\", figures from figure_locks where first_day = $1 and last_day = $2 and undone_at is null order by id",
+        Day,
+        Day
+    );
+    private static readonly Statement ReadWho = new(
+        "select organisation from figure_locks where first_day = $1 and last_day = $2 and undone_at is null",
+        Day,
+        Day
+    );
 
-    private static readonly Statement Put = new("insert into figure_locks (organisation, first_day, last_day, at, \"by\", figures) values ($1, $2, $3, $4, $5, $6)", Int, Day, Day, Long, Int, Str) { PutsRow = true };
+    private static readonly Statement Put = new(
+        "insert into figure_locks (organisation, first_day, last_day, at, \"by\", figures) values ($1, $2, $3, $4, $5, $6)",
+        Int,
+        Day,
+        Day,
+        Long,
+        Int,
+        Str
+    )
+    {
+        PutsRow = true,
+    };
     private static readonly Statement Undo = new(
-        "update figure_locks set undone_at = $4, undone_by = $5 where first_day = $1 and last_day = $2 and organisation = $3 and undone_at is null", Day, Day, Int, Long, Int);
+        "update figure_locks set undone_at = $4, undone_by = $5 where first_day = $1 and last_day = $2 and organisation = $3 and undone_at is null",
+        Day,
+        Day,
+        Int,
+        Long,
+        Int
+    );
 
-    private static readonly JsonSerializerOptions Compact = new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
+    private static readonly JsonSerializerOptions Compact = new()
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    };
 
     /// <summary>Null: it has not locked them.</summary>
-    public async Task<FigureLock?> OfAsync(OrganisationId organisation, FigurePeriod period, CancellationToken cancel = default)
+    public async Task<FigureLock?> OfAsync(
+        OrganisationId organisation,
+        FigurePeriod period,
+        CancellationToken cancel = default
+    )
     {
         FigureLock? found = null;
-        await database.ReadAsync(cancel, new Query(ReadOne.With(period.First, period.Last, organisation), row => found = new(row.Instant(0), row.Person(1), Read(row.Text(2)))));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadOne.With(period.First, period.Last, organisation), row =>
+                found = new(row.Instant(0), row.Person(1), Read(row.Text(2)))
+            )
+        );
         return found;
     }
 
     /// <summary>How many of those directly below have locked a period, of all that are to.</summary>
-    public async Task<(int Locked, int All)> BelowAsync(OrganisationId organisation, FigurePeriod period, CancellationToken cancel = default)
+    public async Task<(int Locked, int All)> BelowAsync(
+        OrganisationId organisation,
+        FigurePeriod period,
+        CancellationToken cancel = default
+    )
     {
         var tree = register.Current.Directory;
         var below = ReportingUnits.Below(organisation, tree, period.Last).ToHashSet();
-        return below.Count == 0 ? (0, 0) : ((await WhoAsync(period, queries => database.ReadAsync(cancel, queries))).Count(below.Contains), below.Count);
+        return below.Count == 0
+            ? (0, 0)
+            : (
+                (await WhoAsync(period, queries => database.ReadAsync(cancel, queries))).Count(below.Contains),
+                below.Count
+            );
     }
 
     /// <summary>Everything that was locked of a period.</summary>
-    public async Task<Dictionary<OrganisationId, FigureLock>> AllAsync(FigurePeriod period, CancellationToken cancel = default)
+    public async Task<Dictionary<OrganisationId, FigureLock>> AllAsync(
+        FigurePeriod period,
+        CancellationToken cancel = default
+    )
     {
         var found = new Dictionary<OrganisationId, FigureLock>();
-        await database.ReadAsync(cancel, new Query(ReadAll.With(period.First, period.Last), row => found[row.Organisation(0)] = new(row.Instant(1), row.Person(2), Read(row.Text(3)))));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadAll.With(period.First, period.Last), row =>
+                found[row.Organisation(0)] = new(row.Instant(1), row.Person(2), Read(row.Text(3)))
+            )
+        );
         return found;
     }
 
     /// <summary>With how many members organisations have closed the half-year or the year that ended the day before.</summary>
-    public async Task<Dictionary<OrganisationId, long>> ClosedBeforeAsync(DateOnly first, CancellationToken cancel = default)
+    public async Task<Dictionary<OrganisationId, long>> ClosedBeforeAsync(
+        DateOnly first,
+        CancellationToken cancel = default
+    )
     {
         var closed = new Dictionary<OrganisationId, long>();
         var last = first.AddDays(-1);
         // of both the year is what was sent last
-        foreach (var period in new[] { FigurePeriod.HalfYear(last.Year, last.Month <= 6 ? 1 : 2), FigurePeriod.Year(last.Year) }.Where(period => period.Last == last))
-            foreach (var (organisation, locked) in await AllAsync(period, cancel))
-                if (locked.Figures.GetValueOrDefault(Figure.Members).N is { } members) closed[organisation] = members;
+        foreach (
+            var period in new[]
+            {
+                FigurePeriod.HalfYear(last.Year, last.Month <= 6 ? 1 : 2),
+                FigurePeriod.Year(last.Year),
+            }.Where(period => period.Last == last)
+        )
+        foreach (var (organisation, locked) in await AllAsync(period, cancel))
+            if (locked.Figures.GetValueOrDefault(Figure.Members).N is { } members)
+                closed[organisation] = members;
         return closed;
     }
 
@@ -70,10 +138,17 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache regis
         return who;
     }
 
-    public static Call Locking(OrganisationId organisation, FigurePeriod period, Instant at, PersonId by, IReadOnlyDictionary<string, FigureNumber> figures) =>
-        Put.With(organisation, period.First, period.Last, at, by, JsonSerializer.Serialize(figures, Compact));
+    public static Call Locking(
+        OrganisationId organisation,
+        FigurePeriod period,
+        Instant at,
+        PersonId by,
+        IReadOnlyDictionary<string, FigureNumber> figures
+    ) => Put.With(organisation, period.First, period.Last, at, by, JsonSerializer.Serialize(figures, Compact));
 
-    public static Call Undoing(OrganisationId organisation, FigurePeriod period, Instant at, PersonId by) => Undo.With(period.First, period.Last, organisation, at, by);
+    public static Call Undoing(OrganisationId organisation, FigurePeriod period, Instant at, PersonId by) =>
+        Undo.With(period.First, period.Last, organisation, at, by);
 
-    private static Dictionary<string, FigureNumber> Read(string json) => JsonSerializer.Deserialize<Dictionary<string, FigureNumber>>(json, Compact)!;
+    private static Dictionary<string, FigureNumber> Read(string json) =>
+        JsonSerializer.Deserialize<Dictionary<string, FigureNumber>>(json, Compact)!;
 }

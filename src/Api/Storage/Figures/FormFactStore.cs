@@ -18,59 +18,113 @@ namespace Procedures.Api.Storage.Figures;
 /// <summary>Reads what forms count beside the members themselves: ratings, awards, badges, cards, and what admissions asked of people.</summary>
 public sealed class FormFactStore(IDatabase database, RatingStore ratings, ReferenceDataCache referenceData)
 {
-    private const string Standing = "(r.state is null or r.state = 'under-review') and not exists (select 1 from records n where n.replaces = r.id)";
+    private const string Standing =
+        "(r.state is null or r.state = 'under-review') and not exists (select 1 from records n where n.replaces = r.id)";
 
-    private static readonly Statement ReadKind = new($"select r.organisation, r.unit_path, r.data from records r where r.kind = $1 and r.valid_from >= $2 and r.valid_from <= $3 and {Standing}", Str, Day, Day);
+    private static readonly Statement ReadKind = new(
+        $"select r.organisation, r.unit_path, r.data from records r where r.kind = $1 and r.valid_from >= $2 and r.valid_from <= $3 and {Standing}",
+        Str,
+        Day,
+        Day
+    );
+
     // only a case gives out cards; a list from outside brings those that people have
     private static readonly Statement ReadCards = new(
-        $"select r.organisation, r.unit_path, r.data from records r where r.kind = '{RecordKinds.Card}' and r.number is not null and r.cause like '%/%' and r.valid_from >= $1 and r.valid_from <= $2 and {Standing}", Day, Day);
+        $"select r.organisation, r.unit_path, r.data from records r where r.kind = '{RecordKinds.Card}' and r.number is not null and r.cause like '%/%' and r.valid_from >= $1 and r.valid_from <= $2 and {Standing}",
+        Day,
+        Day
+    );
 
-    private static readonly ManyStatement ReadCases = new($"select id, subject_person from {CaseRows.ForAnybody} c where procedure = $1 and subject_person in ($keys) order by opened_at", Int, Str);
+    private static readonly ManyStatement ReadCases = new(
+        $"select id, subject_person from {CaseRows.ForAnybody} c where procedure = $1 and subject_person in ($keys) order by opened_at",
+        Int,
+        Str
+    );
+
     // what somebody is asked about himself stands in the first entries
-    private static readonly ManyStatement ReadFirst = new($"select {Entries.Columns}, case_id from case_events where number <= 4 and case_id in ($keys)", Case);
+    private static readonly ManyStatement ReadFirst = new(
+        $"select {Entries.Columns}, case_id from case_events where number <= 4 and case_id in ($keys)",
+        Case
+    );
 
     /// <summary>By the place where it was noted.</summary>
     public async Task<ImmutableArray<NotedFigure>> OfAsync(FigurePeriod period, CancellationToken cancel)
     {
         var counts = new Dictionary<(OrganisationId, string), long>();
-        foreach (var (path, count) in await ratings.OfAsync(RatingForm.YearOf(period), cancel)) Add(PlaceIn(path), RatingForm.FigureOf(count.Object, count.Grade), count.Count);
-        await database.ReadAsync(cancel,
-            new(ReadKind.With(RecordKinds.Award, period.First, period.Last), row => Note(row, data => ServiceForm.AwardOf(!row.IsNull(0), Value.At(data, "form").Print()))),
-            new(ReadKind.With(RecordKinds.Badge, period.First, period.Last), row => Note(row, data => Value.At(data, "milestone").Whole is { } years ? ServiceForm.BadgeOf(years) : null)),
-            new(ReadCards.With(period.First, period.Last), row => Note(row, data => ServiceForm.CardsOf(again: Value.At(data, "reason").Print() is not ("" or "new")))));
+        foreach (var (path, count) in await ratings.OfAsync(RatingForm.YearOf(period), cancel))
+            Add(PlaceIn(path), RatingForm.FigureOf(count.Object, count.Grade), count.Count);
+        await database.ReadAsync(
+            cancel,
+            new(ReadKind.With(RecordKinds.Award, period.First, period.Last), row =>
+                Note(row, data => ServiceForm.AwardOf(!row.IsNull(0), Value.At(data, "form").Print()))
+            ),
+            new(ReadKind.With(RecordKinds.Badge, period.First, period.Last), row =>
+                Note(row, data => Value.At(data, "milestone").Whole is { } years ? ServiceForm.BadgeOf(years) : null)
+            ),
+            new(ReadCards.With(period.First, period.Last), row =>
+                Note(row, data => ServiceForm.CardsOf(again: Value.At(data, "reason").Print() is not ("" or "new")))
+            )
+        );
         return [.. counts.Select(one => new NotedFigure(one.Key.Item1, one.Key.Item2, one.Value))];
 
         void Note(Row row, Func<JsonElement, string?> figureOf)
         {
             using var data = JsonDocument.Parse(row.Text(2));
-            if (figureOf(data.RootElement) is { } figure) Add(row.OrganisationOrNull(0) ?? PlaceIn(row.Text(1)), figure, 1);
+            if (figureOf(data.RootElement) is { } figure)
+                Add(row.OrganisationOrNull(0) ?? PlaceIn(row.Text(1)), figure, 1);
         }
 
         void Add(OrganisationId? place, string figure, long count)
         {
-            if (place is { } at) counts[(at, figure)] = counts.GetValueOrDefault((at, figure)) + count;
+            if (place is { } at)
+                counts[(at, figure)] = counts.GetValueOrDefault((at, figure)) + count;
         }
     }
 
     /// <summary>What the forms of their admissions say of people; who came in without a case is not among them.</summary>
-    public async Task<IReadOnlyDictionary<PersonId, AdmittedPerson>> AdmissionsAsync(IEnumerable<PersonId> people, CancellationToken cancel)
+    public async Task<IReadOnlyDictionary<PersonId, AdmittedPerson>> AdmissionsAsync(
+        IEnumerable<PersonId> people,
+        CancellationToken cancel
+    )
     {
         var cases = new Dictionary<CaseId, PersonId>();
         var admissions = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.Admissions);
         PersonId[] admitted = [.. people];
-        Query[] whose = [.. admissions.SelectMany(procedure => ReadCases.Of(admitted, row => cases[row.Case(0)] = row.Person(1), procedure))];
-        if (whose.Length > 0) await database.ReadAsync(cancel, whose);
+        Query[] whose =
+        [
+            .. admissions.SelectMany(procedure =>
+                ReadCases.Of(admitted, row => cases[row.Case(0)] = row.Person(1), procedure)
+            ),
+        ];
+        if (whose.Length > 0)
+            await database.ReadAsync(cancel, whose);
         var asked = new Dictionary<PersonId, AdmittedPerson>();
         Query[] first = [.. ReadFirst.Of(cases.Keys, row =>
-        {
-            foreach (var done in Entries.Read(row).Events.OfType<WorkItemCompleted>())
-                if (done.Data.ValueKind == JsonValueKind.Object && done.Data.TryGetProperty("education", out var education))
-                    asked[cases[row.Case(8)]] = new(Value.At(done.Data, "youthUnion").YesNo, Value.From(education).Print(), Value.At(done.Data, "religion").Print());
-        })];
-        if (first.Length > 0) await database.ReadAsync(cancel, first);
+            {
+                foreach (var done in Entries.Read(row).Events.OfType<WorkItemCompleted>())
+                    if (
+                        done.Data.ValueKind == JsonValueKind.Object
+                        && done.Data.TryGetProperty("education", out var education)
+                    )
+                        asked[cases[row.Case(8)]] = new(
+                            Value.At(done.Data, "youthUnion").YesNo,
+                            Value.From(education).Print(),
+                            Value.At(done.Data, "religion").Print()
+                        );
+            })];
+        if (first.Length > 0)
+            await database.ReadAsync(cancel, first);
         return asked.ToFrozenDictionary();
     }
 
     private static OrganisationId? PlaceIn(string path) =>
-        path.Split('/', StringSplitOptions.RemoveEmptyEntries) is [.., var last] && int.TryParse(last, System.Globalization.NumberStyles.None, System.Globalization.CultureInfo.InvariantCulture, out var id) ? new OrganisationId(id) : null;
+        path.Split('/', StringSplitOptions.RemoveEmptyEntries) is [.., var last]
+        && int.TryParse(
+            last,
+            System.Globalization.NumberStyles.None,
+            System.Globalization.CultureInfo.InvariantCulture,
+            out var id
+        )
+            ? new OrganisationId(id)
+            : null;
 }

@@ -17,9 +17,13 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
     private const int Overlap = 1_000;
 
     private static readonly Statement ReadCount = new("select count(*) from member_rows");
-    private static readonly Statement ReadAll = new("select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows order by person, id");
+    private static readonly Statement ReadAll = new(
+        "select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows order by person, id"
+    );
     private static readonly Statement ReadSince = new(
-        "select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows where person in (select person from member_rows where id > $1) order by person, id", Long);
+        "select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows where person in (select person from member_rows where id > $1) order by person, id",
+        Long
+    );
 
     private readonly SemaphoreSlim reading = new(1);
     private volatile Known? known;
@@ -28,13 +32,22 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
     public async Task<MemberBook> CurrentAsync(CancellationToken cancel = default)
     {
         var rows = await CountAsync(cancel);
-        if (known is { } now && now.Rows >= rows) return now.Book;
+        if (known is { } now && now.Rows >= rows)
+            return now.Book;
         await reading.WaitAsync(cancel);
         try
         {
-            if (known is { } meanwhile && meanwhile.Rows >= rows) return meanwhile.Book;
-            if (known is { } before && rows - before.Rows <= Overlap && await AddAsync(before, cancel) is var added && added.Rows >= rows) known = added;
-            else known = await ReadAllAsync(cancel);
+            if (known is { } meanwhile && meanwhile.Rows >= rows)
+                return meanwhile.Book;
+            if (
+                known is { } before
+                && rows - before.Rows <= Overlap
+                && await AddAsync(before, cancel) is var added
+                && added.Rows >= rows
+            )
+                known = added;
+            else
+                known = await ReadAllAsync(cancel);
             return known.Book;
         }
         finally
@@ -55,7 +68,12 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
         var histories = new Histories(0);
         await database.ReadAsync(cancel, new Query(ReadAll.With(), histories.Add));
         var stretches = histories.End();
-        return new(MemberBook.Of(stretches), histories.Rows, histories.Last, [.. histories.Recent.Where(id => id > histories.Last - Overlap)]);
+        return new(
+            MemberBook.Of(stretches),
+            histories.Rows,
+            histories.Last,
+            [.. histories.Recent.Where(id => id > histories.Last - Overlap)]
+        );
     }
 
     private async Task<Known> AddAsync(Known before, CancellationToken cancel)
@@ -64,8 +82,12 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
         var histories = new Histories(from);
         await database.ReadAsync(cancel, new Query(ReadSince.With(from), histories.Add));
         var stretches = histories.End();
-        return new(before.Book.With(histories.People, stretches), before.Rows + histories.Recent.Count(id => !before.Recent.Contains(id)), Math.Max(before.Last, histories.Last),
-            [.. before.Recent.Concat(histories.Recent).Where(id => id > histories.Last - Overlap)]);
+        return new(
+            before.Book.With(histories.People, stretches),
+            before.Rows + histories.Recent.Count(id => !before.Recent.Contains(id)),
+            Math.Max(before.Last, histories.Last),
+            [.. before.Recent.Concat(histories.Recent).Where(id => id > histories.Last - Overlap)]
+        );
     }
 
     public void Dispose() => reading.Dispose();
@@ -89,16 +111,19 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
         public void Add(Row row)
         {
             var person = row.Person(5);
-            if (one.Count > 0 && one[0].Person != person) Close();
+            if (one.Count > 0 && one[0].Person != person)
+                Close();
             one.Add(MemberJson.Read(row));
             var id = row.Long(6);
             (Rows, Last) = (Rows + 1, Math.Max(Last, id));
-            if (id > from) Recent.Add(id);
+            if (id > from)
+                Recent.Add(id);
         }
 
         public List<CountedMember> End()
         {
-            if (one.Count > 0) Close();
+            if (one.Count > 0)
+                Close();
             return stretches;
         }
 

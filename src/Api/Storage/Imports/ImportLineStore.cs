@@ -18,30 +18,61 @@ public static class ImportLineStore
         insert into settings (name, value) values ('last-person', (select cast(coalesce(max(id), 0) + $1 as varchar(20)) from persons))
         on conflict (name) do update set value = cast(case when cast(settings.value as bigint) >= (select coalesce(max(id), 0) from persons)
         then cast(settings.value as bigint) + $1 else (select max(id) + $1 from persons) end as varchar(20)) returning value
-        """, Int);
+        """,
+        Int
+    );
     private static readonly Statement ReadCounts = new(
-        "select s.state, count(r.state) from (select 'new' as state union all select 'changed' union all select 'same' union all select 'conflict') s left join import_rows r on r.import = $1 and r.state = s.state group by s.state", Int);
-    private static readonly Statement SetConflict = new("update import_rows set state = 'conflict', told = $3 where import = $1 and number = $2 and state in ('new', 'changed', 'same')", Int, Int, Str);
-    private const string Columns = "select number, sheet, row, state, name, organisation, person, line, told, post, post_at, post_words, personal_key, card_key from import_rows";
+        "select s.state, count(r.state) from (select 'new' as state union all select 'changed' union all select 'same' union all select 'conflict') s left join import_rows r on r.import = $1 and r.state = s.state group by s.state",
+        Int
+    );
+    private static readonly Statement SetConflict = new(
+        "update import_rows set state = 'conflict', told = $3 where import = $1 and number = $2 and state in ('new', 'changed', 'same')",
+        Int,
+        Int,
+        Str
+    );
+    private const string Columns =
+        "select number, sheet, row, state, name, organisation, person, line, told, post, post_at, post_words, personal_key, card_key from import_rows";
 
-    private static readonly Statement Page = new($"{Columns} where import = $1 and state = $2 and number > $3 order by number limit $4", Int, Str, Int, Int);
-    private static readonly Statement AtPlace = new($"{Columns} where import = $1 and sheet = $2 and row = $3", Int, Str, Int);
+    private static readonly Statement Page = new(
+        $"{Columns} where import = $1 and state = $2 and number > $3 order by number limit $4",
+        Int,
+        Str,
+        Int,
+        Int
+    );
+    private static readonly Statement AtPlace = new(
+        $"{Columns} where import = $1 and sheet = $2 and row = $3",
+        Int,
+        Str,
+        Int
+    );
     private static readonly Statement Offered = new(
         """
         select r.person, r.name, r.post, r.post_at, r.post_words from import_rows r join imports i on i.number = r.import
         where r.post_words is not null and r.person is not null and r.state in ('new', 'changed', 'same') and i.state = 'confirmed' order by r.import, r.number
-        """);
+        """
+    );
 
     /// <summary>Lines of a state, from after a number on.</summary>
-    public static async Task<(ImmutableArray<ImportLine> Lines, int? Next)> OfAsync(IDatabase database, int import, RowState state, int after, int size, CancellationToken cancel = default)
+    public static async Task<(ImmutableArray<ImportLine> Lines, int? Next)> OfAsync(
+        IDatabase database,
+        int import,
+        RowState state,
+        int after,
+        int size,
+        CancellationToken cancel = default
+    )
     {
         var lines = ImmutableArray.CreateBuilder<ImportLine>(size);
         var more = false;
         await database.ReadAsync(cancel, new Query(Page.With(import, state.Id(), after, size + 1), row =>
-        {
-            if (lines.Count < size) lines.Add(Read(row));
-            else more = true;
-        }));
+            {
+                if (lines.Count < size)
+                    lines.Add(Read(row));
+                else
+                    more = true;
+            }));
         return (lines.ToImmutable(), more ? lines[^1].Number : null);
     }
 
@@ -49,47 +80,98 @@ public static class ImportLineStore
     public static async Task<ImportLine?> FindAsync(IDatabase database, int import, string place)
     {
         var mark = place.LastIndexOf('!');
-        if (mark < 0 || !int.TryParse(place[(mark + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out var at)) return null;
+        if (mark < 0 || !int.TryParse(place[(mark + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out var at))
+            return null;
         ImportLine? found = null;
-        await database.ReadAsync(default, new Query(AtPlace.With(import, place[..mark], at), row => found ??= Read(row)));
+        await database.ReadAsync(
+            default,
+            new Query(AtPlace.With(import, place[..mark], at), row => found ??= Read(row))
+        );
         return found;
     }
 
     /// <summary>The posts of all files that were confirmed, in their order.</summary>
-    public static async Task<ImmutableArray<OfferedPost>> OfferedPostsAsync(IDatabase database, CancellationToken cancel = default)
+    public static async Task<ImmutableArray<OfferedPost>> OfferedPostsAsync(
+        IDatabase database,
+        CancellationToken cancel = default
+    )
     {
         var offered = ImmutableArray.CreateBuilder<OfferedPost>();
-        await database.ReadAsync(cancel, new Query(Offered.With(), row => offered.Add(new(row.Person(0), row.Text(1), row.TextOrNull(2), row.OrganisationOrNull(3), row.Text(4)))));
+        await database.ReadAsync(
+            cancel,
+            new Query(Offered.With(), row =>
+                offered.Add(new(row.Person(0), row.Text(1), row.TextOrNull(2), row.OrganisationOrNull(3), row.Text(4)))
+            )
+        );
         return offered.ToImmutable();
     }
 
     /// <summary>Lists of both kinds stand in one table; only people have cells.</summary>
     private static bool IsMember(string line) => line.Contains("\"cells\":", StringComparison.Ordinal);
 
-    private static ImportLine Read(Row row) => new(
-        row.Int(0), new(row.Text(1), row.Int(2)), RowStates.Find(row.Text(3))!.Value, row.Text(4), row.OrganisationOrNull(5), row.PersonOrNull(6),
-        row.TextOrNull(7) is { } line && IsMember(line) ? ImportJson.Read<ListedMember>(line) : null, row.TextOrNull(8) is { } told ? ImportJson.Read<LineRemarks>(told) : LineRemarks.Nothing)
-    {
-        Code = row.TextOrNull(7) is { } listed && !IsMember(listed) && ImportJson.Read<ListedOrganisation>(listed) is { Provisional: false } one ? one.Code : null,
-        Post = row.TextOrNull(9), PostAt = row.OrganisationOrNull(10), PostWords = row.TextOrNull(11), PersonalKey = row.IsNull(12) ? 0 : row.Long(12), CardKey = row.IsNull(13) ? 0 : row.Long(13),
-    };
+    private static ImportLine Read(Row row) =>
+        new(
+            row.Int(0),
+            new(row.Text(1), row.Int(2)),
+            RowStates.Find(row.Text(3))!.Value,
+            row.Text(4),
+            row.OrganisationOrNull(5),
+            row.PersonOrNull(6),
+            row.TextOrNull(7) is { } line && IsMember(line) ? ImportJson.Read<ListedMember>(line) : null,
+            row.TextOrNull(8) is { } told ? ImportJson.Read<LineRemarks>(told) : LineRemarks.Nothing
+        )
+        {
+            Code =
+                row.TextOrNull(7) is { } listed
+                && !IsMember(listed)
+                && ImportJson.Read<ListedOrganisation>(listed) is { Provisional: false } one
+                    ? one.Code
+                    : null,
+            Post = row.TextOrNull(9),
+            PostAt = row.OrganisationOrNull(10),
+            PostWords = row.TextOrNull(11),
+            PersonalKey = row.IsNull(12) ? 0 : row.Long(12),
+            CardKey = row.IsNull(13) ? 0 : row.Long(13),
+        };
 
     /// <summary>Numbers for people who may come: whoever is left out leaves a gap, and nobody else gets it.</summary>
-    public static Task<int> ReservePersonIdsAsync(IDatabase database, int count, CancellationToken cancel) => database.RunAsync(async session =>
-    {
-        var last = 0;
-        await session.ReadAsync(new Query(TakeNumbers.With(count), row => last = int.Parse(row.Text(0), System.Globalization.CultureInfo.InvariantCulture)));
-        await session.CommitAsync([]);
-        return last - count + 1;
-    }, alone: true, cancel);
+    public static Task<int> ReservePersonIdsAsync(IDatabase database, int count, CancellationToken cancel) =>
+        database.RunAsync(
+            async session =>
+            {
+                var last = 0;
+                await session.ReadAsync(
+                    new Query(TakeNumbers.With(count), row =>
+                        last = int.Parse(row.Text(0), System.Globalization.CultureInfo.InvariantCulture)
+                    )
+                );
+                await session.CommitAsync([]);
+                return last - count + 1;
+            },
+            alone: true,
+            cancel
+        );
 
     /// <summary>Writes a block of lines beside the register.</summary>
-    public static Task AddAsync(IDatabase database, int import, IReadOnlyList<StagedLine> lines, CancellationToken cancel) => database.ImportAsync([StagedLine.Table(import, lines)], cancel);
+    public static Task AddAsync(
+        IDatabase database,
+        int import,
+        IReadOnlyList<StagedLine> lines,
+        CancellationToken cancel
+    ) => database.ImportAsync([StagedLine.Table(import, lines)], cancel);
 
     /// <summary>How many lines are new, changed, the same, and in conflict.</summary>
-    public static Task<List<(string State, int Lines)>> CountMatchedAsync(IDatabase database, int import, CancellationToken cancel) =>
-        database.ListAsync(ReadCounts.With(import), row => (row.Text(0), row.Int(1)), cancel);
+    public static Task<List<(string State, int Lines)>> CountMatchedAsync(
+        IDatabase database,
+        int import,
+        CancellationToken cancel
+    ) => database.ListAsync(ReadCounts.With(import), row => (row.Text(0), row.Int(1)), cancel);
 
-    public static Task SetConflictAsync(IDatabase database, int import, int line, LineRemarks remarks, CancellationToken cancel) =>
-        database.WriteAsync([SetConflict.With(import, line, ImportJson.Write(remarks))], cancel);
+    public static Task SetConflictAsync(
+        IDatabase database,
+        int import,
+        int line,
+        LineRemarks remarks,
+        CancellationToken cancel
+    ) => database.WriteAsync([SetConflict.With(import, line, ImportJson.Write(remarks))], cancel);
 }

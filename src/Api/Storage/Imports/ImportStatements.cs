@@ -16,35 +16,78 @@ internal static class ImportStatements
         """
         select number, name from import_rows r where import = $1 and state in ('new', 'changed') and seen is not null
         and exists (select 1 from member_rows m where m.person = r.person and m.id > r.seen)
-        """, Int);
-    public static readonly Statement FreshPeople = new($"select number, name, birth_date, birth_known, personal_key, card_key, organisation from import_rows where {Fresh}", Int);
-    public static readonly Statement Cells = new("select distinct organisation from import_rows where import = $1 and state in ('new', 'changed')", Int);
-    public static readonly Statement LateCell = new("update import_rows set state = 'conflict', told = $3 where import = $1 and organisation = $2 and state in ('new', 'changed')", Int, Int, Str);
-    public static readonly Statement Late = new("update import_rows set state = 'conflict', told = $3 where import = $1 and number = $2", Int, Int, Str);
+        """,
+        Int
+    );
+    public static readonly Statement FreshPeople = new(
+        $"select number, name, birth_date, birth_known, personal_key, card_key, organisation from import_rows where {Fresh}",
+        Int
+    );
+    public static readonly Statement Cells = new(
+        "select distinct organisation from import_rows where import = $1 and state in ('new', 'changed')",
+        Int
+    );
+    public static readonly Statement LateCell = new(
+        "update import_rows set state = 'conflict', told = $3 where import = $1 and organisation = $2 and state in ('new', 'changed')",
+        Int,
+        Int,
+        Str
+    );
+    public static readonly Statement Late = new(
+        "update import_rows set state = 'conflict', told = $3 where import = $1 and number = $2",
+        Int,
+        Int,
+        Str
+    );
 
     public static readonly Statement AddPeople = new(
         $"""
         insert into persons (id, name, search, sorted, birth_date, birth_known, email, state, cell, unit_path, join_date, join_known, probation_end)
         select person, name, search, coalesce(sorted, search), birth_date, birth_known, email, member_state, organisation, unit_path, join_date, join_known, probation_end from import_rows where {Fresh} order by number
-        """, Int);
+        """,
+        Int
+    );
     public static readonly Statement AddHistories = new(
         $"""
         insert into member_rows (person, organisation, valid_from, recorded_at, cause, state, voting_from, record)
         select person, organisation, valid_from, $2, $3, member_state, voting_from, record from import_rows where {Fresh} order by number
-        """, Int, Long, Str);
+        """,
+        Int,
+        Long,
+        Str
+    );
     public static readonly Statement AddCards = new(
         """
         insert into records (kind, person, unit_path, valid_from, recorded_at, cause, data, personal_key, card_key)
         select 'card', person, unit_path, valid_from, $2, $3, card, personal_key, card_key from import_rows where import = $1 and state in ('new', 'changed') and card is not null order by number
-        """, Int, Long, Str);
+        """,
+        Int,
+        Long,
+        Str
+    );
 
     public static readonly Statement Changes = new(
-        "select number, person, record, email, told from import_rows where import = $1 and state in ('new', 'changed') and seen is not null and number > $2 order by number limit $3", Int, Int, Int);
+        "select number, person, record, email, told from import_rows where import = $1 and state in ('new', 'changed') and seen is not null and number > $2 order by number limit $3",
+        Int,
+        Int,
+        Int
+    );
     public static readonly Statement PutEmail = new("update persons set email = $2 where id = $1", Int, Str);
     public static readonly Statement SetPostEnd = new("update positions set valid_to = $2 where id = $1", Int, Day);
 
-    public static readonly Statement Confirm = new("update imports set state = 'confirmed', file = null, confirmed_act = $2, counts = $3, outcome = $4 where number = $1 and state = 'read'", Int, Int, Str, Str);
-    public static readonly Statement Undo = new("update imports set state = 'undone', undone_act = $2, outcome = $3 where number = $1 and state = 'confirmed'", Int, Int, Str);
+    public static readonly Statement Confirm = new(
+        "update imports set state = 'confirmed', file = null, confirmed_act = $2, counts = $3, outcome = $4 where number = $1 and state = 'read'",
+        Int,
+        Int,
+        Str,
+        Str
+    );
+    public static readonly Statement Undo = new(
+        "update imports set state = 'undone', undone_act = $2, outcome = $3 where number = $1 and state = 'confirmed'",
+        Int,
+        Int,
+        Str
+    );
 
     // a case, a post, an account or a correction since; what came with the import itself does not count, nor what would tell of a need-to-know case
     public static readonly Statement KeepPeople = new(
@@ -53,20 +96,44 @@ internal static class ImportStatements
         exists (select 1 from {CaseRows.ForAnybody} c where c.subject_person = import_rows.person and c.opened_at >= $2)
         or exists (select 1 from administration_acts a where a.person = import_rows.person and a.number > $3)
         or exists (select 1 from member_rows m where m.person = import_rows.person and m.cause <> $4 and m.recorded_at >= $2))
-        """, Int, Long, Int, Str);
-    public static readonly Statement Kept = new("select name from import_rows where import = $1 and kept order by number", Int);
+        """,
+        Int,
+        Long,
+        Int,
+        Str
+    );
+    public static readonly Statement Kept = new(
+        "select name from import_rows where import = $1 and kept order by number",
+        Int
+    );
     public static readonly Statement TakeOffLists = new(
         $"""
         insert into member_rows (person, organisation, valid_from, valid_to, recorded_at, cause, state, record)
         select person, organisation, valid_from, valid_to, $2, $3, 'out', replace(replace(record, '"state":"official"', '"state":"out"'), '"state":"probationary"', '"state":"out"')
         from member_rows where cause = $4 and person in (select person from import_rows where {Fresh} and not kept)
-        """, Int, Long, Str, Str);
-    public static readonly Statement TakeOff = new($"update persons set state = 'out' where id in (select person from import_rows where {Fresh} and not kept)", Int);
+        """,
+        Int,
+        Long,
+        Str,
+        Str
+    );
+    public static readonly Statement TakeOff = new(
+        $"update persons set state = 'out' where id in (select person from import_rows where {Fresh} and not kept)",
+        Int
+    );
     public static readonly Statement ChangesToTakeBack = new(
-        "select number, person, record, email, told from import_rows where import = $1 and state in ('new', 'changed') and seen is not null and not kept and number > $2 order by number limit $3", Int, Int, Int);
+        "select number, person, record, email, told from import_rows where import = $1 and state in ('new', 'changed') and seen is not null and not kept and number > $2 order by number limit $3",
+        Int,
+        Int,
+        Int
+    );
     public static readonly Statement AnnulCards = new(
-        "update records set state = 'annulled' where cause = $2 and person in (select person from import_rows where import = $1 and state in ('new', 'changed') and seen is not null and not kept)", Int, Str);
+        "update records set state = 'annulled' where cause = $2 and person in (select person from import_rows where import = $1 and state in ('new', 'changed') and seen is not null and not kept)",
+        Int,
+        Str
+    );
     public static readonly Statement ActAt = new("select at from administration_acts where number = $1", Int);
 
-    public static string CauseOf(int act) => string.Create(System.Globalization.CultureInfo.InvariantCulture, $"act {act}");
+    public static string CauseOf(int act) =>
+        string.Create(System.Globalization.CultureInfo.InvariantCulture, $"act {act}");
 }

@@ -9,15 +9,29 @@ namespace Procedures.Api.Storage.Imports;
 /// <summary>Imports and their lines in the database.</summary>
 public sealed class ImportStore(IDatabase database, TimeProvider time)
 {
-    private static readonly Statement LastOrganisationList = new("select max(number) from imports where kind = 'organisations' and state = 'confirmed'");
-    private static readonly Statement ListedSums = new("select organisation, line from import_rows where import = $1 and organisation is not null and line is not null and state in ('new', 'changed', 'same')", Int);
-    private static readonly Statement MembersByCell = new("select cell, count(*) from persons where state in ('official', 'probationary') group by cell");
-    private static readonly Statement Added = new("select organisation, count(*) from import_rows where import = $1 and state = 'new' and organisation is not null group by organisation limit 2000", Int);
-    private static readonly Statement InCell = new("select count(*) from persons where cell = $1 and state in ('official', 'probationary')", Int);
+    private static readonly Statement LastOrganisationList = new(
+        "select max(number) from imports where kind = 'organisations' and state = 'confirmed'"
+    );
+    private static readonly Statement ListedSums = new(
+        "select organisation, line from import_rows where import = $1 and organisation is not null and line is not null and state in ('new', 'changed', 'same')",
+        Int
+    );
+    private static readonly Statement MembersByCell = new(
+        "select cell, count(*) from persons where state in ('official', 'probationary') group by cell"
+    );
+    private static readonly Statement Added = new(
+        "select organisation, count(*) from import_rows where import = $1 and state = 'new' and organisation is not null group by organisation limit 2000",
+        Int
+    );
+    private static readonly Statement InCell = new(
+        "select count(*) from persons where cell = $1 and state in ('official', 'probationary')",
+        Int
+    );
     private const string Columns = """
         number, kind, file_name, file, imported_by, imported_by_name, at, state, reach, scope, as_of, answers, counts, head, progress, version, seen, confirmed_act, undone_act, outcome from imports
         """;
     private const int Block = 5_000;
+
     // how long a host that reads may be silent before another one begins anew
     private static readonly TimeSpan InHand = TimeSpan.FromSeconds(20);
 
@@ -25,22 +39,82 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         """
         insert into imports (number, kind, file_name, sha256, file, imported_by, imported_by_name, at, state, reach, scope, as_of, answers, counts, progress, version, seen)
         values ($1, $2, $3, $4, $5, $6, $7, $8, 'reading', $9, $9, $10, '{}', '{}', 0, 1, 0)
-        """, Int, Str, Str, Str, Str, Int, Str, Long, Int, Day);
+        """,
+        Int,
+        Str,
+        Str,
+        Str,
+        Str,
+        Int,
+        Str,
+        Long,
+        Int,
+        Day
+    );
     private static readonly Statement One = new($"select {Columns} where number = $1", Int);
-    private static readonly Statement Latest = new($"select {Columns} where kind = $1 order by number desc limit 50", Str);
-    private static readonly Statement Waiting = new("select number from imports where state = 'reading' order by number");
-    private static readonly Statement Take = new("update imports set read_by = $2, read_until = $3, progress = 0, version = version + 1 where number = $1 and state = 'reading' and (read_by is null or read_by = $2 or read_until < $4)", Int, Str, Long, Long);
-    private static readonly Statement Progress = new("update imports set progress = $3, read_until = $4 where number = $1 and version = $2 and state = 'reading'", Int, Int, Int, Long);
+    private static readonly Statement Latest = new(
+        $"select {Columns} where kind = $1 order by number desc limit 50",
+        Str
+    );
+    private static readonly Statement Waiting = new(
+        "select number from imports where state = 'reading' order by number"
+    );
+    private static readonly Statement Take = new(
+        "update imports set read_by = $2, read_until = $3, progress = 0, version = version + 1 where number = $1 and state = 'reading' and (read_by is null or read_by = $2 or read_until < $4)",
+        Int,
+        Str,
+        Long,
+        Long
+    );
+    private static readonly Statement Progress = new(
+        "update imports set progress = $3, read_until = $4 where number = $1 and version = $2 and state = 'reading'",
+        Int,
+        Int,
+        Int,
+        Long
+    );
     private static readonly Statement Finish = new(
         "update imports set state = $3, scope = $4, as_of = $5, counts = $6, head = $7, seen = $8, progress = $9, read_by = null, read_until = null where number = $1 and version = $2 and state = 'reading'",
-        Int, Int, Str, Int, Day, Str, Str, Long, Int);
-    private static readonly Statement SetAnswers = new("update imports set answers = $3, state = $4, version = version + 1 where number = $1 and version = $2 and state in ('read', 'refused')", Int, Int, Str, Str);
+        Int,
+        Int,
+        Str,
+        Int,
+        Day,
+        Str,
+        Str,
+        Long,
+        Int
+    );
+    private static readonly Statement SetAnswers = new(
+        "update imports set answers = $3, state = $4, version = version + 1 where number = $1 and version = $2 and state in ('read', 'refused')",
+        Int,
+        Int,
+        Str,
+        Str
+    );
     private static readonly Statement SetCounts = new("update imports set counts = $2 where number = $1", Int, Str);
-    private static readonly Statement Leaving = new("update imports set state = 'left', file = null where number = $1 and state in ('reading', 'read', 'refused')", Int);
-    private static readonly Statement DropLines = new("delete from import_rows where import = $1 and number > $2 and number <= $3", Int, Int, Int);
-    private static readonly Statement LastLine = new("select coalesce(max(number), 0) from import_rows where import = $1", Int);
-    private static readonly Statement Old = new($"select {Columns} where state in ('reading', 'read', 'refused') and at < $1", Long);
-    private static readonly Statement CountLines = new("select state, count(*) from import_rows where import = $1 group by state", Int);
+    private static readonly Statement Leaving = new(
+        "update imports set state = 'left', file = null where number = $1 and state in ('reading', 'read', 'refused')",
+        Int
+    );
+    private static readonly Statement DropLines = new(
+        "delete from import_rows where import = $1 and number > $2 and number <= $3",
+        Int,
+        Int,
+        Int
+    );
+    private static readonly Statement LastLine = new(
+        "select coalesce(max(number), 0) from import_rows where import = $1",
+        Int
+    );
+    private static readonly Statement Old = new(
+        $"select {Columns} where state in ('reading', 'read', 'refused') and at < $1",
+        Long
+    );
+    private static readonly Statement CountLines = new(
+        "select state, count(*) from import_rows where import = $1 group by state",
+        Int
+    );
     private static readonly Statement DropFile = new("update imports set file = null where number = $1", Int);
 
     /// <summary>The name under which this host reads.</summary>
@@ -48,12 +122,25 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
 
     public Instant Now => Instant.From(time.GetUtcNow());
 
-    public async Task<int> AddAsync(ListKind kind, StoredFile file, PersonId by, string byName, OrganisationId reach, DateOnly today) => await database.RunAsync(async session =>
-    {
-        var number = await session.TakeNumbersAsync("imports", 0, 1);
-        await session.CommitAsync([Add.With(number, IdOf(kind), file.Name, file.Sha256, file.Id, by, byName, Now, reach, today)]);
-        return number;
-    }, alone: true);
+    public async Task<int> AddAsync(
+        ListKind kind,
+        StoredFile file,
+        PersonId by,
+        string byName,
+        OrganisationId reach,
+        DateOnly today
+    ) =>
+        await database.RunAsync(
+            async session =>
+            {
+                var number = await session.TakeNumbersAsync("imports", 0, 1);
+                await session.CommitAsync([
+                    Add.With(number, IdOf(kind), file.Name, file.Sha256, file.Id, by, byName, Now, reach, today),
+                ]);
+                return number;
+            },
+            alone: true
+        );
 
     public async Task<Import?> FindAsync(int number, CancellationToken cancel = default)
     {
@@ -63,7 +150,8 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     }
 
     /// <summary>The posts of all files that were confirmed, in their order.</summary>
-    public Task<ImmutableArray<OfferedPost>> OfferedPostsAsync(CancellationToken cancel = default) => ImportLineStore.OfferedPostsAsync(database, cancel);
+    public Task<ImmutableArray<OfferedPost>> OfferedPostsAsync(CancellationToken cancel = default) =>
+        ImportLineStore.OfferedPostsAsync(database, cancel);
 
     public static Query Reading(int number, Action<Import> each) => new(One.With(number), row => each(Read(row)));
 
@@ -84,25 +172,66 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         {
             // a SQLite file has one host: whoever else had it in hand is no more
             var silent = database.SkipLocked.Length == 0 ? new Instant(long.MaxValue) : Now;
-            if ((await database.WriteAsync([Take.With(number, host, Now + InHand, silent)], cancel))[0] == 1) return await FindAsync(number, cancel);
+            if ((await database.WriteAsync([Take.With(number, host, Now + InHand, silent)], cancel))[0] == 1)
+                return await FindAsync(number, cancel);
         }
         return null;
     }
 
     /// <summary>False: it was left meanwhile, or another host has it.</summary>
-    public async Task<bool> ProgressAsync(Import import, int lines, CancellationToken cancel) => (await database.WriteAsync([Progress.With(import.Number, import.Version, lines, Now + InHand)], cancel))[0] == 1;
+    public async Task<bool> ProgressAsync(Import import, int lines, CancellationToken cancel) =>
+        (await database.WriteAsync([Progress.With(import.Number, import.Version, lines, Now + InHand)], cancel))[0]
+        == 1;
 
-    public async Task<bool> FinishAsync(Import import, string state, OrganisationId scope, DateOnly asOf, ImportCounts counts, ImportHead head, long seen, CancellationToken cancel) =>
-        (await database.WriteAsync([Finish.With(import.Number, import.Version, state, scope, asOf, ImportJson.Write(counts), ImportJson.Write(head), seen, counts.Lines)], cancel))[0] == 1;
+    public async Task<bool> FinishAsync(
+        Import import,
+        string state,
+        OrganisationId scope,
+        DateOnly asOf,
+        ImportCounts counts,
+        ImportHead head,
+        long seen,
+        CancellationToken cancel
+    ) =>
+        (
+            await database.WriteAsync(
+                [
+                    Finish.With(
+                        import.Number,
+                        import.Version,
+                        state,
+                        scope,
+                        asOf,
+                        ImportJson.Write(counts),
+                        ImportJson.Write(head),
+                        seen,
+                        counts.Lines
+                    ),
+                ],
+                cancel
+            )
+        )[0] == 1;
 
     /// <summary>False: somebody else has answered, confirmed or left it meanwhile.</summary>
     public async Task<bool> AnswerAsync(Import import, ImmutableDictionary<string, string> answers, bool again) =>
-        (await database.WriteAsync([SetAnswers.With(import.Number, import.Version, ImportJson.Write(answers), again ? ImportStates.Reading : import.State)]))[0] == 1;
+        (
+            await database.WriteAsync([
+                SetAnswers.With(
+                    import.Number,
+                    import.Version,
+                    ImportJson.Write(answers),
+                    again ? ImportStates.Reading : import.State
+                ),
+            ])
+        )[0] == 1;
 
     public async Task<ImportCounts> CountAsync(int number, CancellationToken cancel = default)
     {
         var rows = new Dictionary<string, int>();
-        await database.ReadAsync(cancel, new Query(CountLines.With(number), row => rows[row.Text(0)] = (int)row.Long(1)));
+        await database.ReadAsync(
+            cancel,
+            new Query(CountLines.With(number), row => rows[row.Text(0)] = (int)row.Long(1))
+        );
         var counts = ImportCounts.From(rows);
         await database.WriteAsync([SetCounts.With(number, ImportJson.Write(counts))], cancel);
         return counts;
@@ -111,8 +240,10 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     /// <summary>Nothing of it was written, and nothing of the file is kept.</summary>
     public async Task<bool> LeaveAsync(Import import, CancellationToken cancel = default)
     {
-        if ((await database.WriteAsync([Leaving.With(import.Number)], cancel))[0] == 0) return false;
-        if (import.File is { } file) await database.WriteAsync(FileStore.Dropping(file), cancel);
+        if ((await database.WriteAsync([Leaving.With(import.Number)], cancel))[0] == 0)
+            return false;
+        if (import.File is { } file)
+            await database.WriteAsync(FileStore.Dropping(file), cancel);
         await DropLinesAsync(import.Number, cancel);
         return true;
     }
@@ -122,50 +253,89 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     {
         var last = 0;
         await database.ReadAsync(cancel, new Query(LastLine.With(number), row => last = row.Int(0)));
-        for (var from = 0; from < last; from += Block) await database.WriteAsync([DropLines.With(number, from, from + Block)], cancel);
+        for (var from = 0; from < last; from += Block)
+            await database.WriteAsync([DropLines.With(number, from, from + Block)], cancel);
     }
 
     /// <summary>Imports that nobody has confirmed for so long.</summary>
     public async Task<ImmutableArray<Import>> OlderThanAsync(TimeSpan age, CancellationToken cancel)
     {
         var found = ImmutableArray.CreateBuilder<Import>();
-        await database.ReadAsync(cancel, new Query(Old.With(Instant.From(time.GetUtcNow() - age)), row => found.Add(Read(row))));
+        await database.ReadAsync(
+            cancel,
+            new Query(Old.With(Instant.From(time.GetUtcNow() - age)), row => found.Add(Read(row)))
+        );
         return found.ToImmutable();
     }
 
-    public static string IdOf(ListKind kind) => kind switch { ListKind.Organisations => "organisations", ListKind.Members => "members" };
+    public static string IdOf(ListKind kind) =>
+        kind switch
+        {
+            ListKind.Organisations => "organisations",
+            ListKind.Members => "members",
+        };
 
-    private static Import Read(Row row) => new(
-        row.Int(0), row.Text(1) == IdOf(ListKind.Members) ? ListKind.Members : ListKind.Organisations, row.Text(2), row.TextOrNull(3), row.Person(4), row.Text(5), row.Instant(6), row.Text(7),
-        row.Organisation(8), row.Organisation(9), row.Day(10), ImportJson.Read<ImmutableDictionary<string, string>>(row.Text(11)), ImportJson.Read<ImportCounts>(row.Text(12)),
-        row.TextOrNull(13) is { } head ? ImportJson.Read<ImportHead>(head) : null, row.Int(14), row.Int(15), row.Long(16), row.IntOrNull(17), row.IntOrNull(18),
-        row.TextOrNull(19) is { } outcome ? ImportJson.Read<ImportOutcome>(outcome) : null);
+    private static Import Read(Row row) =>
+        new(
+            row.Int(0),
+            row.Text(1) == IdOf(ListKind.Members) ? ListKind.Members : ListKind.Organisations,
+            row.Text(2),
+            row.TextOrNull(3),
+            row.Person(4),
+            row.Text(5),
+            row.Instant(6),
+            row.Text(7),
+            row.Organisation(8),
+            row.Organisation(9),
+            row.Day(10),
+            ImportJson.Read<ImmutableDictionary<string, string>>(row.Text(11)),
+            ImportJson.Read<ImportCounts>(row.Text(12)),
+            row.TextOrNull(13) is { } head ? ImportJson.Read<ImportHead>(head) : null,
+            row.Int(14),
+            row.Int(15),
+            row.Long(16),
+            row.IntOrNull(17),
+            row.IntOrNull(18),
+            row.TextOrNull(19) is { } outcome ? ImportJson.Read<ImportOutcome>(outcome) : null
+        );
 
     /// <summary>The last list of organisations that was confirmed.</summary>
-    public Task<int?> LastOrganisationListAsync() => database.SingleAsync(LastOrganisationList.With(), row => row.IntOrNull(0));
+    public Task<int?> LastOrganisationListAsync() =>
+        database.SingleAsync(LastOrganisationList.With(), row => row.IntOrNull(0));
 
     /// <summary>The lines of a list of organisations that the register has matched.</summary>
     public Task<List<(OrganisationId Id, ListedOrganisation Line)>> MatchedOrganisationsAsync(int number) =>
-        database.ListAsync(ListedSums.With(number), row => (row.Organisation(0), ImportJson.Read<ListedOrganisation>(row.Text(1))));
+        database.ListAsync(ListedSums.With(number), row =>
+            (row.Organisation(0), ImportJson.Read<ListedOrganisation>(row.Text(1)))
+        );
 
-    public Task<List<(OrganisationId Cell, int Members)>> MembersByCellAsync() => database.ListAsync(MembersByCell.With(), row => (row.Organisation(0), row.Int(1)));
+    public Task<List<(OrganisationId Cell, int Members)>> MembersByCellAsync() =>
+        database.ListAsync(MembersByCell.With(), row => (row.Organisation(0), row.Int(1)));
 
-    public Task<int> MembersOfAsync(OrganisationId cell) => database.SingleAsync(InCell.With(cell), row => (int)row.Long(0));
+    public Task<int> MembersOfAsync(OrganisationId cell) =>
+        database.SingleAsync(InCell.With(cell), row => (int)row.Long(0));
 
     /// <summary>How many new members a list brings to each cell.</summary>
     public async Task<Dictionary<OrganisationId, int>> NewMembersAsync(int number) =>
         (await database.ListAsync(Added.With(number), row => (row.Organisation(0), (int)row.Long(1)))).ToDictionary();
 
     /// <summary>Drops the uploaded file; the import stays.</summary>
-    public Task DropFileAsync(int number, string file, CancellationToken cancel) => database.WriteAsync([DropFile.With(number), .. FileStore.Dropping(file)], cancel);
+    public Task DropFileAsync(int number, string file, CancellationToken cancel) =>
+        database.WriteAsync([DropFile.With(number), .. FileStore.Dropping(file)], cancel);
 
     /// <summary>Notes that an import is confirmed, with its lines as the transaction has left them.</summary>
     /// <param name="act">the entry of the audit log</param>
     public static async Task<Call> ConfirmingAsync(ITransaction transaction, int number, int act, ImportOutcome outcome)
     {
         var lines = await transaction.ListAsync(CountLines.With(number), row => (row.Text(0), (int)row.Long(1)));
-        return ImportStatements.Confirm.With(number, act, ImportJson.Write(ImportCounts.From(lines.ToDictionary())), ImportJson.Write(outcome));
+        return ImportStatements.Confirm.With(
+            number,
+            act,
+            ImportJson.Write(ImportCounts.From(lines.ToDictionary())),
+            ImportJson.Write(outcome)
+        );
     }
 
-    public static Call Undoing(int number, int act, ImportOutcome outcome) => ImportStatements.Undo.With(number, act, ImportJson.Write(outcome));
+    public static Call Undoing(int number, int act, ImportOutcome outcome) =>
+        ImportStatements.Undo.With(number, act, ImportJson.Write(outcome));
 }

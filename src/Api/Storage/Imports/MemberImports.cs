@@ -15,108 +15,203 @@ public sealed record ImportWritten(ImportOutcome Outcome, OrganisationDirectory?
 public sealed class MemberImports(RegisterPeople people, CaseClock clock)
 {
     private const int Block = 250;
-    private static readonly LineRemarks Overtaken = new([], new("Sổ đã thay đổi về đồng chí này sau khi xem trước.", "The register has changed about this person since the preview."));
-    private static readonly LineRemarks CellGone = new([], new("Chi bộ này không còn hoạt động.", "This cell no longer exists."));
+    private static readonly LineRemarks Overtaken = new(
+        [],
+        new(
+            "Sổ đã thay đổi về đồng chí này sau khi xem trước.",
+            "The register has changed about this person since the preview."
+        )
+    );
+    private static readonly LineRemarks CellGone = new(
+        [],
+        new("Chi bộ này không còn hoạt động.", "This cell no longer exists.")
+    );
 
     /// <param name="act">the entry of the protocol</param>
-    public async Task<ImportWritten> ConfirmAsync(ITransaction session, Import import, int act, OrganisationDirectory directory)
+    public async Task<ImportWritten> ConfirmAsync(
+        ITransaction session,
+        Import import,
+        int act,
+        OrganisationDirectory directory
+    )
     {
         var (now, cause) = (clock.Now, ImportStatements.CauseOf(act));
         var late = await SetLateApartAsync(session, import, directory);
         List<Call> calls =
         [
-            ImportStatements.AddPeople.With(import.Number), ImportStatements.AddHistories.With(import.Number, now, cause), ImportStatements.AddCards.With(import.Number, now, cause),
+            ImportStatements.AddPeople.With(import.Number),
+            ImportStatements.AddHistories.With(import.Number, now, cause),
+            ImportStatements.AddCards.With(import.Number, now, cause),
         ];
         var written = (await session.WriteAsync(calls))[0];
         var moved = new HashSet<PersonId>();
         await foreach (var (row, found) in ChangesAsync(session, ImportStatements.Changes, import))
         {
             var rows = FollowedHistory.Follow(found.History, found.Known.Record, row.Record, import.AsOf, now, cause);
-            await session.WriteAsync([.. rows.Select(StepRows.MemberCall), StepRows.PersonCall(Today(found.History.AddRange(rows), now), directory, now.Day), .. row.Email is { } email ? [ImportStatements.PutEmail.With(row.Person, email)] : Array.Empty<Call>()]);
-            if (found.Known.Record.Cell != row.Record.Cell) moved.Add(row.Person);
+            await session.WriteAsync([
+                .. rows.Select(StepRows.MemberCall),
+                StepRows.PersonCall(Today(found.History.AddRange(rows), now), directory, now.Day),
+                .. row.Email is { } email ? [ImportStatements.PutEmail.With(row.Person, email)] : Array.Empty<Call>(),
+            ]);
+            if (found.Known.Record.Cell != row.Record.Cell)
+                moved.Add(row.Person);
             written++;
         }
         var ended = Ended(import, directory, moved);
         await session.WriteAsync([.. ended.Select(post => ImportStatements.SetPostEnd.With(post.Id, post.To))]);
-        var after = ended.Length == 0 ? null : directory.With(posts: directory.AllPosts.Select(post => ended.FirstOrDefault(one => one.Id == post.Id) ?? post));
+        var after =
+            ended.Length == 0
+                ? null
+                : directory.With(
+                    posts: directory.AllPosts.Select(post => ended.FirstOrDefault(one => one.Id == post.Id) ?? post)
+                );
         return new(new(written, late, [.. ended.Select(post => post.Id)]), after);
     }
 
-    public async Task<ImportWritten> UndoAsync(ITransaction session, Import import, int act, OrganisationDirectory directory)
+    public async Task<ImportWritten> UndoAsync(
+        ITransaction session,
+        Import import,
+        int act,
+        OrganisationDirectory directory
+    )
     {
-        var (now, cause, was) = (clock.Now, ImportStatements.CauseOf(act), ImportStatements.CauseOf(import.ConfirmedAct!.Value));
+        var (now, cause, was) = (
+            clock.Now,
+            ImportStatements.CauseOf(act),
+            ImportStatements.CauseOf(import.ConfirmedAct!.Value)
+        );
         var confirmed = default(Instant);
-        await session.ReadAsync(new Query(ImportStatements.ActAt.With(import.ConfirmedAct), row => confirmed = row.Instant(0)));
-        await session.WriteAsync([ImportStatements.KeepPeople.With(import.Number, confirmed, import.ConfirmedAct, was)]);
+        await session.ReadAsync(
+            new Query(ImportStatements.ActAt.With(import.ConfirmedAct), row => confirmed = row.Instant(0))
+        );
+        await session.WriteAsync([
+            ImportStatements.KeepPeople.With(import.Number, confirmed, import.ConfirmedAct, was),
+        ]);
         var kept = new List<string>();
         await session.ReadAsync(new Query(ImportStatements.Kept.With(import.Number), row => kept.Add(row.Text(0))));
-        var back = (await session.WriteAsync(
-        [
-            ImportStatements.TakeOff.With(import.Number), ImportStatements.TakeOffLists.With(import.Number, now, cause, was), ImportStatements.AnnulCards.With(import.Number, was),
-        ]))[0];
+        var back = (
+            await session.WriteAsync([
+                ImportStatements.TakeOff.With(import.Number),
+                ImportStatements.TakeOffLists.With(import.Number, now, cause, was),
+                ImportStatements.AnnulCards.With(import.Number, was),
+            ])
+        )[0];
         await foreach (var (row, found) in ChangesAsync(session, ImportStatements.ChangesToTakeBack, import))
         {
             var rows = FollowedHistory.TakeBack(found.History, was, now, cause);
             var email = row.Told.Changes.FirstOrDefault(change => change.Field == Comparison.Email);
-            await session.WriteAsync([.. rows.Select(StepRows.MemberCall), StepRows.PersonCall(Today(found.History.AddRange(rows), now), directory, now.Day), .. email is null ? Array.Empty<Call>() : [ImportStatements.PutEmail.With(row.Person, email.Old)]]);
+            await session.WriteAsync([
+                .. rows.Select(StepRows.MemberCall),
+                StepRows.PersonCall(Today(found.History.AddRange(rows), now), directory, now.Day),
+                .. email is null ? Array.Empty<Call>() : [ImportStatements.PutEmail.With(row.Person, email.Old)],
+            ]);
             back++;
         }
         // posts that ended because somebody moved go on, unless somebody has looked at them since
-        var posts = import.Outcome!.Posts.IsDefaultOrEmpty ? [] : directory.AllPosts.Where(post => import.Outcome.Posts.Contains(post.Id) && post.To == import.AsOf.AddDays(-1)).ToArray();
+        var posts = import.Outcome!.Posts.IsDefaultOrEmpty
+            ? []
+            : directory
+                .AllPosts.Where(post => import.Outcome.Posts.Contains(post.Id) && post.To == import.AsOf.AddDays(-1))
+                .ToArray();
         await session.WriteAsync([.. posts.Select(post => ImportStatements.SetPostEnd.With(post.Id, null))]);
-        var after = posts.Length == 0 ? null : directory.With(posts: directory.AllPosts.Select(post => posts.Contains(post) ? post with { To = null } : post));
+        var after =
+            posts.Length == 0
+                ? null
+                : directory.With(
+                    posts: directory.AllPosts.Select(post => posts.Contains(post) ? post with { To = null } : post)
+                );
         return new(import.Outcome with { TakenBack = back, KeptCount = kept.Count, Kept = [.. kept.Take(20)] }, after);
     }
 
     /// <summary>Whoever was changed or came in since the preview waits: the register of today was not what the officer has seen.</summary>
-    private static async Task<int> SetLateApartAsync(ITransaction session, Import import, OrganisationDirectory directory)
+    private static async Task<int> SetLateApartAsync(
+        ITransaction session,
+        Import import,
+        OrganisationDirectory directory
+    )
     {
         var (last, late) = (0L, new Dictionary<int, LineRemarks>());
         var cells = new HashSet<OrganisationId>();
-        await session.ReadAsync(new Query(ImportStatements.LastMemberRow.With(), row => last = row.Long(0)), new Query(ImportStatements.Cells.With(import.Number), row => cells.Add(row.Organisation(0))));
+        await session.ReadAsync(
+            new Query(ImportStatements.LastMemberRow.With(), row => last = row.Long(0)),
+            new Query(ImportStatements.Cells.With(import.Number), row => cells.Add(row.Organisation(0)))
+        );
         if (last > import.Seen)
         {
-            await session.ReadAsync(new Query(ImportStatements.Overtaken.With(import.Number), row => late[row.Int(0)] = Overtaken));
+            await session.ReadAsync(
+                new Query(ImportStatements.Overtaken.With(import.Number), row => late[row.Int(0)] = Overtaken)
+            );
             var (newcomers, _, _) = await RegisterPeople.SinceAsync(import.Seen, import.AsOf, session.ReadAsync);
             await session.ReadAsync(new Query(ImportStatements.FreshPeople.With(import.Number), row =>
-            {
-                KnownDay? born = row.DayOrNull(2) is { } day ? new KnownDay(day, (KnownPart)row.Int(3)) : null;
-                var keys = PersonNumbers.Keys(row.Text(1), born, null, row.IsNull(4) ? 0 : row.Long(4), row.IsNull(5) ? 0 : row.Long(5));
-                if (newcomers.Find(row.Int(0), keys, [row.Organisation(6)]).By != FoundBy.Nobody) late[row.Int(0)] = Overtaken;
-            }));
+                {
+                    KnownDay? born = row.DayOrNull(2) is { } day ? new KnownDay(day, (KnownPart)row.Int(3)) : null;
+                    var keys = PersonNumbers.Keys(
+                        row.Text(1),
+                        born,
+                        null,
+                        row.IsNull(4) ? 0 : row.Long(4),
+                        row.IsNull(5) ? 0 : row.Long(5)
+                    );
+                    if (newcomers.Find(row.Int(0), keys, [row.Organisation(6)]).By != FoundBy.Nobody)
+                        late[row.Int(0)] = Overtaken;
+                }));
         }
         var gone = cells.Where(cell => directory.Find(cell)?.Exists(import.AsOf) != true).ToArray();
-        var touched = await session.WriteAsync([.. late.Select(one => ImportStatements.Late.With(import.Number, one.Key, ImportJson.Write(one.Value))), .. gone.Select(cell => ImportStatements.LateCell.With(import.Number, cell, ImportJson.Write(CellGone)))]);
+        var touched = await session.WriteAsync([
+            .. late.Select(one => ImportStatements.Late.With(import.Number, one.Key, ImportJson.Write(one.Value))),
+            .. gone.Select(cell => ImportStatements.LateCell.With(import.Number, cell, ImportJson.Write(CellGone))),
+        ]);
         return touched.Sum();
     }
 
-    private async IAsyncEnumerable<(ChangedRow Row, FoundInRegister Found)> ChangesAsync(ITransaction session, Statement statement, Import import)
+    private async IAsyncEnumerable<(ChangedRow Row, FoundInRegister Found)> ChangesAsync(
+        ITransaction session,
+        Statement statement,
+        Import import
+    )
     {
         var last = 0;
         while (true)
         {
             var block = new List<ChangedRow>(Block);
-            await session.ReadAsync(new Query(statement.With(import.Number, last, Block), row => block.Add(new(
-                row.Int(0), row.Person(1), MemberJson.Read(row.Text(2)), row.TextOrNull(3), row.TextOrNull(4) is { } told ? ImportJson.Read<LineRemarks>(told) : LineRemarks.Nothing))));
-            if (block.Count == 0) yield break;
+            await session.ReadAsync(
+                new Query(statement.With(import.Number, last, Block), row =>
+                    block.Add(
+                        new(
+                            row.Int(0),
+                            row.Person(1),
+                            MemberJson.Read(row.Text(2)),
+                            row.TextOrNull(3),
+                            row.TextOrNull(4) is { } told ? ImportJson.Read<LineRemarks>(told) : LineRemarks.Nothing
+                        )
+                    )
+                )
+            );
+            if (block.Count == 0)
+                yield break;
             var found = await people.FindAsync(block.Select(row => row.Person), import.AsOf, session.ReadAsync);
-            foreach (var row in block) yield return (row, found[row.Person]);
+            foreach (var row in block)
+                yield return (row, found[row.Person]);
             last = block[^1].Number;
         }
     }
 
-    private static MemberRecord Today(ImmutableArray<MemberRow> history, Instant now) => MemberHistory.AsOf(history, now.Day, now) ?? history[^1].Record;
+    private static MemberRecord Today(ImmutableArray<MemberRow> history, Instant now) =>
+        MemberHistory.AsOf(history, now.Day, now) ?? history[^1].Record;
 
     /// <summary>Posts that somebody leaves with his cell, as it was answered.</summary>
     private static Position[] Ended(Import import, OrganisationDirectory directory, HashSet<PersonId> moved) =>
-    [
-        .. from question in import.Head?.Posts ?? []
-           where import.Answers.GetValueOrDefault(question.Id) == "end"
-           let id = int.Parse(question.Id["post/".Length..], CultureInfo.InvariantCulture)
-           from post in directory.AllPosts
-           where post.Id == id && post.To is null && moved.Contains(post.Person)
-           select post with { To = import.AsOf.AddDays(-1) is var last && last >= post.From ? last : post.From.AddDays(-1) },
-    ];
+        [
+            .. from question in import.Head?.Posts ?? []
+            where import.Answers.GetValueOrDefault(question.Id) == "end"
+            let id = int.Parse(question.Id["post/".Length..], CultureInfo.InvariantCulture)
+            from post in directory.AllPosts
+            where post.Id == id && post.To is null && moved.Contains(post.Person)
+            select post with
+            {
+                To = import.AsOf.AddDays(-1) is var last && last >= post.From ? last : post.From.AddDays(-1),
+            },
+        ];
 
     private sealed record ChangedRow(int Number, PersonId Person, MemberRecord Record, string? Email, LineRemarks Told);
 }

@@ -10,33 +10,76 @@ namespace Procedures.Api.Storage.Imports;
 /// <summary>Writes a list of organisations into the tree, or takes it back: inside the one transaction of the act.</summary>
 public static class OrganisationImportStore
 {
-    private static readonly Statement Listed = new("select number, sheet, row, state, line, told from import_rows where import = $1 and state in ('new', 'changed', 'same') order by number", Int);
-    private static readonly Statement SetWritten = new("update import_rows set organisation = $3, record = $4 where import = $1 and number = $2", Int, Int, Int, Str);
-    private static readonly Statement Written = new("select number, state, organisation, record from import_rows where import = $1 and state in ('new', 'changed') order by number", Int);
-    private static readonly Statement Keep = new("update import_rows set kept = true where import = $1 and number = $2", Int, Int);
+    private static readonly Statement Listed = new(
+        "select number, sheet, row, state, line, told from import_rows where import = $1 and state in ('new', 'changed', 'same') order by number",
+        Int
+    );
+    private static readonly Statement SetWritten = new(
+        "update import_rows set organisation = $3, record = $4 where import = $1 and number = $2",
+        Int,
+        Int,
+        Int,
+        Str
+    );
+    private static readonly Statement Written = new(
+        "select number, state, organisation, record from import_rows where import = $1 and state in ('new', 'changed') order by number",
+        Int
+    );
+    private static readonly Statement Keep = new(
+        "update import_rows set kept = true where import = $1 and number = $2",
+        Int,
+        Int
+    );
+
     // what has come to an organisation since: a case that people may know of, people, a post, a change by hand
     private static readonly Statement InUse = new(
         $"""
         select organisation from {CaseRows.ForAnybody} c union select cell from persons where state <> 'out' union select organisation from positions where valid_to is null or valid_to >= valid_from
         union select organisation from administration_acts where organisation is not null and number > $1
-        """, Int);
+        """,
+        Int
+    );
 
-    public static async Task<ImportWritten> ConfirmAsync(ITransaction session, Import import, OrganisationDirectory directory, Instant now)
+    public static async Task<ImportWritten> ConfirmAsync(
+        ITransaction session,
+        Import import,
+        OrganisationDirectory directory,
+        Instant now
+    )
     {
         var rows = new List<(int Number, LinePlace At, string State, ListedOrganisation Line, LineRemarks Told)>();
-        await session.ReadAsync(new Query(Listed.With(import.Number), row => rows.Add((row.Int(0), new(row.Text(1), row.Int(2)), row.Text(3), ImportJson.Read<ListedOrganisation>(row.Text(4)), ToldOf(row.TextOrNull(5))))));
+        await session.ReadAsync(
+            new Query(Listed.With(import.Number), row =>
+                rows.Add(
+                    (
+                        row.Int(0),
+                        new(row.Text(1), row.Int(2)),
+                        row.Text(3),
+                        ImportJson.Read<ListedOrganisation>(row.Text(4)),
+                        ToldOf(row.TextOrNull(5))
+                    )
+                )
+            )
+        );
         // the tree may be another than the one that was looked at: what comes out differently now waits, and so does what hangs below it
         var matched = new OrganisationMatching([.. rows.Select(row => row.Line)], directory, import.AsOf, now).All();
-        var late = rows.Zip(matched).Select(pair => pair.Second.State.Id() != pair.First.State || !pair.Second.Changes.SequenceEqual(pair.First.Told.Changes)).ToArray();
+        var late = rows.Zip(matched)
+            .Select(pair =>
+                pair.Second.State.Id() != pair.First.State
+                || !pair.Second.Changes.SequenceEqual(pair.First.Told.Changes)
+            )
+            .ToArray();
         var waiting = new HashSet<OrganisationId>();
-        for (var more = true; more;)
+        for (var more = true; more; )
         {
             more = false;
             for (var at = 0; at < late.Length; at++)
             {
-                if (matched[at] is not { State: RowState.New or RowState.Changed, Organisation: { } one }) continue;
+                if (matched[at] is not { State: RowState.New or RowState.Changed, Organisation: { } one })
+                    continue;
                 late[at] |= one.Parents[^1].Value is { } above && waiting.Contains(above);
-                if (late[at] && matched[at].State == RowState.New) more |= waiting.Add(one.Id);
+                if (late[at] && matched[at].State == RowState.New)
+                    more |= waiting.Add(one.Id);
             }
         }
         var (after, calls) = (directory.All.ToDictionary(one => one.Id), new List<Call>());
@@ -44,11 +87,33 @@ public static class OrganisationImportStore
         {
             if (late[at])
             {
-                calls.Add(ImportStatements.Late.With(import.Number, rows[at].Number, ImportJson.Write(new LineRemarks([], matched[at].Reason ?? new("Sổ đã thay đổi sau khi xem trước.", "The register has changed since the preview.")))));
+                calls.Add(
+                    ImportStatements.Late.With(
+                        import.Number,
+                        rows[at].Number,
+                        ImportJson.Write(
+                            new LineRemarks(
+                                [],
+                                matched[at].Reason
+                                    ?? new(
+                                        "Sổ đã thay đổi sau khi xem trước.",
+                                        "The register has changed since the preview."
+                                    )
+                            )
+                        )
+                    )
+                );
             }
             else if (matched[at] is { State: RowState.New or RowState.Changed, Organisation: { } one })
             {
-                calls.Add(SetWritten.With(import.Number, rows[at].Number, one.Id, after.TryGetValue(one.Id, out var was) ? ImportJson.Write(was) : null));
+                calls.Add(
+                    SetWritten.With(
+                        import.Number,
+                        rows[at].Number,
+                        one.Id,
+                        after.TryGetValue(one.Id, out var was) ? ImportJson.Write(was) : null
+                    )
+                );
                 calls.AddRange(OrganisationRows.Of(one));
                 after[one.Id] = one;
             }
@@ -58,16 +123,36 @@ public static class OrganisationImportStore
         return new(new(written, late.Count(overtaken => overtaken), []), With(directory, after.Values));
     }
 
-    public static async Task<ImportWritten> UndoAsync(ITransaction session, Import import, OrganisationDirectory directory)
+    public static async Task<ImportWritten> UndoAsync(
+        ITransaction session,
+        Import import,
+        OrganisationDirectory directory
+    )
     {
         var used = new HashSet<OrganisationId>();
         var rows = new List<(int Number, bool New, OrganisationId Id, Organisation? Was)>();
         await session.ReadAsync(
             new Query(InUse.With(import.ConfirmedAct), row => used.Add(row.Organisation(0))),
-            new Query(Written.With(import.Number), row => rows.Add((row.Int(0), row.Text(1) == "new", row.Organisation(2), row.TextOrNull(3) is { } was ? ImportJson.Read<Organisation>(was) : null))));
-        var (after, calls, kept, back) = (directory.All.ToDictionary(one => one.Id), new List<Call>(), new List<string>(), 0);
+            new Query(Written.With(import.Number), row =>
+                rows.Add(
+                    (
+                        row.Int(0),
+                        row.Text(1) == "new",
+                        row.Organisation(2),
+                        row.TextOrNull(3) is { } was ? ImportJson.Read<Organisation>(was) : null
+                    )
+                )
+            )
+        );
+        var (after, calls, kept, back) = (
+            directory.All.ToDictionary(one => one.Id),
+            new List<Call>(),
+            new List<string>(),
+            0
+        );
         // whoever stands above somebody that stays, stays too
-        foreach (var id in used.Where(id => directory.Find(id) is not null).ToArray()) used.UnionWith(directory.AncestorsAt(id, import.AsOf));
+        foreach (var id in used.Where(id => directory.Find(id) is not null).ToArray())
+            used.UnionWith(directory.AncestorsAt(id, import.AsOf));
         foreach (var (number, isNew, id, was) in rows)
         {
             var one = after[id];
@@ -78,16 +163,34 @@ public static class OrganisationImportStore
                 continue;
             }
             // a dissolved organisation gives its code back: the list may come again
-            after[id] = isNew ? one with { Dissolved = one.Founded.AddDays(-1), Code = $"{one.Code} (đợt {import.Number})" } : was! with { FormerNames = one.FormerNames };
+            after[id] = isNew
+                ? one with
+                {
+                    Dissolved = one.Founded.AddDays(-1),
+                    Code = $"{one.Code} (đợt {import.Number})",
+                }
+                : was! with
+                {
+                    FormerNames = one.FormerNames,
+                };
             calls.AddRange(OrganisationRows.Of(after[id]));
             back++;
         }
         await session.WriteAsync(calls);
-        return new(import.Outcome! with { TakenBack = back, KeptCount = kept.Count, Kept = [.. kept.Take(20)] }, With(directory, after.Values));
+        return new(
+            import.Outcome! with
+            {
+                TakenBack = back,
+                KeptCount = kept.Count,
+                Kept = [.. kept.Take(20)],
+            },
+            With(directory, after.Values)
+        );
     }
 
     private static OrganisationDirectory With(OrganisationDirectory directory, IEnumerable<Organisation> all) =>
         new(directory.Version, all, directory.AllPosts, directory.AllAbsences, directory.AllSeats);
 
-    private static LineRemarks ToldOf(string? told) => told is null ? LineRemarks.Nothing : ImportJson.Read<LineRemarks>(told);
+    private static LineRemarks ToldOf(string? told) =>
+        told is null ? LineRemarks.Nothing : ImportJson.Read<LineRemarks>(told);
 }

@@ -18,31 +18,54 @@ public sealed class PersonNumbers(SettingStore settings, string? configured)
     private byte[]? key;
 
     /// <summary>Before the first number is asked for.</summary>
-    public async Task LoadAsync(CancellationToken cancel = default) => key ??= configured is { Length: > 0 } own ? SHA256.HashData(Encoding.UTF8.GetBytes(own))
-        : Convert.FromBase64String(await settings.GetOrAddAsync(Setting, () => Convert.ToBase64String(RandomNumberGenerator.GetBytes(32)), cancel));
+    public async Task LoadAsync(CancellationToken cancel = default) =>
+        key ??= configured is { Length: > 0 } own
+            ? SHA256.HashData(Encoding.UTF8.GetBytes(own))
+            : Convert.FromBase64String(
+                await settings.GetOrAddAsync(
+                    Setting,
+                    () => Convert.ToBase64String(RandomNumberGenerator.GetBytes(32)),
+                    cancel
+                )
+            );
 
     /// <summary>0 without a number.</summary>
     public long Personal(string? number) => Of('p', number);
+
     public long Card(string? number) => Of('c', number);
 
     /// <summary>What somebody is found by.</summary>
     public static PersonKeys Keys(string name, KnownDay? born, string? memberNumber, long personal, long card) =>
-        new(personal, card, memberNumber is null ? 0 : Plain(SameWords.Of(memberNumber)), Plain(SameWords.Of(name)), Plain(Folded.Of(name)), born);
+        new(
+            personal,
+            card,
+            memberNumber is null ? 0 : Plain(SameWords.Of(memberNumber)),
+            Plain(SameWords.Of(name)),
+            Plain(Folded.Of(name)),
+            born
+        );
 
     private long Of(char kind, string? number)
     {
-        if (string.IsNullOrWhiteSpace(number)) return 0;
+        if (string.IsNullOrWhiteSpace(number))
+            return 0;
         Span<byte> hash = stackalloc byte[HMACSHA256.HashSizeInBytes];
-        HMACSHA256.HashData(key ?? throw new InvalidOperationException("The key of the numbers has not been read."), Encoding.UTF8.GetBytes($"{kind}{string.Concat(number.Where(char.IsLetterOrDigit))}"), hash);
+        HMACSHA256.HashData(
+            key ?? throw new InvalidOperationException("The key of the numbers has not been read."),
+            Encoding.UTF8.GetBytes($"{kind}{string.Concat(number.Where(char.IsLetterOrDigit))}"),
+            hash
+        );
         return BinaryPrimitives.ReadInt64BigEndian(hash) is var found && found == 0 ? 1 : found;
     }
 
     /// <summary>Not secret, only short: names stand in the register as they are.</summary>
     private static long Plain(string text)
     {
-        if (text.Length == 0) return 0;
+        if (text.Length == 0)
+            return 0;
         var hash = 14695981039346656037UL;
-        foreach (var letter in text) hash = unchecked((hash ^ letter) * 1099511628211UL);
+        foreach (var letter in text)
+            hash = unchecked((hash ^ letter) * 1099511628211UL);
         return unchecked((long)hash);
     }
 }

@@ -13,7 +13,14 @@ namespace Procedures.Api.Storage.Imports;
 /// <summary>What the register knows of somebody whom a line means.</summary>
 /// <param name="Seen">the last row of his history</param>
 /// <param name="OpenCase">a case about him that is open, in words</param>
-public sealed record FoundInRegister(KnownMember Known, ImmutableArray<MemberRow> History, long Seen, long PersonalKey, long CardKey, string? OpenCase);
+public sealed record FoundInRegister(
+    KnownMember Known,
+    ImmutableArray<MemberRow> History,
+    long Seen,
+    long PersonalKey,
+    long CardKey,
+    string? OpenCase
+);
 
 /// <summary>Reads people for matching: all of them once as keys, and in blocks whom lines mean.</summary>
 public sealed class RegisterPeople(IDatabase database, Func<string, string> procedureName)
@@ -24,45 +31,86 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
     private static readonly Column[] Ints = [.. Enumerable.Repeat(Int, Many)];
 
     private static readonly Statement Count = new("select count(*) from persons");
-    private static readonly Statement Cards = new("select person, personal_key, card_key from records where kind = 'card' and state is null order by id");
-    private static readonly Statement Everybody = new("select person, id, record, valid_from, valid_to from member_rows order by person, id");
-    private static readonly Statement Since = new("select person, id, record, valid_from, valid_to from member_rows where person in (select person from member_rows where id > $1) order by person, id", Long);
-    private static readonly Statement CardsSince = new("select person, personal_key, card_key from records where kind = 'card' and state is null and person in (select person from member_rows where id > $1) order by id", Long);
-    private static readonly Statement Histories = new($"select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows where person in ({These}) order by id", Ints);
-    private static readonly Statement CardsOf = new($"select person, data, personal_key, card_key from records where kind = 'card' and state is null and person in ({These}) order by id", Ints);
-    private static readonly Statement Emails = new($"select id, email from persons where email is not null and id in ({These})", Ints);
+    private static readonly Statement Cards = new(
+        "select person, personal_key, card_key from records where kind = 'card' and state is null order by id"
+    );
+    private static readonly Statement Everybody = new(
+        "select person, id, record, valid_from, valid_to from member_rows order by person, id"
+    );
+    private static readonly Statement Since = new(
+        "select person, id, record, valid_from, valid_to from member_rows where person in (select person from member_rows where id > $1) order by person, id",
+        Long
+    );
+    private static readonly Statement CardsSince = new(
+        "select person, personal_key, card_key from records where kind = 'card' and state is null and person in (select person from member_rows where id > $1) order by id",
+        Long
+    );
+    private static readonly Statement Histories = new(
+        $"select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows where person in ({These}) order by id",
+        Ints
+    );
+    private static readonly Statement CardsOf = new(
+        $"select person, data, personal_key, card_key from records where kind = 'card' and state is null and person in ({These}) order by id",
+        Ints
+    );
+    private static readonly Statement Emails = new(
+        $"select id, email from persons where email is not null and id in ({These})",
+        Ints
+    );
+
     // a secret case does not exist for whoever imports
     private static readonly Statement OpenCases = new(
-        $"select subject_person, procedure, number from {CaseRows.ForAnybody} c where subject_person in ({These}) and status in ('running', 'suspended') order by number", Ints);
+        $"select subject_person, procedure, number from {CaseRows.ForAnybody} c where subject_person in ({These}) and status in ('running', 'suspended') order by number",
+        Ints
+    );
 
     /// <summary>Everybody of the register by his keys, the last row of all histories, and the register's own first day.</summary>
     public async Task<(KnownPeople People, long Seen, DateOnly? First)> AllAsync(DateOnly on, CancellationToken cancel)
     {
         var count = 0;
         await database.ReadAsync(cancel, new Query(Count.With(), row => count = (int)row.Long(0)));
-        return await ReadAsync(new KnownPeople(count), Everybody.With(), Cards.With(), on, queries => database.ReadAsync(cancel, queries));
+        return await ReadAsync(new KnownPeople(count), Everybody.With(), Cards.With(), on, queries =>
+            database.ReadAsync(cancel, queries)
+        );
     }
 
     /// <summary>Only those of whom something was written after a row.</summary>
-    public static Task<(KnownPeople People, long Seen, DateOnly? First)> SinceAsync(long seen, DateOnly on, Func<Query[], Task> read) => ReadAsync(new KnownPeople(), Since.With(seen), CardsSince.With(seen), on, read);
+    public static Task<(KnownPeople People, long Seen, DateOnly? First)> SinceAsync(
+        long seen,
+        DateOnly on,
+        Func<Query[], Task> read
+    ) => ReadAsync(new KnownPeople(), Since.With(seen), CardsSince.With(seen), on, read);
 
-    private static async Task<(KnownPeople, long, DateOnly?)> ReadAsync(KnownPeople people, Call histories, Call cards, DateOnly on, Func<Query[], Task> read)
+    private static async Task<(KnownPeople, long, DateOnly?)> ReadAsync(
+        KnownPeople people,
+        Call histories,
+        Call cards,
+        DateOnly on,
+        Func<Query[], Task> read
+    )
     {
         var numbers = new Dictionary<PersonId, (long Personal, long Card)>();
-        await read([new Query(cards, row => numbers[row.Person(0)] = (row.IsNull(1) ? 0 : row.Long(1), row.IsNull(2) ? 0 : row.Long(2)))]);
+        await read([
+            new Query(cards, row =>
+                numbers[row.Person(0)] = (row.IsNull(1) ? 0 : row.Long(1), row.IsNull(2) ? 0 : row.Long(2))
+            ),
+        ]);
         var (seen, first) = (0L, (DateOnly?)null);
         var (person, latest, covers) = (default(PersonId), (string?)null, false);
         await read([new Query(histories, row =>
-        {
-            if (row.Person(0) != person) Add();
-            (person, seen) = (row.Person(0), Math.Max(seen, row.Long(1)));
-            var from = row.Day(3);
-            if (first is null || from < first) first = from;
-            // of the rows over the day the one written last counts, else the one written last of all
-            var now = from <= on && !(row.DayOrNull(4) < on);
-            if (now || !covers) latest = row.Text(2);
-            covers |= now;
-        })]);
+            {
+                if (row.Person(0) != person)
+                    Add();
+                (person, seen) = (row.Person(0), Math.Max(seen, row.Long(1)));
+                var from = row.Day(3);
+                if (first is null || from < first)
+                    first = from;
+                // of the rows over the day the one written last counts, else the one written last of all
+                var now = from <= on && !(row.DayOrNull(4) < on);
+                if (now || !covers)
+                    latest = row.Text(2);
+                covers |= now;
+            })]);
         Add();
         return (people, seen, first);
 
@@ -72,14 +120,23 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
             {
                 var record = MemberJson.Read(latest);
                 var (personal, card) = numbers.GetValueOrDefault(person);
-                people.Add(person, PersonNumbers.Keys(record.Name, record.Born, record.MemberNumber, personal, card), record.Cell, record.IsMember);
+                people.Add(
+                    person,
+                    PersonNumbers.Keys(record.Name, record.Born, record.MemberNumber, personal, card),
+                    record.Cell,
+                    record.IsMember
+                );
             }
             (latest, covers) = (null, false);
         }
     }
 
     /// <summary>What a block of lines needs to know of those whom they mean.</summary>
-    public async Task<Dictionary<PersonId, FoundInRegister>> FindAsync(IEnumerable<PersonId> persons, DateOnly on, Func<Query[], Task> read)
+    public async Task<Dictionary<PersonId, FoundInRegister>> FindAsync(
+        IEnumerable<PersonId> persons,
+        DateOnly on,
+        Func<Query[], Task> read
+    )
     {
         var found = new Dictionary<PersonId, FoundInRegister>();
         foreach (var block in persons.Distinct().Chunk(Many))
@@ -89,30 +146,36 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
             var cards = new Dictionary<PersonId, (string? Number, long Personal, long Card)>();
             var emails = new Dictionary<PersonId, string>();
             var cases = new Dictionary<PersonId, string>();
-            await read(
-            [
-                new(Histories.With(ids), row =>
+            await read([new(Histories.With(ids), row =>
                 {
-                    if (!histories.TryGetValue(row.Person(5), out var rows)) histories.Add(row.Person(5), rows = []);
+                    if (!histories.TryGetValue(row.Person(5), out var rows))
+                        histories.Add(row.Person(5), rows = []);
                     rows.Add((MemberJson.Read(row), row.Long(6)));
-                }),
-                new(CardsOf.With(ids), row => cards[row.Person(0)] = (NumberOf(row.Text(1)), row.IsNull(2) ? 0 : row.Long(2), row.IsNull(3) ? 0 : row.Long(3))),
-                new(Emails.With(ids), row => emails[row.Person(0)] = row.Text(1)),
-                new(OpenCases.With(ids), row => cases[row.Person(0)] = $"{procedureName(row.Text(1))} {row.Text(2)}"),
-            ]);
+                }), new(CardsOf.With(ids), row => cards[row.Person(0)] = (NumberOf(row.Text(1)), row.IsNull(2) ? 0 : row.Long(2), row.IsNull(3) ? 0 : row.Long(3))), new(Emails.With(ids), row => emails[row.Person(0)] = row.Text(1)), new(OpenCases.With(ids), row => cases[row.Person(0)] = $"{procedureName(row.Text(1))} {row.Text(2)}")]);
             foreach (var (person, rows) in histories)
             {
                 ImmutableArray<MemberRow> history = [.. rows.Select(one => one.Row)];
-                var record = MemberHistory.AsOf(history, on, new Instant(long.MaxValue)) ?? history.MinBy(row => row.ValidFrom)!.Record;
+                var record = MemberHistory.AsOf(history, on, new Instant(long.MaxValue))
+                    ?? history.MinBy(row => row.ValidFrom)!.Record;
                 var card = cards.GetValueOrDefault(person);
-                found[person] = new(new KnownMember(record, card.Number, emails.GetValueOrDefault(person), card.Personal != 0), history, rows[^1].Id, card.Personal, card.Card, cases.GetValueOrDefault(person));
+                found[person] = new(
+                    new KnownMember(record, card.Number, emails.GetValueOrDefault(person), card.Personal != 0),
+                    history,
+                    rows[^1].Id,
+                    card.Personal,
+                    card.Card,
+                    cases.GetValueOrDefault(person)
+                );
             }
         }
         return found;
     }
 
     /// <summary>The card's number out of its record.</summary>
-    public static string? NumberOf(string data) => JsonElement.Parse(data) is var card && card.TryGetProperty("number", out var number) ? number.GetString() : null;
+    public static string? NumberOf(string data) =>
+        JsonElement.Parse(data) is var card && card.TryGetProperty("number", out var number)
+            ? number.GetString()
+            : null;
 
     public static string CardOf(string? number) => JsonSerializer.Serialize(new CardData(number), CaseJson.Options);
 

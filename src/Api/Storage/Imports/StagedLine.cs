@@ -11,19 +11,42 @@ public sealed record StagedLine(int Number, LinePlace At, RowState State, string
 {
     private static readonly (string Name, Column Type, Func<StagedLine, object?> Value)[] Columns =
     [
-        ("number", Int, line => line.Number), ("sheet", Str, line => line.At.Sheet), ("row", Int, line => line.At.Row), ("state", Str, line => line.State.Id()), ("name", Str, line => line.Name),
-        ("organisation", Int, line => line.Organisation), ("person", Int, line => line.Person), ("seen", Long, line => line.Seen), ("line", Str, line => line.Line), ("told", Str, line => line.Told),
-        ("kept", Flag, _ => false), ("post", Str, line => line.Post), ("post_at", Int, line => line.PostAt), ("post_words", Str, line => line.PostWords), ("search", Str, line => line.Record is null ? null : Folded.Of(line.Record.Name)),
+        ("number", Int, line => line.Number),
+        ("sheet", Str, line => line.At.Sheet),
+        ("row", Int, line => line.At.Row),
+        ("state", Str, line => line.State.Id()),
+        ("name", Str, line => line.Name),
+        ("organisation", Int, line => line.Organisation),
+        ("person", Int, line => line.Person),
+        ("seen", Long, line => line.Seen),
+        ("line", Str, line => line.Line),
+        ("told", Str, line => line.Told),
+        ("kept", Flag, _ => false),
+        ("post", Str, line => line.Post),
+        ("post_at", Int, line => line.PostAt),
+        ("post_words", Str, line => line.PostWords),
+        ("search", Str, line => line.Record is null ? null : Folded.Of(line.Record.Name)),
         ("sorted", Str, line => line.Record is null ? null : NameOrder.Of(line.Record.Name)),
-        ("birth_date", Day, line => line.Record?.BirthDate), ("birth_known", Int, line => line.Record?.BirthKnown), ("member_state", Str, line => line.Record?.State), ("unit_path", Str, line => line.UnitPath),
-        ("join_date", Day, line => line.Record?.JoinDate), ("join_known", Int, line => line.Record?.JoinKnown), ("probation_end", Day, line => line.Record?.ProbationEnd),
-        ("voting_from", Day, line => line.Record?.VotingFrom), ("valid_from", Day, line => line.ValidFrom), ("email", Str, line => line.Email),
-        ("record", Str, line => line.Record is null ? null : MemberJson.Write(line.Record)), ("card", Str, line => line.Card),
-        ("personal_key", Long, line => line.PersonalKey is 0 ? null : line.PersonalKey), ("card_key", Long, line => line.CardKey is 0 ? null : line.CardKey),
+        ("birth_date", Day, line => line.Record?.BirthDate),
+        ("birth_known", Int, line => line.Record?.BirthKnown),
+        ("member_state", Str, line => line.Record?.State),
+        ("unit_path", Str, line => line.UnitPath),
+        ("join_date", Day, line => line.Record?.JoinDate),
+        ("join_known", Int, line => line.Record?.JoinKnown),
+        ("probation_end", Day, line => line.Record?.ProbationEnd),
+        ("voting_from", Day, line => line.Record?.VotingFrom),
+        ("valid_from", Day, line => line.ValidFrom),
+        ("email", Str, line => line.Email),
+        ("record", Str, line => line.Record is null ? null : MemberJson.Write(line.Record)),
+        ("card", Str, line => line.Card),
+        ("personal_key", Long, line => line.PersonalKey is 0 ? null : line.PersonalKey),
+        ("card_key", Long, line => line.CardKey is 0 ? null : line.CardKey),
     ];
 
     private static readonly Statement Replace = new(
-        $"update import_rows set {string.Join(", ", Columns.Skip(1).Select((column, at) => $"{column.Name} = ${at + 3}"))} where import = $1 and number = $2", [Int, .. Columns.Select(column => column.Type)]);
+        $"update import_rows set {string.Join(", ", Columns.Skip(1).Select((column, at) => $"{column.Name} = ${at + 3}"))} where import = $1 and number = $2",
+        [Int, .. Columns.Select(column => column.Type)]
+    );
 
     public OrganisationId? Organisation { get; init; }
     public PersonId? Person { get; init; }
@@ -33,6 +56,7 @@ public sealed record StagedLine(int Number, LinePlace At, RowState State, string
     public string? Post { get; init; }
     public OrganisationId? PostAt { get; init; }
     public string? PostWords { get; init; }
+
     /// <summary>The record as it will be.</summary>
     public MemberRecord? Record { get; init; }
     public string? UnitPath { get; init; }
@@ -43,8 +67,13 @@ public sealed record StagedLine(int Number, LinePlace At, RowState State, string
     public long CardKey { get; init; }
 
     /// <summary>All of a block, to be written at once.</summary>
-    internal static ImportTable Table(int import, IReadOnlyList<StagedLine> lines) => new(
-        "import_rows", ["import", .. Columns.Select(column => column.Name)], [Int, .. Columns.Select(column => column.Type)], lines.Select(line => (object?[])[import, .. Columns.Select(column => column.Value(line))]));
+    internal static ImportTable Table(int import, IReadOnlyList<StagedLine> lines) =>
+        new(
+            "import_rows",
+            ["import", .. Columns.Select(column => column.Name)],
+            [Int, .. Columns.Select(column => column.Type)],
+            lines.Select(line => (object?[])[import, .. Columns.Select(column => column.Value(line))])
+        );
 
     /// <summary>In place of what stands there.</summary>
     public Call Replacing(int import) => Replace.With([import, .. Columns.Select(column => column.Value(this))]);

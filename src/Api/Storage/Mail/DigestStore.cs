@@ -10,7 +10,13 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Mail;
 
 /// <summary>What a list says of a case without reading its state.</summary>
-public sealed record CaseSummary(CaseId Id, string Number, string SubjectName, string DefinitionVersion, OrganisationId Organisation);
+public sealed record CaseSummary(
+    CaseId Id,
+    string Number,
+    string SubjectName,
+    string DefinitionVersion,
+    OrganisationId Organisation
+);
 
 /// <summary>An item of a digest with what its words need.</summary>
 /// <param name="Of">step or span; empty for a parked case</param>
@@ -20,8 +26,7 @@ public sealed record OpenItem(DigestItem Item, CaseSummary Case, string Of, int?
 public sealed class DigestStore
 {
     // a span is everybody's who has work in the case now
-    private const string Items =
-        $"""
+    private const string Items = $"""
         select d.case_id, d.deadline, d."of", d.class, d.statutory, d.due, d.work_item, d.is_span, c.number, c.subject_name, c.definition_version, c.organisation, c.unit_path, c.class, a.person, a.organisation, c.period
         from deadlines d join {CaseRows.ForSystem} c on c.id = d.case_id
         left join work_items w on w.case_id = d.case_id and w.state = 'open' and (d.is_span or w.item = d.work_item)
@@ -29,86 +34,162 @@ public sealed class DigestStore
         where d.due <= $1 and c.status = 'running' and not d.is_wait and not d.is_reminder and not d.resting
         """;
 
-    private static readonly Statement ReadItems = new($"{Items} and d.unit_path >= $2 and d.unit_path < $3 order by d.due, d.case_id, d.deadline", Day, Str, Str);
+    private static readonly Statement ReadItems = new(
+        $"{Items} and d.unit_path >= $2 and d.unit_path < $3 order by d.due, d.case_id, d.deadline",
+        Day,
+        Str,
+        Str
+    );
     private static readonly Statement ReadOwn = new(
-        $"{Items} and (d.case_id, d.work_item) in (select o.case_id, o.item from work_item_assignees o where o.person = $2 and o.box in ('mine', 'queue')) order by d.due, d.case_id, d.deadline", Day, Int);
+        $"{Items} and (d.case_id, d.work_item) in (select o.case_id, o.item from work_item_assignees o where o.person = $2 and o.box in ('mine', 'queue')) order by d.due, d.case_id, d.deadline",
+        Day,
+        Int
+    );
     private static readonly Statement ReadParked = new(
-        $"select id, number, subject_name, definition_version, organisation, unit_path, class, opened_at from {CaseRows.ForSystem} where faults > 0 and status in ('running', 'suspended') and unit_path >= $1 and unit_path < $2", Str, Str);
-    private static readonly Statement ReadHead = new($"select id, number, subject_name, definition_version, organisation from {CaseRows.ForSystem} where id = $1", Case);
-    private static readonly Statement ReadTold = new("select person, case_id, deadline, consequence, due, told_on from digest_lines");
-    private static readonly Statement ReadToldTo = new("select person, case_id, deadline, consequence, due, told_on from digest_lines where person = $1", Int);
+        $"select id, number, subject_name, definition_version, organisation, unit_path, class, opened_at from {CaseRows.ForSystem} where faults > 0 and status in ('running', 'suspended') and unit_path >= $1 and unit_path < $2",
+        Str,
+        Str
+    );
+    private static readonly Statement ReadHead = new(
+        $"select id, number, subject_name, definition_version, organisation from {CaseRows.ForSystem} where id = $1",
+        Case
+    );
+    private static readonly Statement ReadTold = new(
+        "select person, case_id, deadline, consequence, due, told_on from digest_lines"
+    );
+    private static readonly Statement ReadToldTo = new(
+        "select person, case_id, deadline, consequence, due, told_on from digest_lines where person = $1",
+        Int
+    );
     private static readonly Statement ReadOff = new("select person from digests_off");
     private static readonly Statement ReadIsOff = new("select 1 from digests_off where person = $1", Int);
-    private static readonly Statement SwitchOff = new("insert into digests_off (person) values ($1) on conflict (person) do nothing", Int);
+    private static readonly Statement SwitchOff = new(
+        "insert into digests_off (person) values ($1) on conflict (person) do nothing",
+        Int
+    );
     private static readonly Statement SwitchOn = new("delete from digests_off where person = $1", Int);
     private static readonly Statement ReadQueued = new("select queued_at from outbox where key = $1", Str);
     private static readonly Statement Tell = new(
         """
         insert into digest_lines (person, case_id, deadline, consequence, due, told_on) values ($1, $2, $3, $4, $5, $6)
         on conflict (person, case_id, deadline) do update set consequence = $4, due = $5, told_on = $6
-        """, Int, Case, Int, Str, Day, Day);
+        """,
+        Int,
+        Case,
+        Int,
+        Str,
+        Day,
+        Day
+    );
 
     private readonly IDatabase database;
 
     public DigestStore(IDatabase database) => this.database = database;
 
     /// <summary>Deadlines that are late or fall due until a day, and parked cases, within a unit ("/": everywhere).</summary>
-    public async Task<List<OpenItem>> ItemsAsync(string path, DateOnly until, ReferenceData register, DateOnly today, CancellationToken cancel = default)
+    public async Task<List<OpenItem>> ItemsAsync(
+        string path,
+        DateOnly until,
+        ReferenceData register,
+        DateOnly today,
+        CancellationToken cancel = default
+    )
     {
         var gathering = new Gathering(register, today);
         var end = string.Concat(path.AsSpan(0, path.Length - 1), "0");
-        await database.ReadAsync(cancel, new Query(ReadItems.With(until, path, end), gathering.Add), new Query(ReadParked.With(path, end), gathering.AddParked));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadItems.With(until, path, end), gathering.Add),
+            new Query(ReadParked.With(path, end), gathering.AddParked)
+        );
         return gathering.Found;
     }
 
     /// <summary>The same of the work that somebody has himself, wherever it lies.</summary>
-    public async Task<List<OpenItem>> OwnItemsAsync(PersonId person, DateOnly until, ReferenceData register, DateOnly today, CancellationToken cancel = default)
+    public async Task<List<OpenItem>> OwnItemsAsync(
+        PersonId person,
+        DateOnly until,
+        ReferenceData register,
+        DateOnly today,
+        CancellationToken cancel = default
+    )
     {
         var gathering = new Gathering(register, today);
         await database.ReadAsync(cancel, new Query(ReadOwn.With(until, person), gathering.Add));
         return gathering.Found;
     }
 
-    public async Task<Dictionary<CaseId, CaseSummary>> HeadsAsync(IEnumerable<CaseId> cases, CancellationToken cancel = default)
+    public async Task<Dictionary<CaseId, CaseSummary>> HeadsAsync(
+        IEnumerable<CaseId> cases,
+        CancellationToken cancel = default
+    )
     {
         var heads = new Dictionary<CaseId, CaseSummary>();
-        await database.ReadAsync(cancel, [.. cases.Distinct().Select(id => new Query(ReadHead.With(id), row => heads.Add(id, new(row.Case(0), row.Text(1), row.Text(2), row.Text(3), row.Organisation(4)))))]);
+        await database.ReadAsync(
+            cancel,
+            [
+                .. cases
+                    .Distinct()
+                    .Select(id => new Query(ReadHead.With(id), row =>
+                        heads.Add(id, new(row.Case(0), row.Text(1), row.Text(2), row.Text(3), row.Organisation(4)))
+                    )),
+            ]
+        );
         return heads;
     }
 
     /// <summary>What everybody was told, and who wants to be told nothing.</summary>
-    public async Task<(ILookup<PersonId, ToldLine> Told, HashSet<PersonId> Off)> ToldAsync(CancellationToken cancel = default)
+    public async Task<(ILookup<PersonId, ToldLine> Told, HashSet<PersonId> Off)> ToldAsync(
+        CancellationToken cancel = default
+    )
     {
         var (told, off) = (new List<(PersonId, ToldLine)>(), new HashSet<PersonId>());
-        await database.ReadAsync(cancel, new Query(ReadTold.With(), row => told.Add(ReadLine(row))), new Query(ReadOff.With(), row => off.Add(row.Person(0))));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadTold.With(), row => told.Add(ReadLine(row))),
+            new Query(ReadOff.With(), row => off.Add(row.Person(0)))
+        );
         return (told.ToLookup(line => line.Item1, line => line.Item2), off);
     }
 
     /// <summary>What somebody was told, whether he has switched his digest off, and when the mail of this key was written.</summary>
-    public async Task<(List<ToldLine> Told, bool Off, Instant? Queued)> ToldAsync(PersonId person, string key, CancellationToken cancel = default)
+    public async Task<(List<ToldLine> Told, bool Off, Instant? Queued)> ToldAsync(
+        PersonId person,
+        string key,
+        CancellationToken cancel = default
+    )
     {
         var (told, off, queued) = (new List<ToldLine>(), false, (Instant?)null);
-        await database.ReadAsync(cancel,
-            new Query(ReadToldTo.With(person), row => told.Add(ReadLine(row).Line)), new Query(ReadIsOff.With(person), _ => off = true), new Query(ReadQueued.With(key), row => queued = row.Instant(0)));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadToldTo.With(person), row => told.Add(ReadLine(row).Line)),
+            new Query(ReadIsOff.With(person), _ => off = true),
+            new Query(ReadQueued.With(key), row => queued = row.Instant(0))
+        );
         return (told, off, queued);
     }
 
-    public Task SwitchAsync(PersonId person, bool on, CancellationToken cancel = default) => database.WriteAsync([(on ? SwitchOn : SwitchOff).With(person)], cancel);
+    public Task SwitchAsync(PersonId person, bool on, CancellationToken cancel = default) =>
+        database.WriteAsync([(on ? SwitchOn : SwitchOff).With(person)], cancel);
 
     /// <summary>Remembers what somebody was told of a deadline.</summary>
-    internal static Call TellOf(PersonId person, ToldLine line) => Tell.With(person, line.Case, line.Deadline, NameOf(line.Consequence), line.Due, line.On);
+    internal static Call TellOf(PersonId person, ToldLine line) =>
+        Tell.With(person, line.Case, line.Deadline, NameOf(line.Consequence), line.Due, line.On);
 
-    private static (PersonId Person, ToldLine Line) ReadLine(Row row) => (row.Person(0), new ToldLine(row.Case(1), row.Int(2), Consequences[row.Text(3)], row.Day(4), row.Day(5)));
+    private static (PersonId Person, ToldLine Line) ReadLine(Row row) =>
+        (row.Person(0), new ToldLine(row.Case(1), row.Int(2), Consequences[row.Text(3)], row.Day(4), row.Day(5)));
 
-    private static readonly Dictionary<string, Consequence> Consequences = Enum.GetValues<Consequence>().ToDictionary(NameOf);
+    private static readonly Dictionary<string, Consequence> Consequences = Enum.GetValues<Consequence>()
+        .ToDictionary(NameOf);
 
-    private static string NameOf(Consequence consequence) => consequence switch
-    {
-        Consequence.StatutoryLate => "statutory-late",
-        Consequence.InternalLate => "internal-late",
-        Consequence.DueSoon => "due-soon",
-        Consequence.Parked => "parked",
-    };
+    private static string NameOf(Consequence consequence) =>
+        consequence switch
+        {
+            Consequence.StatutoryLate => "statutory-late",
+            Consequence.InternalLate => "internal-late",
+            Consequence.DueSoon => "due-soon",
+            Consequence.Parked => "parked",
+        };
 
     /// <summary>Puts the rows of a deadline, one for each who has the work, together into one item.</summary>
     private sealed class Gathering(ReferenceData register, DateOnly today)
@@ -124,39 +205,94 @@ public sealed class DigestStore
             if (Found.Count > 0 && Found[^1] is { } last && last.Item.Case == id && last.Item.Deadline == deadline)
             {
                 if (person is not null)
-                    Found[^1] = last with { Item = last.Item with { Handlers = last.Item.Handlers.Add(person.Value), Places = last.Item.Places.Contains(place!.Value) ? last.Item.Places : last.Item.Places.Add(place.Value) } };
+                    Found[^1] = last with
+                    {
+                        Item = last.Item with
+                        {
+                            Handlers = last.Item.Handlers.Add(person.Value),
+                            Places = last.Item.Places.Contains(place!.Value)
+                                ? last.Item.Places
+                                : last.Item.Places.Add(place.Value),
+                        },
+                    };
                 return;
             }
             var head = new CaseSummary(id, row.Text(8), row.Text(9), row.Text(10), row.Organisation(11));
             var (of, due) = (row.Text(2), row.Day(5));
             var (told, every) = Drawn(head.DefinitionVersion, of, due);
-            if (!told) return;
+            if (!told)
+                return;
             var secret = ((Confidentiality)row.Int(3)).IsNeedToKnow() || ((Confidentiality)row.Int(13)).IsNeedToKnow();
-            Found.Add(new OpenItem(
-                new DigestItem(id, head.Number, deadline, IsParked: false, row.Flag(4), due, secret, row.Text(12), place is { } at ? [at] : [head.Organisation], person is { } one ? [one] : [],
-                    register.CalendarOf(head.Organisation, today), every) { ComesRound = !row.Flag(4) && row.TextOrNull(16) is not null }, head, of, row.Flag(7) ? null : row.IntOrNull(6)));
+            Found.Add(
+                new OpenItem(
+                    new DigestItem(
+                        id,
+                        head.Number,
+                        deadline,
+                        IsParked: false,
+                        row.Flag(4),
+                        due,
+                        secret,
+                        row.Text(12),
+                        place is { } at ? [at] : [head.Organisation],
+                        person is { } one ? [one] : [],
+                        register.CalendarOf(head.Organisation, today),
+                        every
+                    )
+                    {
+                        ComesRound = !row.Flag(4) && row.TextOrNull(16) is not null,
+                    },
+                    head,
+                    of,
+                    row.Flag(7) ? null : row.IntOrNull(6)
+                )
+            );
         }
 
         public void AddParked(Row row)
         {
             var head = new CaseSummary(row.Case(0), row.Text(1), row.Text(2), row.Text(3), row.Organisation(4));
-            Found.Add(new OpenItem(
-                new DigestItem(head.Id, head.Number, 0, IsParked: true, Statutory: false, row.Instant(7).Day, ((Confidentiality)row.Int(6)).IsNeedToKnow(), row.Text(5), [], [],
-                    register.CalendarOf(head.Organisation, today), Every(null, today)), head, "", null));
+            Found.Add(
+                new OpenItem(
+                    new DigestItem(
+                        head.Id,
+                        head.Number,
+                        0,
+                        IsParked: true,
+                        Statutory: false,
+                        row.Instant(7).Day,
+                        ((Confidentiality)row.Int(6)).IsNeedToKnow(),
+                        row.Text(5),
+                        [],
+                        [],
+                        register.CalendarOf(head.Organisation, today),
+                        Every(null, today)
+                    ),
+                    head,
+                    "",
+                    null
+                )
+            );
         }
 
         /// <summary>Whether it is somebody's work at all (a span that only watches, or that runs out by itself, is nobody's), and how often its ladder repeats it.</summary>
         private (bool Told, int Every) Drawn(string version, string of, DateOnly due)
         {
-            if (drawn.TryGetValue((version, of), out var known)) return known;
+            if (drawn.TryGetValue((version, of), out var known))
+                return known;
             var definition = register.Definitions.Find(version);
             var span = definition?.Spans.FirstOrDefault(one => one.Id == of);
-            var ladder = span is not null ? span.Ladder : (definition?.Nodes.GetValueOrDefault(of) as HumanStep)?.Deadline?.Ladder;
+            var ladder = span is not null
+                ? span.Ladder
+                : (definition?.Nodes.GetValueOrDefault(of) as HumanStep)?.Deadline?.Ladder;
             return drawn[(version, of)] = (span is not { ComesByItself: true }, Every(ladder, due));
         }
 
         private int Every(string? ladder, DateOnly on) =>
-            ladder is not null && register.Rules.TryAt(ladder, on, out var value, register.Province) && value.Ladder.Rungs.Select(rung => rung.Again).FirstOrDefault(again => again?.Channel == "digest") is { } repeat
+            ladder is not null
+            && register.Rules.TryAt(ladder, on, out var value, register.Province)
+            && value.Ladder.Rungs.Select(rung => rung.Again).FirstOrDefault(again => again?.Channel == "digest")
+                is { } repeat
                 ? repeat.Every.Amount
                 : register.Rules.At("digest.repeat", on, register.Province).Duration.Duration.Amount;
     }

@@ -9,7 +9,14 @@ namespace Procedures.Api.Storage.Mail;
 /// <summary>What an outbox row is about.</summary>
 public static class MailKinds
 {
-    public const string Reminder = "reminder", Notice = "notice", Digest = "digest", Morning = "morning", Restricted = "restricted", Invitation = "invitation", Campaign = "campaign", CampaignWeek = "campaign-week";
+    public const string Reminder = "reminder",
+        Notice = "notice",
+        Digest = "digest",
+        Morning = "morning",
+        Restricted = "restricted",
+        Invitation = "invitation",
+        Campaign = "campaign",
+        CampaignWeek = "campaign-week";
 }
 
 /// <summary>What a mail says.</summary>
@@ -17,19 +24,26 @@ public abstract record MailModel;
 
 /// <summary>A rung of a deadline's ladder. The mail is written when it is sent, from this and the case as it then stands.</summary>
 /// <param name="As">handler, head, or the role and place of the ladder</param>
-public sealed record ReminderMail(int Deadline, string Of, int Rung, DateOnly On, DateOnly Due, int DaysLeft, string As) : MailModel;
+public sealed record ReminderMail(int Deadline, string Of, int Rung, DateOnly On, DateOnly Due, int DaysLeft, string As)
+    : MailModel;
 
 /// <summary>What makes a reminder be sent once: the rung of a deadline is said once to a person; when the deadline has moved to another day, it is said again.</summary>
 internal static class ReminderKey
 {
-    public static string Of(CaseId @case, int deadline, int rung, DateOnly due, PersonId to) => string.Create(CultureInfo.InvariantCulture, $"{@case}/{deadline}/{rung}/{due:yyyyMMdd}/{to}");
+    public static string Of(CaseId @case, int deadline, int rung, DateOnly due, PersonId to) =>
+        string.Create(CultureInfo.InvariantCulture, $"{@case}/{deadline}/{rung}/{due:yyyyMMdd}/{to}");
 
     /// <summary>Whatever was to be said to anybody of a deadline's day, as a pattern of SQL.</summary>
-    public static string Any(CaseId @case, int deadline, DateOnly due) => string.Create(CultureInfo.InvariantCulture, $"{@case}/{deadline}/%/{due:yyyyMMdd}/%");
+    public static string Any(CaseId @case, int deadline, DateOnly due) =>
+        string.Create(CultureInfo.InvariantCulture, $"{@case}/{deadline}/%/{due:yyyyMMdd}/%");
 
-    public static (int Deadline, DateOnly Due) Read(string key) => key.Split('/') is [_, var deadline, _, var due, _]
-        ? (int.Parse(deadline, CultureInfo.InvariantCulture), DateOnly.ParseExact(due, "yyyyMMdd", CultureInfo.InvariantCulture))
-        : throw new FormatException("This is no key of a reminder.");
+    public static (int Deadline, DateOnly Due) Read(string key) =>
+        key.Split('/') is [_, var deadline, _, var due, _]
+            ? (
+                int.Parse(deadline, CultureInfo.InvariantCulture),
+                DateOnly.ParseExact(due, "yyyyMMdd", CultureInfo.InvariantCulture)
+            )
+            : throw new FormatException("This is no key of a reminder.");
 }
 
 /// <summary>A notice of a step; its text was filled when the step was taken.</summary>
@@ -47,7 +61,16 @@ public sealed record DigestMail(DateOnly Day, ImmutableArray<DigestMailLine> Lin
 /// <param name="Of">step or span; empty for a parked case</param>
 /// <param name="Days">working days late, or left</param>
 /// <param name="Secret">the mail says the number of the case and nothing else</param>
-public sealed record DigestMailLine(CaseId Case, int Deadline, string Of, int? WorkItem, Consequence Consequence, DateOnly Due, int Days, bool Secret);
+public sealed record DigestMailLine(
+    CaseId Case,
+    int Deadline,
+    string Of,
+    int? WorkItem,
+    Consequence Consequence,
+    DateOnly Due,
+    int Days,
+    bool Secret
+);
 
 /// <summary>The one mail of a working morning. Names are put in when it is sent, and what is done by then is left out.</summary>
 /// <param name="Tasks">the receiver's own work, the most urgent first</param>
@@ -56,14 +79,31 @@ public sealed record DigestMailLine(CaseId Case, int Deadline, string Of, int? W
 /// <param name="Notices">what he has to know without having to do something</param>
 /// <param name="Parked">cases in trouble, for administrators</param>
 public sealed record MorningMail(
-    DateOnly Day, ImmutableArray<MorningTask> Tasks, int MoreTasks, ImmutableArray<MorningUnit> Units, ImmutableArray<MorningNotice> Notices, ImmutableArray<CaseId> Parked) : MailModel;
+    DateOnly Day,
+    ImmutableArray<MorningTask> Tasks,
+    int MoreTasks,
+    ImmutableArray<MorningUnit> Units,
+    ImmutableArray<MorningNotice> Notices,
+    ImmutableArray<CaseId> Parked
+) : MailModel;
 
 /// <param name="News">new to him, or come back; null: he knows of it</param>
-public sealed record MorningTask(CaseId Case, int Item, string Step, DateOnly? Due, WorkNews? News, Instant? Came = null);
+public sealed record MorningTask(
+    CaseId Case,
+    int Item,
+    string Step,
+    DateOnly? Due,
+    WorkNews? News,
+    Instant? Came = null
+);
 
 /// <summary>Why somebody is told of a work item.</summary>
 [System.Text.Json.Serialization.JsonConverter(typeof(System.Text.Json.Serialization.JsonStringEnumConverter<WorkNews>))]
-public enum WorkNews { New, Returned }
+public enum WorkNews
+{
+    New,
+    Returned,
+}
 
 /// <param name="Days">working days that the latest is late</param>
 /// <param name="Holders">who has the latest</param>
@@ -78,13 +118,30 @@ public sealed record RestrictedMail(DateOnly Day, int Count) : MailModel;
 
 /// <summary>What a unit has not reached of a campaign.</summary>
 /// <param name="IsAhead">nothing of it is late yet</param>
-public sealed record CampaignMail(CaseId Id, string Campaign, OrganisationId UnitId, string Unit, ImmutableArray<CampaignMailLine> Lines, string? Note, bool IsAhead) : MailModel;
+public sealed record CampaignMail(
+    CaseId Id,
+    string Campaign,
+    OrganisationId UnitId,
+    string Unit,
+    ImmutableArray<CampaignMailLine> Lines,
+    string? Note,
+    bool IsAhead
+) : MailModel;
 
 public sealed record CampaignMailLine(Text Words, int Count, DateOnly? Due);
 
 /// <summary>What has changed in a campaign since the last of these.</summary>
 /// <param name="Units">all of them: the next mail compares with them</param>
-public sealed record CampaignWeekMail(CaseId Id, string Campaign, DateOnly Day, string Fraction, string Percent, Text Counted, ImmutableArray<CampaignWeekUnit> Units, ImmutableArray<OrganisationId> Changed) : MailModel;
+public sealed record CampaignWeekMail(
+    CaseId Id,
+    string Campaign,
+    DateOnly Day,
+    string Fraction,
+    string Percent,
+    Text Counted,
+    ImmutableArray<CampaignWeekUnit> Units,
+    ImmutableArray<OrganisationId> Changed
+) : MailModel;
 
 public sealed record CampaignWeekUnit(OrganisationId Unit, string Name, int Scope, int Done, int Late);
 
@@ -93,15 +150,16 @@ public static class MailJson
 {
     public static string Write(MailModel says) => JsonSerializer.Serialize<object>(says, CaseJson.Options);
 
-    public static MailModel? Read(string kind, string json) => kind switch
-    {
-        MailKinds.Reminder => JsonSerializer.Deserialize<ReminderMail>(json, CaseJson.Options),
-        MailKinds.Notice => JsonSerializer.Deserialize<NoticeMail>(json, CaseJson.Options),
-        MailKinds.Digest => JsonSerializer.Deserialize<DigestMail>(json, CaseJson.Options),
-        MailKinds.Morning => JsonSerializer.Deserialize<MorningMail>(json, CaseJson.Options),
-        MailKinds.Restricted => JsonSerializer.Deserialize<RestrictedMail>(json, CaseJson.Options),
-        MailKinds.CampaignWeek => JsonSerializer.Deserialize<CampaignWeekMail>(json, CaseJson.Options),
-        MailKinds.Campaign => JsonSerializer.Deserialize<CampaignMail>(json, CaseJson.Options),
-        _ => null,
-    };
+    public static MailModel? Read(string kind, string json) =>
+        kind switch
+        {
+            MailKinds.Reminder => JsonSerializer.Deserialize<ReminderMail>(json, CaseJson.Options),
+            MailKinds.Notice => JsonSerializer.Deserialize<NoticeMail>(json, CaseJson.Options),
+            MailKinds.Digest => JsonSerializer.Deserialize<DigestMail>(json, CaseJson.Options),
+            MailKinds.Morning => JsonSerializer.Deserialize<MorningMail>(json, CaseJson.Options),
+            MailKinds.Restricted => JsonSerializer.Deserialize<RestrictedMail>(json, CaseJson.Options),
+            MailKinds.CampaignWeek => JsonSerializer.Deserialize<CampaignWeekMail>(json, CaseJson.Options),
+            MailKinds.Campaign => JsonSerializer.Deserialize<CampaignMail>(json, CaseJson.Options),
+            _ => null,
+        };
 }

@@ -14,44 +14,92 @@ public sealed record WaitingMail(OutboxMail Mail, MailSource Source);
 public sealed class MorningStore
 {
     // who can be written to and can open what the mail leads to
-    private static readonly Statement ReadReaders = new("select p.id, p.name from persons p where p.email is not null and exists (select 1 from accounts a where a.person = p.id and a.enabled)");
+    private static readonly Statement ReadReaders = new(
+        "select p.id, p.name from persons p where p.email is not null and exists (select 1 from accounts a where a.person = p.id and a.enabled)"
+    );
 
     // told is who got the mail, not whose mail still waits for a server that is away; and who opened the work by his own step was led to it
-    private const string IsTold =
-        """
+    private const string IsTold = """
         (exists (select 1 from told_work t left join outbox o on o.key = t.mail where t.person = a.person and t.case_id = a.case_id and t.item = a.item and (o.state is null or o.state <> 'queued'))
         or exists (select 1 from case_events e where e.case_id = a.case_id and e.at = w.opened_at and e.person = a.person))
         """;
+
     // what the calendar opened for a period, and nobody has touched yet
     private const string ComesRound = "(c.period is not null and w.opened_at = c.opened_at)";
-    private const string Work = $"from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id where a.box in ('mine', 'queue') and c.status = 'running'";
+    private const string Work =
+        $"from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id where a.box in ('mine', 'queue') and c.status = 'running'";
 
-    private static readonly Statement ReadUntold = new($"select a.person, a.organisation, w.due {Work} and not {ComesRound} and not {IsTold}");
-    private static readonly Statement ReadOwn = new($"select a.case_id, a.item, w.step, w.due, w.returned, w.class, case when {IsTold} then 1 else 0 end, case when w.version = 1 then w.opened_at end, case when {ComesRound} then 1 else 0 end {Work} and a.person = $1 order by w.due is null, w.due, w.opened_at limit 500", Int);
-    private static readonly Statement ReadWaiting = new($"select {Outbox.Columns} from outbox where state = 'gathering' order by id");
-    private static readonly Statement ReadUnsent = new($"select {Outbox.Columns} from outbox where state = 'queued' and kind in ('morning', 'restricted') order by id");
-    private static readonly Statement ReadWritten = new("select 1 from outbox where key in ($1, $2, $3) limit 1", Str, Str, Str);
-    private static readonly Statement ReadIsOpen = new("select 1 from work_item_assignees where case_id = $1 and item = $2 and person = $3 and box in ('mine', 'queue')", Case, Int, Int);
+    private static readonly Statement ReadUntold = new(
+        $"select a.person, a.organisation, w.due {Work} and not {ComesRound} and not {IsTold}"
+    );
+    private static readonly Statement ReadOwn = new(
+        $"select a.case_id, a.item, w.step, w.due, w.returned, w.class, case when {IsTold} then 1 else 0 end, case when w.version = 1 then w.opened_at end, case when {ComesRound} then 1 else 0 end {Work} and a.person = $1 order by w.due is null, w.due, w.opened_at limit 500",
+        Int
+    );
+    private static readonly Statement ReadWaiting = new(
+        $"select {Outbox.Columns} from outbox where state = 'gathering' order by id"
+    );
+    private static readonly Statement ReadUnsent = new(
+        $"select {Outbox.Columns} from outbox where state = 'queued' and kind in ('morning', 'restricted') order by id"
+    );
+    private static readonly Statement ReadWritten = new(
+        "select 1 from outbox where key in ($1, $2, $3) limit 1",
+        Str,
+        Str,
+        Str
+    );
+    private static readonly Statement ReadIsOpen = new(
+        "select 1 from work_item_assignees where case_id = $1 and item = $2 and person = $3 and box in ('mine', 'queue')",
+        Case,
+        Int,
+        Int
+    );
 
     // not "on conflict": who comes second must write nothing of his
     private static readonly Statement Queue = new(
         """
         insert into outbox (key, kind, case_id, class, person, name, address, model, queued_at, due_at, attempts, state)
         select $1, $2, null, $3, $4, $5, p.email, $6, $7, $8, 0, 'queued' from persons p where p.id = $4
-        """, Str, Str, Int, Int, Str, Str, Long, Long);
+        """,
+        Str,
+        Str,
+        Int,
+        Int,
+        Str,
+        Str,
+        Long,
+        Long
+    );
     private static readonly Statement TellWork = new(
-        "insert into told_work (person, case_id, item, told_on, mail) values ($1, $2, $3, $4, $5) on conflict (person, case_id, item) do update set told_on = $4, mail = $5", Int, Case, Int, Day, Str);
+        "insert into told_work (person, case_id, item, told_on, mail) values ($1, $2, $3, $4, $5) on conflict (person, case_id, item) do update set told_on = $4, mail = $5",
+        Int,
+        Case,
+        Int,
+        Day,
+        Str
+    );
     private static readonly Statement ForgetWork = new(
-        "delete from told_work where not exists (select 1 from work_item_assignees a where a.case_id = told_work.case_id and a.item = told_work.item and a.person = told_work.person and a.box in ('mine', 'queue'))");
-    private static readonly Statement ForgetLines = new("delete from digest_lines where not exists (select 1 from deadlines d where d.case_id = digest_lines.case_id and d.deadline = digest_lines.deadline)");
-    private static readonly Statement Gather = new("update outbox set state = 'gathered', message_id = $2 where id = $1 and state = 'gathering'", Long, Str);
-    private static readonly Statement Outdate = new("update outbox set state = 'outdated' where id = $1 and state in ('queued', 'gathering')", Long);
+        "delete from told_work where not exists (select 1 from work_item_assignees a where a.case_id = told_work.case_id and a.item = told_work.item and a.person = told_work.person and a.box in ('mine', 'queue'))"
+    );
+    private static readonly Statement ForgetLines = new(
+        "delete from digest_lines where not exists (select 1 from deadlines d where d.case_id = digest_lines.case_id and d.deadline = digest_lines.deadline)"
+    );
+    private static readonly Statement Gather = new(
+        "update outbox set state = 'gathered', message_id = $2 where id = $1 and state = 'gathering'",
+        Long,
+        Str
+    );
+    private static readonly Statement Outdate = new(
+        "update outbox set state = 'outdated' where id = $1 and state in ('queued', 'gathering')",
+        Long
+    );
 
     private readonly IDatabase database;
     private readonly TimeProvider time;
     private readonly DueWorkStore reads;
 
-    public MorningStore(IDatabase database, TimeProvider time, DueWorkStore reads) => (this.database, this.time, this.reads) = (database, time, reads);
+    public MorningStore(IDatabase database, TimeProvider time, DueWorkStore reads) =>
+        (this.database, this.time, this.reads) = (database, time, reads);
 
     /// <summary>People with an address and an account.</summary>
     public async Task<Dictionary<PersonId, string>> ReadersAsync(CancellationToken cancel = default)
@@ -62,10 +110,15 @@ public sealed class MorningStore
     }
 
     /// <summary>Who has work of which no mail has told him, through which organisation, and when it is due.</summary>
-    public async Task<ILookup<PersonId, (OrganisationId Place, DateOnly? Due)>> UntoldAsync(CancellationToken cancel = default)
+    public async Task<ILookup<PersonId, (OrganisationId Place, DateOnly? Due)>> UntoldAsync(
+        CancellationToken cancel = default
+    )
     {
         var untold = new List<(PersonId Person, OrganisationId Place, DateOnly? Due)>();
-        await database.ReadAsync(cancel, new Query(ReadUntold.With(), row => untold.Add((row.Person(0), row.Organisation(1), row.DayOrNull(2)))));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadUntold.With(), row => untold.Add((row.Person(0), row.Organisation(1), row.DayOrNull(2))))
+        );
         return untold.ToLookup(one => one.Person, one => (one.Place, one.Due));
     }
 
@@ -73,8 +126,26 @@ public sealed class MorningStore
     public async Task<List<OwnWork>> OwnAsync(PersonId person, CancellationToken cancel = default)
     {
         var own = new List<OwnWork>();
-        await database.ReadAsync(cancel, new Query(ReadOwn.With(person), row => own.Add(new(
-            row.Case(0), row.Int(1), row.Text(2), row.DayOrNull(3), row.Flag(4), ((Confidentiality)row.Int(5)).IsNeedToKnow(), row.Int(6) == 1, row.InstantOrNull(7)) { ComesRound = row.Int(8) == 1 })));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadOwn.With(person), row =>
+                own.Add(
+                    new(
+                        row.Case(0),
+                        row.Int(1),
+                        row.Text(2),
+                        row.DayOrNull(3),
+                        row.Flag(4),
+                        ((Confidentiality)row.Int(5)).IsNeedToKnow(),
+                        row.Int(6) == 1,
+                        row.InstantOrNull(7)
+                    )
+                    {
+                        ComesRound = row.Int(8) == 1,
+                    }
+                )
+            )
+        );
         return own;
     }
 
@@ -96,29 +167,59 @@ public sealed class MorningStore
     }
 
     /// <summary>Of these people, those for whom there is a mail with one of three keys.</summary>
-    public async Task<HashSet<PersonId>> WrittenAsync(IEnumerable<PersonId> people, Func<PersonId, string[]> keys, CancellationToken cancel = default)
+    public async Task<HashSet<PersonId>> WrittenAsync(
+        IEnumerable<PersonId> people,
+        Func<PersonId, string[]> keys,
+        CancellationToken cancel = default
+    )
     {
         var written = new HashSet<PersonId>();
-        await database.ReadAsync(cancel, [.. people.Select(person => new Query(ReadWritten.With([.. keys(person)]), _ => written.Add(person)))]);
+        await database.ReadAsync(
+            cancel,
+            [.. people.Select(person => new Query(ReadWritten.With([.. keys(person)]), _ => written.Add(person)))]
+        );
         return written;
     }
 
     /// <summary>Of the tasks that mails name, those that their receivers still have.</summary>
-    public async Task<HashSet<(PersonId, CaseId, int)>> StillOpenAsync(IEnumerable<(PersonId Person, CaseId Case, int Item)> tasks, CancellationToken cancel = default)
+    public async Task<HashSet<(PersonId, CaseId, int)>> StillOpenAsync(
+        IEnumerable<(PersonId Person, CaseId Case, int Item)> tasks,
+        CancellationToken cancel = default
+    )
     {
         var open = new HashSet<(PersonId, CaseId, int)>();
-        Query[] queries = [.. tasks.Distinct().Select(task => new Query(ReadIsOpen.With(task.Case, task.Item, task.Person), _ => open.Add(task)))];
-        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
+        Query[] queries =
+        [
+            .. tasks
+                .Distinct()
+                .Select(task => new Query(ReadIsOpen.With(task.Case, task.Item, task.Person), _ => open.Add(task))),
+        ];
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
         return open;
     }
 
     /// <summary>Work that nobody has any more, and deadlines that have ended, need no remembering.</summary>
-    public Task ForgetAsync(CancellationToken cancel = default) => database.WriteAsync([ForgetWork.With(), ForgetLines.With()], cancel);
+    public Task ForgetAsync(CancellationToken cancel = default) =>
+        database.WriteAsync([ForgetWork.With(), ForgetLines.With()], cancel);
 
     /// <summary>What one person is written: his mail, what it tells, and what it takes the place of.</summary>
     public sealed record Writing(
-        PersonId Person, string Name, DateOnly Day, IReadOnlyList<(string Key, string Kind, Confidentiality Class, MailModel Says, IReadOnlyList<OwnWork> Tasks)> Mails,
-        IReadOnlyList<ToldLine> Lines, IReadOnlyList<long> Gathered, IReadOnlyList<long> Outdated, string MessageId);
+        PersonId Person,
+        string Name,
+        DateOnly Day,
+        IReadOnlyList<(
+            string Key,
+            string Kind,
+            Confidentiality Class,
+            MailModel Says,
+            IReadOnlyList<OwnWork> Tasks
+        )> Mails,
+        IReadOnlyList<ToldLine> Lines,
+        IReadOnlyList<long> Gathered,
+        IReadOnlyList<long> Outdated,
+        string MessageId
+    );
 
     /// <summary>Writes it in one transaction; once for its keys, whoever comes first.</summary>
     /// <returns>false when it was there: nothing was written</returns>
@@ -128,13 +229,28 @@ public sealed class MorningStore
         try
         {
             await database.WriteAsync(
-            [
-                .. writing.Mails.Select(mail => Queue.With(mail.Key, mail.Kind, mail.Class, person, writing.Name, MailJson.Write(mail.Says), now, real)),
-                .. writing.Mails.SelectMany(mail => mail.Tasks.Select(task => TellWork.With(person, task.Case, task.Item, writing.Day, mail.Key))),
-                .. writing.Lines.Select(line => DigestStore.TellOf(person, line)),
-                .. writing.Gathered.Select(id => Gather.With(id, writing.MessageId)),
-                .. writing.Outdated.Select(id => Outdate.With(id)),
-            ], cancel);
+                [
+                    .. writing.Mails.Select(mail =>
+                        Queue.With(
+                            mail.Key,
+                            mail.Kind,
+                            mail.Class,
+                            person,
+                            writing.Name,
+                            MailJson.Write(mail.Says),
+                            now,
+                            real
+                        )
+                    ),
+                    .. writing.Mails.SelectMany(mail =>
+                        mail.Tasks.Select(task => TellWork.With(person, task.Case, task.Item, writing.Day, mail.Key))
+                    ),
+                    .. writing.Lines.Select(line => DigestStore.TellOf(person, line)),
+                    .. writing.Gathered.Select(id => Gather.With(id, writing.MessageId)),
+                    .. writing.Outdated.Select(id => Outdate.With(id)),
+                ],
+                cancel
+            );
             return true;
         }
         catch (LostRace)

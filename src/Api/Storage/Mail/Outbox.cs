@@ -13,35 +13,98 @@ namespace Procedures.Api.Storage.Mail;
 /// <param name="Model">JSON by <paramref name="Kind"/>, when no entry says it</param>
 /// <param name="MessageId">of an earlier try: a repetition keeps it</param>
 public sealed record OutboxMail(
-    long Id, string Key, string Kind, CaseId? Case, Confidentiality Class, PersonId Person, string Name, string? Address, int? Entry, string? Model, Instant QueuedAt, int Attempts, string? MessageId, string State, string? LastAnswer);
+    long Id,
+    string Key,
+    string Kind,
+    CaseId? Case,
+    Confidentiality Class,
+    PersonId Person,
+    string Name,
+    string? Address,
+    int? Entry,
+    string? Model,
+    Instant QueuedAt,
+    int Attempts,
+    string? MessageId,
+    string State,
+    string? LastAnswer
+);
 
 /// <summary>The envelope of a mail, for an administrator: to whom, when, what became of it; not what it says.</summary>
 public sealed record OutboxEnvelope(
-    long Id, string Kind, CaseId? Case, string? CaseNumber, string Name, string? Address, string State, int Attempts, Instant QueuedAt, Instant DueAt, Instant? SentAt, string? LastAnswer);
+    long Id,
+    string Kind,
+    CaseId? Case,
+    string? CaseNumber,
+    string Name,
+    string? Address,
+    string State,
+    int Attempts,
+    Instant QueuedAt,
+    Instant DueAt,
+    Instant? SentAt,
+    string? LastAnswer
+);
 
 public sealed record OutboxListing(ImmutableArray<OutboxEnvelope> Items, string? Next);
 
 /// <summary>The mails that steps called for. Times of trying and sending are real time.</summary>
 public sealed class Outbox
 {
-    private static readonly Statement ReadWritten = new("select 1 from outbox where key = $1 or key = $2 limit 1", Str, Str);
+    private static readonly Statement ReadWritten = new(
+        "select 1 from outbox where key = $1 or key = $2 limit 1",
+        Str,
+        Str
+    );
     private static readonly Statement ReadModel = new("select model from outbox where key = $1", Str);
     private static readonly Statement CountWaiting = new("select count(*) from outbox where state = 'queued'");
+
     // longer than the sender holds a batch, even with a server that takes its ten minutes over a mail
     private const long Lease = 15 * 60_000;
-    internal const string Columns = "id, key, kind, case_id, class, person, name, address, entry, model, queued_at, attempts, message_id, state, last_answer";
+    internal const string Columns =
+        "id, key, kind, case_id, class, person, name, address, entry, model, queued_at, attempts, message_id, state, last_answer";
 
-    private static readonly Statement Accepted = new("update outbox set state = 'accepted', message_id = $2, last_answer = $3, sent_at = $4 where id = $1", Long, Str, Str, Long);
-    private static readonly Statement Retry = new("update outbox set due_at = $4, message_id = $2, last_answer = $3, attempts = attempts - $5 where id = $1 and state = 'queued'", Long, Str, Str, Long, Int);
-    private static readonly Statement End = new("update outbox set state = $2, last_answer = $3 where id = $1", Long, Str, Str);
-    private static readonly Statement KeepAll = new("update outbox set state = 'not-configured' where state = 'queued'");
+    private static readonly Statement Accepted = new(
+        "update outbox set state = 'accepted', message_id = $2, last_answer = $3, sent_at = $4 where id = $1",
+        Long,
+        Str,
+        Str,
+        Long
+    );
+    private static readonly Statement Retry = new(
+        "update outbox set due_at = $4, message_id = $2, last_answer = $3, attempts = attempts - $5 where id = $1 and state = 'queued'",
+        Long,
+        Str,
+        Str,
+        Long,
+        Int
+    );
+    private static readonly Statement End = new(
+        "update outbox set state = $2, last_answer = $3 where id = $1",
+        Long,
+        Str,
+        Str
+    );
+    private static readonly Statement KeepAll = new(
+        "update outbox set state = 'not-configured' where state = 'queued'"
+    );
     private static readonly Statement ById = new($"select {Columns} from outbox where id = $1", Long);
     private static readonly Statement Put = new(
         """
         insert into outbox (key, kind, case_id, class, person, name, address, model, queued_at, due_at, attempts, state)
         select $1, $2, $3, $4, $5, $6, p.email, $7, $8, $9, 0, case when p.email is null then 'no-address' else 'queued' end
         from (select 1) one left join persons p on p.id = $5 where true on conflict (key) do nothing
-        """, Str, Str, Case, Int, Int, Str, Str, Long, Long);
+        """,
+        Str,
+        Str,
+        Case,
+        Int,
+        Int,
+        Str,
+        Str,
+        Long,
+        Long
+    );
 
     private readonly IDatabase database;
     private readonly TimeProvider time;
@@ -54,7 +117,11 @@ public sealed class Outbox
             $"""
             update outbox set due_at = $2, attempts = attempts + 1 where id in (select id from outbox where state = 'queued' and due_at <= $1 order by due_at, id limit $3{database.SkipLocked})
             returning {Columns}
-            """, Long, Long, Int);
+            """,
+            Long,
+            Long,
+            Int
+        );
     }
 
     private Instant Now => Instant.From(time.GetUtcNow());
@@ -66,13 +133,17 @@ public sealed class Outbox
     public async Task<ImmutableArray<OutboxMail>> ClaimAsync(int limit, CancellationToken cancel = default)
     {
         var now = Now.Milliseconds;
-        return await database.RunAsync(async session =>
-        {
-            var mails = new List<OutboxMail>();
-            await session.ReadAsync(new Query(claim.With(now, now + Lease, limit), row => mails.Add(Read(row))));
-            await session.CommitAsync([]);
-            return mails.OrderBy(mail => mail.Id).ToImmutableArray();
-        }, alone: true, cancel);
+        return await database.RunAsync(
+            async session =>
+            {
+                var mails = new List<OutboxMail>();
+                await session.ReadAsync(new Query(claim.With(now, now + Lease, limit), row => mails.Add(Read(row))));
+                await session.CommitAsync([]);
+                return mails.OrderBy(mail => mail.Id).ToImmutableArray();
+            },
+            alone: true,
+            cancel
+        );
     }
 
     /// <summary>The server took it.</summary>
@@ -84,9 +155,17 @@ public sealed class Outbox
 
     /// <summary>Not now: it is tried again.</summary>
     /// <param name="counts">false: the mail itself was not looked at, so this was no try of it</param>
-    public Task RetryAsync(long id, string messageId, string answer, Instant nextAt, bool counts = true, CancellationToken cancel = default)
+    public Task RetryAsync(
+        long id,
+        string messageId,
+        string answer,
+        Instant nextAt,
+        bool counts = true,
+        CancellationToken cancel = default
+    )
     {
-        if (counts) Measures.MailPostponed();
+        if (counts)
+            Measures.MailPostponed();
         return database.WriteAsync([Retry.With(id, messageId, Short(answer), nextAt, counts ? 0 : 1)], cancel);
     }
 
@@ -98,7 +177,8 @@ public sealed class Outbox
     }
 
     /// <summary>Nothing that it says is true any more: nobody gets it.</summary>
-    public Task OutdatedAsync(long id, CancellationToken cancel = default) => database.WriteAsync([End.With(id, OutboxRow.Outdated, null)], cancel);
+    public Task OutdatedAsync(long id, CancellationToken cancel = default) =>
+        database.WriteAsync([End.With(id, OutboxRow.Outdated, null)], cancel);
 
     /// <summary>Tried long enough.</summary>
     public Task GivenUpAsync(long id, string answer, CancellationToken cancel = default)
@@ -108,28 +188,61 @@ public sealed class Outbox
     }
 
     /// <summary>There is no mail server: what waits stays where it can be read, on the outbox page. Answers how many.</summary>
-    public async Task<int> KeepAllAsync(CancellationToken cancel = default) => (await database.WriteAsync([KeepAll.With()], cancel))[0];
+    public async Task<int> KeepAllAsync(CancellationToken cancel = default) =>
+        (await database.WriteAsync([KeepAll.With()], cancel))[0];
 
     /// <summary>A mail that no step calls for (a digest). The same key is queued once.</summary>
     /// <returns>false when it was queued before</returns>
-    public async Task<bool> QueueAsync(string key, string kind, CaseId? @case, Confidentiality @class, PersonId person, string name, string model, Instant queuedAt, CancellationToken cancel = default) =>
-        (await database.WriteAsync([Put.With(key, kind, @case, @class, person, name, model, queuedAt, Now)], cancel))[0] > 0;
+    public async Task<bool> QueueAsync(
+        string key,
+        string kind,
+        CaseId? @case,
+        Confidentiality @class,
+        PersonId person,
+        string name,
+        string model,
+        Instant queuedAt,
+        CancellationToken cancel = default
+    ) =>
+        (await database.WriteAsync([Put.With(key, kind, @case, @class, person, name, model, queuedAt, Now)], cancel))[0]
+        > 0;
 
     /// <summary>Envelopes, newest first; for administrators alone. Mails of secret cases and steps are not among them.</summary>
-    public async Task<OutboxListing> ListAsync(ReadScope scope, string? state = null, string? cursor = null, int size = 50, CancellationToken cancel = default)
+    public async Task<OutboxListing> ListAsync(
+        ReadScope scope,
+        string? state = null,
+        string? cursor = null,
+        int size = 50,
+        CancellationToken cancel = default
+    )
     {
-        if (!scope.Administrator) return new([], null);
+        if (!scope.Administrator)
+            return new([], null);
         await using var db = database.Open();
         // only the number of a case is read, and only for a mail that is listed
         var cases = db.CasesVisibleTo(ReadScope.ForSystem);
         var rows = db.Outbox.Where(row => row.Class < NeedToKnow.From || scope.IsHost);
-        if (state is not null) rows = rows.Where(row => row.State == state);
-        if (Cursor.Read(cursor, 1) is [var last] && long.TryParse(last, out var before)) rows = rows.Where(row => row.Id < before);
+        if (state is not null)
+            rows = rows.Where(row => row.State == state);
+        if (Cursor.Read(cursor, 1) is [var last] && long.TryParse(last, out var before))
+            rows = rows.Where(row => row.Id < before);
         size = Cursor.Size(size);
-        var page = await rows.OrderByDescending(row => row.Id).Take(size + 1)
+        var page = await rows.OrderByDescending(row => row.Id)
+            .Take(size + 1)
             .Select(row => new OutboxEnvelope(
-                row.Id, row.Kind, row.CaseId, cases.Where(@case => @case.Id == row.CaseId).Select(@case => @case.Number).FirstOrDefault(),
-                row.Name, row.Address, row.State, row.Attempts, row.QueuedAt, row.DueAt, row.SentAt, row.LastAnswer))
+                row.Id,
+                row.Kind,
+                row.CaseId,
+                cases.Where(@case => @case.Id == row.CaseId).Select(@case => @case.Number).FirstOrDefault(),
+                row.Name,
+                row.Address,
+                row.State,
+                row.Attempts,
+                row.QueuedAt,
+                row.DueAt,
+                row.SentAt,
+                row.LastAnswer
+            ))
             .ToListAsync(cancel);
         return new([.. page.Take(size)], page.Count > size ? Cursor.Write(page[size - 1].Id) : null);
     }
@@ -137,16 +250,21 @@ public sealed class Outbox
     /// <summary>How many there are of each state.</summary>
     public async Task<IReadOnlyDictionary<string, int>> CountsAsync(ReadScope scope, CancellationToken cancel = default)
     {
-        if (!scope.Administrator) return new Dictionary<string, int>();
+        if (!scope.Administrator)
+            return new Dictionary<string, int>();
         await using var db = database.Open();
-        return await db.Outbox.Where(row => row.Class < NeedToKnow.From || scope.IsHost).GroupBy(row => row.State).Select(group => new { group.Key, Count = group.Count() })
+        return await db
+            .Outbox.Where(row => row.Class < NeedToKnow.From || scope.IsHost)
+            .GroupBy(row => row.State)
+            .Select(group => new { group.Key, Count = group.Count() })
             .ToDictionaryAsync(group => group.Key, group => group.Count, cancel);
     }
 
     /// <summary>A mail with what it says, for an administrator of an installation without a mail server; null for secret ones.</summary>
     public async Task<OutboxMail?> FindAsync(ReadScope scope, long id, CancellationToken cancel = default)
     {
-        if (!scope.Administrator) return null;
+        if (!scope.Administrator)
+            return null;
         OutboxMail? mail = null;
         await database.ReadAsync(cancel, new Query(ById.With(id), row => mail = Read(row)));
         return mail?.Class.IsNeedToKnow() == true && !scope.IsHost ? null : mail;
@@ -154,12 +272,28 @@ public sealed class Outbox
 
     private static string? Short(string? answer) => answer is { Length: > 500 } ? answer[..500] : answer;
 
-    internal static OutboxMail Read(Row row) => new(
-        row.Long(0), row.Text(1), row.Text(2), row.CaseOrNull(3), (Confidentiality)row.Int(4), row.Person(5), row.Text(6), row.TextOrNull(7), row.IntOrNull(8), row.TextOrNull(9), row.Instant(10), row.Int(11),
-        row.TextOrNull(12), row.Text(13), row.TextOrNull(14));
+    internal static OutboxMail Read(Row row) =>
+        new(
+            row.Long(0),
+            row.Text(1),
+            row.Text(2),
+            row.CaseOrNull(3),
+            (Confidentiality)row.Int(4),
+            row.Person(5),
+            row.Text(6),
+            row.TextOrNull(7),
+            row.IntOrNull(8),
+            row.TextOrNull(9),
+            row.Instant(10),
+            row.Int(11),
+            row.TextOrNull(12),
+            row.Text(13),
+            row.TextOrNull(14)
+        );
 
     /// <summary>Whether a mail with one of these keys was ever queued.</summary>
-    public Task<bool> HasEitherAsync(string key, string otherKey, CancellationToken cancel) => database.AnyAsync(ReadWritten.With(key, otherKey), cancel);
+    public Task<bool> HasEitherAsync(string key, string otherKey, CancellationToken cancel) =>
+        database.AnyAsync(ReadWritten.With(key, otherKey), cancel);
 
     /// <summary>What the mail with this key is about, as JSON; null when there is none.</summary>
     public async Task<string?> ModelAsync(string key, CancellationToken cancel) =>

@@ -11,9 +11,18 @@ public static class MeetingPeriods
 
     /// <param name="months">1: a month; 3: a quarter</param>
     public static Period Of(DateOnly start, int months) =>
-        new(months == 1 ? start.ToString("yyyy-MM", CultureInfo.InvariantCulture) : string.Create(CultureInfo.InvariantCulture, $"{start:yyyy}-Q{(start.Month + 2) / 3}"), start, start.AddMonths(months).AddDays(-1));
+        new(
+            months == 1
+                ? start.ToString("yyyy-MM", CultureInfo.InvariantCulture)
+                : string.Create(CultureInfo.InvariantCulture, $"{start:yyyy}-Q{(start.Month + 2) / 3}"),
+            start,
+            start.AddMonths(months).AddDays(-1)
+        );
 
     /// <summary>Its last day, and the days in which it may still be entered, have passed.</summary>
     public static bool IsOver(Period period, ReferenceData register, DateOnly today) =>
-        register.Calendars.Province.AddWorkingDays(period.End, register.Rules.At(Grace, period.End, register.Province).Duration.Duration.Amount) < today;
+        register.Calendars.Province.AddWorkingDays(
+            period.End,
+            register.Rules.At(Grace, period.End, register.Province).Duration.Duration.Amount
+        ) < today;
 }

@@ -14,15 +14,49 @@ namespace Procedures.Api.Storage.Meetings;
 public sealed class MeetingStore(IDatabase database)
 {
     /// <summary>One for each cell and period that has a case; who was not concerned after all is left out.</summary>
-    public async Task<ImmutableArray<PeriodMeeting>> OfAsync(ReadScope scope, IReadOnlyCollection<string> procedures, IReadOnlyCollection<string> periods, CancellationToken cancel = default)
+    public async Task<ImmutableArray<PeriodMeeting>> OfAsync(
+        ReadScope scope,
+        IReadOnlyCollection<string> procedures,
+        IReadOnlyCollection<string> periods,
+        CancellationToken cancel = default
+    )
     {
         await using var db = database.Open();
-        var rows = await db.CasesVisibleTo(scope).Where(row => procedures.Contains(row.Procedure) && row.Period != null && periods.Contains(row.Period) && row.Outcome != PeriodEnds.OutOfScope)
-            .Select(row => new { row.Organisation, Period = row.Period!, row.Outcome, Sheet = db.Meetings.Where(meeting => meeting.CaseId == row.Id).OrderByDescending(meeting => meeting.Entry).Select(meeting => meeting.Sheet).FirstOrDefault() })
+        var rows = await db.CasesVisibleTo(scope)
+            .Where(row =>
+                procedures.Contains(row.Procedure)
+                && row.Period != null
+                && periods.Contains(row.Period)
+                && row.Outcome != PeriodEnds.OutOfScope
+            )
+            .Select(row => new
+            {
+                row.Organisation,
+                Period = row.Period!,
+                row.Outcome,
+                Sheet = db
+                    .Meetings.Where(meeting => meeting.CaseId == row.Id)
+                    .OrderByDescending(meeting => meeting.Entry)
+                    .Select(meeting => meeting.Sheet)
+                    .FirstOrDefault(),
+            })
             .ToListAsync(cancel);
-        return [.. rows.Select(row => row.Sheet is { } sheet && row.Outcome == PeriodMeeting.Held ? Read(row.Organisation, row.Period, row.Outcome, JsonElement.Parse(sheet)) : new PeriodMeeting(row.Organisation, row.Period, row.Outcome))];
+        return
+        [
+            .. rows.Select(row =>
+                row.Sheet is { } sheet && row.Outcome == PeriodMeeting.Held
+                    ? Read(row.Organisation, row.Period, row.Outcome, JsonElement.Parse(sheet))
+                    : new PeriodMeeting(row.Organisation, row.Period, row.Outcome)
+            ),
+        ];
     }
 
     private static PeriodMeeting Read(OrganisationId cell, string period, string outcome, JsonElement sheet) =>
-        new(cell, period, outcome, Value.At(sheet, VoteSheetFields.Attended).Whole ?? 0, Value.At(sheet, VoteSheetFields.Expected).Whole ?? 0);
+        new(
+            cell,
+            period,
+            outcome,
+            Value.At(sheet, VoteSheetFields.Attended).Whole ?? 0,
+            Value.At(sheet, VoteSheetFields.Expected).Whole ?? 0
+        );
 }

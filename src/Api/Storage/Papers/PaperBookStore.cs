@@ -8,10 +8,21 @@ namespace Procedures.Api.Storage.Papers;
 /// <summary>The last numbers that offices used before the program numbered their papers.</summary>
 public sealed class PaperBookStore(IDatabase database)
 {
-    private static readonly Statement Put = new("insert into paper_books (issuer, series, book, last) values ($1, $2, $3, $4) on conflict (issuer, series, book) do update set last = $4", Int, Str, Int, Int);
+    private static readonly Statement Put = new(
+        "insert into paper_books (issuer, series, book, last) values ($1, $2, $3, $4) on conflict (issuer, series, book) do update set last = $4",
+        Int,
+        Str,
+        Int,
+        Int
+    );
     private static readonly Statement Any = new("select 1 from paper_books union all select 1 from papers limit 1");
 
-    private static readonly Statement Closed = new("select closed_at from paper_books where issuer = $1 and series = $2 and book = $3", Int, Str, Int);
+    private static readonly Statement Closed = new(
+        "select closed_at from paper_books where issuer = $1 and series = $2 and book = $3",
+        Int,
+        Str,
+        Int
+    );
 
     /// <summary>Whether any office has said its last number, or has issued a paper.</summary>
     public async Task<bool> AnyAsync()
@@ -23,10 +34,20 @@ public sealed class PaperBookStore(IDatabase database)
 
     /// <summary>The book of a series that is open on a day, and the last number used in it.</summary>
     /// <param name="term">first day of the committee's term, as the register has it</param>
-    public static async Task<(PaperBook Book, int Last)> OpenAsync(Func<Query[], Task> read, OrganisationId issuer, string series, DateOnly on, DateOnly? term)
+    public static async Task<(PaperBook Book, int Last)> OpenAsync(
+        Func<Query[], Task> read,
+        OrganisationId issuer,
+        string series,
+        DateOnly on,
+        DateOnly? term
+    )
     {
         int? begun = null;
-        await read([new Query(StepStatements.ReadPaperBook.With(issuer, series, PaperBook.Of(on)), row => begun = row.IntOrNull(0))]);
+        await read([
+            new Query(StepStatements.ReadPaperBook.With(issuer, series, PaperBook.Of(on)), row =>
+                begun = row.IntOrNull(0)
+            ),
+        ]);
         var book = new PaperBook(issuer, series, PaperBook.On(on, begun, term));
         return (book, await LastAsync(read, book));
     }
@@ -34,7 +55,11 @@ public sealed class PaperBookStore(IDatabase database)
     public static async Task<int> LastAsync(Func<Query[], Task> read, PaperBook book)
     {
         var last = 0;
-        await read([new Query(StepStatements.ReadLastPaper.With(book.Issuer, book.Series, book.Begins), row => last = row.Int(0))]);
+        await read([
+            new Query(StepStatements.ReadLastPaper.With(book.Issuer, book.Series, book.Begins), row =>
+                last = row.Int(0)
+            ),
+        ]);
         return last;
     }
 
@@ -42,7 +67,9 @@ public sealed class PaperBookStore(IDatabase database)
     internal static async Task<DateOnly?> ClosedOnAsync(Func<Query[], Task> read, PaperBook book)
     {
         DateOnly? closed = null;
-        await read([new Query(Closed.With(book.Issuer, book.Series, book.Begins), row => closed = row.InstantOrNull(0)?.Day)]);
+        await read([
+            new Query(Closed.With(book.Issuer, book.Series, book.Begins), row => closed = row.InstantOrNull(0)?.Day),
+        ]);
         return closed;
     }
 

@@ -16,45 +16,137 @@ public static class PaperLedgerStore
         $"""
         select p.number, p.serial, p.state, p.paper_date, p.lapsed, p.held_until, p.kind, p.about, p.revoked_by, p.case_id, c.class from papers p left join {CaseRows.ForSystem} c on c.id = p.case_id
         where p.issuer = $1 and p.series = $2 and p.book = $3
-        """, Int, Str, Int);
-    private static readonly Statement ReadBook = new("select last, closed_at from paper_books where issuer = $1 and series = $2 and book = $3", Int, Str, Int);
+        """,
+        Int,
+        Str,
+        Int
+    );
+    private static readonly Statement ReadBook = new(
+        "select last, closed_at from paper_books where issuer = $1 and series = $2 and book = $3",
+        Int,
+        Str,
+        Int
+    );
     private static readonly Statement ReadOne = new(
         """
         select number, serial, state, paper_date, lapsed, case_id, code, step, paper, kind, about, signer, recipients, kept_at, remark, held_until, revoked_by, revokes, file, entry
         from papers where issuer = $1 and series = $2 and book = $3 and number = $4
-        """, Int, Str, Int, Str);
-    private static readonly Statement Drop = new("delete from papers where issuer = $1 and series = $2 and book = $3 and number = $4 and case_id is null", Int, Str, Int, Str);
+        """,
+        Int,
+        Str,
+        Int,
+        Str
+    );
+    private static readonly Statement Drop = new(
+        "delete from papers where issuer = $1 and series = $2 and book = $3 and number = $4 and case_id is null",
+        Int,
+        Str,
+        Int,
+        Str
+    );
     private static readonly Statement Add = new(
         """
         insert into papers (issuer, series, book, number, serial, code, step, paper_date, lapsed, state, kind, about, signer, recipients, kept_at, remark, held_until, file, search, entry)
         values ($1, $2, $3, $4, $5, '', '', $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18)
-        """, Int, Str, Int, Str, Int, Day, Flag, Str, Str, Str, Str, Str, Str, Str, Day, Str, Str, Int);
+        """,
+        Int,
+        Str,
+        Int,
+        Str,
+        Int,
+        Day,
+        Flag,
+        Str,
+        Str,
+        Str,
+        Str,
+        Str,
+        Str,
+        Str,
+        Day,
+        Str,
+        Str,
+        Int
+    );
     private static readonly Statement Write = new(
         """
         update papers set state = $5, about = $6, recipients = $7, kept_at = $8, remark = $9, held_until = $10, revoked_by = $11, revokes = $12, search = $13, entry = $14
         where issuer = $1 and series = $2 and book = $3 and number = $4
-        """, Int, Str, Int, Str, Str, Str, Str, Str, Str, Day, Str, Str, Str, Int);
+        """,
+        Int,
+        Str,
+        Int,
+        Str,
+        Str,
+        Str,
+        Str,
+        Str,
+        Str,
+        Day,
+        Str,
+        Str,
+        Str,
+        Int
+    );
     private static readonly Statement Describe = new(
         """
         update papers set paper = $5, kind = coalesce(kind, $6), about = coalesce(about, $7), signer = coalesce(signer, $8), recipients = coalesce(recipients, $9), kept_at = coalesce(kept_at, $10), search = $11
         where issuer = $1 and series = $2 and book = $3 and number = $4 and paper is null
-        """, Int, Str, Int, Str, Str, Str, Str, Str, Str, Str, Str);
-    private static readonly Statement Attach = new("update papers set file = $5, entry = $6 where issuer = $1 and series = $2 and book = $3 and number = $4 and file is null", Int, Str, Int, Str, Str, Int);
+        """,
+        Int,
+        Str,
+        Int,
+        Str,
+        Str,
+        Str,
+        Str,
+        Str,
+        Str,
+        Str,
+        Str
+    );
+    private static readonly Statement Attach = new(
+        "update papers set file = $5, entry = $6 where issuer = $1 and series = $2 and book = $3 and number = $4 and file is null",
+        Int,
+        Str,
+        Int,
+        Str,
+        Str,
+        Int
+    );
     private static readonly Statement Close = new(
-        "insert into paper_books (issuer, series, book, last, closed_at, closed_by) values ($1, $2, $3, 0, $4, $5) on conflict (issuer, series, book) do update set closed_at = $4, closed_by = $5", Int, Str, Int, Long, Str);
+        "insert into paper_books (issuer, series, book, last, closed_at, closed_by) values ($1, $2, $3, 0, $4, $5) on conflict (issuer, series, book) do update set closed_at = $4, closed_by = $5",
+        Int,
+        Str,
+        Int,
+        Long,
+        Str
+    );
 
     public static async Task<PaperLedger> ReadAsync(Func<Query[], Task> read, PaperBook book)
     {
         var numbers = ImmutableArray.CreateBuilder<BookedNumber>();
         var (before, closed) = (0, (DateOnly?)null);
-        await read(
-        [
-            new Query(ReadBook.With(book.Issuer, book.Series, book.Begins), row => (before, closed) = (row.Int(0), row.InstantOrNull(1)?.Day)),
+        await read([
+            new Query(ReadBook.With(book.Issuer, book.Series, book.Begins), row =>
+                (before, closed) = (row.Int(0), row.InstantOrNull(1)?.Day)
+            ),
             new Query(ReadNumbers.With(book.Issuer, book.Series, book.Begins), row =>
             {
                 // of a case only what everybody may read of it
-                var told = row.CaseOrNull(9) is null || row.TextOrNull(7) is not null && !((Confidentiality)row.Int(10)).IsNeedToKnow();
-                numbers.Add(new(row.Text(0), row.Int(1), StateOf(row.TextOrNull(2), row.Flag(4), row.TextOrNull(8)), row.Day(3), told ? new(WordsOf(row.TextOrNull(6), row.TextOrNull(7))) : null, row.DayOrNull(5)));
+                var told =
+                    row.CaseOrNull(9) is null
+                    || row.TextOrNull(7) is not null && !((Confidentiality)row.Int(10)).IsNeedToKnow();
+                numbers.Add(
+                    new(
+                        row.Text(0),
+                        row.Int(1),
+                        StateOf(row.TextOrNull(2), row.Flag(4), row.TextOrNull(8)),
+                        row.Day(3),
+                        told ? new(WordsOf(row.TextOrNull(6), row.TextOrNull(7))) : null,
+                        row.DayOrNull(5)
+                    )
+                );
             }),
         ]);
         return new(book, before, closed, numbers.ToImmutable());
@@ -64,45 +156,132 @@ public static class PaperLedgerStore
     {
         PaperRow? found = null;
         await read([new Query(ReadOne.With(book.Issuer, book.Series, book.Begins, number), row => found = new PaperRow
-        {
-            Issuer = book.Issuer, Series = book.Series, Book = book.Begins, Number = row.Text(0), Serial = row.Int(1), State = row.TextOrNull(2), PaperDate = row.Day(3), Lapsed = row.Flag(4), CaseId = row.CaseOrNull(5),
-            Code = row.Text(6), Step = row.Text(7), Paper = row.TextOrNull(8), Kind = row.TextOrNull(9), About = row.TextOrNull(10), Signer = row.TextOrNull(11), Recipients = row.TextOrNull(12), KeptAt = row.TextOrNull(13),
-            Remark = row.TextOrNull(14), HeldUntil = row.DayOrNull(15), RevokedBy = row.TextOrNull(16), Revokes = row.TextOrNull(17), File = row.TextOrNull(18), Entry = row.IntOrNull(19),
-        })]);
+                {
+                    Issuer = book.Issuer,
+                    Series = book.Series,
+                    Book = book.Begins,
+                    Number = row.Text(0),
+                    Serial = row.Int(1),
+                    State = row.TextOrNull(2),
+                    PaperDate = row.Day(3),
+                    Lapsed = row.Flag(4),
+                    CaseId = row.CaseOrNull(5),
+                    Code = row.Text(6),
+                    Step = row.Text(7),
+                    Paper = row.TextOrNull(8),
+                    Kind = row.TextOrNull(9),
+                    About = row.TextOrNull(10),
+                    Signer = row.TextOrNull(11),
+                    Recipients = row.TextOrNull(12),
+                    KeptAt = row.TextOrNull(13),
+                    Remark = row.TextOrNull(14),
+                    HeldUntil = row.DayOrNull(15),
+                    RevokedBy = row.TextOrNull(16),
+                    Revokes = row.TextOrNull(17),
+                    File = row.TextOrNull(18),
+                    Entry = row.IntOrNull(19),
+                })]);
         return found;
     }
 
     /// <summary>How a number stands for who reads the register.</summary>
     /// <param name="state">as the office wrote it; null: a case has issued it</param>
-    public static string StateOf(string? state, bool lapsed, string? revokedBy) => state switch
-    {
-        null or PaperStates.Outside when lapsed || revokedBy is not null => PaperStates.Lapsed,
-        null => PaperStates.Issued,
-        _ => state,
-    };
+    public static string StateOf(string? state, bool lapsed, string? revokedBy) =>
+        state switch
+        {
+            null or PaperStates.Outside when lapsed || revokedBy is not null => PaperStates.Lapsed,
+            null => PaperStates.Issued,
+            _ => state,
+        };
 
     /// <summary>"quyết định kết nạp đảng viên"</summary>
-    private static string WordsOf(string? kind, string? about) => string.Join(' ', new[] { kind is { Length: > 0 } ? char.ToLowerInvariant(kind[0]) + kind[1..] : null, about }.Where(word => !string.IsNullOrEmpty(word))) is { Length: > 0 } words ? words : "văn bản khác";
+    private static string WordsOf(string? kind, string? about) =>
+        string.Join(
+            ' ',
+            new[] { kind is { Length: > 0 } ? char.ToLowerInvariant(kind[0]) + kind[1..] : null, about }.Where(word =>
+                !string.IsNullOrEmpty(word)
+            )
+        )
+            is { Length: > 0 } words
+            ? words
+            : "văn bản khác";
 
-    public static string SearchOf(PaperRow row) => Folded.Of(string.Join(' ', new[] { row.Number, row.Kind, row.About, row.Signer, row.Recipients, row.KeptAt, row.Remark }.Where(word => !string.IsNullOrEmpty(word))));
+    public static string SearchOf(PaperRow row) =>
+        Folded.Of(
+            string.Join(
+                ' ',
+                new[] { row.Number, row.Kind, row.About, row.Signer, row.Recipients, row.KeptAt, row.Remark }.Where(
+                    word => !string.IsNullOrEmpty(word)
+                )
+            )
+        );
 
     /// <summary>A number that no case has issued. What was held for it goes.</summary>
     public static IEnumerable<Call> Noting(PaperRow row) =>
-    [
-        StepStatements.EndHold.With(row.Issuer, row.Series, row.Book, row.Serial),
-        Add.With(row.Issuer, row.Series, row.Book, row.Number, row.Serial, row.PaperDate, row.Lapsed, row.State, row.Kind, row.About, row.Signer, row.Recipients, row.KeptAt, row.Remark, row.HeldUntil, row.File, SearchOf(row), row.Entry),
-    ];
+        [
+            StepStatements.EndHold.With(row.Issuer, row.Series, row.Book, row.Serial),
+            Add.With(
+                row.Issuer,
+                row.Series,
+                row.Book,
+                row.Number,
+                row.Serial,
+                row.PaperDate,
+                row.Lapsed,
+                row.State,
+                row.Kind,
+                row.About,
+                row.Signer,
+                row.Recipients,
+                row.KeptAt,
+                row.Remark,
+                row.HeldUntil,
+                row.File,
+                SearchOf(row),
+                row.Entry
+            ),
+        ];
 
     /// <summary>What may change of a number that is there: never the number, its day or who signed.</summary>
-    public static Call Changing(PaperRow row) => Write.With(
-        row.Issuer, row.Series, row.Book, row.Number, row.State, row.About, row.Recipients, row.KeptAt, row.Remark, row.HeldUntil, row.RevokedBy, row.Revokes, SearchOf(row), row.Entry);
+    public static Call Changing(PaperRow row) =>
+        Write.With(
+            row.Issuer,
+            row.Series,
+            row.Book,
+            row.Number,
+            row.State,
+            row.About,
+            row.Recipients,
+            row.KeptAt,
+            row.Remark,
+            row.HeldUntil,
+            row.RevokedBy,
+            row.Revokes,
+            SearchOf(row),
+            row.Entry
+        );
 
     /// <summary>What a paper of a case says of itself, once; what the office wrote meanwhile stays.</summary>
-    public static Call Describing(PaperRow row) => Describe.With(row.Issuer, row.Series, row.Book, row.Number, row.Paper, row.Kind, row.About, row.Signer, row.Recipients, row.KeptAt, SearchOf(row));
+    public static Call Describing(PaperRow row) =>
+        Describe.With(
+            row.Issuer,
+            row.Series,
+            row.Book,
+            row.Number,
+            row.Paper,
+            row.Kind,
+            row.About,
+            row.Signer,
+            row.Recipients,
+            row.KeptAt,
+            SearchOf(row)
+        );
 
-    public static Call Attaching(PaperRow row, string file, int entry) => Attach.With(row.Issuer, row.Series, row.Book, row.Number, file, entry);
+    public static Call Attaching(PaperRow row, string file, int entry) =>
+        Attach.With(row.Issuer, row.Series, row.Book, row.Number, file, entry);
 
     public static Call Dropping(PaperRow row) => Drop.With(row.Issuer, row.Series, row.Book, row.Number);
 
-    public static Call Closing(PaperBook book, Instant at, string by) => Close.With(book.Issuer, book.Series, book.Begins, at, by);
+    public static Call Closing(PaperBook book, Instant at, string by) =>
+        Close.With(book.Issuer, book.Series, book.Begins, at, by);
 }

@@ -16,7 +16,12 @@ namespace Procedures.Api.Storage.Papers;
 /// <summary>What a reader of a book looks for.</summary>
 /// <param name="State">one of <see cref="PaperStates"/></param>
 /// <param name="First">papers of this day and later</param>
-public sealed record PaperFilter(string? State = null, string? Query = null, DateOnly? First = null, DateOnly? Last = null)
+public sealed record PaperFilter(
+    string? State = null,
+    string? Query = null,
+    DateOnly? First = null,
+    DateOnly? Last = null
+)
 {
     public bool IsAny => State is null && string.IsNullOrWhiteSpace(Query) && First is null && Last is null;
 }
@@ -31,25 +36,50 @@ public sealed record BookLine(PaperRow Row, (CaseId Id, string Number)? Case, bo
 }
 
 /// <summary>A paper of a case of which its register does not say yet what it is.</summary>
-public sealed record UnsummarisedPaper(PaperBook Book, string Number, int Serial, CaseId Case, string Code, string Step);
+public sealed record UnsummarisedPaper(
+    PaperBook Book,
+    string Number,
+    int Serial,
+    CaseId Case,
+    string Code,
+    string Step
+);
 
 /// <summary>Registers of papers for lists, each by its numbers.</summary>
 public sealed class PaperLineStore(IDatabase database, ReferenceDataCache register)
 {
     private const int Block = 500;
 
-    private static readonly Statement ReadBooks = new("select series, book, count(*) from papers where issuer = $1 group by series, book union all select series, book, 0 from paper_books where issuer = $1", Int);
+    private static readonly Statement ReadBooks = new(
+        "select series, book, count(*) from papers where issuer = $1 group by series, book union all select series, book, 0 from paper_books where issuer = $1",
+        Int
+    );
     private static readonly Statement ReadUntold = new(
         $"""
         select p.number, p.case_id, p.code, p.step, p.serial from papers p join {CaseRows.ForAnybody} c on c.id = p.case_id
         where p.issuer = $1 and p.series = $2 and p.book = $3 and p.serial < $4 and p.paper is null order by p.serial desc limit $5
-        """, Int, Str, Int, Int, Int);
+        """,
+        Int,
+        Str,
+        Int,
+        Int,
+        Int
+    );
 
     /// <summary>The books in which an issuer has numbers, and how many, or has said where they stand.</summary>
-    public async Task<IReadOnlyDictionary<PaperBook, long>> BooksAsync(OrganisationId issuer, CancellationToken cancel = default)
+    public async Task<IReadOnlyDictionary<PaperBook, long>> BooksAsync(
+        OrganisationId issuer,
+        CancellationToken cancel = default
+    )
     {
         var books = new Dictionary<PaperBook, long>();
-        await database.ReadAsync(cancel, new Query(ReadBooks.With(issuer), row => books[new(issuer, row.Text(0), row.Int(1))] = books.GetValueOrDefault(new(issuer, row.Text(0), row.Int(1))) + row.Long(2)));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadBooks.With(issuer), row =>
+                books[new(issuer, row.Text(0), row.Int(1))] =
+                    books.GetValueOrDefault(new(issuer, row.Text(0), row.Int(1))) + row.Long(2)
+            )
+        );
         return books;
     }
 
@@ -57,89 +87,204 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache regist
     public async Task<HashSet<OrganisationId>> IssuersAsync(OrganisationId[] among, CancellationToken cancel = default)
     {
         await using var db = database.Open();
-        return [.. await db.Papers.Where(row => among.Contains(row.Issuer)).Select(row => row.Issuer).Distinct().ToListAsync(cancel)];
+        return
+        [
+            .. await db
+                .Papers.Where(row => among.Contains(row.Issuer))
+                .Select(row => row.Issuer)
+                .Distinct()
+                .ToListAsync(cancel),
+        ];
     }
 
     /// <summary>The latest papers of cases that are not written out yet.</summary>
     /// <param name="below">only those with a smaller number</param>
-    public async Task<List<UnsummarisedPaper>> UntoldAsync(PaperBook book, int below, int count, CancellationToken cancel = default)
+    public async Task<List<UnsummarisedPaper>> UntoldAsync(
+        PaperBook book,
+        int below,
+        int count,
+        CancellationToken cancel = default
+    )
     {
         var untold = new List<UnsummarisedPaper>();
-        await database.ReadAsync(cancel, new Query(ReadUntold.With(book.Issuer, book.Series, book.Begins, below, count), row => untold.Add(new(book, row.Text(0), row.Int(4), row.Case(1), row.Text(2), row.Text(3)))));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadUntold.With(book.Issuer, book.Series, book.Begins, below, count), row =>
+                untold.Add(new(book, row.Text(0), row.Int(4), row.Case(1), row.Text(2), row.Text(3)))
+            )
+        );
         return untold;
     }
 
-    public async Task<(ImmutableArray<BookLine> Lines, string? Next)> PageAsync(ReadScope scope, PaperBook book, PaperFilter filter, string? cursor, int size, CancellationToken cancel = default)
+    public async Task<(ImmutableArray<BookLine> Lines, string? Next)> PageAsync(
+        ReadScope scope,
+        PaperBook book,
+        PaperFilter filter,
+        string? cursor,
+        int size,
+        CancellationToken cancel = default
+    )
     {
         size = Cursor.Size(size);
-        var lines = await ReadAsync(scope, book, filter, Cursor.ReadPlace(cursor) is { } place ? ((int)place.Item1, place.Item2) : null, descending: true, size + 1, cancel);
-        return lines.Length <= size ? (Told(lines, filter), null) : (Told(lines[..size], filter), Cursor.Write(lines[size - 1].Row.Serial, lines[size - 1].Row.Number));
+        var lines = await ReadAsync(
+            scope,
+            book,
+            filter,
+            Cursor.ReadPlace(cursor) is { } place ? ((int)place.Item1, place.Item2) : null,
+            descending: true,
+            size + 1,
+            cancel
+        );
+        return lines.Length <= size
+            ? (Told(lines, filter), null)
+            : (Told(lines[..size], filter), Cursor.Write(lines[size - 1].Row.Serial, lines[size - 1].Row.Number));
     }
 
     /// <summary>The whole book, read in pieces.</summary>
-    public async IAsyncEnumerable<BookLine> AllAsync(ReadScope scope, PaperBook book, PaperFilter filter, bool descending, [EnumeratorCancellation] CancellationToken cancel = default)
+    public async IAsyncEnumerable<BookLine> AllAsync(
+        ReadScope scope,
+        PaperBook book,
+        PaperFilter filter,
+        bool descending,
+        [EnumeratorCancellation] CancellationToken cancel = default
+    )
     {
         (int, string)? last = null;
         while (true)
         {
             var lines = await ReadAsync(scope, book, filter, last, descending, Block, cancel);
-            foreach (var line in Told(lines, filter)) yield return line;
-            if (lines.Length < Block) yield break;
+            foreach (var line in Told(lines, filter))
+                yield return line;
+            if (lines.Length < Block)
+                yield break;
             last = (lines[^1].Row.Serial, lines[^1].Row.Number);
         }
     }
 
     // a filter would tell what stands there
-    private static ImmutableArray<BookLine> Told(ImmutableArray<BookLine> lines, PaperFilter filter) => filter.IsAny ? lines : [.. lines.Where(line => !line.IsRestricted)];
+    private static ImmutableArray<BookLine> Told(ImmutableArray<BookLine> lines, PaperFilter filter) =>
+        filter.IsAny ? lines : [.. lines.Where(line => !line.IsRestricted)];
 
-    private async Task<ImmutableArray<BookLine>> ReadAsync(ReadScope scope, PaperBook book, PaperFilter filter, (int Serial, string Number)? after, bool descending, int count, CancellationToken cancel)
+    private async Task<ImmutableArray<BookLine>> ReadAsync(
+        ReadScope scope,
+        PaperBook book,
+        PaperFilter filter,
+        (int Serial, string Number)? after,
+        bool descending,
+        int count,
+        CancellationToken cancel
+    )
     {
         await using var db = database.Open();
-        var rows = db.Papers.Where(row => row.Issuer == book.Issuer && row.Series == book.Series && row.Book == book.Begins);
+        var rows = db.Papers.Where(row =>
+            row.Issuer == book.Issuer && row.Series == book.Series && row.Book == book.Begins
+        );
         rows = filter.State switch
         {
             null => rows,
             PaperStates.Issued => rows.Where(row => row.State == null && !row.Lapsed && row.RevokedBy == null),
             PaperStates.Outside => rows.Where(row => row.State == PaperStates.Outside && row.RevokedBy == null),
-            PaperStates.Lapsed => rows.Where(row => (row.State == null || row.State == PaperStates.Outside) && (row.Lapsed || row.RevokedBy != null)),
+            PaperStates.Lapsed => rows.Where(row =>
+                (row.State == null || row.State == PaperStates.Outside) && (row.Lapsed || row.RevokedBy != null)
+            ),
             var other => rows.Where(row => row.State == other),
         };
-        if (filter.First is { } first) rows = rows.Where(row => row.PaperDate >= first);
-        if (filter.Last is { } last) rows = rows.Where(row => row.PaperDate <= last);
-        if (!string.IsNullOrWhiteSpace(filter.Query)) rows = rows.Where(row => row.Search != null).Matching(filter.Query, row => row.Search!);
+        if (filter.First is { } first)
+            rows = rows.Where(row => row.PaperDate >= first);
+        if (filter.Last is { } last)
+            rows = rows.Where(row => row.PaperDate <= last);
+        if (!string.IsNullOrWhiteSpace(filter.Query))
+            rows = rows.Where(row => row.Search != null).Matching(filter.Query, row => row.Search!);
         if (after is var (serial, number))
 #pragma warning disable CA1309 // becomes SQL, where the column's collation compares byte by byte
-            rows = descending ? rows.Where(row => row.Serial < serial || (row.Serial == serial && string.Compare(row.Number, number) < 0))
-                : rows.Where(row => row.Serial > serial || (row.Serial == serial && string.Compare(row.Number, number) > 0));
+            rows = descending
+                ? rows.Where(row =>
+                    row.Serial < serial || (row.Serial == serial && string.Compare(row.Number, number) < 0)
+                )
+                : rows.Where(row =>
+                    row.Serial > serial || (row.Serial == serial && string.Compare(row.Number, number) > 0)
+                );
 #pragma warning restore CA1309
-        var ordered = descending ? rows.OrderByDescending(row => row.Serial).ThenByDescending(row => row.Number) : rows.OrderBy(row => row.Serial).ThenBy(row => row.Number);
+        var ordered = descending
+            ? rows.OrderByDescending(row => row.Serial).ThenByDescending(row => row.Number)
+            : rows.OrderBy(row => row.Serial).ThenBy(row => row.Number);
         var found = await ordered.Take(count).ToListAsync(cancel);
         return await WithCasesAsync(db, scope, found, cancel);
     }
 
     /// <summary>A single number with what is known of its case; null: nobody has given it.</summary>
-    public async Task<BookLine?> FindAsync(ReadScope scope, PaperBook book, string number, CancellationToken cancel = default)
+    public async Task<BookLine?> FindAsync(
+        ReadScope scope,
+        PaperBook book,
+        string number,
+        CancellationToken cancel = default
+    )
     {
         await using var db = database.Open();
-        var found = await db.Papers.FirstOrDefaultAsync(row => row.Issuer == book.Issuer && row.Series == book.Series && row.Book == book.Begins && row.Number == number, cancel);
+        var found = await db.Papers.FirstOrDefaultAsync(
+            row =>
+                row.Issuer == book.Issuer
+                && row.Series == book.Series
+                && row.Book == book.Begins
+                && row.Number == number,
+            cancel
+        );
         return found is null ? null : (await WithCasesAsync(db, scope, [found], cancel))[0];
     }
 
-    private async Task<ImmutableArray<BookLine>> WithCasesAsync(ProceduresDb db, ReadScope scope, List<PaperRow> rows, CancellationToken cancel)
+    private async Task<ImmutableArray<BookLine>> WithCasesAsync(
+        ProceduresDb db,
+        ReadScope scope,
+        List<PaperRow> rows,
+        CancellationToken cancel
+    )
     {
         var scans = rows.Select(row => row.File).OfType<string>().ToArray();
-        var files = scans.Length == 0 ? [] : await db.Files.Where(row => scans.Contains(row.Id)).Select(row => new { row.Id, row.Name, row.Sha256 }).ToDictionaryAsync(row => row.Id, row => (row.Name, row.Sha256), cancel);
+        var files =
+            scans.Length == 0
+                ? []
+                : await db
+                    .Files.Where(row => scans.Contains(row.Id))
+                    .Select(row => new
+                    {
+                        row.Id,
+                        row.Name,
+                        row.Sha256,
+                    })
+                    .ToDictionaryAsync(row => row.Id, row => (row.Name, row.Sha256), cancel);
         var ids = rows.Select(row => row.CaseId).OfType<CaseId>().Distinct().ToArray();
-        if (ids.Length == 0) return [.. rows.Select(row => new BookLine(row, null, false) { Scan = ScanOf(row) })];
-        var cases = await db.CasesVisibleTo(ReadScope.ForSystem).Where(row => ids.Contains(row.Id)).Select(row => new { row.Id, row.Number, row.Class, row.DefinitionVersion }).ToDictionaryAsync(row => row.Id, cancel);
-        var seen = (await db.CasesVisibleTo(scope).Where(row => ids.Contains(row.Id)).Select(row => row.Id).ToListAsync(cancel)).ToHashSet();
-        return [.. rows.Select(row =>
-        {
-            if (row.CaseId is not { } id || !cases.TryGetValue(id, out var one)) return new BookLine(row, null, row.CaseId is not null);
-            var restricted = Projection.ClassOf(row.Step, one.Class, register.Current.Definitions.Find(one.DefinitionVersion)).IsNeedToKnow();
-            return new BookLine(row, !restricted && seen.Contains(id) ? (id, one.Number) : null, restricted) { Scan = restricted ? null : ScanOf(row) };
-        })];
+        if (ids.Length == 0)
+            return [.. rows.Select(row => new BookLine(row, null, false) { Scan = ScanOf(row) })];
+        var cases = await db.CasesVisibleTo(ReadScope.ForSystem)
+            .Where(row => ids.Contains(row.Id))
+            .Select(row => new
+            {
+                row.Id,
+                row.Number,
+                row.Class,
+                row.DefinitionVersion,
+            })
+            .ToDictionaryAsync(row => row.Id, cancel);
+        var seen = (
+            await db.CasesVisibleTo(scope).Where(row => ids.Contains(row.Id)).Select(row => row.Id).ToListAsync(cancel)
+        ).ToHashSet();
+        return
+        [
+            .. rows.Select(row =>
+            {
+                if (row.CaseId is not { } id || !cases.TryGetValue(id, out var one))
+                    return new BookLine(row, null, row.CaseId is not null);
+                var restricted = Projection
+                    .ClassOf(row.Step, one.Class, register.Current.Definitions.Find(one.DefinitionVersion))
+                    .IsNeedToKnow();
+                return new BookLine(row, !restricted && seen.Contains(id) ? (id, one.Number) : null, restricted)
+                {
+                    Scan = restricted ? null : ScanOf(row),
+                };
+            }),
+        ];
 
-        (string, string)? ScanOf(PaperRow row) => row.File is { } file && files.TryGetValue(file, out var found) ? found : null;
+        (string, string)? ScanOf(PaperRow row) =>
+            row.File is { } file && files.TryGetValue(file, out var found) ? found : null;
     }
 }

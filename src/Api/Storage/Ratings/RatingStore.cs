@@ -12,12 +12,37 @@ namespace Procedures.Api.Storage.Ratings;
 
 /// <summary>A rating as the register has it, where it was decided.</summary>
 /// <param name="Grade">or why there is none</param>
-public sealed record StoredRating(long Id, PersonId? Person, OrganisationId Place, string Name, string Object, string Grade, decimal? Points, string? DecisionNo, DateOnly? DecidedOn, bool IsUnderReview);
+public sealed record StoredRating(
+    long Id,
+    PersonId? Person,
+    OrganisationId Place,
+    string Name,
+    string Object,
+    string Grade,
+    decimal? Points,
+    string? DecisionNo,
+    DateOnly? DecidedOn,
+    bool IsUnderReview
+);
 
 /// <summary>A row about somebody's rating, whether or not it still counts.</summary>
 /// <param name="Grade">or why there is none</param>
 /// <param name="Cause">what wrote it: a case with its entry, an act, an import</param>
-public sealed record NotedRating(int Year, string Object, string Grade, bool NotRated, string? Self, string? Cell, string? How, decimal? Points, string? DecisionNo, DateOnly? DecidedOn, string? State, DateOnly RecordedOn, string Cause);
+public sealed record NotedRating(
+    int Year,
+    string Object,
+    string Grade,
+    bool NotRated,
+    string? Self,
+    string? Cell,
+    string? How,
+    decimal? Points,
+    string? DecisionNo,
+    DateOnly? DecidedOn,
+    string? State,
+    DateOnly RecordedOn,
+    string Cause
+);
 
 /// <summary>Ratings of the register, counted once for everybody until the next record is written. What counts no more, or was replaced, is nowhere among them.</summary>
 public sealed class RatingStore(IDatabase database)
@@ -25,52 +50,91 @@ public sealed class RatingStore(IDatabase database)
     // units that move, and imports that are taken back, change rows without writing a new one
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(1);
 
-    private const string Standing = "r.kind = 'rating' and (r.state is null or r.state = 'under-review') and not exists (select 1 from records n where n.replaces = r.id)";
+    private const string Standing =
+        "r.kind = 'rating' and (r.state is null or r.state = 'under-review') and not exists (select 1 from records n where n.replaces = r.id)";
 
     private static readonly Statement ReadCounts = new(
         $"""
         select r.unit_path, coalesce(r.object, 'member'), r.grade, count(*), sum(case when r.state is null then 0 else 1 end) from records r
         where {Standing} and r.year = $1 and r.grade is not null group by r.unit_path, coalesce(r.object, 'member'), r.grade
-        """, Int);
+        """,
+        Int
+    );
 
-    private const string Rated =
-        $"""
+    private const string Rated = $"""
         select r.id, r.person, r.organisation, coalesce(p.name, o.name, ''), coalesce(r.object, 'member'), r.grade, r.data, r.state, r.unit_path from records r left join persons p on p.id = r.person left join organisations o on o.id = r.organisation
         where {Standing} and r.year = $1 and coalesce(r.object, 'member') = $2 and ($3 is null or r.grade = $3) and (r.state is not null or not $4)
         """;
 
-    private static readonly Statement ReadPlace = new($"{Rated} and r.unit_path = $5 and r.id > $6 order by r.id limit $7", Int, Str, Str, Flag, Str, Long, Int);
+    private static readonly Statement ReadPlace = new(
+        $"{Rated} and r.unit_path = $5 and r.id > $6 order by r.id limit $7",
+        Int,
+        Str,
+        Str,
+        Flag,
+        Str,
+        Long,
+        Int
+    );
+
     // of many keys without an order: it would tempt a database to read all records in it
-    private static readonly ManyStatement ReadPlaces = new($"{Rated} and r.unit_path in ($keys)", Str, Int, Str, Str, Flag);
+    private static readonly ManyStatement ReadPlaces = new(
+        $"{Rated} and r.unit_path in ($keys)",
+        Str,
+        Int,
+        Str,
+        Str,
+        Flag
+    );
 
     private static readonly ManyStatement ReadYears = new(
-        $"select r.person, r.year, r.grade, r.data, r.state, r.id from records r where r.person in ($keys) and {Standing} and r.year is not null and coalesce(r.object, 'member') <> 'leader'", Int);
-    private static readonly ManyStatement ReadAwards = new("select r.person, r.year, r.data from records r where r.person in ($keys) and r.kind = 'award' and r.state is null and r.year is not null", Int);
+        $"select r.person, r.year, r.grade, r.data, r.state, r.id from records r where r.person in ($keys) and {Standing} and r.year is not null and coalesce(r.object, 'member') <> 'leader'",
+        Int
+    );
+    private static readonly ManyStatement ReadAwards = new(
+        "select r.person, r.year, r.data from records r where r.person in ($keys) and r.kind = 'award' and r.state is null and r.year is not null",
+        Int
+    );
 
     private static readonly Statement ReadGroups = new(
-        $"select r.grade, r.data from records r where {Standing} and r.year = $1 and coalesce(r.object, 'member') = $2 and r.unit_path >= $3 and r.unit_path < $4 and r.grade is not null", Int, Str, Str, Str);
+        $"select r.grade, r.data from records r where {Standing} and r.year = $1 and coalesce(r.object, 'member') = $2 and r.unit_path >= $3 and r.unit_path < $4 and r.grade is not null",
+        Int,
+        Str,
+        Str,
+        Str
+    );
 
     private static readonly Statement ReadPerson = new(
         """
         select r.year, coalesce(r.object, 'member'), r.grade, r.data, r.state, r.recorded_at, r.cause from records r
         where r.person = $1 and r.kind = 'rating' and r.year is not null and r.grade is not null order by r.year desc, r.id
-        """, Int);
+        """,
+        Int
+    );
 
     private static readonly Statement ReadLast = new("select coalesce(max(id), 0) from records");
 
-    private ImmutableDictionary<int, (long Last, long At, ImmutableArray<(string Path, RatingCount Count)> Counts)> kept = ImmutableDictionary<int, (long, long, ImmutableArray<(string, RatingCount)>)>.Empty;
+    private ImmutableDictionary<
+        int,
+        (long Last, long At, ImmutableArray<(string Path, RatingCount Count)> Counts)
+    > kept = ImmutableDictionary<int, (long, long, ImmutableArray<(string, RatingCount)>)>.Empty;
 
     /// <summary>All that is counted of a year, by the way of the place where it was decided.</summary>
-    public async Task<ImmutableArray<(string Path, RatingCount Count)>> OfAsync(int year, CancellationToken cancel = default)
+    public async Task<ImmutableArray<(string Path, RatingCount Count)>> OfAsync(
+        int year,
+        CancellationToken cancel = default
+    )
     {
         var last = 0L;
         await database.ReadAsync(cancel, new Query(ReadLast.With(), row => last = row.Long(0)));
-        if (kept.TryGetValue(year, out var known) && known.Last == last && Stopwatch.GetElapsedTime(known.At) < Longest) return known.Counts;
+        if (kept.TryGetValue(year, out var known) && known.Last == last && Stopwatch.GetElapsedTime(known.At) < Longest)
+            return known.Counts;
         var counts = ImmutableArray.CreateBuilder<(string, RatingCount)>();
         await database.ReadAsync(cancel, new Query(ReadCounts.With(year), row =>
-        {
-            if (PlaceIn(row.Text(0)) is { } place) counts.Add((row.Text(0), new(place, row.Text(1), row.Text(2), (int)row.Long(3), (int)row.Long(4))));
-        }));
+            {
+                if (PlaceIn(row.Text(0)) is { } place)
+                    counts.Add((row.Text(0), new(place, row.Text(1), row.Text(2), (int)row.Long(3), (int)row.Long(4))));
+            }));
         var all = counts.ToImmutable();
         kept = kept.SetItem(year, (last, Stopwatch.GetTimestamp(), all));
         return all;
@@ -79,62 +143,123 @@ public sealed class RatingStore(IDatabase database)
     /// <summary>The first who were rated in one place after another one there.</summary>
     /// <param name="path">as <see cref="OfAsync"/> has it</param>
     /// <param name="grade">null: all</param>
-    public async Task<List<StoredRating>> AtAsync(int year, string path, string @object, string? grade, bool underReview, long after, int count, CancellationToken cancel = default)
+    public async Task<List<StoredRating>> AtAsync(
+        int year,
+        string path,
+        string @object,
+        string? grade,
+        bool underReview,
+        long after,
+        int count,
+        CancellationToken cancel = default
+    )
     {
         var ratings = new List<StoredRating>();
-        await database.ReadAsync(cancel, new Query(ReadPlace.With(year, @object, grade, underReview, path, after, count), row => ratings.Add(Rating(row))));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadPlace.With(year, @object, grade, underReview, path, after, count), row =>
+                ratings.Add(Rating(row))
+            )
+        );
         return ratings;
     }
 
     /// <summary>All who were rated in these places, by place.</summary>
-    public async Task<ILookup<string, StoredRating>> AtAsync(int year, IReadOnlyCollection<string> paths, string @object, string? grade, bool underReview, CancellationToken cancel = default)
+    public async Task<ILookup<string, StoredRating>> AtAsync(
+        int year,
+        IReadOnlyCollection<string> paths,
+        string @object,
+        string? grade,
+        bool underReview,
+        CancellationToken cancel = default
+    )
     {
         var ratings = new List<(string Path, StoredRating Rating)>();
-        Query[] queries = [.. ReadPlaces.Of(paths, row => ratings.Add((row.Text(8), Rating(row))), year, @object, grade, underReview)];
-        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
+        Query[] queries =
+        [
+            .. ReadPlaces.Of(paths, row => ratings.Add((row.Text(8), Rating(row))), year, @object, grade, underReview),
+        ];
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
         return ratings.OrderBy(one => one.Rating.Id).ToLookup(one => one.Path, one => one.Rating);
     }
 
     private static StoredRating Rating(Row row)
     {
         using var data = JsonDocument.Parse(row.Text(6));
-        return new(row.Long(0), row.PersonOrNull(1), row.OrganisationOrNull(2) ?? PlaceIn(row.Text(8))!.Value, row.Text(3), row.Text(4), row.Text(5),
-            Value.At(data.RootElement, "points").Number, Value.At(data.RootElement, "decisionNo").Print() is { Length: > 0 } number ? number : null, Value.At(data.RootElement, "decisionDate").Day, !row.IsNull(7));
+        return new(
+            row.Long(0),
+            row.PersonOrNull(1),
+            row.OrganisationOrNull(2) ?? PlaceIn(row.Text(8))!.Value,
+            row.Text(3),
+            row.Text(4),
+            row.Text(5),
+            Value.At(data.RootElement, "points").Number,
+            Value.At(data.RootElement, "decisionNo").Print() is { Length: > 0 } number ? number : null,
+            Value.At(data.RootElement, "decisionDate").Day,
+            !row.IsNull(7)
+        );
     }
 
     /// <summary>Those below a unit who were rated within a group of like post; raised: by a review, after the list was decided.</summary>
-    public async Task<List<(string Group, string Grade, bool IsRaised)>> InGroupsAsync(int year, string @object, string path, CancellationToken cancel = default)
+    public async Task<List<(string Group, string Grade, bool IsRaised)>> InGroupsAsync(
+        int year,
+        string @object,
+        string path,
+        CancellationToken cancel = default
+    )
     {
         var rated = new List<(string, string, bool)>();
-        await database.ReadAsync(cancel, new Query(ReadGroups.With(year, @object, path, SubCaseStore.EndOf(path)), row =>
-        {
-            using var data = JsonDocument.Parse(row.Text(1));
-            if (Value.At(data.RootElement, "group").Print() is { Length: > 0 } group) rated.Add((group, row.Text(0), Value.At(data.RootElement, "how").Print() == "review"));
-        }));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadGroups.With(year, @object, path, SubCaseStore.EndOf(path)), row =>
+            {
+                using var data = JsonDocument.Parse(row.Text(1));
+                if (Value.At(data.RootElement, "group").Print() is { Length: > 0 } group)
+                    rated.Add((group, row.Text(0), Value.At(data.RootElement, "how").Print() == "review"));
+            })
+        );
         return rated;
     }
 
     /// <summary>All years of these people, and the last one for which each has had an award for years running.</summary>
-    public async Task<Dictionary<PersonId, (List<RatedYear> Years, int? LastAward)>> YearsAsync(IEnumerable<PersonId> persons, CancellationToken cancel = default)
+    public async Task<Dictionary<PersonId, (List<RatedYear> Years, int? LastAward)>> YearsAsync(
+        IEnumerable<PersonId> persons,
+        CancellationToken cancel = default
+    )
     {
         PersonId[] asked = [.. persons.Distinct()];
         var (years, awards) = (new List<(PersonId Person, long Id, RatedYear Year)>(), new Dictionary<PersonId, int>());
-        Query[] queries =
-        [
-            .. ReadYears.Of(asked, row =>
+        Query[] queries = [.. ReadYears.Of(asked, row =>
             {
                 using var data = JsonDocument.Parse(row.Text(3));
-                years.Add((row.Person(0), row.Long(5), new(row.Int(1), Value.At(data.RootElement, "notRated").IsEmpty ? row.TextOrNull(2) : null, !row.IsNull(4))));
-            }),
-            .. ReadAwards.Of(asked, row =>
+                years.Add(
+                    (
+                        row.Person(0),
+                        row.Long(5),
+                        new(
+                            row.Int(1),
+                            Value.At(data.RootElement, "notRated").IsEmpty ? row.TextOrNull(2) : null,
+                            !row.IsNull(4)
+                        )
+                    )
+                );
+            }), .. ReadAwards.Of(asked, row =>
             {
                 using var data = JsonDocument.Parse(row.Text(2));
-                if (Value.At(data.RootElement, "kind").Print() == "five-years") awards[row.Person(0)] = Math.Max(row.Int(1), awards.GetValueOrDefault(row.Person(0)));
-            }),
-        ];
-        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
-        var rated = years.OrderBy(one => one.Year.Year).ThenBy(one => one.Id).ToLookup(one => one.Person, one => one.Year);
-        return asked.ToDictionary(person => person, person => (rated[person].ToList(), awards.TryGetValue(person, out var last) ? last : (int?)null));
+                if (Value.At(data.RootElement, "kind").Print() == "five-years")
+                    awards[row.Person(0)] = Math.Max(row.Int(1), awards.GetValueOrDefault(row.Person(0)));
+            })];
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
+        var rated = years
+            .OrderBy(one => one.Year.Year)
+            .ThenBy(one => one.Id)
+            .ToLookup(one => one.Person, one => one.Year);
+        return asked.ToDictionary(
+            person => person,
+            person => (rated[person].ToList(), awards.TryGetValue(person, out var last) ? last : (int?)null)
+        );
     }
 
     /// <summary>All that was ever noted of somebody's ratings, the latest year first, each year in the order in which it was written.</summary>
@@ -142,14 +267,34 @@ public sealed class RatingStore(IDatabase database)
     {
         var noted = new List<NotedRating>();
         await database.ReadAsync(cancel, new Query(ReadPerson.With(person), row =>
-        {
-            using var data = JsonDocument.Parse(row.Text(3));
-            string? Word(string name) => Value.At(data.RootElement, name).Print() is { Length: > 0 } word ? word : null;
-            noted.Add(new(row.Int(0), row.Text(1), row.Text(2), Word("grade") is null, Word("self"), Word("cell"), Word("how"), Value.At(data.RootElement, "points").Number, Word("decisionNo"), Value.At(data.RootElement, "decisionDate").Day,
-                row.TextOrNull(4), row.Instant(5).Day, row.Text(6)));
-        }));
+            {
+                using var data = JsonDocument.Parse(row.Text(3));
+                string? Word(string name) =>
+                    Value.At(data.RootElement, name).Print() is { Length: > 0 } word ? word : null;
+                noted.Add(
+                    new(
+                        row.Int(0),
+                        row.Text(1),
+                        row.Text(2),
+                        Word("grade") is null,
+                        Word("self"),
+                        Word("cell"),
+                        Word("how"),
+                        Value.At(data.RootElement, "points").Number,
+                        Word("decisionNo"),
+                        Value.At(data.RootElement, "decisionDate").Day,
+                        row.TextOrNull(4),
+                        row.Instant(5).Day,
+                        row.Text(6)
+                    )
+                );
+            }));
         return noted;
     }
 
-    private static OrganisationId? PlaceIn(string path) => path.Split('/', StringSplitOptions.RemoveEmptyEntries) is [.., var last] && int.TryParse(last, NumberStyles.None, CultureInfo.InvariantCulture, out var id) ? new OrganisationId(id) : null;
+    private static OrganisationId? PlaceIn(string path) =>
+        path.Split('/', StringSplitOptions.RemoveEmptyEntries) is [.., var last]
+        && int.TryParse(last, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
+            ? new OrganisationId(id)
+            : null;
 }

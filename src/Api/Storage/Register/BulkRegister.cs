@@ -13,11 +13,18 @@ public sealed record AccountSeed(string UserName, string PasswordHash, PersonId 
 
 /// <summary>A register to import into an empty one. Members are read twice, person by person; nothing is held in memory.</summary>
 public sealed record RegisterSeed(
-    IReadOnlyList<Organisation> Organisations, IReadOnlyList<Position> Positions, IReadOnlyList<Absence> Absences, IReadOnlyList<BodyMember> BodyMembers,
-    Func<IEnumerable<MemberRow>> Members, IReadOnlyList<AccountSeed> Accounts, DateOnly Today)
+    IReadOnlyList<Organisation> Organisations,
+    IReadOnlyList<Position> Positions,
+    IReadOnlyList<Absence> Absences,
+    IReadOnlyList<BodyMember> BodyMembers,
+    Func<IEnumerable<MemberRow>> Members,
+    IReadOnlyList<AccountSeed> Accounts,
+    DateOnly Today
+)
 {
     /// <summary>What is noted of organisations: their last congress.</summary>
     public IEnumerable<(OrganisationId Organisation, RegisterRecord Record)> Records { get; init; } = [];
+
     /// <summary>What is noted of members: how they were rated.</summary>
     public IEnumerable<(MemberRecord Member, RegisterRecord Record)> MemberRecords { get; init; } = [];
 }
@@ -37,47 +44,228 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache register
     /// <summary>Refuses a register that has organisations already: keys would meet.</summary>
     public async Task WriteAsync(RegisterSeed seed, CancellationToken cancel = default)
     {
-        var directory = new OrganisationDirectory(0, seed.Organisations, seed.Positions, seed.Absences, seed.BodyMembers);
+        var directory = new OrganisationDirectory(
+            0,
+            seed.Organisations,
+            seed.Positions,
+            seed.Absences,
+            seed.BodyMembers
+        );
         var paths = seed.Organisations.ToDictionary(one => one.Id, one => directory.PathAt(one.Id, seed.Today));
-        var emails = seed.Accounts.Where(account => account.Email is not null).DistinctBy(account => account.Person).ToDictionary(account => account.Person, account => account.Email);
+        var emails = seed
+            .Accounts.Where(account => account.Email is not null)
+            .DistinctBy(account => account.Person)
+            .ToDictionary(account => account.Person, account => account.Email);
         await database.ImportAsync(
-        [
-            new("organisations", ["id", "code", "name", "name_en", "search", "area", "founded", "dissolved", "kind", "place", "symbol", "term_from", "term_name", "provisional_code", "successor"],
-                [Int, Str, Str, Str, Str, Str, Day, Day, Str, Str, Str, Day, Str, Flag, Int],
-                seed.Organisations.Select(one => new object?[]
-                {
-                    one.Id, one.Code, one.Name, one.NameEn, Folded.Of($"{one.Name} {one.NameEn} {one.Code}"), one.Area, one.Founded, one.Dissolved,
-                    one.Kind, one.Place, one.Symbol, one.Term?.From, one.Term?.Name, one.ProvisionalCode, one.Successor,
-                })),
-            new("organisation_parents", ["organisation", "valid_from", "valid_to", "parent"], [Int, Day, Day, Int],
-                seed.Organisations.SelectMany(one => one.Parents.Select(row => new object?[] { one.Id, row.From, row.To, row.Value }))),
-            new("organisation_types", ["organisation", "valid_from", "valid_to", "type"], [Int, Day, Day, Str],
-                seed.Organisations.SelectMany(one => one.Types.Select(row => new object?[] { one.Id, row.From, row.To, row.Value }))),
-            new("organisation_flags", ["organisation", "flag", "valid_from", "valid_to"], [Int, Str, Day, Day],
-                seed.Organisations.SelectMany(one => one.Flags.Select(row => new object?[] { one.Id, row.Value, row.From, row.To }))),
-            new("positions", ["id", "person", "name", "organisation", "role", "valid_from", "valid_to"], [Int, Int, Str, Int, Str, Day, Day],
-                seed.Positions.Select(one => new object?[] { one.Id, one.Person, one.Name, one.Organisation, one.Role, one.From, one.To })),
-            new("absences", ["person", "first_day", "last_day", "substitute"], [Int, Day, Day, Int],
-                seed.Absences.Select(one => new object?[] { one.Person, one.From, one.To, one.Substitute })),
-            new("body_members", ["organisation", "body", "person", "name", "valid_from", "valid_to"], [Int, Str, Int, Str, Day, Day],
-                seed.BodyMembers.Select(one => new object?[] { one.Organisation, one.Body, one.Person, one.Name, one.From, one.To })),
-            new("persons", ["id", "name", "search", "sorted", "birth_date", "email", "state", "cell", "unit_path", "join_date", "probation_end", "birth_known", "join_known"], [Int, Str, Str, Str, Day, Str, Str, Int, Str, Day, Day, Int, Int],
-                Newest(seed.Members()).Select(one => new object?[]
-                {
-                    one.Id, one.Name, Folded.Of(one.Name), NameOrder.Of(one.Name), one.BirthDate, emails.GetValueOrDefault(one.Id), one.State, one.Cell, paths[one.Cell], one.JoinDate, one.ProbationEnd, one.BirthKnown, one.JoinKnown,
-                })),
-            new("member_rows", ["person", "organisation", "valid_from", "valid_to", "recorded_at", "cause", "state", "voting_from", "record"], [Int, Int, Day, Day, Long, Str, Str, Day, Str],
-                seed.Members().Select(row => new object?[]
-                {
-                    row.Person, row.Cell, row.ValidFrom, row.ValidTo, row.RecordedAt, row.Cause, row.Record.State, row.Record.VotingFrom, MemberJson.Write(row.Record),
-                })),
-            new("records", ["kind", "organisation", "unit_path", "valid_from", "recorded_at", "cause", "data"], [Str, Int, Str, Day, Long, Str, Str],
-                seed.Records.Select(one => new object?[] { one.Record.Kind, one.Organisation, paths[one.Organisation], one.Record.From, Instant.StartOf(one.Record.From), "seed", one.Record.Data.GetRawText() })),
-            new("records", ["kind", "person", "unit_path", "valid_from", "recorded_at", "cause", "data"], [Str, Int, Str, Day, Long, Str, Str],
-                seed.MemberRecords.Select(one => new object?[] { one.Record.Kind, one.Member.Id, paths[one.Member.Cell], one.Record.From, Instant.StartOf(one.Record.From), "seed", one.Record.Data.GetRawText() })),
-            new("accounts", ["user_name", "password_hash", "person", "enabled", "place"], [Str, Str, Int, Flag, Int],
-                seed.Accounts.Select((one, index) => new object?[] { AccountStore.Key(one.UserName), one.PasswordHash, one.Person, true, index + 1 })),
-        ], cancel);
+            [
+                new(
+                    "organisations",
+                    [
+                        "id",
+                        "code",
+                        "name",
+                        "name_en",
+                        "search",
+                        "area",
+                        "founded",
+                        "dissolved",
+                        "kind",
+                        "place",
+                        "symbol",
+                        "term_from",
+                        "term_name",
+                        "provisional_code",
+                        "successor",
+                    ],
+                    [Int, Str, Str, Str, Str, Str, Day, Day, Str, Str, Str, Day, Str, Flag, Int],
+                    seed.Organisations.Select(one =>
+                        new object?[]
+                        {
+                            one.Id,
+                            one.Code,
+                            one.Name,
+                            one.NameEn,
+                            Folded.Of($"{one.Name} {one.NameEn} {one.Code}"),
+                            one.Area,
+                            one.Founded,
+                            one.Dissolved,
+                            one.Kind,
+                            one.Place,
+                            one.Symbol,
+                            one.Term?.From,
+                            one.Term?.Name,
+                            one.ProvisionalCode,
+                            one.Successor,
+                        }
+                    )
+                ),
+                new(
+                    "organisation_parents",
+                    ["organisation", "valid_from", "valid_to", "parent"],
+                    [Int, Day, Day, Int],
+                    seed.Organisations.SelectMany(one =>
+                        one.Parents.Select(row => new object?[] { one.Id, row.From, row.To, row.Value })
+                    )
+                ),
+                new(
+                    "organisation_types",
+                    ["organisation", "valid_from", "valid_to", "type"],
+                    [Int, Day, Day, Str],
+                    seed.Organisations.SelectMany(one =>
+                        one.Types.Select(row => new object?[] { one.Id, row.From, row.To, row.Value })
+                    )
+                ),
+                new(
+                    "organisation_flags",
+                    ["organisation", "flag", "valid_from", "valid_to"],
+                    [Int, Str, Day, Day],
+                    seed.Organisations.SelectMany(one =>
+                        one.Flags.Select(row => new object?[] { one.Id, row.Value, row.From, row.To })
+                    )
+                ),
+                new(
+                    "positions",
+                    ["id", "person", "name", "organisation", "role", "valid_from", "valid_to"],
+                    [Int, Int, Str, Int, Str, Day, Day],
+                    seed.Positions.Select(one =>
+                        new object?[] { one.Id, one.Person, one.Name, one.Organisation, one.Role, one.From, one.To }
+                    )
+                ),
+                new(
+                    "absences",
+                    ["person", "first_day", "last_day", "substitute"],
+                    [Int, Day, Day, Int],
+                    seed.Absences.Select(one => new object?[] { one.Person, one.From, one.To, one.Substitute })
+                ),
+                new(
+                    "body_members",
+                    ["organisation", "body", "person", "name", "valid_from", "valid_to"],
+                    [Int, Str, Int, Str, Day, Day],
+                    seed.BodyMembers.Select(one =>
+                        new object?[] { one.Organisation, one.Body, one.Person, one.Name, one.From, one.To }
+                    )
+                ),
+                new(
+                    "persons",
+                    [
+                        "id",
+                        "name",
+                        "search",
+                        "sorted",
+                        "birth_date",
+                        "email",
+                        "state",
+                        "cell",
+                        "unit_path",
+                        "join_date",
+                        "probation_end",
+                        "birth_known",
+                        "join_known",
+                    ],
+                    [Int, Str, Str, Str, Day, Str, Str, Int, Str, Day, Day, Int, Int],
+                    Newest(seed.Members())
+                        .Select(one =>
+                            new object?[]
+                            {
+                                one.Id,
+                                one.Name,
+                                Folded.Of(one.Name),
+                                NameOrder.Of(one.Name),
+                                one.BirthDate,
+                                emails.GetValueOrDefault(one.Id),
+                                one.State,
+                                one.Cell,
+                                paths[one.Cell],
+                                one.JoinDate,
+                                one.ProbationEnd,
+                                one.BirthKnown,
+                                one.JoinKnown,
+                            }
+                        )
+                ),
+                new(
+                    "member_rows",
+                    [
+                        "person",
+                        "organisation",
+                        "valid_from",
+                        "valid_to",
+                        "recorded_at",
+                        "cause",
+                        "state",
+                        "voting_from",
+                        "record",
+                    ],
+                    [Int, Int, Day, Day, Long, Str, Str, Day, Str],
+                    seed.Members()
+                        .Select(row =>
+                            new object?[]
+                            {
+                                row.Person,
+                                row.Cell,
+                                row.ValidFrom,
+                                row.ValidTo,
+                                row.RecordedAt,
+                                row.Cause,
+                                row.Record.State,
+                                row.Record.VotingFrom,
+                                MemberJson.Write(row.Record),
+                            }
+                        )
+                ),
+                new(
+                    "records",
+                    ["kind", "organisation", "unit_path", "valid_from", "recorded_at", "cause", "data"],
+                    [Str, Int, Str, Day, Long, Str, Str],
+                    seed.Records.Select(one =>
+                        new object?[]
+                        {
+                            one.Record.Kind,
+                            one.Organisation,
+                            paths[one.Organisation],
+                            one.Record.From,
+                            Instant.StartOf(one.Record.From),
+                            "seed",
+                            one.Record.Data.GetRawText(),
+                        }
+                    )
+                ),
+                new(
+                    "records",
+                    ["kind", "person", "unit_path", "valid_from", "recorded_at", "cause", "data"],
+                    [Str, Int, Str, Day, Long, Str, Str],
+                    seed.MemberRecords.Select(one =>
+                        new object?[]
+                        {
+                            one.Record.Kind,
+                            one.Member.Id,
+                            paths[one.Member.Cell],
+                            one.Record.From,
+                            Instant.StartOf(one.Record.From),
+                            "seed",
+                            one.Record.Data.GetRawText(),
+                        }
+                    )
+                ),
+                new(
+                    "accounts",
+                    ["user_name", "password_hash", "person", "enabled", "place"],
+                    [Str, Str, Int, Flag, Int],
+                    seed.Accounts.Select(
+                        (one, index) =>
+                            new object?[]
+                            {
+                                AccountStore.Key(one.UserName),
+                                one.PasswordHash,
+                                one.Person,
+                                true,
+                                index + 1,
+                            }
+                    )
+                ),
+            ],
+            cancel
+        );
         await database.MeasureAsync(cancel);
         await database.WriteAsync([DefinitionStore.MoveVersion.With()], cancel);
         await register.RefreshAsync(cancel);
@@ -89,9 +277,11 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache register
         MemberRow? last = null;
         foreach (var row in rows)
         {
-            if (last is not null && last.Person != row.Person) yield return last.Record;
+            if (last is not null && last.Person != row.Person)
+                yield return last.Record;
             last = row;
         }
-        if (last is not null) yield return last.Record;
+        if (last is not null)
+            yield return last.Record;
     }
 }

@@ -16,33 +16,59 @@ public sealed class ListedMemberStore(IDatabase database)
 {
     /// <summary>So many people are read by one query.</summary>
     public const int MostAtOnce = ManyStatement.Most;
-    private static readonly ManyStatement Histories = new("select record, valid_from, valid_to, recorded_at, cause from member_rows where person in ($keys) order by person, id", Int);
-    private static readonly ManyStatement Cards = new($"select person, number from records where kind = '{RecordRow.Card}' and state is null and person in ($keys) order by id", Int);
-    private static readonly ManyStatement Emails = new("select id, email from persons where email is not null and id in ($keys)", Int);
+    private static readonly ManyStatement Histories = new(
+        "select record, valid_from, valid_to, recorded_at, cause from member_rows where person in ($keys) order by person, id",
+        Int
+    );
+    private static readonly ManyStatement Cards = new(
+        $"select person, number from records where kind = '{RecordRow.Card}' and state is null and person in ($keys) order by id",
+        Int
+    );
+    private static readonly ManyStatement Emails = new(
+        "select id, email from persons where email is not null and id in ($keys)",
+        Int
+    );
 
     /// <summary>In the order in which they are asked for; of whom nothing is known there is no row.</summary>
-    public async Task<ImmutableArray<ListedMemberRow>> OfAsync(IReadOnlyCollection<PersonId> people, DateOnly on, CancellationToken cancel)
+    public async Task<ImmutableArray<ListedMemberRow>> OfAsync(
+        IReadOnlyCollection<PersonId> people,
+        DateOnly on,
+        CancellationToken cancel
+    )
     {
         var records = new Dictionary<PersonId, MemberRecord>(people.Count);
-        var (cards, emails, history) = (new Dictionary<PersonId, string?>(), new Dictionary<PersonId, string>(), new List<MemberRow>());
-        Query[] queries =
-        [
-            .. Histories.Of(people, row =>
+        var (cards, emails, history) = (
+            new Dictionary<PersonId, string?>(),
+            new Dictionary<PersonId, string>(),
+            new List<MemberRow>()
+        );
+        Query[] queries = [.. Histories.Of(people, row =>
             {
                 var read = MemberJson.Read(row);
-                if (history.Count > 0 && history[0].Person != read.Person) Told();
+                if (history.Count > 0 && history[0].Person != read.Person)
+                    Told();
                 history.Add(read);
-            }),
-            .. Cards.Of(people, row => cards[row.Person(0)] = row.TextOrNull(1)), .. Emails.Of(people, row => emails[row.Person(0)] = row.Text(1)),
+            }), .. Cards.Of(people, row => cards[row.Person(0)] = row.TextOrNull(1)), .. Emails.Of(people, row => emails[row.Person(0)] = row.Text(1))];
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
+        if (history.Count > 0)
+            Told();
+        return
+        [
+            .. people
+                .Where(records.ContainsKey)
+                .Select(person => new ListedMemberRow(
+                    records[person],
+                    cards.GetValueOrDefault(person),
+                    emails.GetValueOrDefault(person)
+                )),
         ];
-        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
-        if (history.Count > 0) Told();
-        return [.. people.Where(records.ContainsKey).Select(person => new ListedMemberRow(records[person], cards.GetValueOrDefault(person), emails.GetValueOrDefault(person)))];
 
         // who begins later is told as he will be
         void Told()
         {
-            records[history[0].Person] = MemberHistory.AsOf(history, on, new Instant(long.MaxValue)) ?? history.MinBy(row => row.ValidFrom)!.Record;
+            records[history[0].Person] = MemberHistory.AsOf(history, on, new Instant(long.MaxValue))
+                ?? history.MinBy(row => row.ValidFrom)!.Record;
             history.Clear();
         }
     }

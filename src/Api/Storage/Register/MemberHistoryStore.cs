@@ -9,9 +9,17 @@ public sealed class MemberHistoryStore(IDatabase database)
 {
     private const int Page = 1_000;
 
-    private static readonly Statement ReadEnd = new($"select max(p.id) from (select id from persons where id > $1 order by id limit {Page}) p", Int);
+    private static readonly Statement ReadEnd = new(
+        $"select max(p.id) from (select id from persons where id > $1 order by id limit {Page}) p",
+        Int
+    );
+
     // where somebody was and as what: nothing else of him is looked at
-    private static readonly Statement ReadRows = new("select person, organisation, state, valid_from, valid_to, recorded_at, cause from member_rows where person > $1 and person <= $2 order by person, id", Int, Int);
+    private static readonly Statement ReadRows = new(
+        "select person, organisation, state, valid_from, valid_to, recorded_at, cause from member_rows where person > $1 and person <= $2 order by person, id",
+        Int,
+        Int
+    );
     private static readonly Statement ReadName = new("select name from persons where id = $1", Int);
 
     /// <summary>Gives each person's cells and states to <paramref name="look"/>. The list is used again for the next person.</summary>
@@ -22,21 +30,24 @@ public sealed class MemberHistoryStore(IDatabase database)
         while (await database.SingleAsync(ReadEnd.With(after), row => row.IntOrNull(0), cancel) is { } last)
         {
             await database.ReadAsync(cancel, new Query(ReadRows.With(after, last), row =>
-            {
-                if (history.Count > 0 && history[0].Person != row.Person(0)) EndPerson();
-                var record = new MemberRecord(row.Person(0), "", null, "", "", row.Text(2), row.Organisation(1));
-                history.Add(new(record, row.Day(3), row.DayOrNull(4), row.Instant(5), row.Text(6)));
-            }));
+                {
+                    if (history.Count > 0 && history[0].Person != row.Person(0))
+                        EndPerson();
+                    var record = new MemberRecord(row.Person(0), "", null, "", "", row.Text(2), row.Organisation(1));
+                    history.Add(new(record, row.Day(3), row.DayOrNull(4), row.Instant(5), row.Text(6)));
+                }));
             EndPerson();
             after = last;
         }
 
         void EndPerson()
         {
-            if (history.Count > 0) look(history);
+            if (history.Count > 0)
+                look(history);
             history.Clear();
         }
     }
 
-    public Task<string> NameAsync(PersonId person, CancellationToken cancel) => database.SingleAsync(ReadName.With(person), row => row.Text(0), cancel);
+    public Task<string> NameAsync(PersonId person, CancellationToken cancel) =>
+        database.SingleAsync(ReadName.With(person), row => row.Text(0), cancel);
 }

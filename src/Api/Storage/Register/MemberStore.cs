@@ -16,9 +16,25 @@ using Procedures.Votes;
 
 namespace Procedures.Api.Storage.Register;
 
-public sealed record MemberFilter(OrganisationId? Organisation = null, string? Query = null, string? State = null, string? Cursor = null, int Size = 50);
+public sealed record MemberFilter(
+    OrganisationId? Organisation = null,
+    string? Query = null,
+    string? State = null,
+    string? Cursor = null,
+    int Size = 50
+);
 
-public sealed record MemberListRow(PersonId Person, string Name, DateOnly? BirthDate, string State, OrganisationId Cell, DateOnly? JoinDate, DateOnly? ProbationEnd, KnownPart BirthKnown, KnownPart JoinKnown);
+public sealed record MemberListRow(
+    PersonId Person,
+    string Name,
+    DateOnly? BirthDate,
+    string State,
+    OrganisationId Cell,
+    DateOnly? JoinDate,
+    DateOnly? ProbationEnd,
+    KnownPart BirthKnown,
+    KnownPart JoinKnown
+);
 
 public sealed record MemberListing(ImmutableArray<MemberListRow> Items, string? Next);
 
@@ -29,32 +45,61 @@ public sealed record FoundMember(MemberRecord Record, ImmutableArray<MemberRow> 
 public sealed class MemberStore
 {
     private static readonly Statement CountByCell = new(
-        $"select cell, sum(case when state = '{MemberStates.Official}' then 1 else 0 end), sum(case when state = '{MemberStates.Probationary}' then 1 else 0 end) from persons where state in ('{MemberStates.Official}', '{MemberStates.Probationary}') group by cell");
+        $"select cell, sum(case when state = '{MemberStates.Official}' then 1 else 0 end), sum(case when state = '{MemberStates.Probationary}' then 1 else 0 end) from persons where state in ('{MemberStates.Official}', '{MemberStates.Probationary}') group by cell"
+    );
 
     private readonly IDatabase database;
     private readonly ReferenceDataCache register;
     private readonly CaseClock clock;
     private readonly SealedCursor cursors;
 
-    public MemberStore(IDatabase database, ReferenceDataCache register, CaseClock clock, IDataProtectionProvider? protection = null) => (this.database, this.register, this.clock, cursors) = (database, register, clock, new(protection));
+    public MemberStore(
+        IDatabase database,
+        ReferenceDataCache register,
+        CaseClock clock,
+        IDataProtectionProvider? protection = null
+    ) => (this.database, this.register, this.clock, cursors) = (database, register, clock, new(protection));
 
     /// <summary>Whether the register has come to count others in a cell's vote than were counted on its day.</summary>
-    public async Task<bool> HasBaseChangedAsync(OrganisationId cell, DateOnly on, IReadOnlyCollection<PersonId> counted, IReadOnlyCollection<PersonId> excluded, CancellationToken cancel = default)
+    public async Task<bool> HasBaseChangedAsync(
+        OrganisationId cell,
+        DateOnly on,
+        IReadOnlyCollection<PersonId> counted,
+        IReadOnlyCollection<PersonId> excluded,
+        CancellationToken cancel = default
+    )
     {
-        var roll = (ImmutableArray<RollMember>)(await new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now).LoadAsync(new RollFact(cell, on)))!;
-        return VoteBase.HasChanged(WhoCounts.By(register.Current.Rules.At("vote.base.cell", on, register.Current.Province)), counted, excluded, roll, on);
+        var roll =
+            (ImmutableArray<RollMember>)
+                (
+                    await new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now).LoadAsync(
+                        new RollFact(cell, on)
+                    )
+                )!;
+        return VoteBase.HasChanged(
+            WhoCounts.By(register.Current.Rules.At("vote.base.cell", on, register.Current.Province)),
+            counted,
+            excluded,
+            roll,
+            on
+        );
     }
 
     /// <summary>The day of an organisation's last congress, while nobody has ratified whom it elected; null: nobody waits for that.</summary>
     public async Task<DateOnly?> UnratifiedAsync(OrganisationId organisation, CancellationToken cancel = default)
     {
         DateOnly? since = null;
-        await database.ReadAsync(cancel, new Query(StepStatements.ReadRecordsOfPlace.With(organisation, RecordKinds.Congress), row =>
-        {
-            // the latest comes last
-            using var congress = JsonDocument.Parse(row.Text(3));
-            since = congress.RootElement.TryGetProperty("ratifiedOn", out _) ? null : Value.At(congress.RootElement, "heldOn").Day;
-        }));
+        await database.ReadAsync(
+            cancel,
+            new Query(StepStatements.ReadRecordsOfPlace.With(organisation, RecordKinds.Congress), row =>
+            {
+                // the latest comes last
+                using var congress = JsonDocument.Parse(row.Text(3));
+                since = congress.RootElement.TryGetProperty("ratifiedOn", out _)
+                    ? null
+                    : Value.At(congress.RootElement, "heldOn").Day;
+            })
+        );
         return since;
     }
 
@@ -62,11 +107,14 @@ public sealed class MemberStore
     public async Task<int?> SeatsAsync(OrganisationId organisation, CancellationToken cancel = default)
     {
         int? seats = null;
-        await database.ReadAsync(cancel, new Query(StepStatements.ReadRecordsOfPlace.With(organisation, RecordKinds.Congress), row =>
-        {
-            using var congress = JsonDocument.Parse(row.Text(3));
-            seats = Value.At(congress.RootElement, "seats").Whole;
-        }));
+        await database.ReadAsync(
+            cancel,
+            new Query(StepStatements.ReadRecordsOfPlace.With(organisation, RecordKinds.Congress), row =>
+            {
+                using var congress = JsonDocument.Parse(row.Text(3));
+                seats = Value.At(congress.RootElement, "seats").Whole;
+            })
+        );
         return seats;
     }
 
@@ -75,24 +123,54 @@ public sealed class MemberStore
     {
         await using var db = database.Open();
         var rows = Found(db, scope, filter);
-        if (cursors.Read(filter.Cursor, 2) is [var name, var number] && int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var shown))
+        if (
+            cursors.Read(filter.Cursor, 2) is [var name, var number]
+            && int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var shown)
+        )
         {
             var last = new PersonId(shown);
 #pragma warning disable CA1309 // becomes SQL, where the column's collation compares byte by byte
-            rows = rows.Where(row => string.Compare(row.Sorted, name) >= 0 && (string.Compare(row.Sorted, name) > 0 || row.Id.CompareTo(last) > 0));
+            rows = rows.Where(row =>
+                string.Compare(row.Sorted, name) >= 0
+                && (string.Compare(row.Sorted, name) > 0 || row.Id.CompareTo(last) > 0)
+            );
 #pragma warning restore CA1309
         }
         var size = Cursor.Size(filter.Size);
-        var page = await rows.OrderBy(row => row.Sorted).ThenBy(row => row.Id).Take(size + 1)
-            .Select(row => new { row.Sorted, Shown = new MemberListRow(row.Id, row.Name, row.BirthDate, row.State, row.Cell, row.JoinDate, row.ProbationEnd, row.BirthKnown, row.JoinKnown) }).ToListAsync(cancel);
-        return new([.. page.Take(size).Select(row => row.Shown)], page.Count > size ? cursors.Write(page[size - 1].Sorted, page[size - 1].Shown.Person) : null);
+        var page = await rows.OrderBy(row => row.Sorted)
+            .ThenBy(row => row.Id)
+            .Take(size + 1)
+            .Select(row => new
+            {
+                row.Sorted,
+                Shown = new MemberListRow(
+                    row.Id,
+                    row.Name,
+                    row.BirthDate,
+                    row.State,
+                    row.Cell,
+                    row.JoinDate,
+                    row.ProbationEnd,
+                    row.BirthKnown,
+                    row.JoinKnown
+                ),
+            })
+            .ToListAsync(cancel);
+        return new(
+            [.. page.Take(size).Select(row => row.Shown)],
+            page.Count > size ? cursors.Write(page[size - 1].Sorted, page[size - 1].Shown.Person) : null
+        );
     }
 
     /// <summary>All whom a filter finds, in the order of the list.</summary>
     public async Task<PersonId[]> AllAsync(ReadScope scope, MemberFilter filter, CancellationToken cancel = default)
     {
         await using var db = database.Open();
-        return await Found(db, scope, filter).OrderBy(row => row.Sorted).ThenBy(row => row.Id).Select(row => row.Id).ToArrayAsync(cancel);
+        return await Found(db, scope, filter)
+            .OrderBy(row => row.Sorted)
+            .ThenBy(row => row.Id)
+            .Select(row => row.Id)
+            .ToArrayAsync(cancel);
     }
 
     /// <summary>How many a filter finds.</summary>
@@ -108,14 +186,20 @@ public sealed class MemberStore
         if (filter.Organisation is { } organisation)
         {
             var directory = register.Current.Directory;
-            rows = directory.Find(organisation) is null ? rows.Where(_ => false) : rows.Where(Gate.Within<PersonRow>(directory.PathAt(organisation, clock.Today), row => row.UnitPath));
+            rows = directory.Find(organisation) is null
+                ? rows.Where(_ => false)
+                : rows.Where(Gate.Within<PersonRow>(directory.PathAt(organisation, clock.Today), row => row.UnitPath));
         }
         rows = filter.State switch
         {
             null => rows.Where(row => row.State == MemberStates.Official || row.State == MemberStates.Probationary),
             // an expulsion shows in no list of those who are told of no sanction: for them he is one of those on no list
-            MemberStates.Expelled when !scope.IsHost && ToldOf(scope) is var told => rows.Where(row => row.State == MemberStates.Expelled && told.Contains(row.Cell)),
-            MemberStates.Out when !scope.IsHost && ToldOf(scope) is var told => rows.Where(row => row.State == MemberStates.Out || (row.State == MemberStates.Expelled && !told.Contains(row.Cell))),
+            MemberStates.Expelled when !scope.IsHost && ToldOf(scope) is var told => rows.Where(row =>
+                row.State == MemberStates.Expelled && told.Contains(row.Cell)
+            ),
+            MemberStates.Out when !scope.IsHost && ToldOf(scope) is var told => rows.Where(row =>
+                row.State == MemberStates.Out || (row.State == MemberStates.Expelled && !told.Contains(row.Cell))
+            ),
             var state => rows.Where(row => row.State == state),
         };
         return rows.Matching(filter.Query, row => row.Search);
@@ -125,25 +209,53 @@ public sealed class MemberStore
     private OrganisationId[] ToldOf(ReadScope scope)
     {
         var (directory, today) = (register.Current.Directory, clock.Today);
-        return [.. directory.All.Select(one => one.Id).Where(id => SanctionRights.Of(id, scope.Person, directory, today) != SanctionsTold.Nothing)];
+        return
+        [
+            .. directory
+                .All.Select(one => one.Id)
+                .Where(id => SanctionRights.Of(id, scope.Person, directory, today) != SanctionsTold.Nothing),
+        ];
     }
 
     /// <summary>The causes, among those of a history, that are restricted cases outside whose circle he stands.</summary>
-    public async Task<HashSet<string>> RestrictedAsync(ReadScope scope, IReadOnlyCollection<MemberRow> history, CancellationToken cancel = default)
+    public async Task<HashSet<string>> RestrictedAsync(
+        ReadScope scope,
+        IReadOnlyCollection<MemberRow> history,
+        CancellationToken cancel = default
+    )
     {
-        var causes = history.Select(row => row.Cause).Distinct().Select(cause => (Cause: cause, Case: RegisterRows.CaseOf(cause))).Where(one => one.Case is not null).ToLookup(one => one.Case!.Value, one => one.Cause);
-        if (causes.Count == 0 || scope.IsHost) return [];
+        var causes = history
+            .Select(row => row.Cause)
+            .Distinct()
+            .Select(cause => (Cause: cause, Case: RegisterRows.CaseOf(cause)))
+            .Where(one => one.Case is not null)
+            .ToLookup(one => one.Case!.Value, one => one.Cause);
+        if (causes.Count == 0 || scope.IsHost)
+            return [];
         CaseId[] ids = [.. causes.Select(of => of.Key)];
         await using var db = database.Open();
         var known = Gate.Circle(db, scope);
-        return [.. (await db.CasesVisibleTo(ReadScope.ForSystem).Where(row => ids.Contains(row.Id) && row.Class >= NeedToKnow.From && !known.Contains(row.Id)).Select(row => row.Id).ToListAsync(cancel)).SelectMany(id => causes[id])];
+        return
+        [
+            .. (
+                await db.CasesVisibleTo(ReadScope.ForSystem)
+                    .Where(row => ids.Contains(row.Id) && row.Class >= NeedToKnow.From && !known.Contains(row.Id))
+                    .Select(row => row.Id)
+                    .ToListAsync(cancel)
+            ).SelectMany(id => causes[id]),
+        ];
     }
 
     /// <summary>How many members each cell counts today.</summary>
-    public async Task<ImmutableArray<(OrganisationId Cell, int Official, int Probationary)>> CountsAsync(CancellationToken cancel = default)
+    public async Task<ImmutableArray<(OrganisationId Cell, int Official, int Probationary)>> CountsAsync(
+        CancellationToken cancel = default
+    )
     {
         var counts = ImmutableArray.CreateBuilder<(OrganisationId, int, int)>();
-        await database.ReadAsync(cancel, new Query(CountByCell.With(), row => counts.Add((row.Organisation(0), row.Int(1), row.Int(2)))));
+        await database.ReadAsync(
+            cancel,
+            new Query(CountByCell.With(), row => counts.Add((row.Organisation(0), row.Int(1), row.Int(2))))
+        );
         return counts.ToImmutable();
     }
 
@@ -151,17 +263,25 @@ public sealed class MemberStore
     public async Task<int> CountAsync(OrganisationId organisation, CancellationToken cancel = default)
     {
         var directory = register.Current.Directory;
-        if (directory.Find(organisation) is null) return 0;
+        if (directory.Find(organisation) is null)
+            return 0;
         await using var db = database.Open();
-        return await db.Persons.Where(Gate.Within<PersonRow>(directory.PathAt(organisation, clock.Today), row => row.UnitPath))
+        return await db
+            .Persons.Where(Gate.Within<PersonRow>(directory.PathAt(organisation, clock.Today), row => row.UnitPath))
             .CountAsync(row => row.State == MemberStates.Official || row.State == MemberStates.Probationary, cancel);
     }
 
     /// <summary>Null for a person of whom nothing is known on that day, or outside these units.</summary>
-    public async Task<FoundMember?> FindAsync(ReadScope scope, PersonId person, DateOnly on, CancellationToken cancel = default)
+    public async Task<FoundMember?> FindAsync(
+        ReadScope scope,
+        PersonId person,
+        DateOnly on,
+        CancellationToken cancel = default
+    )
     {
         var history = await HistoryAsync(person, cancel);
-        if (MemberHistory.AsOf(history, on, clock.Now) is not { } record) return null;
+        if (MemberHistory.AsOf(history, on, clock.Now) is not { } record)
+            return null;
         var directory = register.Current.Directory;
         var path = directory.Find(record.Cell) is null ? "/" : directory.PathAt(record.Cell, on);
         return scope.IsHost || scope.Covers(path) ? new FoundMember(record, [.. history]) : null;
@@ -169,24 +289,58 @@ public sealed class MemberStore
 
     /// <summary>The names of these people, for a paper that names them: whoever may see the paper may read its names.</summary>
     /// <param name="knownAt">as they were known then: a later correction changes no signed paper; null: today's</param>
-    public async Task<IReadOnlyDictionary<PersonId, string>> NamesAsync(IReadOnlyCollection<PersonId> people, Instant? knownAt = null, CancellationToken cancel = default)
+    public async Task<IReadOnlyDictionary<PersonId, string>> NamesAsync(
+        IReadOnlyCollection<PersonId> people,
+        Instant? knownAt = null,
+        CancellationToken cancel = default
+    )
     {
-        if (people.Count == 0) return ImmutableDictionary<PersonId, string>.Empty;
+        if (people.Count == 0)
+            return ImmutableDictionary<PersonId, string>.Empty;
         await using var db = database.Open();
-        var names = await db.Persons.Where(row => people.Contains(row.Id)).Select(row => new { row.Id, row.Name }).ToDictionaryAsync(row => row.Id, row => row.Name, cancel);
-        if (knownAt is not { } then) return names;
-        var rows = await db.MemberRows.Where(row => people.Contains(row.Person)).OrderBy(row => row.Id).Select(row => new { row.Person, row.RecordedAt, row.Record }).ToListAsync(cancel);
-        foreach (var row in rows.Where(row => row.RecordedAt <= then)) names[row.Person] = MemberJson.Read(row.Record).Name;
+        var names = await db
+            .Persons.Where(row => people.Contains(row.Id))
+            .Select(row => new { row.Id, row.Name })
+            .ToDictionaryAsync(row => row.Id, row => row.Name, cancel);
+        if (knownAt is not { } then)
+            return names;
+        var rows = await db
+            .MemberRows.Where(row => people.Contains(row.Person))
+            .OrderBy(row => row.Id)
+            .Select(row => new
+            {
+                row.Person,
+                row.RecordedAt,
+                row.Record,
+            })
+            .ToListAsync(cancel);
+        foreach (var row in rows.Where(row => row.RecordedAt <= then))
+            names[row.Person] = MemberJson.Read(row.Record).Name;
         return names;
     }
 
     /// <summary>The names of those of them whom the reader could look up himself.</summary>
-    public async Task<IReadOnlyDictionary<PersonId, string>> NamesAsync(ReadScope scope, IReadOnlyCollection<PersonId> people, CancellationToken cancel = default)
+    public async Task<IReadOnlyDictionary<PersonId, string>> NamesAsync(
+        ReadScope scope,
+        IReadOnlyCollection<PersonId> people,
+        CancellationToken cancel = default
+    )
     {
-        if (people.Count == 0) return ImmutableDictionary<PersonId, string>.Empty;
+        if (people.Count == 0)
+            return ImmutableDictionary<PersonId, string>.Empty;
         await using var db = database.Open();
-        var found = await db.Persons.Where(row => people.Contains(row.Id)).Select(row => new { row.Id, row.Name, row.UnitPath }).ToListAsync(cancel);
-        return found.Where(row => scope.IsHost || scope.Covers(row.UnitPath)).ToDictionary(row => row.Id, row => row.Name);
+        var found = await db
+            .Persons.Where(row => people.Contains(row.Id))
+            .Select(row => new
+            {
+                row.Id,
+                row.Name,
+                row.UnitPath,
+            })
+            .ToListAsync(cancel);
+        return found
+            .Where(row => scope.IsHost || scope.Covers(row.UnitPath))
+            .ToDictionary(row => row.Id, row => row.Name);
     }
 
     private async Task<List<MemberRow>> HistoryAsync(PersonId person, CancellationToken cancel) =>

@@ -12,22 +12,85 @@ internal static class OrganisationRows
         insert into organisations (id, code, name, name_en, search, area, founded, dissolved, kind, place, symbol, term_from, term_name, provisional_code, successor)
         values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)
         on conflict (id) do update set code = $2, name = $3, name_en = $4, search = $5, area = $6, founded = $7, dissolved = $8, kind = $9, place = $10, symbol = $11, term_from = $12, term_name = $13, provisional_code = $14, successor = $15
-        """, Int, Str, Str, Str, Str, Str, Day, Day, Str, Str, Str, Day, Str, Flag, Int);
-    private static readonly Statement PutName = new("insert into organisation_names (organisation, until, name, name_en, place) values ($1, $2, $3, $4, $5) on conflict (organisation, until) do nothing", Int, Long, Str, Str, Str);
-    private static readonly Statement DropParents = new("delete from organisation_parents where organisation = $1", Int);
+        """,
+        Int,
+        Str,
+        Str,
+        Str,
+        Str,
+        Str,
+        Day,
+        Day,
+        Str,
+        Str,
+        Str,
+        Day,
+        Str,
+        Flag,
+        Int
+    );
+    private static readonly Statement PutName = new(
+        "insert into organisation_names (organisation, until, name, name_en, place) values ($1, $2, $3, $4, $5) on conflict (organisation, until) do nothing",
+        Int,
+        Long,
+        Str,
+        Str,
+        Str
+    );
+    private static readonly Statement DropParents = new(
+        "delete from organisation_parents where organisation = $1",
+        Int
+    );
     private static readonly Statement DropTypes = new("delete from organisation_types where organisation = $1", Int);
     private static readonly Statement DropFlags = new("delete from organisation_flags where organisation = $1", Int);
-    private static readonly Statement AddParent = new("insert into organisation_parents (organisation, valid_from, valid_to, parent) values ($1, $2, $3, $4)", Int, Day, Day, Int);
-    private static readonly Statement AddType = new("insert into organisation_types (organisation, valid_from, valid_to, type) values ($1, $2, $3, $4)", Int, Day, Day, Str);
-    private static readonly Statement AddFlag = new("insert into organisation_flags (organisation, flag, valid_from, valid_to) values ($1, $2, $3, $4)", Int, Str, Day, Day);
+    private static readonly Statement AddParent = new(
+        "insert into organisation_parents (organisation, valid_from, valid_to, parent) values ($1, $2, $3, $4)",
+        Int,
+        Day,
+        Day,
+        Int
+    );
+    private static readonly Statement AddType = new(
+        "insert into organisation_types (organisation, valid_from, valid_to, type) values ($1, $2, $3, $4)",
+        Int,
+        Day,
+        Day,
+        Str
+    );
+    private static readonly Statement AddFlag = new(
+        "insert into organisation_flags (organisation, flag, valid_from, valid_to) values ($1, $2, $3, $4)",
+        Int,
+        Str,
+        Day,
+        Day
+    );
 
     /// <summary>Writes it as it is now, new or known; the dated rows are written whole.</summary>
     public static IEnumerable<Call> Of(Organisation one) =>
-    [
-        Put.With(one.Id, one.Code, one.Name, one.NameEn, Folded.Of($"{one.Name} {one.NameEn} {one.Code}"), one.Area, one.Founded, one.Dissolved, one.Kind, one.Place, one.Symbol, one.Term?.From, one.Term?.Name, one.ProvisionalCode, one.Successor),
-        .. one.FormerNames.Select(name => PutName.With(one.Id, name.Until, name.Name, name.NameEn, name.Place)),
-        DropParents.With(one.Id), .. one.Parents.Select(row => AddParent.With(one.Id, row.From, row.To, row.Value)),
-        DropTypes.With(one.Id), .. one.Types.Select(row => AddType.With(one.Id, row.From, row.To, row.Value)),
-        DropFlags.With(one.Id), .. one.Flags.Select(row => AddFlag.With(one.Id, row.Value, row.From, row.To)),
-    ];
+        [
+            Put.With(
+                one.Id,
+                one.Code,
+                one.Name,
+                one.NameEn,
+                Folded.Of($"{one.Name} {one.NameEn} {one.Code}"),
+                one.Area,
+                one.Founded,
+                one.Dissolved,
+                one.Kind,
+                one.Place,
+                one.Symbol,
+                one.Term?.From,
+                one.Term?.Name,
+                one.ProvisionalCode,
+                one.Successor
+            ),
+            .. one.FormerNames.Select(name => PutName.With(one.Id, name.Until, name.Name, name.NameEn, name.Place)),
+            DropParents.With(one.Id),
+            .. one.Parents.Select(row => AddParent.With(one.Id, row.From, row.To, row.Value)),
+            DropTypes.With(one.Id),
+            .. one.Types.Select(row => AddType.With(one.Id, row.From, row.To, row.Value)),
+            DropFlags.With(one.Id),
+            .. one.Flags.Select(row => AddFlag.With(one.Id, row.Value, row.From, row.To)),
+        ];
 }

@@ -10,9 +10,21 @@ namespace Procedures.Api.Storage.Register;
 public sealed class OrganisationStore(IDatabase database)
 {
     /// <summary>The ids of the first that fit, in the order of their codes: the tree from above.</summary>
-    public async Task<ImmutableArray<OrganisationId>> SearchAsync(string query, int limit = 50, CancellationToken cancel = default)
+    public async Task<ImmutableArray<OrganisationId>> SearchAsync(
+        string query,
+        int limit = 50,
+        CancellationToken cancel = default
+    )
     {
         await using var db = database.Open();
-        return [.. await db.Organisations.Matching(query, row => row.Search).OrderBy(row => row.Code).Take(Cursor.Size(limit)).Select(row => row.Id).ToListAsync(cancel)];
+        return
+        [
+            .. await db
+                .Organisations.Matching(query, row => row.Search)
+                .OrderBy(row => row.Code)
+                .Take(Cursor.Size(limit))
+                .Select(row => row.Id)
+                .ToListAsync(cancel),
+        ];
     }
 }

@@ -8,35 +8,85 @@ namespace Procedures.Api.Storage.Register;
 
 /// <summary>A correction of the register that somebody has proposed.</summary>
 /// <param name="State">open, accepted or declined</param>
-public sealed record StoredProposal(long Id, PersonId Person, string Name, OrganisationId Cell, string Words, EditMember Act, PersonId By, string ByName, Instant At, string State, string? AnsweredBy, string? Answer);
+public sealed record StoredProposal(
+    long Id,
+    PersonId Person,
+    string Name,
+    OrganisationId Cell,
+    string Words,
+    EditMember Act,
+    PersonId By,
+    string ByName,
+    Instant At,
+    string State,
+    string? AnsweredBy,
+    string? Answer
+);
 
 public sealed class ProposalStore(IDatabase database)
 {
-    private const string Columns = "select r.id, r.person, p.name, r.organisation, r.words, r.act, r.proposed_by, r.proposed_by_name, r.at, r.state, r.answered_by_name, r.answer from proposals r join persons p on p.id = r.person";
+    private const string Columns =
+        "select r.id, r.person, p.name, r.organisation, r.words, r.act, r.proposed_by, r.proposed_by_name, r.at, r.state, r.answered_by_name, r.answer from proposals r join persons p on p.id = r.person";
 
     // asked for twice it waits once
     private static readonly Statement Add = new(
         """
         insert into proposals (at, proposed_by, proposed_by_name, person, organisation, act, words, state) select $1, $2, $3, $4, $5, $6, $7, 'open'
         where not exists (select 1 from proposals where person = $4 and organisation = $5 and words = $7 and state = 'open')
-        """, Long, Int, Str, Int, Int, Str, Str);
+        """,
+        Long,
+        Int,
+        Str,
+        Int,
+        Int,
+        Str,
+        Str
+    );
     private static readonly Statement Open = new($"{Columns} where r.state = 'open' order by r.id");
-    private static readonly Statement About = new($"{Columns} where r.person = $1 and (r.state = 'open' or r.proposed_by = $2) order by r.id desc limit 10", Int, Int);
+    private static readonly Statement About = new(
+        $"{Columns} where r.person = $1 and (r.state = 'open' or r.proposed_by = $2) order by r.id desc limit 10",
+        Int,
+        Int
+    );
     private static readonly Statement One = new("select act, organisation from proposals where id = $1", Long);
-    private static readonly Statement HasAnswer = new("select 1 from proposals where id = $1 and state <> 'open'", Long);
-    private static readonly Statement Answer = new("update proposals set state = $2, answered_at = $3, answered_by = $4, answered_by_name = $5, answer = $6 where id = $1 and state = 'open'", Long, Str, Long, Int, Str, Str);
+    private static readonly Statement HasAnswer = new(
+        "select 1 from proposals where id = $1 and state <> 'open'",
+        Long
+    );
+    private static readonly Statement Answer = new(
+        "update proposals set state = $2, answered_at = $3, answered_by = $4, answered_by_name = $5, answer = $6 where id = $1 and state = 'open'",
+        Long,
+        Str,
+        Long,
+        Int,
+        Str,
+        Str
+    );
 
     public Task AddAsync(EditMember act, string words, PersonId by, string byName, Instant now) =>
-        database.WriteAsync([Add.With(now, by, byName, act.Person, act.Seen.Cell, JsonSerializer.Serialize<RegisterAct>(act, CaseJson.Options), words)]);
+        database.WriteAsync([
+            Add.With(
+                now,
+                by,
+                byName,
+                act.Person,
+                act.Seen.Cell,
+                JsonSerializer.Serialize<RegisterAct>(act, CaseJson.Options),
+                words
+            ),
+        ]);
 
     /// <summary>The oldest first.</summary>
     public Task<List<StoredProposal>> OpenAsync() => database.ListAsync(Open.With(), Read);
 
     /// <summary>The latest ones about a person that are open, or that somebody has proposed.</summary>
-    public Task<List<StoredProposal>> AboutAsync(PersonId person, PersonId proposedBy) => database.ListAsync(About.With(person, proposedBy), Read);
+    public Task<List<StoredProposal>> AboutAsync(PersonId person, PersonId proposedBy) =>
+        database.ListAsync(About.With(person, proposedBy), Read);
 
     public async Task<(EditMember Act, OrganisationId Cell)?> FindAsync(long proposal) =>
-        await database.ListAsync(One.With(proposal), row => (ActOf(row.Text(0)), row.Organisation(1))) is [var found] ? found : null;
+        await database.ListAsync(One.With(proposal), row => (ActOf(row.Text(0)), row.Organisation(1))) is [var found]
+            ? found
+            : null;
 
     /// <returns>false when somebody has answered it already</returns>
     public async Task<bool> DeclineAsync(long proposal, string? reason, PersonId by, string byName, Instant now) =>
@@ -44,10 +94,25 @@ public sealed class ProposalStore(IDatabase database)
 
     public static Query ReadingAnswer(long proposal, Action answered) => new(HasAnswer.With(proposal), _ => answered());
 
-    public static Call Accepting(long proposal, PersonId by, string byName, Instant now) => Answer.With(proposal, "accepted", now, by, byName, null);
+    public static Call Accepting(long proposal, PersonId by, string byName, Instant now) =>
+        Answer.With(proposal, "accepted", now, by, byName, null);
 
-    private static StoredProposal Read(Row row) => new(
-        row.Long(0), row.Person(1), row.Text(2), row.Organisation(3), row.Text(4), ActOf(row.Text(5)), row.Person(6), row.Text(7), row.Instant(8), row.Text(9), row.TextOrNull(10), row.TextOrNull(11));
+    private static StoredProposal Read(Row row) =>
+        new(
+            row.Long(0),
+            row.Person(1),
+            row.Text(2),
+            row.Organisation(3),
+            row.Text(4),
+            ActOf(row.Text(5)),
+            row.Person(6),
+            row.Text(7),
+            row.Instant(8),
+            row.Text(9),
+            row.TextOrNull(10),
+            row.TextOrNull(11)
+        );
 
-    private static EditMember ActOf(string json) => (EditMember)JsonSerializer.Deserialize<RegisterAct>(json, CaseJson.Options)!;
+    private static EditMember ActOf(string json) =>
+        (EditMember)JsonSerializer.Deserialize<RegisterAct>(json, CaseJson.Options)!;
 }

@@ -17,22 +17,45 @@ public readonly record struct OrganisationContents(int Members, int Others, int 
 public sealed class RegisterEditStore(IDatabase database)
 {
     // what a campaign has opened for everybody follows the register
-    private static readonly Statement OpenCaseOf = new($"select number from {CaseRows.ForAnybody} c where subject_person = $1 and parent is null and status in ('running', 'suspended') order by opened_at limit 1", Int);
-    // of need-to-know cases nobody is told a number
-    private static readonly Statement OpenCasesAt = new($"select count(*), coalesce(sum(case when {ByClass.Open} then 1 else 0 end), 0) from {CaseRows.ForSystem} where organisation = $1 and status in ('running', 'suspended')", Int);
-    private static readonly Statement SameName = new("select id, name, birth_date, birth_known, state from persons where search = $1 order by id", Str);
-    private static readonly Statement MembersBelow = new("select count(*) from persons where unit_path >= $1 and unit_path < $2 and state in ('official', 'probationary')", Str, Str);
+    private static readonly Statement OpenCaseOf = new(
+        $"select number from {CaseRows.ForAnybody} c where subject_person = $1 and parent is null and status in ('running', 'suspended') order by opened_at limit 1",
+        Int
+    );
 
-    public Task<int> CountMembersAsync(string path) => database.SingleAsync(MembersBelow.With(path, SubCaseStore.EndOf(path)), row => (int)row.Long(0));
+    // of need-to-know cases nobody is told a number
+    private static readonly Statement OpenCasesAt = new(
+        $"select count(*), coalesce(sum(case when {ByClass.Open} then 1 else 0 end), 0) from {CaseRows.ForSystem} where organisation = $1 and status in ('running', 'suspended')",
+        Int
+    );
+    private static readonly Statement SameName = new(
+        "select id, name, birth_date, birth_known, state from persons where search = $1 order by id",
+        Str
+    );
+    private static readonly Statement MembersBelow = new(
+        "select count(*) from persons where unit_path >= $1 and unit_path < $2 and state in ('official', 'probationary')",
+        Str,
+        Str
+    );
+
+    public Task<int> CountMembersAsync(string path) =>
+        database.SingleAsync(MembersBelow.With(path, SubCaseStore.EndOf(path)), row => (int)row.Long(0));
 
     /// <summary>Those of the register who have this name and were born on this day.</summary>
-    public static async Task<List<(PersonId Id, string State)>> FindSameAsync(ITransaction transaction, string name, KnownDay born)
+    public static async Task<List<(PersonId Id, string State)>> FindSameAsync(
+        ITransaction transaction,
+        string name,
+        KnownDay born
+    )
     {
         var same = new List<(PersonId, string)>();
         await transaction.ReadAsync(new Query(SameName.With(Folded.Of(name)), row =>
-        {
-            if (row.DayOrNull(2) is { } first && MemberActs.IsSame(name, born, row.Text(1), new KnownDay(first, (KnownPart)row.Int(3)))) same.Add((row.Person(0), row.Text(4)));
-        }));
+            {
+                if (
+                    row.DayOrNull(2) is { } first
+                    && MemberActs.IsSame(name, born, row.Text(1), new KnownDay(first, (KnownPart)row.Int(3)))
+                )
+                    same.Add((row.Person(0), row.Text(4)));
+            }));
         return same;
     }
 
@@ -45,9 +68,17 @@ public sealed class RegisterEditStore(IDatabase database)
         (await transaction.ListAsync(StepStatements.ReadRestricted.With(person), _ => true)).Count > 0;
 
     public static async Task<PersonId> TakePersonIdAsync(ITransaction transaction) =>
-        (await transaction.ListAsync(StepStatements.TakePersonId.With(), row => new PersonId(int.Parse(row.Text(0), CultureInfo.InvariantCulture)))).Single();
+        (
+            await transaction.ListAsync(StepStatements.TakePersonId.With(), row => new PersonId(
+                int.Parse(row.Text(0), CultureInfo.InvariantCulture)
+            ))
+        ).Single();
 
-    public static async Task<OrganisationContents> ContentsAsync(ITransaction transaction, OrganisationId organisation, DateOnly on)
+    public static async Task<OrganisationContents> ContentsAsync(
+        ITransaction transaction,
+        OrganisationId organisation,
+        DateOnly on
+    )
     {
         var (members, others, open, visible) = (0, 0, 0, 0);
         await transaction.ReadAsync(
@@ -55,9 +86,12 @@ public sealed class RegisterEditStore(IDatabase database)
             new(StepStatements.ReadRoll.With(organisation, on), row =>
             {
                 var person = MemberJson.Read(row.Text(0));
-                if (person.IsMember) members++;
-                else if (person.State is MemberStates.Applicant or MemberStates.Sympathiser) others++;
-            }));
+                if (person.IsMember)
+                    members++;
+                else if (person.State is MemberStates.Applicant or MemberStates.Sympathiser)
+                    others++;
+            })
+        );
         return new(members, others, open, visible);
     }
 }

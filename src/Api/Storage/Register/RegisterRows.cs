@@ -15,77 +15,175 @@ public static class RegisterRows
         values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)
         on conflict (id) do update set code = $2, name = $3, name_en = $4, search = $5, area = $6, founded = $7, dissolved = $8, kind = $9, place = $10, symbol = $11, term_from = $12, term_name = $13,
         provisional_code = $14, successor = $15
-        """, Int, Str, Str, Str, Str, Str, Day, Day, Str, Str, Str, Day, Str, Flag, Int);
+        """,
+        Int,
+        Str,
+        Str,
+        Str,
+        Str,
+        Str,
+        Day,
+        Day,
+        Str,
+        Str,
+        Str,
+        Day,
+        Str,
+        Flag,
+        Int
+    );
     private static readonly Statement PutParent = new(
-        "insert into organisation_parents (organisation, valid_from, valid_to, parent) values ($1, $2, $3, $4) on conflict (organisation, valid_from) do update set valid_to = $3, parent = $4", Int, Day, Day, Int);
+        "insert into organisation_parents (organisation, valid_from, valid_to, parent) values ($1, $2, $3, $4) on conflict (organisation, valid_from) do update set valid_to = $3, parent = $4",
+        Int,
+        Day,
+        Day,
+        Int
+    );
     private static readonly Statement PutType = new(
-        "insert into organisation_types (organisation, valid_from, valid_to, type) values ($1, $2, $3, $4) on conflict (organisation, valid_from) do update set valid_to = $3, type = $4", Int, Day, Day, Str);
+        "insert into organisation_types (organisation, valid_from, valid_to, type) values ($1, $2, $3, $4) on conflict (organisation, valid_from) do update set valid_to = $3, type = $4",
+        Int,
+        Day,
+        Day,
+        Str
+    );
     private static readonly Statement PutFlag = new(
-        "insert into organisation_flags (organisation, flag, valid_from, valid_to) values ($1, $2, $3, $4) on conflict (organisation, flag, valid_from) do update set valid_to = $4", Int, Str, Day, Day);
+        "insert into organisation_flags (organisation, flag, valid_from, valid_to) values ($1, $2, $3, $4) on conflict (organisation, flag, valid_from) do update set valid_to = $4",
+        Int,
+        Str,
+        Day,
+        Day
+    );
     private static readonly Statement PutName = new(
-        "insert into organisation_names (organisation, until, name, name_en, place) values ($1, $2, $3, $4, $5) on conflict (organisation, until) do nothing", Int, Long, Str, Str, Str);
+        "insert into organisation_names (organisation, until, name, name_en, place) values ($1, $2, $3, $4, $5) on conflict (organisation, until) do nothing",
+        Int,
+        Long,
+        Str,
+        Str,
+        Str
+    );
     private static readonly Statement PutPosition = new(
         """
         insert into positions (id, person, name, organisation, role, valid_from, valid_to) values ($1, $2, $3, $4, $5, $6, $7)
         on conflict (id) do update set valid_to = $7
-        """, Int, Int, Str, Int, Str, Day, Day);
+        """,
+        Int,
+        Int,
+        Str,
+        Int,
+        Str,
+        Day,
+        Day
+    );
     private static readonly Statement RenameHolder = new("update positions set name = $2 where person = $1", Int, Str);
     private static readonly Statement RenameSeat = new("update body_members set name = $2 where person = $1", Int, Str);
 
     private static readonly Statement[] MovePaths =
     [
         .. from table in new[] { "cases", "work_items", "deadlines", "persons" }
-           select new Statement($"update {table} set unit_path = $3 || substr(unit_path, $4) where unit_path >= $1 and unit_path < $2", Str, Str, Str, Int),
+        select new Statement(
+            $"update {table} set unit_path = $3 || substr(unit_path, $4) where unit_path >= $1 and unit_path < $2",
+            Str,
+            Str,
+            Str,
+            Int
+        ),
     ];
 
     public static IEnumerable<Call> Of(Organisation one) =>
-    [
-        PutOrganisation.With(one.Id, one.Code, one.Name, one.NameEn, Folded.Of($"{one.Name} {one.NameEn} {one.Code}"), one.Area, one.Founded, one.Dissolved, one.Kind, one.Place, one.Symbol,
-            one.Term?.From, one.Term?.Name, one.ProvisionalCode, one.Successor),
-        .. one.Parents.Select(row => PutParent.With(one.Id, row.From, row.To, row.Value)),
-        .. one.Types.Select(row => PutType.With(one.Id, row.From, row.To, row.Value)),
-        .. one.Flags.Select(row => PutFlag.With(one.Id, row.Value, row.From, row.To)),
-        .. one.FormerNames.Select(row => PutName.With(one.Id, row.Until, row.Name, row.NameEn, row.Place)),
-    ];
+        [
+            PutOrganisation.With(
+                one.Id,
+                one.Code,
+                one.Name,
+                one.NameEn,
+                Folded.Of($"{one.Name} {one.NameEn} {one.Code}"),
+                one.Area,
+                one.Founded,
+                one.Dissolved,
+                one.Kind,
+                one.Place,
+                one.Symbol,
+                one.Term?.From,
+                one.Term?.Name,
+                one.ProvisionalCode,
+                one.Successor
+            ),
+            .. one.Parents.Select(row => PutParent.With(one.Id, row.From, row.To, row.Value)),
+            .. one.Types.Select(row => PutType.With(one.Id, row.From, row.To, row.Value)),
+            .. one.Flags.Select(row => PutFlag.With(one.Id, row.Value, row.From, row.To)),
+            .. one.FormerNames.Select(row => PutName.With(one.Id, row.Until, row.Name, row.NameEn, row.Place)),
+        ];
 
-    public static Call Of(Position post) => PutPosition.With(post.Id, post.Person, post.Name, post.Organisation, post.Role, post.From, post.To);
+    public static Call Of(Position post) =>
+        PutPosition.With(post.Id, post.Person, post.Name, post.Organisation, post.Role, post.From, post.To);
 
     /// <summary>The rows that a person's history gains, and what lists show of him from now on.</summary>
-    public static IEnumerable<Call> Of(IEnumerable<MemberRow> history, IReadOnlyCollection<MemberRow> added, OrganisationDirectory directory, Instant now)
+    public static IEnumerable<Call> Of(
+        IEnumerable<MemberRow> history,
+        IReadOnlyCollection<MemberRow> added,
+        OrganisationDirectory directory,
+        Instant now
+    )
     {
-        if (added.Count == 0) return [];
+        if (added.Count == 0)
+            return [];
         MemberRow[] all = [.. history, .. added];
         var today = MemberHistory.AsOf(all, now.Day, now) ?? all[^1].Record;
         List<Call> calls = [.. added.Select(StepRows.MemberCall), StepRows.PersonCall(today, directory, now.Day)];
-        if (directory.NameOf(today.Id) is { } known && known != today.Name) calls.AddRange([RenameHolder.With(today.Id, today.Name), RenameSeat.With(today.Id, today.Name)]);
+        if (directory.NameOf(today.Id) is { } known && known != today.Name)
+            calls.AddRange([RenameHolder.With(today.Id, today.Name), RenameSeat.With(today.Id, today.Name)]);
         return calls;
     }
 
     /// <summary>Who is left on the lists of an organisation that ends goes where it goes on.</summary>
-    public static async Task<IReadOnlyList<Call>> FollowingAsync(FactLoader loader, OrganisationId from, OrganisationId to, DateOnly? on, OrganisationDirectory after, Instant now, string cause)
+    public static async Task<IReadOnlyList<Call>> FollowingAsync(
+        FactLoader loader,
+        OrganisationId from,
+        OrganisationId to,
+        DateOnly? on,
+        OrganisationDirectory after,
+        Instant now,
+        string cause
+    )
     {
         var calls = new List<Call>();
         foreach (var person in await loader.PeopleAtAsync(from, on))
         {
             var history = await loader.HistoryAsync(person);
-            if (MemberHistory.AsOf(history, now.Day, now) is not { } record || record.Cell != from || MemberStates.HasEnded(record.State)) continue;
-            calls.AddRange(Of(history, MemberHistory.Edit(history, record, record with { Cell = to }, on, now, cause), after, now));
+            if (
+                MemberHistory.AsOf(history, now.Day, now) is not { } record
+                || record.Cell != from
+                || MemberStates.HasEnded(record.State)
+            )
+                continue;
+            calls.AddRange(
+                Of(history, MemberHistory.Edit(history, record, record with { Cell = to }, on, now, cause), after, now)
+            );
         }
         return calls;
     }
 
     /// <summary>What hangs below an organisation lies elsewhere now: cases, work, deadlines and people follow in the same commit.</summary>
     public static IEnumerable<Call> Moving(string from, string to) =>
-        from == to ? [] : MovePaths.Select(move => move.With(from, string.Concat(from.AsSpan(0, from.Length - 1), "0"), to, from.Length + 1));
+        from == to
+            ? []
+            : MovePaths.Select(move =>
+                move.With(from, string.Concat(from.AsSpan(0, from.Length - 1), "0"), to, from.Length + 1)
+            );
 
     /// <summary>The cause of a row that an act by hand has added.</summary>
     public static string CauseOf(int act) => string.Create(CultureInfo.InvariantCulture, $"{ActPrefix}{act}");
 
     /// <summary>The entry of the protocol behind a row; null when it came about another way.</summary>
-    public static int? ActOf(string cause) => cause.StartsWith(ActPrefix, StringComparison.Ordinal) && int.TryParse(cause.AsSpan(ActPrefix.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+    public static int? ActOf(string cause) =>
+        cause.StartsWith(ActPrefix, StringComparison.Ordinal)
+        && int.TryParse(cause.AsSpan(ActPrefix.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            ? number
+            : null;
 
     /// <summary>The case whose step wrote a row, when it was one.</summary>
-    public static CaseId? CaseOf(string cause) => cause.Split('/') is [var @case, _] && Guid.TryParse(@case, out var id) ? new CaseId(id) : null;
+    public static CaseId? CaseOf(string cause) =>
+        cause.Split('/') is [var @case, _] && Guid.TryParse(@case, out var id) ? new CaseId(id) : null;
 
     private const string ActPrefix = "act ";
 }

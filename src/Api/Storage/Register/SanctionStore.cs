@@ -16,25 +16,60 @@ public sealed class SanctionStore(IDatabase database)
         $"""
         select r.valid_from, r.grade, count(*) from records r where r.kind = '{RecordKinds.Sanction}' and r.valid_from >= $1 and r.valid_from < $2 and r.person is not null
         and (r.state is null or r.state = '{RegisterRecord.UnderReview}') and not exists (select 1 from records n where n.replaces = r.id) group by r.valid_from, r.grade
-        """, Day, Day);
+        """,
+        Day,
+        Day
+    );
     private static readonly Statement ReadStruckOff = new(
         $"""
         select min(r.valid_from) from persons p join member_rows r on r.person = p.id and r.state = p.state
         where p.state in ('{MemberStates.StruckOff}', '{MemberStates.StruckOffProbationary}') and r.valid_from >= $1 and r.valid_from < $2 group by p.id
-        """, Day, Day);
-    private static readonly Statement Read = new($"select id, valid_from, valid_to, data, state, replaces from records where person = $1 and kind = '{RecordKinds.Sanction}' order by id", Int);
+        """,
+        Day,
+        Day
+    );
+    private static readonly Statement Read = new(
+        $"select id, valid_from, valid_to, data, state, replaces from records where person = $1 and kind = '{RecordKinds.Sanction}' order by id",
+        Int
+    );
 
     public async Task<List<NotedSanction>> OfPersonAsync(PersonId person, CancellationToken cancel = default)
     {
         var noted = new List<NotedSanction>();
-        await database.ReadAsync(cancel, new Query(Read.With(person), row => noted.Add(new(new(row.Long(0), RecordKinds.Sanction, row.Day(1), row.DayOrNull(2), JsonElement.Parse(row.Text(3)), row.TextOrNull(4)), row.IsNull(5) ? null : row.Long(5)))));
+        await database.ReadAsync(
+            cancel,
+            new Query(Read.With(person), row =>
+                noted.Add(
+                    new(
+                        new(
+                            row.Long(0),
+                            RecordKinds.Sanction,
+                            row.Day(1),
+                            row.DayOrNull(2),
+                            JsonElement.Parse(row.Text(3)),
+                            row.TextOrNull(4)
+                        ),
+                        row.IsNull(5) ? null : row.Long(5)
+                    )
+                )
+            )
+        );
         return noted;
     }
 
     /// <summary>How many sanctions of each grade took effect on each day, from the first day up to but not including the end.</summary>
-    public Task<List<(DateOnly On, string Grade, int Count)>> CountAsync(DateOnly first, DateOnly end, CancellationToken cancel) =>
-        database.ListAsync(ReadSanctions.With(first, end), row => (row.Day(0), row.TextOrNull(1) ?? "", (int)row.Long(2)), cancel);
+    public Task<List<(DateOnly On, string Grade, int Count)>> CountAsync(
+        DateOnly first,
+        DateOnly end,
+        CancellationToken cancel
+    ) =>
+        database.ListAsync(
+            ReadSanctions.With(first, end),
+            row => (row.Day(0), row.TextOrNull(1) ?? "", (int)row.Long(2)),
+            cancel
+        );
 
     /// <summary>One day for each member who was struck off in the same time.</summary>
-    public Task<List<DateOnly>> StruckOffAsync(DateOnly first, DateOnly end, CancellationToken cancel) => database.ListAsync(ReadStruckOff.With(first, end), row => row.Day(0), cancel);
+    public Task<List<DateOnly>> StruckOffAsync(DateOnly first, DateOnly end, CancellationToken cancel) =>
+        database.ListAsync(ReadStruckOff.With(first, end), row => row.Day(0), cancel);
 }

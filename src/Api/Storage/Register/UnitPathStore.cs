@@ -12,17 +12,40 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache registe
 {
     // a way ends with the organisation itself: only whose way does not lead there as it did has to be looked for
     private static readonly Statement OfCases = new($"select distinct unit_path from {CaseRows.ForSystem}");
-    private static readonly Statement OfCasesOn = new($"select distinct organisation from {CaseRows.ForSystem} where unit_path = $1", Str);
+    private static readonly Statement OfCasesOn = new(
+        $"select distinct organisation from {CaseRows.ForSystem} where unit_path = $1",
+        Str
+    );
     private static readonly Statement OfPersons = new("select distinct unit_path from persons");
     private static readonly Statement OfPersonsOn = new("select distinct cell from persons where unit_path = $1", Str);
-    private static readonly Statement MoveCases = new("update cases set unit_path = $2 where organisation = $1 and unit_path <> $2", Int, Str);
-    private static readonly Statement MoveWork = new($"update work_items set unit_path = $2 where case_id in (select id from {CaseRows.ForSystem} where organisation = $1) and unit_path <> $2", Int, Str);
-    private static readonly Statement MoveDeadlines = new($"update deadlines set unit_path = $2 where case_id in (select id from {CaseRows.ForSystem} where organisation = $1) and unit_path <> $2", Int, Str);
-    private static readonly Statement MovePersons = new("update persons set unit_path = $2 where cell = $1 and unit_path <> $2", Int, Str);
+    private static readonly Statement MoveCases = new(
+        "update cases set unit_path = $2 where organisation = $1 and unit_path <> $2",
+        Int,
+        Str
+    );
+    private static readonly Statement MoveWork = new(
+        $"update work_items set unit_path = $2 where case_id in (select id from {CaseRows.ForSystem} where organisation = $1) and unit_path <> $2",
+        Int,
+        Str
+    );
+    private static readonly Statement MoveDeadlines = new(
+        $"update deadlines set unit_path = $2 where case_id in (select id from {CaseRows.ForSystem} where organisation = $1) and unit_path <> $2",
+        Int,
+        Str
+    );
+    private static readonly Statement MovePersons = new(
+        "update persons set unit_path = $2 where cell = $1 and unit_path <> $2",
+        Int,
+        Str
+    );
 
     private static readonly Statement OfSubCases = new("select distinct parent, unit_path from sub_cases");
 
-    private static readonly Statement MoveRecords = new("update records set unit_path = $2 where unit_path <> $2 and (organisation = $1 or person in (select id from persons where cell = $1))", Int, Str);
+    private static readonly Statement MoveRecords = new(
+        "update records set unit_path = $2 where unit_path <> $2 and (organisation = $1 or person in (select id from persons where cell = $1))",
+        Int,
+        Str
+    );
 
     /// <returns>how many organisations lay elsewhere</returns>
     public async Task<int> RewriteAsync(DateOnly today, CancellationToken cancel = default)
@@ -32,48 +55,74 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache registe
         foreach (var moved in cases)
         {
             var path = directory.PathAt(moved, today);
-            await database.WriteAsync([MoveCases.With(moved, path), MoveWork.With(moved, path), MoveDeadlines.With(moved, path)], cancel);
+            await database.WriteAsync(
+                [MoveCases.With(moved, path), MoveWork.With(moved, path), MoveDeadlines.With(moved, path)],
+                cancel
+            );
         }
         await MoveSubCasesAsync(directory, today, cancel);
-        foreach (var moved in persons) await database.WriteAsync([MovePersons.With(moved, directory.PathAt(moved, today)), MoveRecords.With(moved, directory.PathAt(moved, today))], cancel);
+        foreach (var moved in persons)
+            await database.WriteAsync(
+                [
+                    MovePersons.With(moved, directory.PathAt(moved, today)),
+                    MoveRecords.With(moved, directory.PathAt(moved, today)),
+                ],
+                cancel
+            );
         return cases.Union(persons).Count();
 
         async Task<HashSet<OrganisationId>> MovedAsync(Statement ways, Statement on)
         {
             var (old, moved) = (new List<string>(), new HashSet<OrganisationId>());
             await database.ReadAsync(cancel, new Query(ways.With(), row =>
-            {
-                if (!Leads(row.Text(0))) old.Add(row.Text(0));
-            }));
-            foreach (var way in old) await database.ReadAsync(cancel, new Query(on.With(way), row => moved.Add(row.Organisation(0))));
+                {
+                    if (!Leads(row.Text(0)))
+                        old.Add(row.Text(0));
+                }));
+            foreach (var way in old)
+                await database.ReadAsync(cancel, new Query(on.With(way), row => moved.Add(row.Organisation(0))));
             moved.RemoveWhere(id => directory.Find(id) is null);
             return moved;
         }
 
-        bool Leads(string way) => EndOf(way) is { } id && directory.Find(id) is not null && directory.PathAt(id, today) == way;
+        bool Leads(string way) =>
+            EndOf(way) is { } id && directory.Find(id) is not null && directory.PathAt(id, today) == way;
     }
 
     /// <summary>The organisation to which a way leads.</summary>
-    private static OrganisationId? EndOf(string path) => int.TryParse(path.TrimEnd('/').Split('/')[^1], out var id) ? new OrganisationId(id) : null;
+    private static OrganisationId? EndOf(string path) =>
+        int.TryParse(path.TrimEnd('/').Split('/')[^1], out var id) ? new OrganisationId(id) : null;
 
     /// <summary>Who is in a campaign keeps his row, and is counted in his new unit from now on.</summary>
     private async Task MoveSubCasesAsync(OrganisationDirectory directory, DateOnly today, CancellationToken cancel)
     {
         var moved = new List<(CaseId Campaign, string From, OrganisationId Organisation)>();
         await database.ReadAsync(cancel, new Query(OfSubCases.With(), row =>
-        {
-            var from = row.Text(1);
-            if (EndOf(from) is { } id && directory.Find(id) is not null && directory.PathAt(id, today) != from) moved.Add((row.Case(0), from, id));
-        }));
+            {
+                var from = row.Text(1);
+                if (EndOf(from) is { } id && directory.Find(id) is not null && directory.PathAt(id, today) != from)
+                    moved.Add((row.Case(0), from, id));
+            }));
         foreach (var (campaign, from, organisation) in moved)
         {
             var to = directory.PathAt(organisation, today);
             // some of its rows may be there already: they are counted anew with the others
             await database.WriteAsync(
-            [
-                SubCaseStatements.HoldUnit.With(campaign, from), SubCaseStatements.HoldUnit.With(campaign, to), SubCaseStatements.UncountUnit.With(campaign, from), SubCaseStatements.UncountUnit.With(campaign, to),
-                SubCaseStatements.MoveUnit.With(campaign, from, to, directory.Place(Places.Grassroots, organisation, today) ?? organisation), SubCaseStatements.CountUnit.With(campaign, to),
-            ], cancel);
+                [
+                    SubCaseStatements.HoldUnit.With(campaign, from),
+                    SubCaseStatements.HoldUnit.With(campaign, to),
+                    SubCaseStatements.UncountUnit.With(campaign, from),
+                    SubCaseStatements.UncountUnit.With(campaign, to),
+                    SubCaseStatements.MoveUnit.With(
+                        campaign,
+                        from,
+                        to,
+                        directory.Place(Places.Grassroots, organisation, today) ?? organisation
+                    ),
+                    SubCaseStatements.CountUnit.With(campaign, to),
+                ],
+                cancel
+            );
         }
     }
 }

@@ -9,7 +9,10 @@ namespace Procedures.Api.Storage.Rules;
 /// <summary>The versions of all procedures; each is read once, when it is first asked for. One that is switched off is known to who draws it, tries it and switches it on, and to nobody else.</summary>
 public sealed class DefinitionBook
 {
-    private static readonly ImmutableDictionary<string, SwitchOrder?> NoSwitches = ImmutableDictionary<string, SwitchOrder?>.Empty;
+    private static readonly ImmutableDictionary<string, SwitchOrder?> NoSwitches = ImmutableDictionary<
+        string,
+        SwitchOrder?
+    >.Empty;
 
     private readonly ImmutableDictionary<string, Lazy<Definition>> versions;
     private readonly ImmutableDictionary<string, string> latest;
@@ -18,18 +21,32 @@ public sealed class DefinitionBook
 
     public static readonly DefinitionBook Empty = new([]);
 
-    internal DefinitionBook(IEnumerable<(string VersionId, string Procedure, int Version, bool Published, Lazy<Definition> Definition)> rows, ImmutableDictionary<string, SwitchOrder?>? switches = null)
+    internal DefinitionBook(
+        IEnumerable<(
+            string VersionId,
+            string Procedure,
+            int Version,
+            bool Published,
+            Lazy<Definition> Definition
+        )> rows,
+        ImmutableDictionary<string, SwitchOrder?>? switches = null
+    )
     {
         Switches = switches ?? NoSwitches;
         var all = rows.ToArray();
         versions = all.ToImmutableDictionary(row => row.VersionId, row => row.Definition);
         numbers = all.ToImmutableDictionary(row => row.VersionId, row => (row.Procedure, row.Version));
-        latest = all.Where(row => row.Published).GroupBy(row => row.Procedure).ToImmutableDictionary(group => group.Key, group => group.MaxBy(row => row.Version).VersionId);
+        latest = all.Where(row => row.Published)
+            .GroupBy(row => row.Procedure)
+            .ToImmutableDictionary(group => group.Key, group => group.MaxBy(row => row.Version).VersionId);
     }
 
     private DefinitionBook(
-        ImmutableDictionary<string, Lazy<Definition>> versions, ImmutableDictionary<string, string> latest, ImmutableDictionary<string, (string Procedure, int Version)> numbers, ImmutableDictionary<string, SwitchOrder?> switches) =>
-        (this.versions, this.latest, this.numbers, Switches) = (versions, latest, numbers, switches);
+        ImmutableDictionary<string, Lazy<Definition>> versions,
+        ImmutableDictionary<string, string> latest,
+        ImmutableDictionary<string, (string Procedure, int Version)> numbers,
+        ImmutableDictionary<string, SwitchOrder?> switches
+    ) => (this.versions, this.latest, this.numbers, Switches) = (versions, latest, numbers, switches);
 
     /// <summary>The book as it would be if these versions were published too.</summary>
     internal DefinitionBook With(IEnumerable<Definition> added)
@@ -41,8 +58,11 @@ public sealed class DefinitionBook
         {
             allVersions[definition.VersionId] = new(definition);
             allNumbers[definition.VersionId] = (definition.Id, definition.Version);
-            var isNewest = !allLatest.TryGetValue(definition.Id, out var before) || allVersions[before].Value.Version < definition.Version;
-            if (isNewest) allLatest[definition.Id] = definition.VersionId;
+            var isNewest =
+                !allLatest.TryGetValue(definition.Id, out var before)
+                || allVersions[before].Value.Version < definition.Version;
+            if (isNewest)
+                allLatest[definition.Id] = definition.VersionId;
         }
         return new(allVersions.ToImmutable(), allLatest.ToImmutable(), allNumbers.ToImmutable(), Switches);
     }
@@ -62,18 +82,26 @@ public sealed class DefinitionBook
     public IEnumerable<Definition> Drawn => In(latest);
 
     /// <summary>As <see cref="Latest"/>, also of a procedure that is switched off.</summary>
-    public Definition? LatestDrawn(string procedure) => latest.TryGetValue(procedure, out var version) ? versions[version].Value : Within(procedure, LatestDrawn) ?? Within(procedure, Find);
+    public Definition? LatestDrawn(string procedure) =>
+        latest.TryGetValue(procedure, out var version)
+            ? versions[version].Value
+            : Within(procedure, LatestDrawn) ?? Within(procedure, Find);
 
     /// <summary>The small procedure that a step of another one draws: "consultation~ask" of the latest version, "consultation-1~ask" of that one.</summary>
-    private static Definition? Within(string id, Func<string, Definition?> of) => id.IndexOf(ProcedureHead.Within, StringComparison.Ordinal) is > 0 and var at
-        && of(id[..at])?.Nodes.GetValueOrDefault(id[(at + 1)..])?.Campaign?.Opens is [{ Drawn: { } drawn }] ? drawn : null;
+    private static Definition? Within(string id, Func<string, Definition?> of) =>
+        id.IndexOf(ProcedureHead.Within, StringComparison.Ordinal) is > 0 and var at
+        && of(id[..at])?.Nodes.GetValueOrDefault(id[(at + 1)..])?.Campaign?.Opens is [{ Drawn: { } drawn }]
+            ? drawn
+            : null;
 
-    private IEnumerable<Definition> In(IEnumerable<KeyValuePair<string, string>> some) => some.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => versions[pair.Value].Value);
+    private IEnumerable<Definition> In(IEnumerable<KeyValuePair<string, string>> some) =>
+        some.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => versions[pair.Value].Value);
 
     /// <summary>Every version that was ever published: cases may still run on it.</summary>
     internal IEnumerable<Definition> All => versions.Values.Select(version => version.Value);
 
-    public Definition? Find(string versionId) => versions.TryGetValue(versionId, out var found) ? found.Value : Within(versionId, Find);
+    public Definition? Find(string versionId) =>
+        versions.TryGetValue(versionId, out var found) ? found.Value : Within(versionId, Find);
 
     /// <summary>Whether it is here; does not read it.</summary>
     public bool Has(string versionId) => versions.ContainsKey(versionId);
@@ -82,16 +110,24 @@ public sealed class DefinitionBook
 
     /// <summary>The procedures that feed a figure. One that is no longer in use is among them, because its cases still count.</summary>
     /// <param name="figure">one of <see cref="FigureFeed.All"/></param>
-    public IEnumerable<(string Procedure, FigureFeed Feed)> Feeds(string figure) => (feeding ??= FindFeeds().ToLookup(found => found.Feed.Figure))[figure];
+    public IEnumerable<(string Procedure, FigureFeed Feed)> Feeds(string figure) =>
+        (feeding ??= FindFeeds().ToLookup(found => found.Feed.Figure))[figure];
 
     public string[] ProceduresFeeding(string figure) => [.. Feeds(figure).Select(found => found.Procedure)];
 
     private IEnumerable<(string Procedure, FigureFeed Feed)> FindFeeds()
     {
-        foreach (var procedure in numbers.GroupBy(version => version.Value.Procedure).OrderBy(procedure => procedure.Key, StringComparer.Ordinal))
+        foreach (
+            var procedure in numbers
+                .GroupBy(version => version.Value.Procedure)
+                .OrderBy(procedure => procedure.Key, StringComparer.Ordinal)
+        )
         {
-            var newestFirst = procedure.OrderByDescending(version => version.Value.Version).Select(version => versions[version.Key].Value);
-            if (FigureFeed.Of(newestFirst) is { } feed) yield return (procedure.Key, feed);
+            var newestFirst = procedure
+                .OrderByDescending(version => version.Value.Version)
+                .Select(version => versions[version.Key].Value);
+            if (FigureFeed.Of(newestFirst) is { } feed)
+                yield return (procedure.Key, feed);
         }
     }
 }

@@ -10,24 +10,60 @@ namespace Procedures.Api.Storage.Rules;
 public static class OverrideStore
 {
     private static readonly Statement Read = new(
-        "select number, kind, key, valid_from, valid_to, content, basis, state, reason, over_shipped, entered_by_name, at from own_entries where number > $1 order by number", Int);
+        "select number, kind, key, valid_from, valid_to, content, basis, state, reason, over_shipped, entered_by_name, at from own_entries where number > $1 order by number",
+        Int
+    );
     private static readonly Statement Add = new(
         """
         insert into own_entries (number, kind, key, valid_from, valid_to, content, basis, state, reason, over_shipped, entered_by, entered_by_name, at)
         values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
-        """, Int, Str, Str, Day, Day, Str, Str, Str, Str, Str, Int, Str, Long);
+        """,
+        Int,
+        Str,
+        Str,
+        Day,
+        Day,
+        Str,
+        Str,
+        Str,
+        Str,
+        Str,
+        Int,
+        Str,
+        Long
+    );
 
     /// <summary>Those that came after a number.</summary>
     public static Query After(int last, Action<OwnEntry> each) => new(Read.With(last), row => each(
-        new(row.Int(0), row.Text(1), row.Text(2), row.Day(3), row.DayOrNull(4), Json(row.TextOrNull(5)))
-        {
-            Basis = row.TextOrNull(6) is { } basis ? JsonSerializer.Deserialize<LegalBasis>(basis, JsonSerializerOptions.Web) : null, State = Enum.Parse<Confidence>(row.Text(7)), Reason = row.Text(8),
-            Over = Json(row.TextOrNull(9)), ByName = row.Text(10), At = row.Instant(11),
-        }));
+                new(row.Int(0), row.Text(1), row.Text(2), row.Day(3), row.DayOrNull(4), Json(row.TextOrNull(5)))
+                {
+                    Basis = row.TextOrNull(6) is { } basis
+                        ? JsonSerializer.Deserialize<LegalBasis>(basis, JsonSerializerOptions.Web)
+                        : null,
+                    State = Enum.Parse<Confidence>(row.Text(7)),
+                    Reason = row.Text(8),
+                    Over = Json(row.TextOrNull(9)),
+                    ByName = row.Text(10),
+                    At = row.Instant(11),
+                }
+            ));
 
-    public static Call Adding(OwnEntry entry, PersonId by) => Add.With(
-        entry.Number, entry.Kind, entry.Key, entry.From, entry.To, entry.Content?.GetRawText(), entry.Basis is { } basis ? JsonSerializer.Serialize(basis, JsonSerializerOptions.Web) : null, entry.State.ToString(),
-        entry.Reason, entry.Over?.GetRawText(), by, entry.ByName, entry.At);
+    public static Call Adding(OwnEntry entry, PersonId by) =>
+        Add.With(
+            entry.Number,
+            entry.Kind,
+            entry.Key,
+            entry.From,
+            entry.To,
+            entry.Content?.GetRawText(),
+            entry.Basis is { } basis ? JsonSerializer.Serialize(basis, JsonSerializerOptions.Web) : null,
+            entry.State.ToString(),
+            entry.Reason,
+            entry.Over?.GetRawText(),
+            by,
+            entry.ByName,
+            entry.At
+        );
 
     private static JsonElement? Json(string? text) => text is null ? null : JsonElement.Parse(text);
 }

@@ -9,7 +9,14 @@ namespace Procedures.Api.Storage.Rules;
 /// <summary>What every step looks at and few steps change, held in memory: immutable, replaced as a whole.</summary>
 /// <param name="Version">of the row that every step reads; when it has moved, this is read again</param>
 public sealed record ReferenceData(
-    long Version, OrganisationDirectory Directory, Calendars Calendars, RuleBook Rules, CompetenceTable Competence, DefinitionBook Definitions, string? Province)
+    long Version,
+    OrganisationDirectory Directory,
+    Calendars Calendars,
+    RuleBook Rules,
+    CompetenceTable Competence,
+    DefinitionBook Definitions,
+    string? Province
+)
 {
     /// <summary>What the office entered over what comes with the program; <see cref="Rules"/> and <see cref="Competence"/> are both together.</summary>
     public OwnLayer Own { get; init; } = OwnLayer.Empty;
@@ -21,17 +28,33 @@ public sealed record ReferenceData(
     public ReferenceData With(params IEnumerable<OwnEntry> entries)
     {
         var own = Own.With(entries);
-        return this with { Own = own, Rules = Shipped.Rules.Over(own), Competence = Shipped.Competence.Over(own), Directory = Directory.Knowing(PostBook.Shipped.Over(own)) };
+        return this with
+        {
+            Own = own,
+            Rules = Shipped.Rules.Over(own),
+            Competence = Shipped.Competence.Over(own),
+            Directory = Directory.Knowing(PostBook.Shipped.Over(own)),
+        };
     }
 
     /// <summary>What a kind of content looks at.</summary>
-    public OwnLook Look(DateOnly today) => new(Shipped, Own, Rules, Competence, today) { Directory = Directory, Drawn = Definitions.Published };
+    public OwnLook Look(DateOnly today) =>
+        new(Shipped, Own, Rules, Competence, today) { Directory = Directory, Drawn = Definitions.Published };
 
     /// <summary>What a template of papers is called; null: there is none.</summary>
-    internal Text? TemplateName(string name) => OwnKinds.Find(TemplateKind.Kind) is { } kind && OwnThing.Find(kind, name, Shipped, Own) is { } thing ? kind.NameOf(name, thing.Laid[^1].Content) : null;
+    internal Text? TemplateName(string name) =>
+        OwnKinds.Find(TemplateKind.Kind) is { } kind && OwnThing.Find(kind, name, Shipped, Own) is { } thing
+            ? kind.NameOf(name, thing.Laid[^1].Content)
+            : null;
 
     /// <summary>The working days of an organisation as it hangs in the tree on a day.</summary>
-    public WorkingCalendar CalendarOf(OrganisationId organisation, DateOnly on) => Calendars.Of(organisation, Directory, on);
+    public WorkingCalendar CalendarOf(OrganisationId organisation, DateOnly on) =>
+        Calendars.Of(organisation, Directory, on);
 
-    public Procedures.Running.Facts Facts() => new(Directory, Competence, Rules, Calendars, Province) { Drawings = Definitions.Find, LatestDrawing = Definitions.Latest };
+    public Procedures.Running.Facts Facts() =>
+        new(Directory, Competence, Rules, Calendars, Province)
+        {
+            Drawings = Definitions.Find,
+            LatestDrawing = Definitions.Latest,
+        };
 }

@@ -15,13 +15,17 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     private volatile ReferenceData? current;
 
     /// <summary>As of the last step or refresh on this host.</summary>
-    public ReferenceData Current => current ?? throw new InvalidOperationException("The register is read when the host has prepared its storage.");
+    public ReferenceData Current =>
+        current ?? throw new InvalidOperationException("The register is read when the host has prepared its storage.");
 
     /// <summary>Reads the version row, and the register when it has moved.</summary>
     public Task<ReferenceData> RefreshAsync(CancellationToken cancel = default) => RefreshAsync([], cancel);
 
     /// <summary>The same, and whose account this is: every request asks both, in one round trip.</summary>
-    public async Task<(ReferenceData Register, Account? Account)> RefreshWithAccountAsync(string userName, CancellationToken cancel = default)
+    public async Task<(ReferenceData Register, Account? Account)> RefreshWithAccountAsync(
+        string userName,
+        CancellationToken cancel = default
+    )
     {
         Account? account = null;
         var now = await RefreshAsync([AccountStore.Reading(userName, found => account ??= found)], cancel);
@@ -34,7 +38,9 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
         await loading.WaitAsync(cancel);
         try
         {
-            current = await ReferenceDataLoader.LoadAsync(files, Current with { Definitions = stored }, queries => database.ReadAsync(cancel, queries));
+            current = await ReferenceDataLoader.LoadAsync(files, Current with { Definitions = stored }, queries =>
+                database.ReadAsync(cancel, queries)
+            );
         }
         finally
         {
@@ -46,18 +52,23 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     private async Task<ReferenceData> RefreshAsync(Query[] beside, CancellationToken cancel = default)
     {
         long version = 0;
-        await database.ReadAsync(cancel, [new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)), .. beside]);
+        await database.ReadAsync(
+            cancel,
+            [new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)), .. beside]
+        );
         return await AtAsync(version, queries => database.ReadAsync(cancel, queries));
     }
 
     /// <summary>The register of a version that a step has read.</summary>
     public async Task<ReferenceData> AtAsync(long version, Func<Query[], Task> read)
     {
-        if (current is { } now && now.Version >= version) return now;
+        if (current is { } now && now.Version >= version)
+            return now;
         await loading.WaitAsync();
         try
         {
-            if (current is { } meanwhile && meanwhile.Version >= version) return meanwhile;
+            if (current is { } meanwhile && meanwhile.Version >= version)
+                return meanwhile;
             return current = await ReferenceDataLoader.LoadAsync(files, current, read);
         }
         finally
@@ -73,8 +84,20 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     public static CheckFacts CheckFacts(ReferenceData of, DateOnly? today) =>
         new(of.Rules, of.Competence, today is null ? null : of.Directory, today)
         {
-            Known = of.Directory.Known, Templates = TemplateTexts.On(of.Shipped, of.Own, today ?? DateOnly.MaxValue).ReadAll(), TemplateName = of.TemplateName, Procedures = of.Definitions.LatestDrawn,
-            Sheets = [.. of.Definitions.Drawn.SelectMany(definition => definition.Nodes.Values.OfType<HumanStep>().Select(step => step.Together).OfType<SharedSheet>().Select(sheet => (definition.Id, sheet)))],
+            Known = of.Directory.Known,
+            Templates = TemplateTexts.On(of.Shipped, of.Own, today ?? DateOnly.MaxValue).ReadAll(),
+            TemplateName = of.TemplateName,
+            Procedures = of.Definitions.LatestDrawn,
+            Sheets =
+            [
+                .. of.Definitions.Drawn.SelectMany(definition =>
+                    definition
+                        .Nodes.Values.OfType<HumanStep>()
+                        .Select(step => step.Together)
+                        .OfType<SharedSheet>()
+                        .Select(sheet => (definition.Id, sheet))
+                ),
+            ],
         };
 
     public void Dispose() => loading.Dispose();
@@ -83,5 +106,6 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     public static Call Invalidating() => DefinitionStore.MoveVersion.With();
 
     /// <summary>Reads the version that <see cref="AtAsync"/> takes.</summary>
-    public static Query ReadingVersion(Action<long> found) => new(StepStatements.ReadRegisterVersion.With(), row => found(row.Long(0)));
+    public static Query ReadingVersion(Action<long> found) =>
+        new(StepStatements.ReadRegisterVersion.With(), row => found(row.Long(0)));
 }

@@ -14,19 +14,46 @@ namespace Procedures.Api.Storage.Rules;
 /// <summary>Reads the register's rows into memory, all of one version.</summary>
 internal static class ReferenceDataLoader
 {
-    private static readonly Statement Organisations = new("select id, code, name, name_en, area, founded, dissolved, kind, place, symbol, term_from, term_name, provisional_code, successor from organisations order by id");
-    private static readonly Statement Names = new("select organisation, until, name, name_en, place from organisation_names order by organisation, until");
-    private static readonly Statement Parents = new("select organisation, parent, valid_from, valid_to from organisation_parents order by organisation, valid_from");
-    private static readonly Statement Types = new("select organisation, type, valid_from, valid_to from organisation_types order by organisation, valid_from");
-    private static readonly Statement Flags = new("select organisation, flag, valid_from, valid_to from organisation_flags order by organisation, flag, valid_from");
-    private static readonly Statement Positions = new("select id, person, name, organisation, role, valid_from, valid_to, on_paper from positions order by id");
-    private static readonly Statement Absences = new("select a.person, a.first_day, a.last_day, a.substitute, p.name from absences a left join persons p on p.id = a.substitute");
-    private static readonly Statement Seats = new("select organisation, body, person, name, valid_from, valid_to from body_members order by organisation, body, person");
-    private static readonly Statement Days = new("select organisation, day, kind, vi, en, source, state, provisional from calendar_days");
-    private static readonly Statement Definitions = new("select version_id, procedure, version, published from definitions where published_at is not null");
-    private static readonly ManyStatement Drawings = new("select version_id, json from definitions where version_id in ($keys)", Column.Str);
+    private static readonly Statement Organisations = new(
+        "select id, code, name, name_en, area, founded, dissolved, kind, place, symbol, term_from, term_name, provisional_code, successor from organisations order by id"
+    );
+    private static readonly Statement Names = new(
+        "select organisation, until, name, name_en, place from organisation_names order by organisation, until"
+    );
+    private static readonly Statement Parents = new(
+        "select organisation, parent, valid_from, valid_to from organisation_parents order by organisation, valid_from"
+    );
+    private static readonly Statement Types = new(
+        "select organisation, type, valid_from, valid_to from organisation_types order by organisation, valid_from"
+    );
+    private static readonly Statement Flags = new(
+        "select organisation, flag, valid_from, valid_to from organisation_flags order by organisation, flag, valid_from"
+    );
+    private static readonly Statement Positions = new(
+        "select id, person, name, organisation, role, valid_from, valid_to, on_paper from positions order by id"
+    );
+    private static readonly Statement Absences = new(
+        "select a.person, a.first_day, a.last_day, a.substitute, p.name from absences a left join persons p on p.id = a.substitute"
+    );
+    private static readonly Statement Seats = new(
+        "select organisation, body, person, name, valid_from, valid_to from body_members order by organisation, body, person"
+    );
+    private static readonly Statement Days = new(
+        "select organisation, day, kind, vi, en, source, state, provisional from calendar_days"
+    );
+    private static readonly Statement Definitions = new(
+        "select version_id, procedure, version, published from definitions where published_at is not null"
+    );
+    private static readonly ManyStatement Drawings = new(
+        "select version_id, json from definitions where version_id in ($keys)",
+        Column.Str
+    );
 
-    public static async Task<ReferenceData> LoadAsync(ShippedFiles files, ReferenceData? known, Func<Query[], Task> read)
+    public static async Task<ReferenceData> LoadAsync(
+        ShippedFiles files,
+        ReferenceData? known,
+        Func<Query[], Task> read
+    )
     {
         long version = 0;
         var organisations = new List<Organisation>();
@@ -42,61 +69,158 @@ internal static class ReferenceDataLoader
         var switches = new Dictionary<string, SwitchOrder?>();
         var entered = new List<OwnEntry>();
         // The version first: what is read after it is at least as new, and is read again when it has moved.
-        await read(
-        [
+        await read([
             new(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)),
             new(Organisations.With(), row => organisations.Add(Bare(row))),
-            new(Names.With(), row => names.Add((row.Organisation(0), new(row.Instant(1), row.Text(2), row.Text(3), row.TextOrNull(4))))),
-            new(Parents.With(), row => parents.Add((row.Organisation(0), new(row.OrganisationOrNull(1), row.Day(2), row.DayOrNull(3))))),
+            new(Names.With(), row =>
+                names.Add((row.Organisation(0), new(row.Instant(1), row.Text(2), row.Text(3), row.TextOrNull(4))))
+            ),
+            new(Parents.With(), row =>
+                parents.Add((row.Organisation(0), new(row.OrganisationOrNull(1), row.Day(2), row.DayOrNull(3))))
+            ),
             new(Types.With(), row => types.Add((row.Organisation(0), new(row.Text(1), row.Day(2), row.DayOrNull(3))))),
             new(Flags.With(), row => flags.Add((row.Organisation(0), new(row.Text(1), row.Day(2), row.DayOrNull(3))))),
-            new(Positions.With(), row => positions.Add(new(row.Int(0), row.Person(1), row.Text(2), row.Organisation(3), row.Text(4), row.Day(5), row.DayOrNull(6)) { OnPaper = row.Flag(7) })),
-            new(Absences.With(), row => absences.Add(new(row.Person(0), row.Day(1), row.Day(2), row.PersonOrNull(3), row.TextOrNull(4)))),
-            new(Seats.With(), row => seats.Add(new(row.Organisation(0), row.Text(1), row.Person(2), row.Text(3), row.Day(4), row.DayOrNull(5)))),
+            new(Positions.With(), row =>
+                positions.Add(
+                    new(
+                        row.Int(0),
+                        row.Person(1),
+                        row.Text(2),
+                        row.Organisation(3),
+                        row.Text(4),
+                        row.Day(5),
+                        row.DayOrNull(6)
+                    )
+                    {
+                        OnPaper = row.Flag(7),
+                    }
+                )
+            ),
+            new(Absences.With(), row =>
+                absences.Add(new(row.Person(0), row.Day(1), row.Day(2), row.PersonOrNull(3), row.TextOrNull(4)))
+            ),
+            new(Seats.With(), row =>
+                seats.Add(
+                    new(row.Organisation(0), row.Text(1), row.Person(2), row.Text(3), row.Day(4), row.DayOrNull(5))
+                )
+            ),
             new(Days.With(), row => days.Add(Day(row))),
             new(Definitions.With(), row => definitions.Add((row.Text(0), row.Text(1), row.Int(2), row.Flag(3)))),
-            SwitchStore.All(switches), OverrideStore.After(known?.Own.Last ?? 0, entered.Add),
+            SwitchStore.All(switches),
+            OverrideStore.After(known?.Own.Last ?? 0, entered.Add),
         ]);
-        var drawings = await DrawingsAsync([.. definitions.Select(row => row.VersionId)], known?.Definitions ?? DefinitionBook.Empty, read);
+        var drawings = await DrawingsAsync(
+            [.. definitions.Select(row => row.VersionId)],
+            known?.Definitions ?? DefinitionBook.Empty,
+            read
+        );
         // a version without cases may have been deleted between the two reads
-        var versions = definitions.Where(row => drawings.ContainsKey(row.VersionId))
+        var versions = definitions
+            .Where(row => drawings.ContainsKey(row.VersionId))
             .Select(row => (row.VersionId, row.Procedure, row.Version, row.Published, drawings[row.VersionId]));
         var book = new DefinitionBook(versions, switches.ToImmutableDictionary());
         var parentsOf = parents.ToLookup(row => row.Of, row => row.Row);
         var typesOf = types.ToLookup(row => row.Of, row => row.Row);
         var flagsOf = flags.ToLookup(row => row.Of, row => row.Row);
         var namesOf = names.ToLookup(row => row.Of, row => row.Row);
-        var tree = organisations.Select(one => one with { Parents = [.. parentsOf[one.Id]], Types = [.. typesOf[one.Id]], Flags = [.. flagsOf[one.Id]], FormerNames = [.. namesOf[one.Id]] }).ToArray();
+        var tree = organisations
+            .Select(one =>
+                one with
+                {
+                    Parents = [.. parentsOf[one.Id]],
+                    Types = [.. typesOf[one.Id]],
+                    Flags = [.. flagsOf[one.Id]],
+                    FormerNames = [.. namesOf[one.Id]],
+                }
+            )
+            .ToArray();
         // An empty register still needs a root, so that the host can start before the first import.
-        if (tree.Length == 0) tree = [Nothing];
-        var (rules, competence) = known is null ? (files.Shipped.Rules, files.Shipped.Competence) : (known.Rules, known.Competence);
-        var loaded = new ReferenceData(version, new OrganisationDirectory(version, tree, positions, absences, seats, known?.Directory.Known), new Calendars(files.Calendar, days), rules, competence, book, files.Province)
+        if (tree.Length == 0)
+            tree = [Nothing];
+        var (rules, competence) = known is null
+            ? (files.Shipped.Rules, files.Shipped.Competence)
+            : (known.Rules, known.Competence);
+        var loaded = new ReferenceData(
+            version,
+            new OrganisationDirectory(version, tree, positions, absences, seats, known?.Directory.Known),
+            new Calendars(files.Calendar, days),
+            rules,
+            competence,
+            book,
+            files.Province
+        )
         {
-            Shipped = files.Shipped, Own = known?.Own ?? OwnLayer.Empty,
+            Shipped = files.Shipped,
+            Own = known?.Own ?? OwnLayer.Empty,
         };
         return entered.Count == 0 ? loaded : loaded.With(entered);
     }
 
     /// <summary>A published version never changes, and all of them are megabytes: only the unknown ones are read.</summary>
-    private static async Task<Dictionary<string, Lazy<Definition>>> DrawingsAsync(string[] versionIds, DefinitionBook known, Func<Query[], Task> read)
+    private static async Task<Dictionary<string, Lazy<Definition>>> DrawingsAsync(
+        string[] versionIds,
+        DefinitionBook known,
+        Func<Query[], Task> read
+    )
     {
         var drawings = versionIds.Where(known.Has).ToDictionary(id => id, id => known.Known(id)!);
         string[] unknown = [.. versionIds.Where(id => !known.Has(id))];
-        if (unknown.Length > 0) await read([.. Drawings.Of(unknown, row => drawings[row.Text(0)] = Lazily(row.Text(1)))]);
+        if (unknown.Length > 0)
+            await read([.. Drawings.Of(unknown, row => drawings[row.Text(0)] = Lazily(row.Text(1)))]);
         return drawings;
     }
 
-    private static Organisation Bare(Row row) => new(row.Organisation(0), row.Text(1), row.Text(2), row.Text(3), [], [], [], row.TextOrNull(4), row.Day(5), row.DayOrNull(6))
-    {
-        Kind = row.TextOrNull(7), Place = row.TextOrNull(8), Symbol = row.TextOrNull(9), Term = row.DayOrNull(10) is { } from ? new(from, row.TextOrNull(11) ?? "") : null, ProvisionalCode = row.Flag(12), Successor = row.OrganisationOrNull(13),
-    };
+    private static Organisation Bare(Row row) =>
+        new(
+            row.Organisation(0),
+            row.Text(1),
+            row.Text(2),
+            row.Text(3),
+            [],
+            [],
+            [],
+            row.TextOrNull(4),
+            row.Day(5),
+            row.DayOrNull(6)
+        )
+        {
+            Kind = row.TextOrNull(7),
+            Place = row.TextOrNull(8),
+            Symbol = row.TextOrNull(9),
+            Term = row.DayOrNull(10) is { } from ? new(from, row.TextOrNull(11) ?? "") : null,
+            ProvisionalCode = row.Flag(12),
+            Successor = row.OrganisationOrNull(13),
+        };
 
-    private static Organisation Nothing => new(
-        new OrganisationId(1), "000", "Đảng bộ tỉnh", "Provincial Party organisation", Dated.Since<OrganisationId?>(null, new DateOnly(2000, 1, 1)),
-        Dated.Since(OrganisationTypes.Province, new DateOnly(2000, 1, 1)), [], null, new DateOnly(2000, 1, 1));
+    private static Organisation Nothing =>
+        new(
+            new OrganisationId(1),
+            "000",
+            "Đảng bộ tỉnh",
+            "Provincial Party organisation",
+            Dated.Since<OrganisationId?>(null, new DateOnly(2000, 1, 1)),
+            Dated.Since(OrganisationTypes.Province, new DateOnly(2000, 1, 1)),
+            [],
+            null,
+            new DateOnly(2000, 1, 1)
+        );
 
-    private static CalendarEdit Day(Row row) => new(row.Int(0) == 0 ? null : row.Organisation(0), row.Day(1), row.Text(2) == CalendarDayRow.Removed ? null
-        : new CalendarRow(row.Day(1), row.Text(2) == CalendarDayRow.Working ? DayKind.Working : DayKind.Off, row.Text(3), row.Text(4), row.Text(5), Enum.Parse<Confidence>(row.Text(6), ignoreCase: true), row.Flag(7)));
+    private static CalendarEdit Day(Row row) =>
+        new(
+            row.Int(0) == 0 ? null : row.Organisation(0),
+            row.Day(1),
+            row.Text(2) == CalendarDayRow.Removed
+                ? null
+                : new CalendarRow(
+                    row.Day(1),
+                    row.Text(2) == CalendarDayRow.Working ? DayKind.Working : DayKind.Off,
+                    row.Text(3),
+                    row.Text(4),
+                    row.Text(5),
+                    Enum.Parse<Confidence>(row.Text(6), ignoreCase: true),
+                    row.Flag(7)
+                )
+        );
 
     private static Lazy<Definition> Lazily(string json) => new(() => WorkflowDocument.Parse(json).ToDefinition());
 }

@@ -11,8 +11,23 @@ public sealed record ShippedFiles(string Folder, string? Province)
     private static readonly string[] MayBeWrittenOver = ["rules", "templates", "posts", "mails"];
 
     /// <summary>What an office may write over.</summary>
-    public Shipped Shipped { get; } = new(MayBeWrittenOver.Select(name => Path.Combine(Folder, name)).Where(Directory.Exists).SelectMany(Directory.EnumerateFiles)
-        .ToDictionary(file => $"{Path.GetFileName(Path.GetDirectoryName(file))}/{Path.GetFileName(file)}", File.ReadAllText));
+    public Shipped Shipped { get; } =
+        new(
+            MayBeWrittenOver
+                .Select(name => Path.Combine(Folder, name))
+                .Where(Directory.Exists)
+                .SelectMany(Directory.EnumerateFiles)
+                .ToDictionary(
+                    file => $"{Path.GetFileName(Path.GetDirectoryName(file))}/{Path.GetFileName(file)}",
+                    File.ReadAllText
+                )
+        );
 
-    public WorkingCalendar Calendar { get; } = WorkingCalendar.Load(Directory.EnumerateFiles(Path.Combine(Folder, "calendars"), "*.json").Order(StringComparer.Ordinal).Select(File.ReadAllText));
+    public WorkingCalendar Calendar { get; } =
+        WorkingCalendar.Load(
+            Directory
+                .EnumerateFiles(Path.Combine(Folder, "calendars"), "*.json")
+                .Order(StringComparer.Ordinal)
+                .Select(File.ReadAllText)
+        );
 }

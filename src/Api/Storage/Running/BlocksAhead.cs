@@ -6,7 +6,11 @@ namespace Procedures.Api.Storage.Running;
 /// <param name="Numbers">those of the latest that is decided: they are gone. Not the block itself, or each would keep all before it.</param>
 /// <param name="Unread">what they change; null: there are none</param>
 /// <param name="Beside">so many more numbers are taken to be gone, by a block that is still being decided</param>
-internal sealed record Preceding(IReadOnlyDictionary<(string Prefix, int Year), (int First, int Next)>? Numbers, Unwritten? Unread, int Beside)
+internal sealed record Preceding(
+    IReadOnlyDictionary<(string Prefix, int Year), (int First, int Next)>? Numbers,
+    Unwritten? Unread,
+    int Beside
+)
 {
     public static readonly Preceding None = new(null, null, 0);
 }
@@ -30,7 +34,12 @@ internal sealed class BlocksAhead : IAsyncDisposable
     /// <param name="after">the latest that was written</param>
     /// <param name="plan">for whom after that one</param>
     /// <param name="decide">on a thread of its own</param>
-    public BlocksAhead(string procedure, OpeningPlan? after, Func<OpeningPlan?, Task<OpeningPlan>> plan, Func<OpeningPlan, Preceding, Task<OpeningBlock>> decide)
+    public BlocksAhead(
+        string procedure,
+        OpeningPlan? after,
+        Func<OpeningPlan?, Task<OpeningPlan>> plan,
+        Func<OpeningPlan, Preceding, Task<OpeningBlock>> decide
+    )
     {
         (this.procedure, this.plan, this.decide) = (procedure, plan, decide);
         deciding = Task.Run(() => DecideAsync(after));
@@ -50,7 +59,8 @@ internal sealed class BlocksAhead : IAsyncDisposable
     /// <summary>The one that would be taken; null when there is none within that time.</summary>
     public async Task<OpeningBlock?> PeekAsync(TimeSpan patience)
     {
-        if (decided.Reader.Count == 0) await Task.WhenAny(decided.Reader.WaitToReadAsync().AsTask(), Task.Delay(patience));
+        if (decided.Reader.Count == 0)
+            await Task.WhenAny(decided.Reader.WaitToReadAsync().AsTask(), Task.Delay(patience));
         return decided.Reader.TryPeek(out var block) ? block : null;
     }
 
@@ -68,17 +78,20 @@ internal sealed class BlocksAhead : IAsyncDisposable
     private async Task DecideAsync(OpeningPlan? after)
     {
         var (unread, last) = (new List<Unwritten>(), default(OpeningBlock));
-        Begun? first = null, second = null;
+        Begun? first = null,
+            second = null;
         try
         {
             while (last is null || !IsLast(last.Plan))
             {
                 first ??= Begin(await plan(last?.Plan ?? after), null);
-                if (last is { IsPlain: true } && !IsLast(first.Plan)) second = Begin(await plan(first.Plan), first);
+                if (last is { IsPlain: true } && !IsLast(first.Plan))
+                    second = Begin(await plan(first.Plan), first);
                 last = await first.Block;
                 unread.Add(last.Unwritten);
                 await decided.Writer.WriteAsync(last);
-                if (!last.IsPlain) await EndAsync(second);
+                if (!last.IsPlain)
+                    await EndAsync(second);
                 (first, second) = (last.IsPlain ? second : null, null);
             }
         }
@@ -95,12 +108,17 @@ internal sealed class BlocksAhead : IAsyncDisposable
         {
             unread.RemoveRange(0, Interlocked.Exchange(ref committed, 0));
             Unwritten[] parts = beside is null ? [.. unread] : [.. unread, beside.IfPlain];
-            return new(next, Unwritten.Of(procedure, next.Openings), decide(next, new(last?.Numbers, parts.Length > 0 ? Unwritten.Of(parts) : null, beside?.Plan.Size ?? 0)));
+            return new(
+                next,
+                Unwritten.Of(procedure, next.Openings),
+                decide(next, new(last?.Numbers, parts.Length > 0 ? Unwritten.Of(parts) : null, beside?.Plan.Size ?? 0))
+            );
         }
     }
 
     /// <summary>Nobody wants it any more.</summary>
-    private static async Task EndAsync(Begun? begun) => await (begun?.Block ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    private static async Task EndAsync(Begun? begun) =>
+        await (begun?.Block ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     /// <param name="IfPlain">what it changes then</param>
     private sealed record Begun(OpeningPlan Plan, Unwritten IfPlain, Task<OpeningBlock> Block);

@@ -30,8 +30,10 @@ public sealed class CaseClock
     /// <summary>Moves to a later instant and goes on from there.</summary>
     public async Task MoveToAsync(Instant to, SettingStore settings, CancellationToken cancel = default)
     {
-        if (!IsMovable) throw new InvalidOperationException("This clock shows the real time.");
-        if (to < Now) throw new ArgumentOutOfRangeException(nameof(to), "The clock does not go back.");
+        if (!IsMovable)
+            throw new InvalidOperationException("This clock shows the real time.");
+        if (to < Now)
+            throw new ArgumentOutOfRangeException(nameof(to), "The clock does not go back.");
         Interlocked.Exchange(ref offset, to.Milliseconds - Real.Milliseconds);
         await settings.SetAsync(OffsetSetting, offset.ToString(CultureInfo.InvariantCulture), cancel);
     }
@@ -39,9 +41,12 @@ public sealed class CaseClock
     /// <summary>Goes on where the last run of the host stopped counting from, or begins at the start.</summary>
     internal async Task LoadAsync(SettingStore settings, CancellationToken cancel)
     {
-        if (start is not { } begin) return;
-        if (await settings.GetAsync(OffsetSetting, cancel) is { } stored) Interlocked.Exchange(ref offset, long.Parse(stored, CultureInfo.InvariantCulture));
-        else await BeginAsync(settings, cancel);
+        if (start is not { } begin)
+            return;
+        if (await settings.GetAsync(OffsetSetting, cancel) is { } stored)
+            Interlocked.Exchange(ref offset, long.Parse(stored, CultureInfo.InvariantCulture));
+        else
+            await BeginAsync(settings, cancel);
     }
 
     /// <summary>The day it is when nothing has been moved.</summary>
@@ -54,17 +59,25 @@ public sealed class CaseClock
     public async Task BeginAsync(SettingStore settings, CancellationToken cancel)
     {
         Interlocked.Exchange(ref offset, start is { } begin ? begin.Milliseconds - Real.Milliseconds : 0);
-        if (IsMovable) await settings.SetAsync(OffsetSetting, offset.ToString(CultureInfo.InvariantCulture), cancel);
+        if (IsMovable)
+            await settings.SetAsync(OffsetSetting, offset.ToString(CultureInfo.InvariantCulture), cancel);
     }
 
     /// <summary>"2026-01-05T08:00" means Vietnamese time; "now" is the real time, as nothing is.</summary>
     public static Instant? Parse(string? text)
     {
-        if (string.IsNullOrWhiteSpace(text) || text == "now") return null;
-        if (DateTime.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.None, out var local) && local.Kind == DateTimeKind.Unspecified)
+        if (string.IsNullOrWhiteSpace(text) || text == "now")
+            return null;
+        if (
+            DateTime.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.None, out var local)
+            && local.Kind == DateTimeKind.Unspecified
+        )
             return Instant.From(new DateTimeOffset(local, Instant.VietnamOffset));
         return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.None, out var time)
             ? Instant.From(time)
-            : throw new ConfigurationFaultException($"Clock:Start: “{text}” không phải thời điểm; đề nghị ghi như 2026-01-05T08:00, hoặc now.", $"Clock:Start: '{text}' is no time; write it as 2026-01-05T08:00, or now.");
+            : throw new ConfigurationFaultException(
+                $"Clock:Start: “{text}” không phải thời điểm; đề nghị ghi như 2026-01-05T08:00, hoặc now.",
+                $"Clock:Start: '{text}' is no time; write it as 2026-01-05T08:00, or now."
+            );
     }
 }

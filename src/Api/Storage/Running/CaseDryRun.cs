@@ -15,138 +15,322 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
     private const int Few = 30;
 
     /// <summary>Why a command would be refused now; null when it would be accepted. A page asks before it shows what is to be confirmed.</summary>
-    public async Task<Refusal?> RefusalOfAsync(CaseState @case, Command command, CancellationToken cancel = default) => (await TryAsync(@case, command, cancel) as Refused)?.Refusal;
+    public async Task<Refusal?> RefusalOfAsync(CaseState @case, Command command, CancellationToken cancel = default) =>
+        (await TryAsync(@case, command, cancel) as Refused)?.Refusal;
 
     /// <summary>What the command would do now.</summary>
     public async Task<Decision> TryAsync(CaseState @case, Command command, CancellationToken cancel = default)
     {
         var current = await register.RefreshAsync(cancel);
-        return await TryAsync(@case, command, current, Deciding.DefinitionFor(command, @case, current.Definitions), cancel);
+        return await TryAsync(
+            @case,
+            command,
+            current,
+            Deciding.DefinitionFor(command, @case, current.Definitions),
+            cancel
+        );
     }
 
     /// <summary>As before, on a version that is told.</summary>
     /// <param name="definition">of the version on which it would decide; a draft that nobody has published may be tried too</param>
-    public async Task<Decision> TryAsync(CaseState @case, Command command, ReferenceData current, Definition definition, CancellationToken cancel = default)
+    public async Task<Decision> TryAsync(
+        CaseState @case,
+        Command command,
+        ReferenceData current,
+        Definition definition,
+        CancellationToken cancel = default
+    )
     {
         var (facts, now) = (current.Facts(), clock.Now);
         Task ReadAsync(Query[] queries) => database.ReadAsync(cancel, queries);
-        return await Deciding.DecideAsync(@case, definition, facts, command, now, current, new FactLoader(ReadAsync, now) { Case = @case.Id }, ReadAsync);
+        return await Deciding.DecideAsync(
+            @case,
+            definition,
+            facts,
+            command,
+            now,
+            current,
+            new FactLoader(ReadAsync, now) { Case = @case.Id },
+            ReadAsync
+        );
     }
 
     /// <summary>What a work item offers now.</summary>
     /// <param name="typed">what stands in the form: conditions and the vote's day follow it</param>
-    public async Task<Offer> OfferAsync(CaseState @case, int workItem, Actor by, JsonElement? typed = null, CancellationToken cancel = default)
+    public async Task<Offer> OfferAsync(
+        CaseState @case,
+        int workItem,
+        Actor by,
+        JsonElement? typed = null,
+        CancellationToken cancel = default
+    )
     {
         var current = await register.RefreshAsync(cancel);
         var definition = VersionOf(@case, current);
-        return ((Offered)await LookAsync(current, @case.Id, by, facts => OfferWork.Look(@case, definition, facts, workItem, by, clock.Now, typed), cancel)).Offer;
+        return (
+            (Offered)
+                await LookAsync(
+                    current,
+                    @case.Id,
+                    by,
+                    facts => OfferWork.Look(@case, definition, facts, workItem, by, clock.Now, typed),
+                    cancel
+                )
+        ).Offer;
     }
 
     /// <summary>The same of many rows of a sheet: what they ask is read for all at once.</summary>
-    public async Task<IReadOnlyList<Offer>> OfferManyAsync(IReadOnlyList<SheetDryRun> rows, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<Offer>> OfferManyAsync(
+        IReadOnlyList<SheetDryRun> rows,
+        CancellationToken cancel = default
+    )
     {
         var current = await register.RefreshAsync(cancel);
-        var results = await LookManyAsync(current, [.. rows.Select(row => new Looked(row.Case, row.By, AskedAt.Of(row.Case, row.Item.Id),
-            facts => OfferWork.Look(row.Case, VersionOf(row.Case, current), facts, row.Item.Id, row.By, clock.Now, row.Typed, row.IsLike)))], cancel);
+        var results = await LookManyAsync(
+            current,
+            [
+                .. rows.Select(row => new Looked(row.Case, row.By, AskedAt.Of(row.Case, row.Item.Id), facts =>
+                    OfferWork.Look(
+                        row.Case,
+                        VersionOf(row.Case, current),
+                        facts,
+                        row.Item.Id,
+                        row.By,
+                        clock.Now,
+                        row.Typed,
+                        row.IsLike
+                    )
+                )),
+            ],
+            cancel
+        );
         return [.. results.Cast<Offered>().Select(result => result.Offer)];
     }
 
     /// <summary>What a long list shows of its rows.</summary>
-    public async Task<IReadOnlyList<OfferedLine>> RowsAsync(IReadOnlyList<SheetDryRun> rows, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<OfferedLine>> RowsAsync(
+        IReadOnlyList<SheetDryRun> rows,
+        CancellationToken cancel = default
+    )
     {
         var current = await register.RefreshAsync(cancel);
-        var results = await LookManyAsync(current, [.. rows.Select(row => new Looked(row.Case, row.By, AskedAt.Of(row.Case, row.Item.Id),
-            facts => RowWork.Look(row.Case, VersionOf(row.Case, current), facts, row.Item.Id, row.By, clock.Now, row.Typed)))], cancel);
+        var results = await LookManyAsync(
+            current,
+            [
+                .. rows.Select(row => new Looked(row.Case, row.By, AskedAt.Of(row.Case, row.Item.Id), facts =>
+                    RowWork.Look(
+                        row.Case,
+                        VersionOf(row.Case, current),
+                        facts,
+                        row.Item.Id,
+                        row.By,
+                        clock.Now,
+                        row.Typed
+                    )
+                )),
+            ],
+            cancel
+        );
         return [.. results.Cast<OfferedLine>()];
     }
 
     /// <summary>How cases that have a step behind them count in its quota.</summary>
-    public async Task<IReadOnlyList<OfferedLine>> DecidedAsync(IReadOnlyList<(CaseState State, string Step)> rows, Actor by, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<OfferedLine>> DecidedAsync(
+        IReadOnlyList<(CaseState State, string Step)> rows,
+        Actor by,
+        CancellationToken cancel = default
+    )
     {
         var current = await register.RefreshAsync(cancel);
-        var results = await LookManyAsync(current, [.. rows.Select(row => new Looked(row.State, by, new AskedAt(row.State.DefinitionVersion, row.Step, false),
-            facts => RowWork.LookAtDecided(row.State, VersionOf(row.State, current), facts, row.Step, by, clock.Now)))], cancel);
+        var results = await LookManyAsync(
+            current,
+            [
+                .. rows.Select(row => new Looked(
+                    row.State,
+                    by,
+                    new AskedAt(row.State.DefinitionVersion, row.Step, false),
+                    facts =>
+                        RowWork.LookAtDecided(row.State, VersionOf(row.State, current), facts, row.Step, by, clock.Now)
+                )),
+            ],
+            cancel
+        );
         return [.. results.Cast<OfferedLine>()];
     }
 
     /// <summary>The first of those that are asked alike shows what has to be read for all of them; then nobody waits for anybody.</summary>
-    private async Task<OfferResult[]> LookManyAsync(ReferenceData current, IReadOnlyList<Looked> rows, CancellationToken cancel)
+    private async Task<OfferResult[]> LookManyAsync(
+        ReferenceData current,
+        IReadOnlyList<Looked> rows,
+        CancellationToken cancel
+    )
     {
         var (facts, results) = (current.Facts(), new OfferResult[rows.Count]);
         foreach (var alike in Enumerable.Range(0, rows.Count).GroupBy(at => rows[at].At))
         {
             var (first, others, asked) = (rows[alike.First()], alike.Skip(1).ToArray(), new List<FactKey>());
-            results[alike.First()] = await LookAsync(current, first.Case.Id, first.By, first.Look, cancel, facts, asked);
-            if (others.Length == 0) continue;
+            results[alike.First()] = await LookAsync(
+                current,
+                first.Case.Id,
+                first.By,
+                first.Look,
+                cancel,
+                facts,
+                asked
+            );
+            if (others.Length == 0)
+                continue;
             if (first.At is { } step)
             {
                 // what the first one has asked is among the facts already
                 var known = asked.Distinct().ToDictionary(key => key, _ => (object?)null);
                 Asker AskerOf(CaseState @case) => Asker.Of(@case, current.Directory, clock.Today);
-                await new FactsAhead(queries => database.ReadAsync(cancel, queries), clock.Now, known).LearnAsync(step, AskerOf(first.Case), asked, others.Select(at => AskerOf(rows[at].Case)));
-                foreach (var (key, value) in known.Where(fact => !asked.Contains(fact.Key))) facts.Add(key, value);
+                await new FactsAhead(queries => database.ReadAsync(cancel, queries), clock.Now, known).LearnAsync(
+                    step,
+                    AskerOf(first.Case),
+                    asked,
+                    others.Select(at => AskerOf(rows[at].Case))
+                );
+                foreach (var (key, value) in known.Where(fact => !asked.Contains(fact.Key)))
+                    facts.Add(key, value);
             }
-            if (others.Length >= Few) others.AsParallel().ForAll(at => results[at] = rows[at].Look(facts));
-            else Array.ForEach(others, at => results[at] = rows[at].Look(facts));
-            foreach (var at in others.Where(at => results[at] is OfferNeeds)) results[at] = await LookAsync(current, rows[at].Case.Id, rows[at].By, rows[at].Look, cancel, facts);
+            if (others.Length >= Few)
+                others.AsParallel().ForAll(at => results[at] = rows[at].Look(facts));
+            else
+                Array.ForEach(others, at => results[at] = rows[at].Look(facts));
+            foreach (var at in others.Where(at => results[at] is OfferNeeds))
+                results[at] = await LookAsync(current, rows[at].Case.Id, rows[at].By, rows[at].Look, cancel, facts);
         }
         return results;
     }
 
     /// <summary>Why each of these commands would be refused now; null where it would be accepted.</summary>
-    public async Task<IReadOnlyList<Refusal?>> RefusalsOfAsync(IReadOnlyList<(CaseState Case, Command Command)> commands, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<Refusal?>> RefusalsOfAsync(
+        IReadOnlyList<(CaseState Case, Command Command)> commands,
+        CancellationToken cancel = default
+    )
     {
-        var (current, now, known) = (await register.RefreshAsync(cancel), clock.Now, new Dictionary<FactKey, object?>());
+        var (current, now, known) = (
+            await register.RefreshAsync(cancel),
+            clock.Now,
+            new Dictionary<FactKey, object?>()
+        );
         Task ReadAsync(Query[] queries) => database.ReadAsync(cancel, queries);
         var refusals = new List<Refusal?>(commands.Count);
         foreach (var (@case, command) in commands)
         {
             var definition = Deciding.DefinitionFor(command, @case, current.Definitions);
             var loader = new FactLoader(ReadAsync, now) { Case = @case.Id, Known = known };
-            refusals.Add((await Deciding.DecideAsync(@case, definition, loader.Knowing(current.Facts()), command, now, current, loader, ReadAsync) as Refused)?.Refusal);
+            refusals.Add(
+                (
+                    await Deciding.DecideAsync(
+                        @case,
+                        definition,
+                        loader.Knowing(current.Facts()),
+                        command,
+                        now,
+                        current,
+                        loader,
+                        ReadAsync
+                    ) as Refused
+                )?.Refusal
+            );
         }
         return refusals;
     }
 
     /// <summary>Which drawn interrupt a withdrawal, a move or an event would be, and what its fields offer.</summary>
-    public async Task<OfferedInterrupt> OfferInterruptAsync(CaseState @case, InterruptCommand command, CancellationToken cancel = default)
+    public async Task<OfferedInterrupt> OfferInterruptAsync(
+        CaseState @case,
+        InterruptCommand command,
+        CancellationToken cancel = default
+    )
     {
         var current = await register.RefreshAsync(cancel);
         var definition = VersionOf(@case, current);
-        return (OfferedInterrupt)await LookAsync(current, @case.Id, command.By, facts => OfferWork.LookAtInterrupt(@case, definition, facts, command, clock.Now), cancel);
+        return (OfferedInterrupt)
+            await LookAsync(
+                current,
+                @case.Id,
+                command.By,
+                facts => OfferWork.LookAtInterrupt(@case, definition, facts, command, clock.Now),
+                cancel
+            );
     }
 
     /// <summary>The row of the competence table on which a paper of that day stands; null: none fits.</summary>
     /// <param name="case">as it stood when the paper was made</param>
-    public async Task<Competence?> CompetenceOfPaperAsync(CaseState @case, DateOnly on, CancellationToken cancel = default)
+    public async Task<Competence?> CompetenceOfPaperAsync(
+        CaseState @case,
+        DateOnly on,
+        CancellationToken cancel = default
+    )
     {
         var current = await register.RefreshAsync(cancel);
         var definition = VersionOf(@case, current);
-        return ((OfferedCompetence)await LookAsync(current, @case.Id, Actor.Clock, facts => OfferWork.LookAtCompetence(@case, definition, facts, on, clock.Now), cancel)).Row;
+        return (
+            (OfferedCompetence)
+                await LookAsync(
+                    current,
+                    @case.Id,
+                    Actor.Clock,
+                    facts => OfferWork.LookAtCompetence(@case, definition, facts, on, clock.Now),
+                    cancel
+                )
+        ).Row;
     }
 
     /// <summary>What the first form of a procedure would offer.</summary>
-    public async Task<Offer?> OfferAtStartAsync(string procedure, OrganisationId organisation, Subject subject, Actor by, CancellationToken cancel = default)
+    public async Task<Offer?> OfferAtStartAsync(
+        string procedure,
+        OrganisationId organisation,
+        Subject subject,
+        Actor by,
+        CancellationToken cancel = default
+    )
     {
         var current = await register.RefreshAsync(cancel);
         return current.Definitions.Latest(procedure) is { } definition
-            ? ((Offered)await LookAsync(current, default, by, facts => OfferWork.LookAtStart(definition, facts, organisation, subject, by, clock.Now), cancel)).Offer
+            ? (
+                (Offered)
+                    await LookAsync(
+                        current,
+                        default,
+                        by,
+                        facts => OfferWork.LookAtStart(definition, facts, organisation, subject, by, clock.Now),
+                        cancel
+                    )
+            ).Offer
             : null;
     }
 
     private static Definition VersionOf(CaseState @case, ReferenceData current) =>
-        current.Definitions.Find(@case.DefinitionVersion) ?? throw new KeyNotFoundException($"There is no version {@case.DefinitionVersion}.");
+        current.Definitions.Find(@case.DefinitionVersion)
+        ?? throw new KeyNotFoundException($"There is no version {@case.DefinitionVersion}.");
 
     /// <param name="known">what other looks have asked for already</param>
     /// <param name="asked">takes what this one had to ask for</param>
-    private async Task<OfferResult> LookAsync(ReferenceData current, CaseId @case, Actor by, Func<Facts, OfferResult> look, CancellationToken cancel, Facts? known = null, List<FactKey>? asked = null)
+    private async Task<OfferResult> LookAsync(
+        ReferenceData current,
+        CaseId @case,
+        Actor by,
+        Func<Facts, OfferResult> look,
+        CancellationToken cancel,
+        Facts? known = null,
+        List<FactKey>? asked = null
+    )
     {
         var facts = known ?? current.Facts();
         FactLoader? loader = null;
         while (true)
         {
-            if (look(facts) is var result && result is not OfferNeeds needs) return result;
-            loader ??= new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now) { Case = @case, Eyes = by.Person is { } person ? ReadScope.Of(person, current.Directory, clock.Today) : null };
+            if (look(facts) is var result && result is not OfferNeeds needs)
+                return result;
+            loader ??= new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now)
+            {
+                Case = @case,
+                Eyes = by.Person is { } person ? ReadScope.Of(person, current.Directory, clock.Today) : null,
+            };
             await loader.AddAsync(facts, needs.Keys);
             asked?.AddRange(needs.Keys);
         }
@@ -159,4 +343,10 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
 /// <summary>A row of a sheet that is looked at.</summary>
 /// <param name="Typed">what stands in its form; null: what it starts with</param>
 /// <param name="IsLike">another row that is asked the same is looked at too: its examples, and its choices for what is typed once, are those of this one</param>
-public sealed record SheetDryRun(CaseState Case, WorkItem Item, Actor By, JsonElement? Typed = null, bool IsLike = false);
+public sealed record SheetDryRun(
+    CaseState Case,
+    WorkItem Item,
+    Actor By,
+    JsonElement? Typed = null,
+    bool IsLike = false
+);

@@ -15,28 +15,54 @@ public sealed partial class CaseRunner
     /// Gives one command each to many cases in one commit. A case for which nothing is to do gets no entry; one that refuses leaves the others alone. A race
     /// that is lost for one is decided again for all.
     /// </summary>
-    public async Task<ImmutableArray<RunResult>> HandleManyAsync(IReadOnlyList<(CaseId Case, Command Command)> commands, CancellationToken cancel = default) =>
-        await ToldAsync(await PersistAsync(() => database.RunAsync(session => BlockAsync(session, commands, null), alone: false, cancel), cancel), cancel);
+    public async Task<ImmutableArray<RunResult>> HandleManyAsync(
+        IReadOnlyList<(CaseId Case, Command Command)> commands,
+        CancellationToken cancel = default
+    ) =>
+        await ToldAsync(
+            await PersistAsync(
+                () => database.RunAsync(session => BlockAsync(session, commands, null), alone: false, cancel),
+                cancel
+            ),
+            cancel
+        );
 
     /// <summary>The restricted cases because of which some were refused have heard of it, and what has joined a case and could not be answered in its commit is answered now.</summary>
     private async Task<ImmutableArray<RunResult>> ToldAsync(ImmutableArray<RunResult> results, CancellationToken cancel)
     {
-        foreach (var person in results.OfType<RunResult.Refused>().Select(refused => refused.Barred).OfType<PersonId>().Distinct()) await TellOfAttemptAsync(person, cancel);
-        foreach (var (joined, alike) in results.OfType<RunResult.Done>().SelectMany(done => done.Joined)) await HandleAsync(joined, alike, cancel: cancel);
+        foreach (
+            var person in results
+                .OfType<RunResult.Refused>()
+                .Select(refused => refused.Barred)
+                .OfType<PersonId>()
+                .Distinct()
+        )
+            await TellOfAttemptAsync(person, cancel);
+        foreach (var (joined, alike) in results.OfType<RunResult.Done>().SelectMany(done => done.Joined))
+            await HandleAsync(joined, alike, cancel: cancel);
         return results;
     }
 
     /// <summary>The same for any number of them, one after the other: each finds what those before it have changed, as if it had a commit of its own.</summary>
-    public async Task<ImmutableArray<RunResult>> HandleInOrderAsync(IReadOnlyList<(CaseId Case, Command Command)> commands, CancellationToken cancel = default)
+    public async Task<ImmutableArray<RunResult>> HandleInOrderAsync(
+        IReadOnlyList<(CaseId Case, Command Command)> commands,
+        CancellationToken cancel = default
+    )
     {
-        var (results, papers, size) = (ImmutableArray.CreateBuilder<RunResult>(commands.Count), new HashSet<string>(), MostTogether);
+        var (results, papers, size) = (
+            ImmutableArray.CreateBuilder<RunResult>(commands.Count),
+            new HashSet<string>(),
+            MostTogether
+        );
         while (results.Count < commands.Count)
         {
             var next = commands.Skip(results.Count).Take(size).ToArray();
             var (done, written) = await InOrderAsync(next, papers, cancel);
             // what cannot share a commit has one of its own
-            if (done.IsEmpty) results.Add(await HandleAsync(next[0].Case, next[0].Command, cancel: cancel));
-            else results.AddRange(await ToldAsync(done, cancel));
+            if (done.IsEmpty)
+                results.Add(await HandleAsync(next[0].Case, next[0].Command, cancel: cancel));
+            else
+                results.AddRange(await ToldAsync(done, cancel));
             papers.UnionWith(written);
             // what one block has left over is not read again and again
             size = done.Length == next.Length ? MostTogether : Math.Clamp(done.Length * 2, FewTogether, MostTogether);
@@ -45,12 +71,27 @@ public sealed partial class CaseRunner
     }
 
     /// <returns>what came of the first of them, and the numbers of the papers that came with it; nothing where the first one cannot share a commit</returns>
-    private async Task<(ImmutableArray<RunResult> Done, IEnumerable<string> Papers)> InOrderAsync(IReadOnlyList<(CaseId Case, Command Command)> commands, IReadOnlySet<string> papers, CancellationToken cancel)
+    private async Task<(ImmutableArray<RunResult> Done, IEnumerable<string> Papers)> InOrderAsync(
+        IReadOnlyList<(CaseId Case, Command Command)> commands,
+        IReadOnlySet<string> papers,
+        CancellationToken cancel
+    )
     {
         var unwritten = new Unwritten(papers);
         try
         {
-            return (await PersistAsync(() => database.RunAsync(session => BlockAsync(session, commands, unwritten = new Unwritten(papers)), alone: false, cancel), cancel), unwritten.Papers);
+            return (
+                await PersistAsync(
+                    () =>
+                        database.RunAsync(
+                            session => BlockAsync(session, commands, unwritten = new Unwritten(papers)),
+                            alone: false,
+                            cancel
+                        ),
+                    cancel
+                ),
+                unwritten.Papers
+            );
         }
         catch (LostRace)
         {
@@ -60,15 +101,21 @@ public sealed partial class CaseRunner
     }
 
     /// <param name="unwritten">the commands come in their order: the block ends before the first that needs what it changes, or cannot share a commit. None: they have nothing to do with each other</param>
-    private async Task<ImmutableArray<RunResult>> BlockAsync(ITransaction session, IReadOnlyList<(CaseId Case, Command Command)> commands, Unwritten? unwritten)
+    private async Task<ImmutableArray<RunResult>> BlockAsync(
+        ITransaction session,
+        IReadOnlyList<(CaseId Case, Command Command)> commands,
+        Unwritten? unwritten
+    )
     {
         var cases = new (CaseState? State, string UnitPath, byte[] Head)[commands.Count];
         long version = 0;
-        await session.ReadAsync([.. commands.Select((one, at) => new Query(StepStatements.ReadCase.With(one.Case), row =>
-        {
-            cases[at] = (StoredCases.StateOf(row, 0), row.Text(2), row.Bytes(3));
-            version = row.Long(4);
-        }))]);
+        await session.ReadAsync([
+            .. commands.Select((one, at) => new Query(StepStatements.ReadCase.With(one.Case), row =>
+                    {
+                        cases[at] = (StoredCases.StateOf(row, 0), row.Text(2), row.Bytes(3));
+                        version = row.Long(4);
+                    })),
+        ]);
         var current = await register.AtAsync(version, session.ReadAsync);
         var now = clock.Now;
         var known = new Dictionary<FactKey, object?>();
@@ -76,30 +123,60 @@ public sealed partial class CaseRunner
         var results = ImmutableArray.CreateBuilder<RunResult>(commands.Count);
         var written = new List<Task<StepRows>>(commands.Count);
         Asker AskerOf(CaseState @case) => Asker.Of(@case, current.Directory, now.Day);
-        AskedAt? AskedOf(int one) => commands[one].Command is CompleteWorkItem done ? AskedAt.Of(cases[one].State, done.WorkItem) : null;
+        AskedAt? AskedOf(int one) =>
+            commands[one].Command is CompleteWorkItem done ? AskedAt.Of(cases[one].State, done.WorkItem) : null;
         for (var at = 0; at < commands.Count; at++)
         {
             var ((id, command), (before, unitPath, head), asked) = (commands[at], cases[at], AskedOf(at));
-            if (unwritten is not null && (before is null || unwritten.Has(id))) break;
+            if (unwritten is not null && (before is null || unwritten.Has(id)))
+                break;
             // closed meanwhile: its state is packed, and nothing is to do in it
             if (before is null)
             {
                 results.Add(new RunResult.NotFound());
                 continue;
             }
-            var definition = current.Definitions.Find(before.DefinitionVersion) ?? throw new KeyNotFoundException($"There is no version {before.DefinitionVersion} of {before.Procedure}.");
-            var loader = new FactLoader(session.ReadAsync, now) { Case = id, Known = known, Unwritten = unwritten };
+            var definition = current.Definitions.Find(before.DefinitionVersion)
+                ?? throw new KeyNotFoundException(
+                    $"There is no version {before.DefinitionVersion} of {before.Procedure}."
+                );
+            var loader = new FactLoader(session.ReadAsync, now)
+            {
+                Case = id,
+                Known = known,
+                Unwritten = unwritten,
+            };
             Decision decision;
             try
             {
-                var facts = asked is { } alike ? ahead.Give(alike, AskerOf(before), current.Facts(), unwritten) : loader.Knowing(current.Facts());
-                decision = await Deciding.DecideAsync(before, definition, facts, command, now, current, loader, session.ReadAsync);
+                var facts = asked is { } alike
+                    ? ahead.Give(alike, AskerOf(before), current.Facts(), unwritten)
+                    : loader.Knowing(current.Facts());
+                decision = await Deciding.DecideAsync(
+                    before,
+                    definition,
+                    facts,
+                    command,
+                    now,
+                    current,
+                    loader,
+                    session.ReadAsync
+                );
             }
             catch (AskedTooEarly)
             {
                 break;
             }
-            if (asked is { } step) await ahead.LearnAsync(step, AskerOf(before), loader.Asked, Enumerable.Range(at + 1, commands.Count - at - 1).Where(one => AskedOf(one) == step).Select(one => AskerOf(cases[one].State!)));
+            if (asked is { } step)
+                await ahead.LearnAsync(
+                    step,
+                    AskerOf(before),
+                    loader.Asked,
+                    Enumerable
+                        .Range(at + 1, commands.Count - at - 1)
+                        .Where(one => AskedOf(one) == step)
+                        .Select(one => AskerOf(cases[one].State!))
+                );
             if (decision is Refused refused)
             {
                 results.Add(new RunResult.Refused(refused.Refusal) { Barred = refused.Barred });
@@ -107,24 +184,42 @@ public sealed partial class CaseRunner
             }
             var accepted = (Accepted)decision;
             var joined = AnswerAlike.After(accepted, definition, command.By);
-            if (unwritten is not null && (EffectRows.ChangesTree(accepted.Events) || !joined.IsEmpty || !StepRows.Identities(accepted, definition, settings.SubjectKey).IsEmpty)) break;
+            if (
+                unwritten is not null
+                && (
+                    EffectRows.ChangesTree(accepted.Events)
+                    || !joined.IsEmpty
+                    || !StepRows.Identities(accepted, definition, settings.SubjectKey).IsEmpty
+                )
+            )
+                break;
             if (!accepted.Events.IsEmpty)
             {
                 var seen = current;
-                Task<StepRows> MakeAsync() => RowsAsync(before, accepted, command, definition, seen, loader, now, unitPath, head, null);
+                Task<StepRows> MakeAsync() =>
+                    RowsAsync(before, accepted, command, definition, seen, loader, now, unitPath, head, null);
                 // rows of the register ask for its history, here and now; all others are made beside the next decision
                 if (accepted.Events.Any(@event => @event is RegisterChanged))
                 {
                     var rows = await MakeAsync();
-                    if (rows.Tree is { } tree) current = current with { Directory = tree };
+                    if (rows.Tree is { } tree)
+                        current = current with { Directory = tree };
                     written.Add(Task.FromResult(rows));
                 }
-                else written.Add(Task.Run(MakeAsync));
+                else
+                    written.Add(Task.Run(MakeAsync));
                 unwritten?.Add(accepted);
             }
-            results.Add(new RunResult.Done(accepted.State, accepted.Answer, accepted.State.Version) { Wrote = !accepted.Events.IsEmpty, Joined = joined });
+            results.Add(
+                new RunResult.Done(accepted.State, accepted.Answer, accepted.State.Version)
+                {
+                    Wrote = !accepted.Events.IsEmpty,
+                    Joined = joined,
+                }
+            );
         }
-        if (written.Count > 0) await session.CommitAsync((await Task.WhenAll(written)).SelectMany(rows => rows.Calls));
+        if (written.Count > 0)
+            await session.CommitAsync((await Task.WhenAll(written)).SelectMany(rows => rows.Calls));
         return results.ToImmutable();
     }
 }

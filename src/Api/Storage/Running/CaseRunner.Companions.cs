@@ -12,20 +12,33 @@ public sealed partial class CaseRunner
     /// </summary>
     /// <returns>what came of the first command, and of each companion; of these nothing where the first wrote nothing</returns>
     public async Task<(RunResult Result, IReadOnlyList<RunResult> Companions)> HandleWithAsync(
-        CaseId @case, Command command, IReadOnlyList<(CaseId Case, Command Command)> companions, Idempotency? idempotency = null, CancellationToken cancel = default)
+        CaseId @case,
+        Command command,
+        IReadOnlyList<(CaseId Case, Command Command)> companions,
+        Idempotency? idempotency = null,
+        CancellationToken cancel = default
+    )
     {
-        if (companions.Count == 0) return (await HandleAsync(@case, command, idempotency, cancel), []);
+        if (companions.Count == 0)
+            return (await HandleAsync(@case, command, idempotency, cancel), []);
         var attempt = new Attempt(command) { Alone = true };
         var results = new List<RunResult>();
         var result = await PersistAsync(
-            () => database.RunAsync(transaction => OnceAsync(transaction, attempt.Lost, idempotency, () => StepsAsync(transaction)), alone: true, cancel),
+            () =>
+                database.RunAsync(
+                    transaction => OnceAsync(transaction, attempt.Lost, idempotency, () => StepsAsync(transaction)),
+                    alone: true,
+                    cancel
+                ),
             cancel,
             lost: () =>
             {
                 attempt.Forget();
                 results.Clear();
-            });
-        if (TreeChanged is { } follow) await follow();
+            }
+        );
+        if (TreeChanged is { } follow)
+            await follow();
         await ToldAsync([result, .. results], cancel);
         return (result, results);
 
@@ -34,7 +47,8 @@ public sealed partial class CaseRunner
             var shared = new SharedTransaction(transaction);
             var first = await StepAsync(shared, @case, attempt, idempotency);
             // it was refused, or an earlier try has committed all of it
-            if (!shared.HasRows) return first;
+            if (!shared.HasRows)
+                return first;
             results.Clear();
             var current = attempt.LeftBehind;
             foreach (var companion in companions)
@@ -55,7 +69,8 @@ public sealed partial class CaseRunner
 
         public Task ReadAsync(params Query[] queries) => transaction.ReadAsync(queries);
 
-        public Task<int> TakeNumbersAsync(string prefix, int year, int count) => transaction.TakeNumbersAsync(prefix, year, count);
+        public Task<int> TakeNumbersAsync(string prefix, int year, int count) =>
+            transaction.TakeNumbersAsync(prefix, year, count);
 
         public Task<int[]> WriteAsync(IReadOnlyList<Call> calls) => transaction.WriteAsync(calls);
 

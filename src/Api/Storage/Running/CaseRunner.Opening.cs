@@ -9,19 +9,38 @@ public sealed partial class CaseRunner
 {
     /// <summary>Opens a case with the latest version of a procedure. An applicant without a number gets his own, or that of the same person in the register.</summary>
     /// <param name="samePerson">of an applicant whose name and birthday somebody has already: whether it is he; null: not asked yet</param>
-    public Task<RunResult> OpenAsync(string procedure, OpenCase command, Idempotency? idempotency = null, bool? samePerson = null, CancellationToken cancel = default)
+    public Task<RunResult> OpenAsync(
+        string procedure,
+        OpenCase command,
+        Idempotency? idempotency = null,
+        bool? samePerson = null,
+        CancellationToken cancel = default
+    )
     {
         var lost = false;
-        return PersistAsync(async () =>
-        {
-            var (opening, known) = await Subjects.PrepareAsync(database, command, samePerson, cancel);
-            return await database.RunAsync(session => OnceAsync(session, lost, idempotency, async () =>
+        return PersistAsync(
+            async () =>
             {
-                var (result, rows) = await OpenAsync(session.ReadAsync, NumbersOf(session), procedure, opening, idempotency, known: known, another: samePerson == false);
-                if (rows is not null) await session.CommitAsync(rows.Calls);
-                return result;
-            }), alone: true, cancel);
-        }, cancel, lost: () => lost = true);
+                var (opening, known) = await Subjects.PrepareAsync(database, command, samePerson, cancel);
+                return await database.RunAsync(session => OnceAsync(session, lost, idempotency, async () =>
+                        {
+                            var (result, rows) = await OpenAsync(
+                                session.ReadAsync,
+                                NumbersOf(session),
+                                procedure,
+                                opening,
+                                idempotency,
+                                known: known,
+                                another: samePerson == false
+                            );
+                            if (rows is not null)
+                                await session.CommitAsync(rows.Calls);
+                            return result;
+                        }), alone: true, cancel);
+            },
+            cancel,
+            lost: () => lost = true
+        );
     }
 
     /// <summary>What came of it, and the rows to write; null when there is nothing to write.</summary>
@@ -29,78 +48,191 @@ public sealed partial class CaseRunner
     /// <param name="known">who may be the applicant, and has to be asked about</param>
     /// <param name="another">somebody has said that the applicant is another than those of his name and birthday</param>
     private async Task<(RunResult Result, StepRows? Rows)> OpenAsync(
-        Func<Query[], Task> read, Func<string, int, Task<int>> number, string procedure, OpenCase command, Idempotency? idempotency, OpeningBlock? block = null, PersonId? known = null, bool another = false)
+        Func<Query[], Task> read,
+        Func<string, int, Task<int>> number,
+        string procedure,
+        OpenCase command,
+        Idempotency? idempotency,
+        OpeningBlock? block = null,
+        PersonId? known = null,
+        bool another = false
+    )
     {
         long version = 0;
         CaseId? other = null;
-        var subjectKey = block?.KeyOf(command) ?? StepRows.SubjectKey(command.Subject, command.Occasion, settings.SubjectKey);
-        if (block is not null) (version, other) = (block.RegisterVersion, block.OtherThan(subjectKey));
-        else await read([
-            new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)), new Query(StepStatements.ReadOpenSubject.With(procedure, subjectKey), row => other = other == command.Id ? other : row.Case(0))]);
+        var subjectKey = block?.KeyOf(command)
+            ?? StepRows.SubjectKey(command.Subject, command.Occasion, settings.SubjectKey);
+        if (block is not null)
+            (version, other) = (block.RegisterVersion, block.OtherThan(subjectKey));
+        else
+            await read([
+                new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)),
+                new Query(StepStatements.ReadOpenSubject.With(procedure, subjectKey), row =>
+                    other = other == command.Id ? other : row.Case(0)
+                ),
+            ]);
         var current = await register.AtAsync(version, read);
-        if (current.Definitions.Latest(procedure) is not { } definition) return (new RunResult.NotFound(), null);
+        if (current.Definitions.Latest(procedure) is not { } definition)
+            return (new RunResult.NotFound(), null);
         // The case of this very command: its answer was lost on the way.
-        if (other == command.Id || !definition.Start.Single && block is null && await StateAsync(read, command.Id) is not null) return (await AnsweredAsync(read, command.Id), null);
+        if (
+            other == command.Id
+            || !definition.Start.Single && block is null && await StateAsync(read, command.Id) is not null
+        )
+            return (await AnsweredAsync(read, command.Id), null);
         another &= command.Subject.Kind == Subject.Applicant;
         var (given, occasionKey) = (subjectKey, (byte[]?)null);
-        if (!definition.Start.Single) subjectKey = null;
-        else if (definition.Start.Openings.IsEmpty && other is not null && !another && definition.Class.IsNeedToKnow()) return (new RunResult.Refused(Refusal.SpeakFirst), null);
-        else if (definition.Start.Openings.IsEmpty && other is not null && !another) return (new RunResult.Refused(command.Subject.Kind switch { Subject.Applicant => MayBeOpen, Subject.Member => AlreadyOpen, _ => AlreadyOpenThere }, other), null);
-        if (known is not null) return (new RunResult.Refused(MayBeKnown, Known: known), null);
+        if (!definition.Start.Single)
+            subjectKey = null;
+        else if (definition.Start.Openings.IsEmpty && other is not null && !another && definition.Class.IsNeedToKnow())
+            return (new RunResult.Refused(Refusal.SpeakFirst), null);
+        else if (definition.Start.Openings.IsEmpty && other is not null && !another)
+            return (
+                new RunResult.Refused(
+                    command.Subject.Kind switch
+                    {
+                        Subject.Applicant => MayBeOpen,
+                        Subject.Member => AlreadyOpen,
+                        _ => AlreadyOpenThere,
+                    },
+                    other
+                ),
+                null
+            );
+        if (known is not null)
+            return (new RunResult.Refused(MayBeKnown, Known: known), null);
 
         var now = block?.Now ?? clock.Now;
         var facts = current.Facts();
-        var loader = new FactLoader(read, now) { Case = command.Id, Known = block?.Facts, Noted = block?.Plan.Noted, Unwritten = block?.Earlier, TakeNumber = number };
+        var loader = new FactLoader(read, now)
+        {
+            Case = command.Id,
+            Known = block?.Facts,
+            Noted = block?.Plan.Noted,
+            Unwritten = block?.Earlier,
+            TakeNumber = number,
+        };
         // Every opening asks for these: given beforehand, the engine need not begin again for each.
-        if (command.Subject is { Kind: Subject.Member, Person: { } member }) await loader.AddAsync(facts, [new MemberFact(member, now.Day)]);
+        if (command.Subject is { Kind: Subject.Member, Person: { } member })
+            await loader.AddAsync(facts, [new MemberFact(member, now.Day)]);
         await loader.AddAsync(facts, [new CaseNumberFact(definition.Prefix, now.Day.Year)]);
-        var (foreseen, at, asker) = (loader.Asked.Count, AskedAt.Opening(definition.VersionId), Asker.Of(command, current.Directory, now.Day));
+        var (foreseen, at, asker) = (
+            loader.Asked.Count,
+            AskedAt.Opening(definition.VersionId),
+            Asker.Of(command, current.Directory, now.Day)
+        );
         block?.Ahead.Give(at, asker, facts, block.Earlier);
-        var decision = await Deciding.DecideAsync(() => Engine.Decide(null, definition, facts, command, now), facts, loader);
-        if (block is not null && loader.Asked.Count > foreseen) await block.Ahead.LearnAsync(at, asker, [.. loader.Asked.Skip(foreseen)], block.AskersAfter(command, current.Directory, now.Day));
-        if (decision is Refused refused) return (new RunResult.Refused(refused.Refusal), null);
+        var decision = await Deciding.DecideAsync(
+            () => Engine.Decide(null, definition, facts, command, now),
+            facts,
+            loader
+        );
+        if (block is not null && loader.Asked.Count > foreseen)
+            await block.Ahead.LearnAsync(
+                at,
+                asker,
+                [.. loader.Asked.Skip(foreseen)],
+                block.AskersAfter(command, current.Directory, now.Day)
+            );
+        if (decision is Refused refused)
+            return (new RunResult.Refused(refused.Refusal), null);
         var accepted = (Accepted)decision;
         if (accepted.State.Occasion is { } occasion)
         {
-            occasionKey = command.Occasion?.Key == occasion.Key ? given : StepRows.SubjectKey(command.Subject, occasion, settings.SubjectKey);
+            occasionKey =
+                command.Occasion?.Key == occasion.Key
+                    ? given
+                    : StepRows.SubjectKey(command.Subject, occasion, settings.SubjectKey);
             // what is opened once for all time cannot be open twice
             subjectKey = null;
             // a block has looked for the occasions that it was given
-            var there = block is null || command.Occasion is null ? await OpenedForAsync(read, procedure, occasionKey) : other is { } same ? (same, "") : null;
+            var there =
+                block is null || command.Occasion is null ? await OpenedForAsync(read, procedure, occasionKey)
+                : other is { } same ? (same, "")
+                : null;
             if (there is { } opened)
-                return (opened.Case == command.Id ? await AnsweredAsync(read, command.Id)
-                    : definition.Class.IsNeedToKnow() ? new RunResult.Refused(Refusal.SpeakFirst) : new RunResult.Refused(OpenedAlready(accepted.State, opened.Number), opened.Case), null);
+                return (
+                    opened.Case == command.Id ? await AnsweredAsync(read, command.Id)
+                    : definition.Class.IsNeedToKnow() ? new RunResult.Refused(Refusal.SpeakFirst)
+                    : new RunResult.Refused(OpenedAlready(accepted.State, opened.Number), opened.Case),
+                    null
+                );
         }
         block?.Unwritten.Add(accepted);
-        return (new RunResult.Done(accepted.State, accepted.Answer, accepted.State.Version),
-            await RowsAsync(null, accepted, command, definition, current, loader, now, "", EventChain.Start, idempotency, subjectKey, another, occasionKey));
+        return (
+            new RunResult.Done(accepted.State, accepted.Answer, accepted.State.Version),
+            await RowsAsync(
+                null,
+                accepted,
+                command,
+                definition,
+                current,
+                loader,
+                now,
+                "",
+                EventChain.Start,
+                idempotency,
+                subjectKey,
+                another,
+                occasionKey
+            )
+        );
     }
 
-    private static Func<string, int, Task<int>> NumbersOf(ITransaction session) => (prefix, year) => session.TakeNumbersAsync(prefix, year, 1);
+    private static Func<string, int, Task<int>> NumbersOf(ITransaction session) =>
+        (prefix, year) => session.TakeNumbersAsync(prefix, year, 1);
 
-    private static async Task<RunResult> AnsweredAsync(Func<Query[], Task> read, CaseId opened) => new RunResult.Done((await StateAsync(read, opened))!, NothingToDo, 1) { Wrote = false };
+    private static async Task<RunResult> AnsweredAsync(Func<Query[], Task> read, CaseId opened) =>
+        new RunResult.Done((await StateAsync(read, opened))!, NothingToDo, 1) { Wrote = false };
 
     /// <summary>The case that was opened for the same subject, period and values before, open or closed.</summary>
-    private static async Task<(CaseId Case, string Number)?> OpenedForAsync(Func<Query[], Task> read, string procedure, byte[] key)
+    private static async Task<(CaseId Case, string Number)?> OpenedForAsync(
+        Func<Query[], Task> read,
+        string procedure,
+        byte[] key
+    )
     {
         (CaseId, string)? found = null;
-        await read([new Query(StepStatements.ReadOpening.With(procedure, key), row => found = (row.Case(0), row.TextOrNull(1) ?? ""))]);
+        await read([
+            new Query(StepStatements.ReadOpening.With(procedure, key), row =>
+                found = (row.Case(0), row.TextOrNull(1) ?? "")
+            ),
+        ]);
         return found;
     }
 
-    private static Refusal OpenedAlready(CaseState @case, string number) => @case.Occasion?.Period is not { } period
-        ? @case.Subject.Kind == Subject.Member ? AlreadyOpen : AlreadyOpenThere
-        : new(AlreadyOpen.Code, $"Kỳ {period.Name.Vi} của {@case.Subject.Name} đã có hồ sơ {number}.", $"{@case.Subject.Name} has the case {number} for {period.Name.En} already.");
+    private static Refusal OpenedAlready(CaseState @case, string number) =>
+        @case.Occasion?.Period is not { } period
+            ? @case.Subject.Kind == Subject.Member
+                ? AlreadyOpen
+                : AlreadyOpenThere
+            : new(
+                AlreadyOpen.Code,
+                $"Kỳ {period.Name.Vi} của {@case.Subject.Name} đã có hồ sơ {number}.",
+                $"{@case.Subject.Name} has the case {number} for {period.Name.En} already."
+            );
 
-    public static readonly Refusal AlreadyOpen = new("already-open",
-        "Người này đang có một hồ sơ theo cùng quy trình chưa kết thúc. Đề nghị xử lý tiếp hồ sơ đó.", "This person already has an open case of this procedure. Go on with that one.");
+    public static readonly Refusal AlreadyOpen = new(
+        "already-open",
+        "Người này đang có một hồ sơ theo cùng quy trình chưa kết thúc. Đề nghị xử lý tiếp hồ sơ đó.",
+        "This person already has an open case of this procedure. Go on with that one."
+    );
 
-    private static readonly Refusal AlreadyOpenThere = new(AlreadyOpen.Code,
-        "Tổ chức này đang có một hồ sơ theo cùng quy trình chưa kết thúc. Đề nghị xử lý tiếp hồ sơ đó.", "This organisation already has an open case of this procedure. Go on with that one.");
+    private static readonly Refusal AlreadyOpenThere = new(
+        AlreadyOpen.Code,
+        "Tổ chức này đang có một hồ sơ theo cùng quy trình chưa kết thúc. Đề nghị xử lý tiếp hồ sơ đó.",
+        "This organisation already has an open case of this procedure. Go on with that one."
+    );
 
-    private static readonly Refusal MayBeOpen = new(AlreadyOpen.Code,
-        "Người cùng họ tên, ngày sinh đang có hồ sơ theo quy trình này. Đây có phải là cùng một người không?", "Somebody of the same name and birthday has an open case of this procedure. Is it the same person?");
+    private static readonly Refusal MayBeOpen = new(
+        AlreadyOpen.Code,
+        "Người cùng họ tên, ngày sinh đang có hồ sơ theo quy trình này. Đây có phải là cùng một người không?",
+        "Somebody of the same name and birthday has an open case of this procedure. Is it the same person?"
+    );
 
-    private static readonly Refusal MayBeKnown = new("known-person",
-        "Ở chi bộ khác có người cùng họ tên, ngày sinh. Đây có phải là cùng một người không?", "Somebody of the same name and birthday is in another cell. Is it the same person?");
+    private static readonly Refusal MayBeKnown = new(
+        "known-person",
+        "Ở chi bộ khác có người cùng họ tên, ngày sinh. Đây có phải là cùng một người không?",
+        "Somebody of the same name and birthday is in another cell. Is it the same person?"
+    );
 }

@@ -7,27 +7,59 @@ namespace Procedures.Api.Storage.Running;
 /// <summary>New cases of one procedure, many in one commit, by a job that would open them again if they were lost. What is refused leaves the others alone.</summary>
 public sealed partial class CaseRunner
 {
-    private static readonly Statement ReadNumber = new("select last from case_numbers where prefix = $1 and year = $2", Column.Str, Column.Int);
+    private static readonly Statement ReadNumber = new(
+        "select last from case_numbers where prefix = $1 and year = $2",
+        Column.Str,
+        Column.Int
+    );
 
     /// <summary>Opens a block of the daily job.</summary>
-    public Task<ImmutableArray<RunResult>> OpenManyAsync(string procedure, IReadOnlyList<OpenCase> commands, CancellationToken cancel = default) => OpenManyAsync(procedure, commands, null, cancel);
+    public Task<ImmutableArray<RunResult>> OpenManyAsync(
+        string procedure,
+        IReadOnlyList<OpenCase> commands,
+        CancellationToken cancel = default
+    ) => OpenManyAsync(procedure, commands, null, cancel);
 
     /// <param name="known">what whoever found them has read of the register for all of them</param>
-    public Task<ImmutableArray<RunResult>> OpenManyAsync(string procedure, IReadOnlyList<OpenCase> commands, IReadOnlyDictionary<FactKey, object?>? known, CancellationToken cancel) => PersistAsync(async () =>
-    {
-        var openings = new List<OpenCase>(commands.Count);
-        foreach (var command in commands) openings.Add((await Subjects.PrepareAsync(database, command, samePerson: true, cancel)).Command);
-        var plan = new RememberedPlan(openings) { Noted = known };
-        await WriteAsync(procedure, null, _ => Task.FromResult<OpeningPlan>(plan), (session, block) => block.WriteAsync(session.CommitAsync), cancel);
-        return plan.Results.ToImmutableArray();
-    }, cancel);
+    public Task<ImmutableArray<RunResult>> OpenManyAsync(
+        string procedure,
+        IReadOnlyList<OpenCase> commands,
+        IReadOnlyDictionary<FactKey, object?>? known,
+        CancellationToken cancel
+    ) =>
+        PersistAsync(
+            async () =>
+            {
+                var openings = new List<OpenCase>(commands.Count);
+                foreach (var command in commands)
+                    openings.Add((await Subjects.PrepareAsync(database, command, samePerson: true, cancel)).Command);
+                var plan = new RememberedPlan(openings) { Noted = known };
+                await WriteAsync(
+                    procedure,
+                    null,
+                    _ => Task.FromResult<OpeningPlan>(plan),
+                    (session, block) => block.WriteAsync(session.CommitAsync),
+                    cancel
+                );
+                return plan.Results.ToImmutableArray();
+            },
+            cancel
+        );
 
     /// <summary>Decides about cases, on a thread of its own, while those before them are being written. Writes nothing.</summary>
     /// <param name="asks">who has such a case already; without asking, the key of that case makes the commit fail, and the block is decided again</param>
-    internal Task<OpeningBlock> DecideAheadAsync(string procedure, OpeningPlan plan, Preceding before, bool asks, CancellationToken cancel)
+    internal Task<OpeningBlock> DecideAheadAsync(
+        string procedure,
+        OpeningPlan plan,
+        Preceding before,
+        bool asks,
+        CancellationToken cancel
+    )
     {
         // a case that names its period by itself has another key than the one that is asked for
-        asks |= register.Current.Definitions.Latest(procedure)?.Start.Every is not null && plan.Openings.Any(opening => opening.Occasion is null);
+        asks |=
+            register.Current.Definitions.Latest(procedure)?.Start.Every is not null
+            && plan.Openings.Any(opening => opening.Occasion is null);
         var now = clock.Now;
         return Task.Run(() => DecideAsync(ReadAsync, FreeAsync, procedure, plan, now, before, asks), cancel);
 
@@ -45,27 +77,61 @@ public sealed partial class CaseRunner
     /// <param name="ahead">what was decided about them beforehand: written as it is when nothing has changed that it looked at</param>
     /// <param name="plan">for whom</param>
     /// <param name="commit">writes the block, and what else is to share its commit</param>
-    internal Task<OpeningBlock> OpenTogetherAsync(string procedure, OpeningBlock? ahead, Func<Func<Query[], Task>, Task<OpeningPlan>> plan, Func<ITransaction, OpeningBlock, Task> commit, CancellationToken cancel) =>
+    internal Task<OpeningBlock> OpenTogetherAsync(
+        string procedure,
+        OpeningBlock? ahead,
+        Func<Func<Query[], Task>, Task<OpeningPlan>> plan,
+        Func<ITransaction, OpeningBlock, Task> commit,
+        CancellationToken cancel
+    ) =>
         // after a lost race it is decided where nobody comes between
         PersistAsync(() => WriteAsync(procedure, Interlocked.Exchange(ref ahead, null), plan, commit, cancel), cancel);
 
-    private Task<OpeningBlock> WriteAsync(string procedure, OpeningBlock? ahead, Func<Func<Query[], Task>, Task<OpeningPlan>> plan, Func<ITransaction, OpeningBlock, Task> commit, CancellationToken cancel) => database.RunRepeatableAsync(async session =>
-    {
-        if (ahead is null || !await ahead.StandsAsync(session))
-        {
-            // whoever takes numbers of the procedure holds the others back
-            Task<int> FreeAsync(string prefix, int year) => session.TakeNumbersAsync(prefix, year, 0);
-            if ((await register.RefreshAsync(cancel)).Definitions.Latest(procedure) is { } definition) await FreeAsync(definition.Prefix, clock.Today.Year);
-            ahead = await DecideAsync(session.ReadAsync, FreeAsync, procedure, await plan(session.ReadAsync), clock.Now, Preceding.None, asks: true);
-        }
-        await commit(session, ahead);
-        return ahead;
-    }, cancel);
+    private Task<OpeningBlock> WriteAsync(
+        string procedure,
+        OpeningBlock? ahead,
+        Func<Func<Query[], Task>, Task<OpeningPlan>> plan,
+        Func<ITransaction, OpeningBlock, Task> commit,
+        CancellationToken cancel
+    ) =>
+        database.RunRepeatableAsync(
+            async session =>
+            {
+                if (ahead is null || !await ahead.StandsAsync(session))
+                {
+                    // whoever takes numbers of the procedure holds the others back
+                    Task<int> FreeAsync(string prefix, int year) => session.TakeNumbersAsync(prefix, year, 0);
+                    if ((await register.RefreshAsync(cancel)).Definitions.Latest(procedure) is { } definition)
+                        await FreeAsync(definition.Prefix, clock.Today.Year);
+                    ahead = await DecideAsync(
+                        session.ReadAsync,
+                        FreeAsync,
+                        procedure,
+                        await plan(session.ReadAsync),
+                        clock.Now,
+                        Preceding.None,
+                        asks: true
+                    );
+                }
+                await commit(session, ahead);
+                return ahead;
+            },
+            cancel
+        );
 
-    private async Task<OpeningBlock> DecideAsync(Func<Query[], Task> read, Func<string, int, Task<int>> free, string procedure, OpeningPlan plan, Instant now, Preceding before, bool asks)
+    private async Task<OpeningBlock> DecideAsync(
+        Func<Query[], Task> read,
+        Func<string, int, Task<int>> free,
+        string procedure,
+        OpeningPlan plan,
+        Instant now,
+        Preceding before,
+        bool asks
+    )
     {
         var block = await OpeningBlock.ReadAsync(read, free, plan, settings.SubjectKey, now, before);
-        if (asks) await block.AskWhoHasOneAsync(read, procedure);
+        if (asks)
+            await block.AskWhoHasOneAsync(read, procedure);
         // One after the other, on one thread: to hand a case to another costs about as much as to make its rows.
         var calls = new JoinedCalls();
         Func<string, int, Task<int>> number = block.TakeNumberAsync;
@@ -73,8 +139,10 @@ public sealed partial class CaseRunner
         {
             var (result, rows) = await OpenAsync(read, number, procedure, opening, null, block);
             await plan.NoteAsync(read, index, result);
-            if (rows is null) continue;
-            foreach (var call in rows.Calls) calls.Add(call);
+            if (rows is null)
+                continue;
+            foreach (var call in rows.Calls)
+                calls.Add(call);
             block.Opened(opening);
         }
         return block.Decided([.. JoinedCalls.Of(plan.Before), .. calls.Finish(), .. plan.After]);

@@ -10,12 +10,20 @@ namespace Procedures.Api.Storage.Running;
 /// <summary>One try of one command: read, decide, collect the rows, commit.</summary>
 public sealed partial class CaseRunner
 {
-    private async Task<RunResult> StepAsync(ITransaction transaction, CaseId id, Attempt attempt, Idempotency? idempotency)
+    private async Task<RunResult> StepAsync(
+        ITransaction transaction,
+        CaseId id,
+        Attempt attempt,
+        Idempotency? idempotency
+    )
     {
         // posts and the tree are changed one after the other over all hosts, by cases as by hand
-        if (attempt.Alone) await AuditLog.NextAsync(transaction, 0);
-        if (await ReadCaseAsync(transaction, id) is not { } stored) return new RunResult.NotFound();
-        if (await attempt.WrittenAnswerAsync(transaction, id) is { } answered) return answered;
+        if (attempt.Alone)
+            await AuditLog.NextAsync(transaction, 0);
+        if (await ReadCaseAsync(transaction, id) is not { } stored)
+            return new RunResult.NotFound();
+        if (await attempt.WrittenAnswerAsync(transaction, id) is { } answered)
+            return answered;
 
         var now = clock.Now;
         var current = attempt.ReferenceData ?? await register.AtAsync(stored.ReferenceVersion, transaction.ReadAsync);
@@ -25,7 +33,8 @@ public sealed partial class CaseRunner
         var step = new Step(transaction, stored, definition, current, loader, now);
 
         var (result, rows) = await PlanOnOneMomentAsync(step, attempt, idempotency);
-        if (rows is null) return result;
+        if (rows is null)
+            return result;
         attempt.Remember(rows, (RunResult.Done)result, current);
         await transaction.CommitAsync(rows.Calls);
         return result;
@@ -36,11 +45,14 @@ public sealed partial class CaseRunner
         StoredCase? open = null;
         (int Entries, string UnitPath, byte[] Head, long ReferenceVersion)? closed = null;
         await transaction.ReadAsync(new Query(StepStatements.ReadCase.With(id), row =>
-        {
-            if (StoredCases.StateOf(row, 0) is { } state) open = new(state, row.Text(2), row.Bytes(3), row.Long(4));
-            else closed = (row.Int(1), row.Text(2), row.Bytes(3), row.Long(4));
-        }));
-        if (closed is not { Entries: > 0 } ended) return open;
+            {
+                if (StoredCases.StateOf(row, 0) is { } state)
+                    open = new(state, row.Text(2), row.Bytes(3), row.Long(4));
+                else
+                    closed = (row.Int(1), row.Text(2), row.Bytes(3), row.Long(4));
+            }));
+        if (closed is not { Entries: > 0 } ended)
+            return open;
 
         // a closed case keeps no state: its entries give it
         var replayed = await StoredCases.ClosedAsync(transaction.ReadAsync, id, ended.Entries);
@@ -48,7 +60,11 @@ public sealed partial class CaseRunner
     }
 
     /// <summary>The engine throws when the case and its facts do not fit. That is a lost race where somebody wrote between the two reads.</summary>
-    private async Task<(RunResult Result, StepRows? Rows)> PlanOnOneMomentAsync(Step step, Attempt attempt, Idempotency? idempotency)
+    private async Task<(RunResult Result, StepRows? Rows)> PlanOnOneMomentAsync(
+        Step step,
+        Attempt attempt,
+        Idempotency? idempotency
+    )
     {
         try
         {
@@ -56,25 +72,41 @@ public sealed partial class CaseRunner
         }
         catch (InvalidOperationException torn)
         {
-            if (await HasMovedAsync(step.Transaction, step.Before)) throw new LostRace(torn);
+            if (await HasMovedAsync(step.Transaction, step.Before))
+                throw new LostRace(torn);
             throw;
         }
     }
 
     /// <summary>The answer to the command, and the rows that make it true. There are none when it is refused or changes nothing.</summary>
-    private async Task<(RunResult Result, StepRows? Rows)> PlanAsync(Step step, Attempt attempt, Idempotency? idempotency)
+    private async Task<(RunResult Result, StepRows? Rows)> PlanAsync(
+        Step step,
+        Attempt attempt,
+        Idempotency? idempotency
+    )
     {
         var (transaction, stored, definition, current, loader, now) = step;
         var command = attempt.Command;
-        var decision = await Deciding.DecideAsync(step.Before, definition, current.Facts(), command, now, current, loader, transaction.ReadAsync);
+        var decision = await Deciding.DecideAsync(
+            step.Before,
+            definition,
+            current.Facts(),
+            command,
+            now,
+            current,
+            loader,
+            transaction.ReadAsync
+        );
         if (decision is Refused refused)
         {
-            if (await HasMovedAsync(transaction, step.Before)) throw new LostRace();
+            if (await HasMovedAsync(transaction, step.Before))
+                throw new LostRace();
             return (new RunResult.Refused(refused.Refusal) { Barred = refused.Barred }, null);
         }
 
         var accepted = (Accepted)decision;
-        if (accepted.Events.IsEmpty) return (new RunResult.Done(step.Before, accepted.Answer, step.Before.Version) { Wrote = false }, null);
+        if (accepted.Events.IsEmpty)
+            return (new RunResult.Done(step.Before, accepted.Answer, step.Before.Version) { Wrote = false }, null);
         if (!attempt.Alone && MustRunAlone(accepted))
         {
             attempt.Alone = true;
@@ -82,27 +114,52 @@ public sealed partial class CaseRunner
         }
 
         var identities = StepRows.Identities(accepted, definition, settings.SubjectKey);
-        if (await FindTwinAsync(step, identities) is { } twin) return (twin, null);
+        if (await FindTwinAsync(step, identities) is { } twin)
+            return (twin, null);
 
-        var rows = await RowsAsync(step.Before, accepted, command, definition, current, loader, now, stored.UnitPath, stored.Head, idempotency);
-        if (await OpenOthersAsync(transaction, accepted, rows) is { } refusal) return (new RunResult.Refused(refusal), null);
+        var rows = await RowsAsync(
+            step.Before,
+            accepted,
+            command,
+            definition,
+            current,
+            loader,
+            now,
+            stored.UnitPath,
+            stored.Head,
+            idempotency
+        );
+        if (await OpenOthersAsync(transaction, accepted, rows) is { } refusal)
+            return (new RunResult.Refused(refusal), null);
         await HandOverPapersAsync(step, accepted, command.By, rows);
         var answeredLater = await AnswerJoinedAsync(transaction, accepted, definition, command.By, current, now, rows);
         if (!accepted.State.IsClosed)
-            foreach (var identity in identities) rows.Add(StepStatements.KeepSubject.With(step.Before.Procedure, identity.Key, step.Before.Id));
-        return (new RunResult.Done(accepted.State, accepted.Answer, accepted.State.Version) { Joined = answeredLater }, rows);
+            foreach (var identity in identities)
+                rows.Add(StepStatements.KeepSubject.With(step.Before.Procedure, identity.Key, step.Before.Id));
+        return (
+            new RunResult.Done(accepted.State, accepted.Answer, accepted.State.Version) { Joined = answeredLater },
+            rows
+        );
     }
 
     /// <summary>It changes the tree, or takes the number of a new case.</summary>
-    private static bool MustRunAlone(Accepted accepted) => EffectRows.ChangesTree(accepted.Events) || accepted.Events.Only<OtherOpened>().Any();
+    private static bool MustRunAlone(Accepted accepted) =>
+        EffectRows.ChangesTree(accepted.Events) || accepted.Events.Only<OtherOpened>().Any();
 
     /// <summary>The refusal when another open case has the same value in a field that identifies its subject.</summary>
-    private static async Task<RunResult.Refused?> FindTwinAsync(Step step, ImmutableArray<(string Field, byte[] Key)> identities)
+    private static async Task<RunResult.Refused?> FindTwinAsync(
+        Step step,
+        ImmutableArray<(string Field, byte[] Key)> identities
+    )
     {
         foreach (var (field, key) in identities)
         {
-            var found = await step.Transaction.ListAsync(StepStatements.ReadOpenSubject.With(step.Before.Procedure, key), row => row.Case(0));
-            if (found is not [.., var other] || other == step.Before.Id) continue;
+            var found = await step.Transaction.ListAsync(
+                StepStatements.ReadOpenSubject.With(step.Before.Procedure, key),
+                row => row.Case(0)
+            );
+            if (found is not [.., var other] || other == step.Before.Id)
+                continue;
             return step.Definition.Class.IsNeedToKnow()
                 ? new(Refusal.At(field, Refusal.SpeakFirst.Code, Refusal.SpeakFirst.Sentence))
                 : new(Refusal.At(field, AlreadyOpen.Code, AlreadyOpen.Sentence), other);
@@ -115,11 +172,22 @@ public sealed partial class CaseRunner
     {
         foreach (var other in accepted.Events.Only<OtherOpened>().ToArray())
         {
-            var opening = new OpenCase(CaseIds.New(), other.Organisation, other.Subject, other.Data) { By = Actor.Clock };
-            var (opened, itsRows) = await OpenAsync(transaction.ReadAsync, NumbersOf(transaction), other.Procedure, opening, null);
+            var opening = new OpenCase(CaseIds.New(), other.Organisation, other.Subject, other.Data)
+            {
+                By = Actor.Clock,
+            };
+            var (opened, itsRows) = await OpenAsync(
+                transaction.ReadAsync,
+                NumbersOf(transaction),
+                other.Procedure,
+                opening,
+                null
+            );
             // one that is open already goes on; a procedure that is not in use opens nothing
-            if (opened is RunResult.Refused { Refusal: var refusal } && refusal.Code != AlreadyOpen.Code) return refusal;
-            foreach (var call in itsRows?.Calls ?? []) rows.Add(call);
+            if (opened is RunResult.Refused { Refusal: var refusal } && refusal.Code != AlreadyOpen.Code)
+                return refusal;
+            foreach (var call in itsRows?.Calls ?? [])
+                rows.Add(call);
         }
         return null;
     }
@@ -129,7 +197,8 @@ public sealed partial class CaseRunner
         foreach (var handed in accepted.Events.Only<PapersHandedOver>())
         {
             var takeOver = TakeOverPapers.Of(accepted.State, handed, by);
-            foreach (var call in await TakenOverAsync(step.Transaction, handed, takeOver, step.ReferenceData, step.Now)) rows.Add(call);
+            foreach (var call in await TakenOverAsync(step.Transaction, handed, takeOver, step.ReferenceData, step.Now))
+                rows.Add(call);
         }
     }
 
@@ -138,7 +207,14 @@ public sealed partial class CaseRunner
     private sealed record StoredCase(CaseState State, string UnitPath, byte[] Head, long ReferenceVersion);
 
     /// <summary>What one try has read before it decides.</summary>
-    private sealed record Step(ITransaction Transaction, StoredCase Stored, Definition Definition, ReferenceData ReferenceData, FactLoader Loader, Instant Now)
+    private sealed record Step(
+        ITransaction Transaction,
+        StoredCase Stored,
+        Definition Definition,
+        ReferenceData ReferenceData,
+        FactLoader Loader,
+        Instant Now
+    )
     {
         public CaseState Before => Stored.State;
     }
@@ -165,7 +241,10 @@ public sealed partial class CaseRunner
         /// <summary>A lost race is decided again only while the work item is the one that the person saw.</summary>
         public void HoldToSeenVersion(CaseState @case)
         {
-            if (Command is CompleteWorkItem { Version: null } completion && @case.WorkItems.GetValueOrDefault(completion.WorkItem) is { } item)
+            if (
+                Command is CompleteWorkItem { Version: null } completion
+                && @case.WorkItems.GetValueOrDefault(completion.WorkItem) is { } item
+            )
                 Command = completion with { Version = item.Version };
         }
 

@@ -16,27 +16,53 @@ internal static class CaseTallies
         $"""
         select c.outcome, (select m.sheet from meetings m where m.case_id = c.id order by m.entry desc limit 1)
         from {CaseRows.ForAnybody} c where c.procedure = $1 and c.unit_path >= $2 and c.unit_path < $3 and (c.period >= $4 or c.period is null and c.opened_at >= $5) and (c.outcome is null or c.outcome <> $6)
-        """, Str, Str, Str, Str, Long, Str);
+        """,
+        Str,
+        Str,
+        Str,
+        Str,
+        Long,
+        Str
+    );
 
     private static readonly Statement CountOverdue = new(
         $"""
         select count(*) from deadlines d join {CaseRows.ForAnybody} c on c.id = d.case_id
         where d.due < $1 and d.unit_path >= $2 and d.unit_path < $3 and d.work_item is not null and not d.is_reminder and not d.resting and d.{ByClass.Open} and c.status = 'running'
-        """, Day, Str, Str);
+        """,
+        Day,
+        Str,
+        Str
+    );
 
     public static async Task<CaseTally> ReadAsync(Func<Query[], Task> read, CaseTallyFact fact)
     {
         var cases = new List<(string? Result, JsonElement? Meeting)>();
         var month = fact.Since.ToString("yyyy-MM", CultureInfo.InvariantCulture);
-        await read([new Query(ReadCases.With(fact.Procedure, fact.Within, SubCaseStore.EndOf(fact.Within), month, Instant.StartOf(fact.Since), PeriodEnds.OutOfScope),
-            row => cases.Add((row.TextOrNull(0), row.TextOrNull(1) is { } sheet ? JsonElement.Parse(sheet) : null)))]);
+        await read([
+            new Query(
+                ReadCases.With(
+                    fact.Procedure,
+                    fact.Within,
+                    SubCaseStore.EndOf(fact.Within),
+                    month,
+                    Instant.StartOf(fact.Since),
+                    PeriodEnds.OutOfScope
+                ),
+                row => cases.Add((row.TextOrNull(0), row.TextOrNull(1) is { } sheet ? JsonElement.Parse(sheet) : null))
+            ),
+        ]);
         return CaseTally.Of(cases);
     }
 
     public static async Task<int> ReadAsync(Func<Query[], Task> read, OverdueFact fact)
     {
         var overdue = 0;
-        await read([new Query(CountOverdue.With(fact.On, fact.Within, SubCaseStore.EndOf(fact.Within)), row => overdue = (int)row.Long(0))]);
+        await read([
+            new Query(CountOverdue.With(fact.On, fact.Within, SubCaseStore.EndOf(fact.Within)), row =>
+                overdue = (int)row.Long(0)
+            ),
+        ]);
         return overdue;
     }
 }

@@ -18,19 +18,33 @@ internal static class Deciding
             UndoMigration when @case.Migration is { } migration => migration.From,
             _ => @case.DefinitionVersion,
         };
-        return definitions.Find(version) ?? throw new KeyNotFoundException($"There is no version {version} of {@case.Procedure}.");
+        return definitions.Find(version)
+            ?? throw new KeyNotFoundException($"There is no version {version} of {@case.Procedure}.");
     }
 
     /// <summary>
     /// The only way of a command to a case. What somebody names and may not know of is not there for him: page, API and bulk acts get the engine's own answer for
     /// what does not exist.
     /// </summary>
-    public static async Task<Decision> DecideAsync(CaseState @case, Definition definition, Facts facts, Command command, Instant now, ReferenceData current, FactLoader loader, Func<Query[], Task> read)
+    public static async Task<Decision> DecideAsync(
+        CaseState @case,
+        Definition definition,
+        Facts facts,
+        Command command,
+        Instant now,
+        ReferenceData current,
+        FactLoader loader,
+        Func<Query[], Task> read
+    )
     {
         var seen = await CaseStore.WithoutAsync(@case, command, current, now, read);
         var state = seen ?? @case;
         // every paper that a case knows stands in its dossier: others are drawn for nobody who asks
-        if (!command.FitsIn(state)) definition = definition with { Dossier = [.. definition.Dossier.Where(line => state.Dossier.ContainsKey(line.Code))] };
+        if (!command.FitsIn(state))
+            definition = definition with
+            {
+                Dossier = [.. definition.Dossier.Where(line => state.Dossier.ContainsKey(line.Code))],
+            };
         var decision = await DecideAsync(() => Engine.Decide(state, definition, facts, command, now), facts, loader);
         return seen is not null && decision is Accepted ? Decision.Refuse(Refusals.NotFound) : decision;
     }
@@ -40,7 +54,8 @@ internal static class Deciding
         while (true)
         {
             var decision = decide();
-            if (decision is not Needs needs) return decision;
+            if (decision is not Needs needs)
+                return decision;
             await loader.AddAsync(facts, needs.Keys);
         }
     }

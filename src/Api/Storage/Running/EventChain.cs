@@ -20,11 +20,20 @@ internal static class EventChain
     public static byte[] HashOf(CaseId @case, CaseEntry entry, int format, byte[] digest, byte[] previous)
     {
         // JSON keeps the parts apart, whatever stands in a name.
-        var envelope = JsonSerializer.SerializeToUtf8Bytes(new string?[]
-        {
-            @case.ToString(), Text(entry.Number), Text(entry.At.Milliseconds), entry.Person?.ToString(), entry.PersonName, entry.Role, entry.Organisation?.ToString(),
-            entry.On.ToString("O", CultureInfo.InvariantCulture), Text(format),
-        });
+        var envelope = JsonSerializer.SerializeToUtf8Bytes(
+            new string?[]
+            {
+                @case.ToString(),
+                Text(entry.Number),
+                Text(entry.At.Milliseconds),
+                entry.Person?.ToString(),
+                entry.PersonName,
+                entry.Role,
+                entry.Organisation?.ToString(),
+                entry.On.ToString("O", CultureInfo.InvariantCulture),
+                Text(format),
+            }
+        );
         return Hashes.Of(previous, envelope, digest);
     }
 

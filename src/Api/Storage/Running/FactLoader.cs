@@ -43,7 +43,8 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     public Facts Knowing(Facts facts)
     {
         foreach (var (key, value) in Known ?? [])
-            if (Unwritten?.Changes(key) != true) facts.Add(key, value);
+            if (Unwritten?.Changes(key) != true)
+                facts.Add(key, value);
         return facts;
     }
 
@@ -51,72 +52,117 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     {
         var many = keys.ToArray();
         // a list of a whole commune is asked for at once
-        var together = many.Length > 1 && Known is null && Unwritten is null ? await FactQueries.ReadAsync(read, many, now) : null;
+        var together =
+            many.Length > 1 && Known is null && Unwritten is null ? await FactQueries.ReadAsync(read, many, now) : null;
         foreach (var key in many)
         {
-            if (Unwritten?.Changes(key) == true) throw new AskedTooEarly();
+            if (Unwritten?.Changes(key) == true)
+                throw new AskedTooEarly();
             asked.Add(key);
             if (Known is { } known && key is (MemberFact or RollFact or AccountFact or RecordsFact))
             {
-                if (!known.TryGetValue(key, out var value)) known.Add(key, value = Noted is { } noted && noted.TryGetValue(key, out var there) ? there : await LoadAsync(key));
+                if (!known.TryGetValue(key, out var value))
+                    known.Add(
+                        key,
+                        value =
+                            Noted is { } noted && noted.TryGetValue(key, out var there) ? there : await LoadAsync(key)
+                    );
                 facts.Add(key, value);
             }
             else
             {
-                facts.Add(key, together is not null && together.TryGetValue(key, out var one) ? one : await LoadAsync(key));
+                facts.Add(
+                    key,
+                    together is not null && together.TryGetValue(key, out var one) ? one : await LoadAsync(key)
+                );
             }
         }
     }
 
     public async Task<object?> LoadAsync(FactKey key)
     {
-        if (FactQueries.Of(key, now) is not var (query, answer)) return await LookAsync(key);
+        if (FactQueries.Of(key, now) is not var (query, answer))
+            return await LookAsync(key);
         await read([query]);
         return answer();
     }
 
     /// <summary>What takes more than one question, or looks at this case.</summary>
-    private async Task<object?> LookAsync(FactKey key) => key switch
-    {
-        CaseNumberFact number => TakeNumber is { } take ? await take(number.Prefix, number.Year) : throw new InvalidOperationException("Only opening a case takes a number."),
-        PaperBookFact book => (await PaperBookStore.OpenAsync(read, book.Issuer, book.Series, book.On, book.Term)).Book.Begins,
-        PaperNumberFact paper => await StandingAsync(paper),
-        SamePaperFact paper => await IsPaperAsync(paper),
-        PaperBookClosedFact closed => await PaperBookStore.ClosedOnAsync(read, closed.Book),
-        StaysInsideFact inside => StaysInsideFact.Of((await EntriesAsync(inside.Entry + 1)).Single(entry => entry.Number == inside.Entry)),
-        NextPaperNumberFact next => await PaperBookStore.LastAsync(read, next.Book) + 1,
-        FileFact file => await FileAsync(file.File),
-        DraftFact draft => await DraftAsync(draft.WorkItem),
-        SharedMeetingFact meeting => await MeetingAsync(meeting),
-        EarlierCasesFact earlier => await EarlierAsync(earlier),
-        WaitingFact waiting => await WaitingAsync(waiting),
-        OtherCaseFact other => (await StoredCases.ReadAsync(read, [other.Case]))[other.Case],
-        RecordNumberFact number => await AnyAsync(StepStatements.ReadRecordNumber.With(number.Kind, number.Except?.Value ?? 0, number.Number)),
-        ScopeFact scope => await ScopeAsync(scope),
-        LaunchedFact launched => await LaunchedAsync(launched),
-        RelatedFact related => await RelatedCases.ReadAsync(read, related),
-        CaseTallyFact tally => await CaseTallies.ReadAsync(read, tally),
-        OverdueFact overdue => await CaseTallies.ReadAsync(read, overdue),
-        StateBeforeFact before => CaseEntry.Fold(await EntriesAsync(before.Event)),
-        NoticeReadersFact readers => await ReadersAsync(readers.Since),
-        _ => throw new InvalidOperationException($"Nobody loads {key.GetType().Name}."),
-    };
+    private async Task<object?> LookAsync(FactKey key) =>
+        key switch
+        {
+            CaseNumberFact number => TakeNumber is { } take
+                ? await take(number.Prefix, number.Year)
+                : throw new InvalidOperationException("Only opening a case takes a number."),
+            PaperBookFact book => (await PaperBookStore.OpenAsync(read, book.Issuer, book.Series, book.On, book.Term))
+                .Book
+                .Begins,
+            PaperNumberFact paper => await StandingAsync(paper),
+            SamePaperFact paper => await IsPaperAsync(paper),
+            PaperBookClosedFact closed => await PaperBookStore.ClosedOnAsync(read, closed.Book),
+            StaysInsideFact inside => StaysInsideFact.Of(
+                (await EntriesAsync(inside.Entry + 1)).Single(entry => entry.Number == inside.Entry)
+            ),
+            NextPaperNumberFact next => await PaperBookStore.LastAsync(read, next.Book) + 1,
+            FileFact file => await FileAsync(file.File),
+            DraftFact draft => await DraftAsync(draft.WorkItem),
+            SharedMeetingFact meeting => await MeetingAsync(meeting),
+            EarlierCasesFact earlier => await EarlierAsync(earlier),
+            WaitingFact waiting => await WaitingAsync(waiting),
+            OtherCaseFact other => (await StoredCases.ReadAsync(read, [other.Case]))[other.Case],
+            RecordNumberFact number => await AnyAsync(
+                StepStatements.ReadRecordNumber.With(number.Kind, number.Except?.Value ?? 0, number.Number)
+            ),
+            ScopeFact scope => await ScopeAsync(scope),
+            LaunchedFact launched => await LaunchedAsync(launched),
+            RelatedFact related => await RelatedCases.ReadAsync(read, related),
+            CaseTallyFact tally => await CaseTallies.ReadAsync(read, tally),
+            OverdueFact overdue => await CaseTallies.ReadAsync(read, overdue),
+            StateBeforeFact before => CaseEntry.Fold(await EntriesAsync(before.Event)),
+            NoticeReadersFact readers => await ReadersAsync(readers.Since),
+            _ => throw new InvalidOperationException($"Nobody loads {key.GetType().Name}."),
+        };
 
     private async Task<NumberStanding> StandingAsync(PaperNumberFact paper)
     {
         var standing = NumberStanding.Free;
-        await read([new Query(StepStatements.ReadPapers.With(paper.Book.Issuer, paper.Book.Series, paper.Book.Begins, PaperNumbers.SerialOf(paper.Number), paper.Number),
-            row =>
-            {
-                if (PaperNumbers.AreSame(row.Text(0), paper.Number, paper.Book.Series)) standing = row.TextOrNull(1) == PaperStates.Held && standing == NumberStanding.Free ? NumberStanding.Held : NumberStanding.Taken;
-            })]);
+        await read([
+            new Query(
+                StepStatements.ReadPapers.With(
+                    paper.Book.Issuer,
+                    paper.Book.Series,
+                    paper.Book.Begins,
+                    PaperNumbers.SerialOf(paper.Number),
+                    paper.Number
+                ),
+                row =>
+                {
+                    if (PaperNumbers.AreSame(row.Text(0), paper.Number, paper.Book.Series))
+                        standing =
+                            row.TextOrNull(1) == PaperStates.Held && standing == NumberStanding.Free
+                                ? NumberStanding.Held
+                                : NumberStanding.Taken;
+                }
+            ),
+        ]);
         return standing;
     }
 
     private async Task<bool> IsPaperAsync(SamePaperFact paper)
     {
         var same = false;
-        await read([new Query(StepStatements.ReadSamePaper.With(paper.Book.Issuer, paper.Book.Series, paper.Book.Begins, paper.Code, paper.On), row => same |= PaperNumbers.AreSame(row.Text(0), paper.Number, paper.Book.Series))]);
+        await read([
+            new Query(
+                StepStatements.ReadSamePaper.With(
+                    paper.Book.Issuer,
+                    paper.Book.Series,
+                    paper.Book.Begins,
+                    paper.Code,
+                    paper.On
+                ),
+                row => same |= PaperNumbers.AreSame(row.Text(0), paper.Number, paper.Book.Series)
+            ),
+        ]);
         return same;
     }
 
@@ -131,27 +177,37 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     public async Task<IReadOnlyList<PersonId>> PeopleAtAsync(OrganisationId organisation, DateOnly? since)
     {
         var people = new List<PersonId>();
-        await read([new Query(StepStatements.ReadPeopleAt.With(organisation, since), row => people.Add(row.Person(0)))]);
+        await read([
+            new Query(StepStatements.ReadPeopleAt.With(organisation, since), row => people.Add(row.Person(0))),
+        ]);
         return people;
     }
 
     /// <summary>The last one typed, of those of which the reader may know.</summary>
     private async Task<SharedMeeting?> MeetingAsync(SharedMeetingFact fact)
     {
-        if (Eyes is not { } eyes) return null;
+        if (Eyes is not { } eyes)
+            return null;
         SharedMeeting? found = null;
-        await read([new Query(StepStatements.ReadMeetings.With(fact.Organisation, fact.Body, fact.On, eyes.Person, Case), row =>
-        {
-            if (found is null && eyes.Knows((Confidentiality)row.Int(2), row.Text(3), (Confidentiality?)row.IntOrNull(4)))
-                found = new SharedMeeting(row.Text(1), JsonElement.Parse(row.Text(0)));
-        })]);
+        await read([
+            new Query(StepStatements.ReadMeetings.With(fact.Organisation, fact.Body, fact.On, eyes.Person, Case), row =>
+            {
+                if (
+                    found is null
+                    && eyes.Knows((Confidentiality)row.Int(2), row.Text(3), (Confidentiality?)row.IntOrNull(4))
+                )
+                    found = new SharedMeeting(row.Text(1), JsonElement.Parse(row.Text(0)));
+            }),
+        ]);
         return found;
     }
 
     private async Task<ImmutableArray<EarlierCase>> EarlierAsync(EarlierCasesFact fact)
     {
         var cases = ImmutableArray.CreateBuilder<EarlierCase>();
-        var call = fact.Person is { } person ? StepStatements.ReadEarlierOfPerson.With(person, fact.Procedure, fact.Before, fact.Period ?? "") : StepStatements.ReadEarlierOfPlace.With(fact.UnitPath, fact.Procedure, fact.Before, fact.Period ?? "");
+        var call = fact.Person is { } person
+            ? StepStatements.ReadEarlierOfPerson.With(person, fact.Procedure, fact.Before, fact.Period ?? "")
+            : StepStatements.ReadEarlierOfPlace.With(fact.UnitPath, fact.Procedure, fact.Before, fact.Period ?? "");
         await read([new Query(call, row => cases.Add(new(row.Case(0), row.TextOrNull(1), row.TextOrNull(2))))]);
         return cases.ToImmutable();
     }
@@ -159,35 +215,50 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     private async Task<ImmutableArray<WaitingCase>> WaitingAsync(WaitingFact fact)
     {
         var cases = ImmutableArray.CreateBuilder<WaitingCase>();
-        await read([new Query(StepStatements.ReadWaiting.With(fact.With, fact.Procedure, fact.Step, fact.Except), row => cases.Add(new(row.Case(0), row.Text(1), row.Text(2), row.Organisation(3))))]);
+        await read([
+            new Query(StepStatements.ReadWaiting.With(fact.With, fact.Procedure, fact.Step, fact.Except), row =>
+                cases.Add(new(row.Case(0), row.Text(1), row.Text(2), row.Organisation(3)))
+            ),
+        ]);
         return cases.ToImmutable();
     }
 
     private async Task<ScopeStanding?> ScopeAsync(ScopeFact scope)
     {
         ScopeStanding? standing = null;
-        await read([new Query(SubCaseStatements.ReadStanding.With(scope.Campaign, scope.Step, scope.Row), row => standing = new(row.Text(0), row.DayOrNull(1), row.TextOrNull(2)))]);
+        await read([
+            new Query(SubCaseStatements.ReadStanding.With(scope.Campaign, scope.Step, scope.Row), row =>
+                standing = new(row.Text(0), row.DayOrNull(1), row.TextOrNull(2))
+            ),
+        ]);
         return standing;
     }
 
     private async Task<CampaignLaunched?> LaunchedAsync(LaunchedFact fact)
     {
         CampaignLaunched? launched = null;
-        await read([new Query(SubCaseStatements.ReadLaunch.With(fact.Campaign, fact.Step), row => launched = (CampaignLaunched)CaseJson.ReadEvents(row.Text(0))[0])]);
+        await read([
+            new Query(SubCaseStatements.ReadLaunch.With(fact.Campaign, fact.Step), row =>
+                launched = (CampaignLaunched)CaseJson.ReadEvents(row.Text(0))[0]
+            ),
+        ]);
         return launched;
     }
 
     private async Task<JsonElement?> DraftAsync(int item)
     {
         JsonElement? data = null;
-        await read([new Query(StepStatements.ReadDraft.With(Case, item), row => data = JsonElement.Parse(row.Text(0)))]);
+        await read([
+            new Query(StepStatements.ReadDraft.With(Case, item), row => data = JsonElement.Parse(row.Text(0))),
+        ]);
         return data;
     }
 
     private async Task<bool> FileAsync(string file)
     {
         var exists = await AnyAsync(StepStatements.ReadFile.With(file, Case));
-        if (exists) files.Add(file);
+        if (exists)
+            files.Add(file);
         return exists;
     }
 

@@ -12,50 +12,76 @@ namespace Procedures.Api.Storage.Running;
 internal static class FactQueries
 {
     /// <summary>How a fact is read, and what its rows say once they are there; null: it takes more than that.</summary>
-    public static (Query Query, Func<object?> Answer)? Of(FactKey key, Instant now) => key switch
-    {
-        MemberFact or FormerCellFact => OfPerson(WhoseHistory(key)!.Value, rows => FromHistory(key, rows, now)),
-        AccountFact account => OfAccount(account),
-        RollFact roll => OfRoll(roll),
-        CellFact cell => OfCell(cell),
-        RecordsFact records => OfRecords(records),
-        UnderReviewFact review => OfReview(review),
-        _ => null,
-    };
+    public static (Query Query, Func<object?> Answer)? Of(FactKey key, Instant now) =>
+        key switch
+        {
+            MemberFact or FormerCellFact => OfPerson(WhoseHistory(key)!.Value, rows => FromHistory(key, rows, now)),
+            AccountFact account => OfAccount(account),
+            RollFact roll => OfRoll(roll),
+            CellFact cell => OfCell(cell),
+            RecordsFact records => OfRecords(records),
+            UnderReviewFact review => OfReview(review),
+            _ => null,
+        };
 
     /// <summary>Reads many facts at once, those of people together; what takes more than one question each is left out.</summary>
     /// <param name="histories">of people, as far as they have been read; those that are read now come to them</param>
-    public static async Task<Dictionary<FactKey, object?>> ReadAsync(Func<Query[], Task> read, IReadOnlyCollection<FactKey> keys, Instant now, Dictionary<PersonId, List<MemberRow>>? histories = null)
+    public static async Task<Dictionary<FactKey, object?>> ReadAsync(
+        Func<Query[], Task> read,
+        IReadOnlyCollection<FactKey> keys,
+        Instant now,
+        Dictionary<PersonId, List<MemberRow>>? histories = null
+    )
     {
         var (lives, accounts) = (histories ?? [], new HashSet<PersonId>());
         PersonId[] unread = [.. keys.Select(WhoseHistory).OfType<PersonId>().Where(person => lives.TryAdd(person, []))];
-        var asked = keys.Where(key => WhoseHistory(key) is null && key is not AccountFact).Select(key => (Key: key, Ask: Of(key, now))).Where(one => one.Ask is not null).Select(one => (one.Key, one.Ask!.Value.Query, one.Ask.Value.Answer)).ToArray();
+        var asked = keys.Where(key => WhoseHistory(key) is null && key is not AccountFact)
+            .Select(key => (Key: key, Ask: Of(key, now)))
+            .Where(one => one.Ask is not null)
+            .Select(one => (one.Key, one.Ask!.Value.Query, one.Ask.Value.Answer))
+            .ToArray();
         var related = keys.OfType<RelatedFact>().ToArray();
         Query[] queries =
         [
             .. StepStatements.ReadHistories.Of(unread, row => lives[row.Person(5)].Add(MemberJson.Read(row))),
-            .. StepStatements.ReadAccounts.Of(keys.OfType<AccountFact>().Select(account => account.Person), row => accounts.Add(row.Person(0))),
+            .. StepStatements.ReadAccounts.Of(keys.OfType<AccountFact>().Select(account => account.Person), row =>
+                accounts.Add(row.Person(0))
+            ),
             .. asked.Select(one => one.Query),
         ];
-        if (queries.Length > 0) await read(queries);
+        if (queries.Length > 0)
+            await read(queries);
         var found = asked.ToDictionary(one => one.Key, one => one.Answer());
         foreach (var key in keys)
-            if (key is AccountFact account) found[key] = accounts.Contains(account.Person);
-            else if (WhoseHistory(key) is { } person) found[key] = FromHistory(key, lives[person], now);
+            if (key is AccountFact account)
+                found[key] = accounts.Contains(account.Person);
+            else if (WhoseHistory(key) is { } person)
+                found[key] = FromHistory(key, lives[person], now);
         if (related.Length > 0)
-            foreach (var (fact, cases) in related.Zip(await RelatedCases.ReadManyAsync(read, related))) found.Add(fact, cases);
+            foreach (var (fact, cases) in related.Zip(await RelatedCases.ReadManyAsync(read, related)))
+                found.Add(fact, cases);
         return found;
     }
 
-    private static PersonId? WhoseHistory(FactKey key) => key switch { MemberFact member => member.Person, FormerCellFact former => former.Person, _ => null };
+    private static PersonId? WhoseHistory(FactKey key) =>
+        key switch
+        {
+            MemberFact member => member.Person,
+            FormerCellFact former => former.Person,
+            _ => null,
+        };
 
     private static object? FromHistory(FactKey key, List<MemberRow> rows, Instant now) =>
-        key is FormerCellFact former ? MemberHistory.FormerCell(rows, former.On, now) : MemberHistory.AsOf(rows, ((MemberFact)key).On, now);
+        key is FormerCellFact former
+            ? MemberHistory.FormerCell(rows, former.On, now)
+            : MemberHistory.AsOf(rows, ((MemberFact)key).On, now);
 
     private static (Query, Func<object?>) OfPerson(PersonId person, Func<List<MemberRow>, object?> answer)
     {
         var rows = new List<MemberRow>();
-        return (new(StepStatements.ReadHistory.With(person), row => rows.Add(MemberJson.Read(row))), () => answer(rows));
+        return (new(StepStatements.ReadHistory.With(person), row => rows.Add(MemberJson.Read(row))), () =>
+            answer(rows)
+        );
     }
 
     private static (Query, Func<object?>) OfAccount(AccountFact account)
@@ -67,31 +93,51 @@ internal static class FactQueries
     private static (Query, Func<object?>) OfReview(UnderReviewFact fact)
     {
         var isOpen = false;
-        return (new(StepStatements.ReadRestricted.With(fact.Person), row => isOpen |= row.Case(0) != fact.Except), () => isOpen);
+        return (new(StepStatements.ReadRestricted.With(fact.Person), row => isOpen |= row.Case(0) != fact.Except), () =>
+            isOpen
+        );
     }
 
     private static (Query, Func<object?>) OfRoll(RollFact roll)
     {
         var members = ImmutableArray.CreateBuilder<RollMember>();
         return (new(StepStatements.ReadRoll.With(roll.Cell, roll.On), row =>
-        {
-            if (MemberJson.Read(row.Text(0)) is { IsMember: true } member) members.Add(RollMember.Of(member) with { HasMail = row.Int(1) > 0 });
-        }), () => members.ToImmutable());
+            {
+                if (MemberJson.Read(row.Text(0)) is { IsMember: true } member)
+                    members.Add(RollMember.Of(member) with { HasMail = row.Int(1) > 0 });
+            }), () => members.ToImmutable());
     }
 
     private static (Query, Func<object?>) OfCell(CellFact cell)
     {
         var members = ImmutableArray.CreateBuilder<MemberRecord>();
         return (new(StepStatements.ReadRoll.With(cell.Cell, cell.On), row =>
-        {
-            if (MemberJson.Read(row.Text(0)) is { IsMember: true, TemporaryHere: false } member) members.Add(member);
-        }), () => members.ToImmutable());
+            {
+                if (MemberJson.Read(row.Text(0)) is { IsMember: true, TemporaryHere: false } member)
+                    members.Add(member);
+            }), () => members.ToImmutable());
     }
 
     private static (Query, Func<object?>) OfRecords(RecordsFact fact)
     {
         var records = ImmutableArray.CreateBuilder<RegisterRecord>();
-        var call = fact.Person is { } person ? StepStatements.ReadRecordsOfPerson.With(person, fact.Kind) : StepStatements.ReadRecordsOfPlace.With(fact.Organisation, fact.Kind);
-        return (new(call, row => records.Add(new(row.Long(0), fact.Kind, row.Day(1), row.DayOrNull(2), JsonElement.Parse(row.Text(3)), row.TextOrNull(4)))), () => records.ToImmutable());
+        var call = fact.Person is { } person
+            ? StepStatements.ReadRecordsOfPerson.With(person, fact.Kind)
+            : StepStatements.ReadRecordsOfPlace.With(fact.Organisation, fact.Kind);
+        return (
+            new(call, row =>
+                records.Add(
+                    new(
+                        row.Long(0),
+                        fact.Kind,
+                        row.Day(1),
+                        row.DayOrNull(2),
+                        JsonElement.Parse(row.Text(3)),
+                        row.TextOrNull(4)
+                    )
+                )
+            ),
+            () => records.ToImmutable()
+        );
     }
 }

@@ -10,5 +10,6 @@ public sealed class IdempotencyStore(IDatabase database, TimeProvider time)
     private static readonly Statement Drop = new("delete from idempotency where at < $1", Long);
 
     /// <summary>How many were forgotten.</summary>
-    public async Task<int> DropOldAsync(CancellationToken cancel = default) => (await database.WriteAsync([Drop.With(Instant.From(time.GetUtcNow() - Kept))], cancel))[0];
+    public async Task<int> DropOldAsync(CancellationToken cancel = default) =>
+        (await database.WriteAsync([Drop.With(Instant.From(time.GetUtcNow() - Kept))], cancel))[0];
 }

@@ -18,6 +18,7 @@ public abstract record RunResult
     {
         /// <summary>Whether there was something to do.</summary>
         public bool Wrote { get; init; } = true;
+
         /// <summary>What those of the cases that have joined this one do after it that could not do it in the same commit.</summary>
         public ImmutableArray<(CaseId Case, AnswerAlike Command)> Joined { get; init; } = [];
     }
@@ -36,8 +37,11 @@ public abstract record RunResult
 /// <summary>A request that may come twice: the same key from the same person to the same route is the same request.</summary>
 public sealed record Idempotency(PersonId User, string Route, string Key, string BodyHash)
 {
-    public static readonly Refusal KeyReused = new("idempotency-key-reused",
-        "Khóa chống gửi trùng này đã dùng cho một nội dung khác. Đề nghị gửi lại với khóa mới.", "This Idempotency-Key was used for another content. Send it again with a new key.");
+    public static readonly Refusal KeyReused = new(
+        "idempotency-key-reused",
+        "Khóa chống gửi trùng này đã dùng cho một nội dung khác. Đề nghị gửi lại với khóa mới.",
+        "This Idempotency-Key was used for another content. Send it again with a new key."
+    );
 
     private const int HashBytes = 16;
 
@@ -49,7 +53,8 @@ public sealed record Idempotency(PersonId User, string Route, string Key, string
 
     private static byte[] Hash(string text) => SHA256.HashData(Encoding.UTF8.GetBytes(text))[..HashBytes];
 
-    public static Idempotency Of(PersonId user, string route, string key, ReadOnlySpan<byte> body) => new(user, route, key, Convert.ToHexStringLower(SHA256.HashData(body)));
+    public static Idempotency Of(PersonId user, string route, string key, ReadOnlySpan<byte> body) =>
+        new(user, route, key, Convert.ToHexStringLower(SHA256.HashData(body)));
 }
 
 /// <summary>New ids, in the order in which they are made.</summary>

@@ -34,8 +34,22 @@ internal sealed class StepRows
         var payload = CaseJson.Lend(entry.Events);
         var digest = EventChain.DigestOf(payload);
         Head = EventChain.HashOf(@case, entry, EventChain.Format, digest, previous);
-        calls.Add(StepStatements.InsertEvent.With(
-            @case, entry.Number, entry.At, entry.Person, entry.PersonName, entry.Role, entry.Organisation, entry.On, EventChain.Format, digest, Head, Packed.Of(payload)));
+        calls.Add(
+            StepStatements.InsertEvent.With(
+                @case,
+                entry.Number,
+                entry.At,
+                entry.Person,
+                entry.PersonName,
+                entry.Role,
+                entry.Organisation,
+                entry.On,
+                EventChain.Format,
+                digest,
+                Head,
+                Packed.Of(payload)
+            )
+        );
     }
 
     public void AddCase(CaseState? before, CaseState after, string unitPath, bool moved)
@@ -45,51 +59,183 @@ internal sealed class StepRows
         var faults = after.Faults.Count();
         if (before is null)
         {
-            calls.Add(StepStatements.InsertCase.With(
-                after.Id, after.Number, after.Procedure, after.DefinitionVersion, after.Organisation, unitPath, after.Subject.Kind, after.Subject.Person, after.Name, SearchOf(after),
-                after.Class, after.Status, after.Outcome, after.OpenedAt, after.ClosedAt, after.Version, faults, Head, state, digest, after.Occasion?.Period?.Id, after.Parent?.Case, after.Parent?.Row));
+            calls.Add(
+                StepStatements.InsertCase.With(
+                    after.Id,
+                    after.Number,
+                    after.Procedure,
+                    after.DefinitionVersion,
+                    after.Organisation,
+                    unitPath,
+                    after.Subject.Kind,
+                    after.Subject.Person,
+                    after.Name,
+                    SearchOf(after),
+                    after.Class,
+                    after.Status,
+                    after.Outcome,
+                    after.OpenedAt,
+                    after.ClosedAt,
+                    after.Version,
+                    faults,
+                    Head,
+                    state,
+                    digest,
+                    after.Occasion?.Period?.Id,
+                    after.Parent?.Case,
+                    after.Parent?.Row
+                )
+            );
         }
-        else if (!moved && before.Status == after.Status && before.Name == after.Name && before.Faults.Count() == faults && before.DefinitionVersion == after.DefinitionVersion && before.Class == after.Class)
+        else if (
+            !moved
+            && before.Status == after.Status
+            && before.Name == after.Name
+            && before.Faults.Count() == faults
+            && before.DefinitionVersion == after.DefinitionVersion
+            && before.Class == after.Class
+        )
         {
             calls.Add(StepStatements.UpdateState.With(after.Id, after.Version, Head, state, digest));
         }
         else
         {
-            calls.Add(StepStatements.UpdateCase.With(
-                after.Id, after.Version, Head, state, after.Organisation, unitPath, after.Name, SearchOf(after), after.Status, after.Outcome, after.ClosedAt, faults, after.DefinitionVersion, digest, after.Class));
+            calls.Add(
+                StepStatements.UpdateCase.With(
+                    after.Id,
+                    after.Version,
+                    Head,
+                    state,
+                    after.Organisation,
+                    unitPath,
+                    after.Name,
+                    SearchOf(after),
+                    after.Status,
+                    after.Outcome,
+                    after.ClosedAt,
+                    faults,
+                    after.DefinitionVersion,
+                    digest,
+                    after.Class
+                )
+            );
         }
     }
 
     public void AddProjected(CaseState after, CaseEntry entry, ProjectedRows rows, Instant real)
     {
         foreach (var item in rows.WorkItems)
-            calls.Add(Put(StepStatements.PutWorkItem).With(
-                item.CaseId, item.Item, item.Step, item.Class, item.State, item.Version, item.ClaimedBy, item.Returned, item.OpenedAt, item.DoneAt, item.DoneBy, item.Outcome, item.Due, item.Statutory, item.UnitPath, item.SheetGroup, item.Part));
+            calls.Add(
+                Put(StepStatements.PutWorkItem)
+                    .With(
+                        item.CaseId,
+                        item.Item,
+                        item.Step,
+                        item.Class,
+                        item.State,
+                        item.Version,
+                        item.ClaimedBy,
+                        item.Returned,
+                        item.OpenedAt,
+                        item.DoneAt,
+                        item.DoneBy,
+                        item.Outcome,
+                        item.Due,
+                        item.Statutory,
+                        item.UnitPath,
+                        item.SheetGroup,
+                        item.Part
+                    )
+            );
         foreach (var one in rows.Assignees)
-            calls.Add(Put(StepStatements.PutAssignee).With(one.CaseId, one.Item, one.Person, one.Role, one.Organisation, one.How, one.Box, one.Returned));
+            calls.Add(
+                Put(StepStatements.PutAssignee)
+                    .With(one.CaseId, one.Item, one.Person, one.Role, one.Organisation, one.How, one.Box, one.Returned)
+            );
         calls.AddRange(CircleStatements.Of(after.Id, rows));
         foreach (var item in rows.WorkItems)
-            if (item.State != WorkItemRow.Open) calls.Add(StepStatements.DropDrafts.With(item.CaseId, item.Item));
-        foreach (var ended in rows.EndedDeadlines) calls.Add(StepStatements.EndDeadline.With(after.Id, ended));
+            if (item.State != WorkItemRow.Open)
+                calls.Add(StepStatements.DropDrafts.With(item.CaseId, item.Item));
+        foreach (var ended in rows.EndedDeadlines)
+            calls.Add(StepStatements.EndDeadline.With(after.Id, ended));
         foreach (var deadline in rows.Deadlines)
-            calls.Add(Put(StepStatements.PutDeadline).With(
-                deadline.CaseId, deadline.Deadline, deadline.Of, deadline.IsSpan, deadline.IsWait, deadline.WorkItem, deadline.Statutory, deadline.Start, deadline.Due, deadline.Passed,
-                deadline.Resting, deadline.NextAt, deadline.UnitPath, deadline.Class, deadline.IsReminder, deadline.WorkingDays, deadline.ExtendedBy));
-        if (rows.TakenBack is { } first) calls.Add(StepStatements.OutdateMails.With(after.Id, first, entry.Number));
-        foreach (var moved in rows.Moved) calls.Add(StepStatements.OutdateReminders.With(after.Id, ReminderKey.Any(after.Id, moved.Id, moved.Due)));
+            calls.Add(
+                Put(StepStatements.PutDeadline)
+                    .With(
+                        deadline.CaseId,
+                        deadline.Deadline,
+                        deadline.Of,
+                        deadline.IsSpan,
+                        deadline.IsWait,
+                        deadline.WorkItem,
+                        deadline.Statutory,
+                        deadline.Start,
+                        deadline.Due,
+                        deadline.Passed,
+                        deadline.Resting,
+                        deadline.NextAt,
+                        deadline.UnitPath,
+                        deadline.Class,
+                        deadline.IsReminder,
+                        deadline.WorkingDays,
+                        deadline.ExtendedBy
+                    )
+            );
+        if (rows.TakenBack is { } first)
+            calls.Add(StepStatements.OutdateMails.With(after.Id, first, entry.Number));
+        foreach (var moved in rows.Moved)
+            calls.Add(StepStatements.OutdateReminders.With(after.Id, ReminderKey.Any(after.Id, moved.Id, moved.Due)));
         foreach (var mail in rows.Mails)
-            calls.Add(StepStatements.QueueMail.With(mail.Key, mail.Kind, mail.CaseId, mail.Class, mail.Person, mail.Name, entry.Number, entry.At, real));
+            calls.Add(
+                StepStatements.QueueMail.With(
+                    mail.Key,
+                    mail.Kind,
+                    mail.CaseId,
+                    mail.Class,
+                    mail.Person,
+                    mail.Name,
+                    entry.Number,
+                    entry.At,
+                    real
+                )
+            );
         // only who typed a number that is held takes it: for everybody else it is another's
         var held = entry.Events.Only<PaperIssued>().Where(issued => issued.Held).Select(issued => issued.Paper.Number);
         foreach (var paper in rows.Papers)
         {
-            if (held.Contains(paper.Number)) calls.Add(StepStatements.EndHold.With(paper.Issuer, paper.Series, paper.Book, paper.Serial));
-            calls.Add(StepStatements.TakePaper.With(paper.Issuer, paper.Series, paper.Book, paper.Number, paper.Serial, paper.CaseId, paper.Code, paper.Step, paper.PaperDate, paper.Lapsed));
+            if (held.Contains(paper.Number))
+                calls.Add(StepStatements.EndHold.With(paper.Issuer, paper.Series, paper.Book, paper.Serial));
+            calls.Add(
+                StepStatements.TakePaper.With(
+                    paper.Issuer,
+                    paper.Series,
+                    paper.Book,
+                    paper.Number,
+                    paper.Serial,
+                    paper.CaseId,
+                    paper.Code,
+                    paper.Step,
+                    paper.PaperDate,
+                    paper.Lapsed
+                )
+            );
         }
         foreach (var meeting in rows.Meetings)
-            calls.Add(StepStatements.PutMeeting.With(meeting.Organisation, meeting.Body, meeting.Day, meeting.CaseId, meeting.Entry, meeting.Class, meeting.Sheet));
-        if (rows.EndedMeeting is { } taken) calls.Add(StepStatements.DropMeeting.With(after.Id, taken));
-        foreach (var code in rows.LapsedPapers) calls.Add(StepStatements.LapsePapers.With(after.Id, code));
+            calls.Add(
+                StepStatements.PutMeeting.With(
+                    meeting.Organisation,
+                    meeting.Body,
+                    meeting.Day,
+                    meeting.CaseId,
+                    meeting.Entry,
+                    meeting.Class,
+                    meeting.Sheet
+                )
+            );
+        if (rows.EndedMeeting is { } taken)
+            calls.Add(StepStatements.DropMeeting.With(after.Id, taken));
+        foreach (var code in rows.LapsedPapers)
+            calls.Add(StepStatements.LapsePapers.With(after.Id, code));
 
         Statement Put(Statement put) => entry.Number == 1 ? put.OfNew() : put;
     }
@@ -97,25 +243,62 @@ internal sealed class StepRows
     /// <param name="another">beside an open case of the same name and birthday</param>
     public void AddSubject(CaseState? before, CaseState after, byte[]? subjectKey, bool another)
     {
-        if (before is null && subjectKey is not null) calls.Add((another ? StepStatements.OpenAnother : StepStatements.OpenSubject).With(after.Procedure, subjectKey, after.Id));
+        if (before is null && subjectKey is not null)
+            calls.Add(
+                (another ? StepStatements.OpenAnother : StepStatements.OpenSubject).With(
+                    after.Procedure,
+                    subjectKey,
+                    after.Id
+                )
+            );
         // opened again after its time
-        if (before?.IsClosed == true && !after.IsClosed && subjectKey is not null) calls.Add(StepStatements.KeepSubject.With(after.Procedure, subjectKey, after.Id));
-        if (after.IsClosed && before?.IsClosed != true) calls.Add(StepStatements.CloseSubject.With(after.Id));
+        if (before?.IsClosed == true && !after.IsClosed && subjectKey is not null)
+            calls.Add(StepStatements.KeepSubject.With(after.Procedure, subjectKey, after.Id));
+        if (after.IsClosed && before?.IsClosed != true)
+            calls.Add(StepStatements.CloseSubject.With(after.Id));
     }
 
     /// <summary>The register's rows that the entry's effects add for one person, over the history as it was read.</summary>
-    public void AddRegister(CaseState after, CaseEntry entry, PersonId person, IEnumerable<MemberEffect> effects, List<MemberRow> history, OrganisationDirectory directory, Instant now)
+    public void AddRegister(
+        CaseState after,
+        CaseEntry entry,
+        PersonId person,
+        IEnumerable<MemberEffect> effects,
+        List<MemberRow> history,
+        OrganisationDirectory directory,
+        Instant now
+    )
     {
         var cause = CauseOf(after.Id, entry.Number);
         var added = new List<MemberRow>();
         foreach (var effect in effects)
         {
             // Somebody of whom the register knew nothing: the engine took him for a sympathiser of the cell, and so does the register.
-            if (history.Count == 0) Append(new MemberRow(new MemberRecord(person, after.Subject.Name, null, "", "", MemberStates.Sympathiser, after.Organisation), effect.From, null, now, cause));
-            foreach (var row in MemberHistory.Change(history, effect, now, cause)) Append(row);
+            if (history.Count == 0)
+                Append(
+                    new MemberRow(
+                        new MemberRecord(
+                            person,
+                            after.Subject.Name,
+                            null,
+                            "",
+                            "",
+                            MemberStates.Sympathiser,
+                            after.Organisation
+                        ),
+                        effect.From,
+                        null,
+                        now,
+                        cause
+                    )
+                );
+            foreach (var row in MemberHistory.Change(history, effect, now, cause))
+                Append(row);
         }
-        foreach (var row in added) calls.Add(MemberCall(row));
-        if ((MemberHistory.AsOf(history, now.Day, now) ?? history[^1].Record) is { } today) calls.Add(PersonCall(today, directory, now.Day));
+        foreach (var row in added)
+            calls.Add(MemberCall(row));
+        if ((MemberHistory.AsOf(history, now.Day, now) ?? history[^1].Record) is { } today)
+            calls.Add(PersonCall(today, directory, now.Day));
 
         void Append(MemberRow row)
         {
@@ -124,41 +307,102 @@ internal sealed class StepRows
         }
     }
 
-    public static Call MemberCall(MemberRow row) => StepStatements.AddMemberRow.With(
-        row.Person, row.Cell, row.ValidFrom, row.ValidTo, row.RecordedAt, row.Cause, row.Record.State, row.Record.VotingFrom, MemberJson.Write(row.Record));
+    public static Call MemberCall(MemberRow row) =>
+        StepStatements.AddMemberRow.With(
+            row.Person,
+            row.Cell,
+            row.ValidFrom,
+            row.ValidTo,
+            row.RecordedAt,
+            row.Cause,
+            row.Record.State,
+            row.Record.VotingFrom,
+            MemberJson.Write(row.Record)
+        );
 
-    public static Call PersonCall(MemberRecord record, OrganisationDirectory directory, DateOnly today) => StepStatements.PutPerson.With(
-        record.Id, record.Name, Folded.Of(record.Name), NameOrder.Of(record.Name), record.BirthDate, record.State, record.Cell, directory.Find(record.Cell) is null ? "/" : directory.PathAt(record.Cell, today),
-        record.JoinDate, record.ProbationEnd, record.BirthKnown, record.JoinKnown);
+    public static Call PersonCall(MemberRecord record, OrganisationDirectory directory, DateOnly today) =>
+        StepStatements.PutPerson.With(
+            record.Id,
+            record.Name,
+            Folded.Of(record.Name),
+            NameOrder.Of(record.Name),
+            record.BirthDate,
+            record.State,
+            record.Cell,
+            directory.Find(record.Cell) is null ? "/" : directory.PathAt(record.Cell, today),
+            record.JoinDate,
+            record.ProbationEnd,
+            record.BirthKnown,
+            record.JoinKnown
+        );
 
     public static string CauseOf(CaseId @case, int entry) => $"{@case}/{entry}";
 
-    public static string SearchOf(CaseState @case) => Folded.Of(@case.Title is null ? $"{@case.Number} {@case.Subject.Name}" : $"{@case.Number} {@case.Title} {@case.Subject.Name}");
+    public static string SearchOf(CaseState @case) =>
+        Folded.Of(
+            @case.Title is null
+                ? $"{@case.Number} {@case.Subject.Name}"
+                : $"{@case.Number} {@case.Title} {@case.Subject.Name}"
+        );
 
     /// <summary>What people write where somebody has no number: it tells nobody from anybody.</summary>
-    private static readonly string[] Nobodys = ["", "KHÔNG", "KHÔNGCÓ", "KHÔNGCÓSỐ", "CHƯA", "CHƯACÓ", "CHƯACẤP", "KHÔNGRÕ", "NONE", "NA"];
+    private static readonly string[] Nobodys =
+    [
+        "",
+        "KHÔNG",
+        "KHÔNGCÓ",
+        "KHÔNGCÓSỐ",
+        "CHƯA",
+        "CHƯACÓ",
+        "CHƯACẤP",
+        "KHÔNGRÕ",
+        "NONE",
+        "NA",
+    ];
 
     /// <summary>What the completed forms say by which a person is told from all others, hashed like the subject: one open case each.</summary>
-    public static ImmutableArray<(string Field, byte[] Key)> Identities(Accepted accepted, Definition definition, byte[] key) =>
-    [
-        .. from done in accepted.Events.Only<WorkItemCompleted>()
-           where definition.Nodes.GetValueOrDefault(done.Step) is HumanStep && done.Data.ValueKind == JsonValueKind.Object
-           from field in definition.Step(done.Step).Fields
-           where field.Identity && done.Data.TryGetProperty(field.Id, out var value) && value.ValueKind == JsonValueKind.String && value.GetString()!.Trim().Length > 0
-           let number = string.Concat(done.Data.GetProperty(field.Id).GetString()!.Where(char.IsLetterOrDigit)).ToUpperInvariant()
-           where !Nobodys.Contains(number)
-           select (field.Id, Hashes.Keyed(key, Encoding.UTF8.GetBytes($"{done.Step}.{field.Id}|{number}"))),
-    ];
+    public static ImmutableArray<(string Field, byte[] Key)> Identities(
+        Accepted accepted,
+        Definition definition,
+        byte[] key
+    ) =>
+        [
+            .. from done in accepted.Events.Only<WorkItemCompleted>()
+            where
+                definition.Nodes.GetValueOrDefault(done.Step) is HumanStep
+                && done.Data.ValueKind == JsonValueKind.Object
+            from field in definition.Step(done.Step).Fields
+            where
+                field.Identity
+                && done.Data.TryGetProperty(field.Id, out var value)
+                && value.ValueKind == JsonValueKind.String
+                && value.GetString()!.Trim().Length > 0
+            let number = string.Concat(done.Data.GetProperty(field.Id).GetString()!.Where(char.IsLetterOrDigit))
+                .ToUpperInvariant()
+            where !Nobodys.Contains(number)
+            select (field.Id, Hashes.Keyed(key, Encoding.UTF8.GetBytes($"{done.Step}.{field.Id}|{number}"))),
+        ];
 
     /// <summary>For what a subject has a case once: itself, with the period and the values that its opening names.</summary>
     public static byte[] SubjectKey(Subject subject, Occasion? occasion, byte[] key) =>
-        occasion is null ? SubjectKey(subject, key) : Hashes.Keyed(key, SubjectKey(subject, key), Encoding.UTF8.GetBytes(occasion.Key));
+        occasion is null
+            ? SubjectKey(subject, key)
+            : Hashes.Keyed(key, SubjectKey(subject, key), Encoding.UTF8.GetBytes(occasion.Key));
 
     /// <summary>Who may have one open case of a procedure: a member is his number, an applicant (whose number may be new) his name, with its marks, and date of birth.</summary>
-    public static byte[] SubjectKey(Subject subject, byte[] key) => Hashes.Keyed(key, Encoding.UTF8.GetBytes(subject switch
-    {
-        { Kind: Subject.Applicant } => string.Create(CultureInfo.InvariantCulture, $"named|{SameWords.Of(subject.Name)}|{subject.Facts.BirthDate:yyyy-MM-dd}"),
-        { Person: { } person } => $"person|{person}",
-        _ => $"organisation|{subject.Organisation}",
-    }));
+    public static byte[] SubjectKey(Subject subject, byte[] key) =>
+        Hashes.Keyed(
+            key,
+            Encoding.UTF8.GetBytes(
+                subject switch
+                {
+                    { Kind: Subject.Applicant } => string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"named|{SameWords.Of(subject.Name)}|{subject.Facts.BirthDate:yyyy-MM-dd}"
+                    ),
+                    { Person: { } person } => $"person|{person}",
+                    _ => $"organisation|{subject.Organisation}",
+                }
+            )
+        );
 }

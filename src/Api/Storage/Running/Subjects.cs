@@ -12,33 +12,61 @@ internal static class Subjects
     /// Gives an applicant his number: his own in the register, or a new one. A number that is not used in the end is no loss. Somebody of his name and birthday in
     /// the same cell is he; one in another cell only may be, and is given back as <c>Known</c>.
     /// </summary>
-    public static async Task<(OpenCase Command, PersonId? Known)> PrepareAsync(IDatabase database, OpenCase command, bool? samePerson, CancellationToken cancel)
+    public static async Task<(OpenCase Command, PersonId? Known)> PrepareAsync(
+        IDatabase database,
+        OpenCase command,
+        bool? samePerson,
+        CancellationToken cancel
+    )
     {
-        if (command.Subject is { Kind: Subject.OrganisationKind, Organisation: null } own) command = command with { Subject = own with { Organisation = command.Organisation } };
-        if (command.Subject is not { Kind: Subject.Applicant, Person: null } subject) return (command, null);
+        if (command.Subject is { Kind: Subject.OrganisationKind, Organisation: null } own)
+            command = command with { Subject = own with { Organisation = command.Organisation } };
+        if (command.Subject is not { Kind: Subject.Applicant, Person: null } subject)
+            return (command, null);
         PersonId? person = null;
         var found = new List<(PersonId Person, OrganisationId Cell)>();
         if (samePerson != false && subject.Facts.BirthDate is { } birth)
         {
-            await database.ReadAsync(cancel, new Query(StepStatements.FindApplicant.With(Folded.Of(subject.Name), birth, new DateOnly(birth.Year, birth.Month, 1), new DateOnly(birth.Year, 1, 1)), row =>
-            {
-                if (SameWords.Are(row.Text(1), subject.Name)) found.Add((row.Person(0), row.Organisation(2)));
-            }));
+            await database.ReadAsync(
+                cancel,
+                new Query(
+                    StepStatements.FindApplicant.With(
+                        Folded.Of(subject.Name),
+                        birth,
+                        new DateOnly(birth.Year, birth.Month, 1),
+                        new DateOnly(birth.Year, 1, 1)
+                    ),
+                    row =>
+                    {
+                        if (SameWords.Are(row.Text(1), subject.Name))
+                            found.Add((row.Person(0), row.Organisation(2)));
+                    }
+                )
+            );
         }
         if (found.Count > 0)
         {
             person = found.FirstOrDefault(one => one.Cell == command.Organisation, found[0]).Person;
-            if (samePerson is null && found.All(one => one.Cell != command.Organisation)) return (command, person);
+            if (samePerson is null && found.All(one => one.Cell != command.Organisation))
+                return (command, person);
         }
         if (person is null)
         {
-            person = await database.RunAsync(async session =>
-            {
-                var taken = 0;
-                await session.ReadAsync(new Query(StepStatements.TakePersonId.With(), row => taken = int.Parse(row.Text(0), CultureInfo.InvariantCulture)));
-                await session.CommitAsync([]);
-                return new PersonId(taken);
-            }, alone: true, cancel);
+            person = await database.RunAsync(
+                async session =>
+                {
+                    var taken = 0;
+                    await session.ReadAsync(
+                        new Query(StepStatements.TakePersonId.With(), row =>
+                            taken = int.Parse(row.Text(0), CultureInfo.InvariantCulture)
+                        )
+                    );
+                    await session.CommitAsync([]);
+                    return new PersonId(taken);
+                },
+                alone: true,
+                cancel
+            );
         }
         return (command with { Subject = subject with { Person = person } }, null);
     }

@@ -12,10 +12,12 @@ public sealed class Unwritten(IReadOnlySet<string> issued)
 {
     private readonly HashSet<CaseId> cases = [];
     private readonly HashSet<string> procedures = [];
-    private readonly HashSet<PersonId> subjects = [], people = [];
+    private readonly HashSet<PersonId> subjects = [],
+        people = [];
     private readonly HashSet<int> serials = [];
     private Unwritten[] parts = [];
-    private bool register, others;
+    private bool register,
+        others;
 
     /// <summary>Papers that came with these rows: issuer, series and number.</summary>
     public HashSet<string> Papers { get; } = [];
@@ -36,7 +38,12 @@ public sealed class Unwritten(IReadOnlySet<string> issued)
     /// <summary>What all of these have changed; nothing is added to them any more.</summary>
     public static Unwritten Of(Unwritten[] parts)
     {
-        var all = new Unwritten(new HashSet<string>()) { parts = parts, register = parts.Any(part => part.register), others = parts.Any(part => part.others) };
+        var all = new Unwritten(new HashSet<string>())
+        {
+            parts = parts,
+            register = parts.Any(part => part.register),
+            others = parts.Any(part => part.others),
+        };
         // cases and their subjects are many and seldom asked for: they stay where they are
         foreach (var part in parts)
         {
@@ -49,20 +56,28 @@ public sealed class Unwritten(IReadOnlySet<string> issued)
 
     public void Add(Accepted accepted)
     {
-        var (state, effects) = (accepted.State, accepted.Events.Only<RegisterChanged>().SelectMany(changed => changed.Effects).ToArray());
+        var (state, effects) = (
+            accepted.State,
+            accepted.Events.Only<RegisterChanged>().SelectMany(changed => changed.Effects).ToArray()
+        );
         cases.Add(state.Id);
         procedures.Add(state.Procedure);
-        if (state.Subject.Person is { } about) subjects.Add(about);
+        if (state.Subject.Person is { } about)
+            subjects.Add(about);
         foreach (var paper in accepted.Events.Only<PaperIssued>())
         {
             // each issuer counts for himself: two cells have a number 1 each
             var name = $"{paper.Paper.Issuer}/{paper.Series}/{paper.Paper.Number}";
-            if (!issued.Contains(name) && Papers.Add(name)) serials.Add(PaperNumbers.SerialOf(paper.Paper.Number));
+            if (!issued.Contains(name) && Papers.Add(name))
+                serials.Add(PaperNumbers.SerialOf(paper.Paper.Number));
         }
-        if (effects.Length == 0) return;
+        if (effects.Length == 0)
+            return;
         register = true;
-        if (state.Subject.Person is { } subject) people.Add(subject);
-        else others = true;
+        if (state.Subject.Person is { } subject)
+            people.Add(subject);
+        else
+            others = true;
         others |= effects.Any(effect => effect.Of is { } person && person != state.Subject.Person);
     }
 
@@ -70,21 +85,23 @@ public sealed class Unwritten(IReadOnlySet<string> issued)
 
     private bool IsAbout(PersonId person) => subjects.Contains(person) || parts.Any(part => part.IsAbout(person));
 
-    public bool Changes(FactKey key) => key switch
-    {
-        CaseTallyFact tally => procedures.Contains(tally.Procedure),
-        OverdueFact => procedures.Count > 0,
-        RelatedFact related => procedures.Contains(related.Procedure),
-        EarlierCasesFact earlier => procedures.Contains(earlier.Procedure) && (earlier.Person is not { } person || IsAbout(person) || others),
-        WaitingFact waiting => procedures.Contains(waiting.Procedure),
-        OtherCaseFact other => Has(other.Case),
-        PaperNumberFact paper => serials.Contains(PaperNumbers.SerialOf(paper.Number)),
-        NextPaperNumberFact or PaperBookFact => serials.Count > 0,
-        MemberFact member => others || people.Contains(member.Person),
-        RecordsFact records => register && (others || records.Person is not { } person || people.Contains(person)),
-        RollFact or CellFact or RecordNumberFact => register,
-        _ => false,
-    };
+    public bool Changes(FactKey key) =>
+        key switch
+        {
+            CaseTallyFact tally => procedures.Contains(tally.Procedure),
+            OverdueFact => procedures.Count > 0,
+            RelatedFact related => procedures.Contains(related.Procedure),
+            EarlierCasesFact earlier => procedures.Contains(earlier.Procedure)
+                && (earlier.Person is not { } person || IsAbout(person) || others),
+            WaitingFact waiting => procedures.Contains(waiting.Procedure),
+            OtherCaseFact other => Has(other.Case),
+            PaperNumberFact paper => serials.Contains(PaperNumbers.SerialOf(paper.Number)),
+            NextPaperNumberFact or PaperBookFact => serials.Count > 0,
+            MemberFact member => others || people.Contains(member.Person),
+            RecordsFact records => register && (others || records.Person is not { } person || people.Contains(person)),
+            RollFact or CellFact or RecordNumberFact => register,
+            _ => false,
+        };
 }
 
 /// <summary>Something was asked for that this very commit changes.</summary>

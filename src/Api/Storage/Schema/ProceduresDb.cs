@@ -72,9 +72,15 @@ internal abstract class ProceduresDb(DbContextOptions options) : DbContext(optio
         modelBuilder.ApplyConfigurationsFromAssembly(typeof(ProceduresDb).Assembly);
         SnakeCase.Apply(modelBuilder);
         RecordRow.Compute(modelBuilder.Entity<RecordRow>(), this is PostgresDb);
-        if (this is not PostgresDb) return;
+        if (this is not PostgresDb)
+            return;
         // Prefixes of paths and folded words are compared byte by byte, as SQLite does; then the indexes serve them.
-        foreach (var text in modelBuilder.Model.GetEntityTypes().SelectMany(table => table.GetProperties()).Where(column => column.ClrType == typeof(string)))
+        foreach (
+            var text in modelBuilder
+                .Model.GetEntityTypes()
+                .SelectMany(table => table.GetProperties())
+                .Where(column => column.ClrType == typeof(string))
+        )
             text.SetCollation("C");
         // Room on the page, so that the row of a case is rewritten in place.
         modelBuilder.Entity<CaseRow>().HasStorageParameter("fillfactor", 80);
@@ -82,8 +88,10 @@ internal abstract class ProceduresDb(DbContextOptions options) : DbContext(optio
 
     protected override void ConfigureConventions(ModelConfigurationBuilder configurationBuilder)
     {
-        if (this is SqliteDb) configurationBuilder.Properties<CaseId>().HaveConversion<CaseIdAsBytes>();
-        else configurationBuilder.Properties<CaseId>().HaveConversion<CaseIdAsUuid>();
+        if (this is SqliteDb)
+            configurationBuilder.Properties<CaseId>().HaveConversion<CaseIdAsBytes>();
+        else
+            configurationBuilder.Properties<CaseId>().HaveConversion<CaseIdAsUuid>();
         configurationBuilder.Properties<PersonId>().HaveConversion<PersonIdAsNumber>();
         configurationBuilder.Properties<OrganisationId>().HaveConversion<OrganisationIdAsNumber>();
         configurationBuilder.Properties<Instant>().HaveConversion<InstantAsMilliseconds>();

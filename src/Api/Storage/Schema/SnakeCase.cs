@@ -10,10 +10,14 @@ internal static partial class SnakeCase
     {
         foreach (var table in model.Model.GetEntityTypes())
         {
-            foreach (var column in table.GetProperties()) column.SetColumnName(Of(column.Name));
-            foreach (var key in table.GetKeys()) key.SetName("pk_" + table.GetTableName());
+            foreach (var column in table.GetProperties())
+                column.SetColumnName(Of(column.Name));
+            foreach (var key in table.GetKeys())
+                key.SetName("pk_" + table.GetTableName());
             foreach (var index in table.GetIndexes())
-                index.SetDatabaseName($"ix_{table.GetTableName()}_{string.Join('_', index.Properties.Select(column => Of(column.Name)))}");
+                index.SetDatabaseName(
+                    $"ix_{table.GetTableName()}_{string.Join('_', index.Properties.Select(column => Of(column.Name)))}"
+                );
         }
     }
 

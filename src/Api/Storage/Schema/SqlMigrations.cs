@@ -10,16 +10,19 @@ namespace Procedures.Api.Storage.Schema;
 /// </summary>
 internal sealed class SqlMigrations
 {
-    public static readonly SqlMigrations Sqlite = new("Sqlite",
+    public static readonly SqlMigrations Sqlite = new(
+        "Sqlite",
         """
         CREATE TABLE IF NOT EXISTS "__EFMigrationsHistory" (
             "MigrationId" TEXT NOT NULL CONSTRAINT "PK___EFMigrationsHistory" PRIMARY KEY,
             "ProductVersion" TEXT NOT NULL
         );
-        """);
+        """
+    );
 
     // Of several hosts that start at once, one migrates. The others wait for the lock and then find nothing to do.
-    public static readonly SqlMigrations Postgres = new("Postgres",
+    public static readonly SqlMigrations Postgres = new(
+        "Postgres",
         """
         SELECT pg_advisory_xact_lock(hashtextextended('migrations', 0));
         CREATE TABLE IF NOT EXISTS "__EFMigrationsHistory" (
@@ -27,7 +30,8 @@ internal sealed class SqlMigrations
             "ProductVersion" character varying(32) NOT NULL,
             CONSTRAINT "PK___EFMigrationsHistory" PRIMARY KEY ("MigrationId")
         );
-        """);
+        """
+    );
 
     private readonly string resourcePrefix;
     private readonly string prepareHistory;
@@ -36,7 +40,9 @@ internal sealed class SqlMigrations
     {
         this.prepareHistory = prepareHistory;
         resourcePrefix = $"Procedures.Api.Storage.Schema.Migrations.{folder}.";
-        var resources = typeof(SqlMigrations).Assembly.GetManifestResourceNames().Where(name => name.StartsWith(resourcePrefix, StringComparison.Ordinal));
+        var resources = typeof(SqlMigrations)
+            .Assembly.GetManifestResourceNames()
+            .Where(name => name.StartsWith(resourcePrefix, StringComparison.Ordinal));
         Ids = [.. resources.Select(name => name[resourcePrefix.Length..^".sql".Length]).Order(StringComparer.Ordinal)];
     }
 
@@ -54,14 +60,20 @@ internal sealed class SqlMigrations
         foreach (var id in Ids.Take(count).Except(applied))
         {
             await ExecuteAsync(transaction, SqlOf(id), cancel);
-            await ExecuteAsync(transaction, $"""INSERT INTO "__EFMigrationsHistory" VALUES ('{id}', '{ProductInfo.GetVersion()}')""", cancel);
+            await ExecuteAsync(
+                transaction,
+                $"""INSERT INTO "__EFMigrationsHistory" VALUES ('{id}', '{ProductInfo.GetVersion()}')""",
+                cancel
+            );
         }
         await transaction.CommitAsync(cancel);
     }
 
     private string SqlOf(string id)
     {
-        using var text = new StreamReader(typeof(SqlMigrations).Assembly.GetManifestResourceStream($"{resourcePrefix}{id}.sql")!);
+        using var text = new StreamReader(
+            typeof(SqlMigrations).Assembly.GetManifestResourceStream($"{resourcePrefix}{id}.sql")!
+        );
         return text.ReadToEnd();
     }
 
@@ -70,7 +82,8 @@ internal sealed class SqlMigrations
         await using var command = Command(transaction, """SELECT "MigrationId" FROM "__EFMigrationsHistory" """);
         await using var reader = await command.ExecuteReaderAsync(cancel);
         var applied = new List<string>();
-        while (await reader.ReadAsync(cancel)) applied.Add(reader.GetString(0));
+        while (await reader.ReadAsync(cancel))
+            applied.Add(reader.GetString(0));
         return applied;
     }
 

@@ -21,23 +21,66 @@ internal static class CircleStatements
         """
         insert into circle (case_id, number, person, name, role, organisation, part, step, since, until, why, "by") values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)
         on conflict (case_id, number) do update set until = excluded.until
-        """, Case, Int, Int, Str, Str, Int, Str, Str, Long, Long, Str, Str) { PutsRow = true };
+        """,
+        Case,
+        Int,
+        Int,
+        Str,
+        Str,
+        Int,
+        Str,
+        Str,
+        Long,
+        Long,
+        Str,
+        Str
+    )
+    {
+        PutsRow = true,
+    };
 
     // where a circle is drawn nobody stays in it by what he once did
-    public static readonly Statement DropAssignee = new("delete from work_item_assignees where case_id = $1 and item = $2 and person = $3", Case, Int, Int);
-    private static readonly Statement DropPast = new($"delete from work_item_assignees where case_id = $1 and box = '{WorkItemAssigneeRow.Past}'", Case);
-    private static readonly Statement ForgetDoers = new("update work_items set done_by = null where case_id = $1", Case);
+    public static readonly Statement DropAssignee = new(
+        "delete from work_item_assignees where case_id = $1 and item = $2 and person = $3",
+        Case,
+        Int,
+        Int
+    );
+    private static readonly Statement DropPast = new(
+        $"delete from work_item_assignees where case_id = $1 and box = '{WorkItemAssigneeRow.Past}'",
+        Case
+    );
+    private static readonly Statement ForgetDoers = new(
+        "update work_items set done_by = null where case_id = $1",
+        Case
+    );
 
     public static IEnumerable<Call> Of(CaseId @case, ProjectedRows rows)
     {
         foreach (var row in rows.Knowers)
-            yield return PutKnower.With(row.CaseId, row.Number, row.Person, row.Name, row.Role, row.Organisation, row.Part, row.Step, row.Since, row.Until, row.Why, row.By);
-        foreach (var (item, person) in rows.Left) yield return DropAssignee.With(@case, item, person);
-        if (!rows.DrawsCircle) yield break;
+            yield return PutKnower.With(
+                row.CaseId,
+                row.Number,
+                row.Person,
+                row.Name,
+                row.Role,
+                row.Organisation,
+                row.Part,
+                row.Step,
+                row.Since,
+                row.Until,
+                row.Why,
+                row.By
+            );
+        foreach (var (item, person) in rows.Left)
+            yield return DropAssignee.With(@case, item, person);
+        if (!rows.DrawsCircle)
+            yield break;
         yield return DropPast.With(@case);
         yield return ForgetDoers.With(@case);
     }
 
     /// <summary>"|12|15|": parameter $3 of <see cref="Exists"/>.</summary>
-    public static string Inspected(ReadScope scope) => scope.Inspects.IsEmpty ? "" : $"|{string.Join('|', scope.Inspects)}|";
+    public static string Inspected(ReadScope scope) =>
+        scope.Inspects.IsEmpty ? "" : $"|{string.Join('|', scope.Inspects)}|";
 }

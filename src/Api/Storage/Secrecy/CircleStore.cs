@@ -16,46 +16,116 @@ public sealed record AccessLogListing(ImmutableArray<AccessLogEntry> Items, stri
 /// <summary>Who knows a need-to-know case, who did, and who has looked at it. Whether somebody may read this is asked before.</summary>
 public sealed class CircleStore(IDatabase database)
 {
-    private static readonly Statement ReadKnowers = new("""select number, person, name, role, organisation, part, step, since, until, why, "by" from circle where case_id = $1 order by since desc, number""", Case);
-    private static readonly Statement ReadPosts = new($"select role, organisation from circle where case_id = $1 and since <= $2 and (until is null or until > $2) and part not in ('{Knower.Asked}', '{Knower.Involved}')", Case, Long);
-    private static readonly Statement ReadPath = new($"select unit_path from {CaseRows.ForSystem} where id = $1 and status in ('running', 'suspended')", Case);
+    private static readonly Statement ReadKnowers = new(
+        """select number, person, name, role, organisation, part, step, since, until, why, "by" from circle where case_id = $1 order by since desc, number""",
+        Case
+    );
+    private static readonly Statement ReadPosts = new(
+        $"select role, organisation from circle where case_id = $1 and since <= $2 and (until is null or until > $2) and part not in ('{Knower.Asked}', '{Knower.Involved}')",
+        Case,
+        Long
+    );
+    private static readonly Statement ReadPath = new(
+        $"select unit_path from {CaseRows.ForSystem} where id = $1 and status in ('running', 'suspended')",
+        Case
+    );
     private static readonly Statement ReadLooks = new(
-        "select person, first_at, last_at, times, hour from looks where case_id = $1 and hour <= $2 and (hour < $2 or person > $3) order by hour desc, person limit $4", Case, Long, Int, Int);
+        "select person, first_at, last_at, times, hour from looks where case_id = $1 and hour <= $2 and (hour < $2 or person > $3) order by hour desc, person limit $4",
+        Case,
+        Long,
+        Int,
+        Int
+    );
 
     /// <summary>Every row that the circle has had, with the moment at which it ended; newest first.</summary>
     public async Task<ImmutableArray<Knower>> PeopleAsync(CaseId id, CancellationToken cancel = default)
     {
         var people = ImmutableArray.CreateBuilder<Knower>();
         await database.ReadAsync(cancel, new Query(ReadKnowers.With(id), row => people.Add(
-            new(row.Int(0), row.PersonOrNull(1), row.Text(2), row.Text(3), row.Organisation(4), row.Text(5), row.TextOrNull(6), row.Instant(7)) { Until = row.InstantOrNull(8), Why = row.TextOrNull(9), By = row.Text(10) })));
+                    new(
+                        row.Int(0),
+                        row.PersonOrNull(1),
+                        row.Text(2),
+                        row.Text(3),
+                        row.Organisation(4),
+                        row.Text(5),
+                        row.TextOrNull(6),
+                        row.Instant(7)
+                    )
+                    {
+                        Until = row.InstantOrNull(8),
+                        Why = row.TextOrNull(9),
+                        By = row.Text(10),
+                    }
+                )));
         return people.ToImmutable();
     }
 
     /// <summary>Whether one of these posts heads a body that has work in the case now. Of a case that is none the answer is the same, and as fast.</summary>
-    public async Task<bool> IsHeadedByAsync(CaseId id, IReadOnlyCollection<(string Role, OrganisationId Organisation)> posts, Roles roles, Instant now, CancellationToken cancel = default)
+    public async Task<bool> IsHeadedByAsync(
+        CaseId id,
+        IReadOnlyCollection<(string Role, OrganisationId Organisation)> posts,
+        Roles roles,
+        Instant now,
+        CancellationToken cancel = default
+    )
     {
         var heads = false;
-        await database.ReadAsync(cancel, new Query(ReadPosts.With(id, now), row =>
-            heads |= posts.Any(post => post.Organisation == row.Organisation(1) && roles.Heads(post.Role, row.Text(0)))));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadPosts.With(id, now), row =>
+                heads |= posts.Any(post =>
+                    post.Organisation == row.Organisation(1) && roles.Heads(post.Role, row.Text(0))
+                )
+            )
+        );
         return heads;
     }
 
     /// <summary>Whether it is open at or below one of these organisations: somebody there may take it over, which the engine says.</summary>
     /// <param name="paths">their ways: "/1/12/"</param>
-    public async Task<bool> IsBelowAsync(CaseId id, IReadOnlyCollection<string> paths, CancellationToken cancel = default)
+    public async Task<bool> IsBelowAsync(
+        CaseId id,
+        IReadOnlyCollection<string> paths,
+        CancellationToken cancel = default
+    )
     {
         var below = false;
-        if (paths.Count > 0) await database.ReadAsync(cancel, new Query(ReadPath.With(id), row => below = paths.Any(path => row.Text(0).StartsWith(path, StringComparison.Ordinal))));
+        if (paths.Count > 0)
+            await database.ReadAsync(
+                cancel,
+                new Query(ReadPath.With(id), row =>
+                    below = paths.Any(path => row.Text(0).StartsWith(path, StringComparison.Ordinal))
+                )
+            );
         return below;
     }
 
     /// <summary>Who looked at it, the latest hour first.</summary>
-    public async Task<AccessLogListing> LooksAsync(CaseId id, string? cursor = null, int size = 50, CancellationToken cancel = default)
+    public async Task<AccessLogListing> LooksAsync(
+        CaseId id,
+        string? cursor = null,
+        int size = 50,
+        CancellationToken cancel = default
+    )
     {
-        var (hour, person) = Cursor.Read(cursor, 2) is [var at, var who] && long.TryParse(at, CultureInfo.InvariantCulture, out var ms) && int.TryParse(who, CultureInfo.InvariantCulture, out var last) ? (ms, last) : (long.MaxValue, 0);
+        var (hour, person) =
+            Cursor.Read(cursor, 2) is [var at, var who]
+            && long.TryParse(at, CultureInfo.InvariantCulture, out var ms)
+            && int.TryParse(who, CultureInfo.InvariantCulture, out var last)
+                ? (ms, last)
+                : (long.MaxValue, 0);
         var looks = new List<(AccessLogEntry Look, long Hour)>();
         size = Cursor.Size(size);
-        await database.ReadAsync(cancel, new Query(ReadLooks.With(id, hour, person, size + 1), row => looks.Add((new(row.Person(0), row.Instant(1), row.Instant(2), row.Int(3)), row.Long(4)))));
-        return new([.. looks.Take(size).Select(one => one.Look)], looks.Count > size ? Cursor.Write(looks[size - 1].Hour, looks[size - 1].Look.Person) : null);
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadLooks.With(id, hour, person, size + 1), row =>
+                looks.Add((new(row.Person(0), row.Instant(1), row.Instant(2), row.Int(3)), row.Long(4)))
+            )
+        );
+        return new(
+            [.. looks.Take(size).Select(one => one.Look)],
+            looks.Count > size ? Cursor.Write(looks[size - 1].Hour, looks[size - 1].Look.Person) : null
+        );
     }
 }

@@ -17,41 +17,70 @@ internal static class Gate
     public static IQueryable<CaseRow> CasesVisibleTo(this ProceduresDb db, ReadScope scope)
     {
         var cases = db.Set<CaseRow>();
-        if (scope.IsHost) return cases;
+        if (scope.IsHost)
+            return cases;
         var (work, known) = (Work(db, scope).Select(row => row.CaseId), Known(db, scope));
         // who sees the whole province is not asked for the way, so that lists are read in their own order and stop where the page does
         var open = scope.SeesEverywhere ? _ => true : WithinAny<CaseRow>(scope.UnitPaths, row => row.UnitPath);
         Expression<Func<CaseRow, bool>> notSecret = row => row.Class < NeedToKnow.From;
-        if (scope.IsOpenOnly) return cases.Where(notSecret).Where(Either(open, row => work.Contains(row.Id)));
+        if (scope.IsOpenOnly)
+            return cases.Where(notSecret).Where(Either(open, row => work.Contains(row.Id)));
         Expression<Func<CaseRow, bool>> inCircle = row => work.Contains(row.Id) || known.Contains(row.Id);
         return cases.Where(Either(Both(notSecret, open), inCircle));
     }
 
     /// <summary>The cases in whose circle the person is: those in which he has or had work, and where a circle is drawn those that he may know at the moment.</summary>
-    public static IQueryable<CaseId> Circle(ProceduresDb db, ReadScope scope) => Work(db, scope).Select(row => row.CaseId).Concat(Known(db, scope));
+    public static IQueryable<CaseId> Circle(ProceduresDb db, ReadScope scope) =>
+        Work(db, scope).Select(row => row.CaseId).Concat(Known(db, scope));
 
     /// <summary>The cases that he may know by a drawn circle.</summary>
     private static IQueryable<CaseId> Known(ProceduresDb db, ReadScope scope)
     {
         var (person, now, inspected) = (scope.Person, scope.Now, scope.Inspects.ToArray());
         // a commission's post opens no case in which he is himself involved
-        var rows = inspected.Length == 0 ? db.Circle.Where(row => row.Person == person)
-            : db.Circle.Where(row => row.Person == person || (row.Person == null && inspected.Contains(row.Organisation) && !db.Circle.Any(one => one.CaseId == row.CaseId && one.Person == person && one.Part == Knower.Involved)));
-        rows = rows.Where(row => row.Part != Knower.Involved && row.Since <= now && (row.Until == null || row.Until > now));
-        foreach (var (role, organisation) in scope.Lost) rows = rows.Where(row => row.Person == null || row.Role != role || row.Organisation != organisation);
+        var rows =
+            inspected.Length == 0
+                ? db.Circle.Where(row => row.Person == person)
+                : db.Circle.Where(row =>
+                    row.Person == person
+                    || (
+                        row.Person == null
+                        && inspected.Contains(row.Organisation)
+                        && !db.Circle.Any(one =>
+                            one.CaseId == row.CaseId && one.Person == person && one.Part == Knower.Involved
+                        )
+                    )
+                );
+        rows = rows.Where(row =>
+            row.Part != Knower.Involved && row.Since <= now && (row.Until == null || row.Until > now)
+        );
+        foreach (var (role, organisation) in scope.Lost)
+            rows = rows.Where(row => row.Person == null || row.Role != role || row.Organisation != organisation);
         return rows.Select(row => row.CaseId);
     }
 
     private static IQueryable<WorkItemAssigneeRow> Work(ProceduresDb db, ReadScope scope)
     {
         var rows = db.WorkItemAssignees.Where(row => row.Person == scope.Person);
-        foreach (var (role, organisation) in scope.Lost) rows = rows.Where(row => row.Role != role || row.Organisation != organisation);
+        foreach (var (role, organisation) in scope.Lost)
+            rows = rows.Where(row => row.Role != role || row.Organisation != organisation);
         return rows;
     }
 
     /// <summary>The cases of whose secret steps the person knows.</summary>
-    public static IQueryable<CaseId> SecretCircle(ProceduresDb db, ReadScope scope) => scope.IsOpenOnly ? db.Set<CaseRow>().Where(_ => false).Select(row => row.Id) :
-        Work(db, scope).Join(db.WorkItems, row => new { row.CaseId, row.Item }, item => new { item.CaseId, item.Item }, (row, item) => item).Where(item => item.Class >= NeedToKnow.From).Select(item => item.CaseId).Concat(Known(db, scope));
+    public static IQueryable<CaseId> SecretCircle(ProceduresDb db, ReadScope scope) =>
+        scope.IsOpenOnly
+            ? db.Set<CaseRow>().Where(_ => false).Select(row => row.Id)
+            : Work(db, scope)
+                .Join(
+                    db.WorkItems,
+                    row => new { row.CaseId, row.Item },
+                    item => new { item.CaseId, item.Item },
+                    (row, item) => item
+                )
+                .Where(item => item.Class >= NeedToKnow.From)
+                .Select(item => item.CaseId)
+                .Concat(Known(db, scope));
 
     /// <summary>Rows of units below any of these; the order of the column serves it.</summary>
     public static Expression<Func<T, bool>> WithinAny<T>(IEnumerable<string> paths, Expression<Func<T, string>> column)
@@ -69,12 +98,17 @@ internal static class Gate
     public static Expression<Func<T, bool>> Within<T>(string path, Expression<Func<T, string>> column)
     {
         // no index by way for the whole province: it would be read from end to end
-        if (path == OrganisationDirectory.Everywhere) return _ => true;
+        if (path == OrganisationDirectory.Everywhere)
+            return _ => true;
         var (first, end) = (path, string.Concat(path.AsSpan(0, path.Length - 1), "0"));
 #pragma warning disable CA1309 // becomes SQL, where the column's collation compares byte by byte
-        Expression<Func<string, bool>> range = text => string.Compare(text, first) >= 0 && string.Compare(text, end) < 0;
+        Expression<Func<string, bool>> range = text =>
+            string.Compare(text, first) >= 0 && string.Compare(text, end) < 0;
 #pragma warning restore CA1309
-        return Expression.Lambda<Func<T, bool>>(new Swap(range.Parameters[0], column.Body).Visit(range.Body), column.Parameters);
+        return Expression.Lambda<Func<T, bool>>(
+            new Swap(range.Parameters[0], column.Body).Visit(range.Body),
+            column.Parameters
+        );
     }
 
     public static IQueryable<T> Matching<T>(this IQueryable<T> rows, string? query, Expression<Func<T, string>> column)
@@ -82,16 +116,27 @@ internal static class Gate
         foreach (var pattern in SearchPatterns.Of(query))
         {
             Expression<Func<string, bool>> like = text => EF.Functions.Like(text, pattern, "\\");
-            rows = rows.Where(Expression.Lambda<Func<T, bool>>(new Swap(like.Parameters[0], column.Body).Visit(like.Body), column.Parameters));
+            rows = rows.Where(
+                Expression.Lambda<Func<T, bool>>(
+                    new Swap(like.Parameters[0], column.Body).Visit(like.Body),
+                    column.Parameters
+                )
+            );
         }
         return rows;
     }
 
     private static Expression<Func<T, bool>> Either<T>(Expression<Func<T, bool>> a, Expression<Func<T, bool>> b) =>
-        Expression.Lambda<Func<T, bool>>(Expression.OrElse(a.Body, new Swap(b.Parameters[0], a.Parameters[0]).Visit(b.Body)), a.Parameters);
+        Expression.Lambda<Func<T, bool>>(
+            Expression.OrElse(a.Body, new Swap(b.Parameters[0], a.Parameters[0]).Visit(b.Body)),
+            a.Parameters
+        );
 
     private static Expression<Func<T, bool>> Both<T>(Expression<Func<T, bool>> a, Expression<Func<T, bool>> b) =>
-        Expression.Lambda<Func<T, bool>>(Expression.AndAlso(a.Body, new Swap(b.Parameters[0], a.Parameters[0]).Visit(b.Body)), a.Parameters);
+        Expression.Lambda<Func<T, bool>>(
+            Expression.AndAlso(a.Body, new Swap(b.Parameters[0], a.Parameters[0]).Visit(b.Body)),
+            a.Parameters
+        );
 
     private sealed class Swap(Expression from, Expression to) : ExpressionVisitor
     {

@@ -13,7 +13,10 @@ namespace Procedures.Api.Storage.Secrecy;
 public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths, bool Administrator)
 {
     /// <summary>For the host's own jobs, which show nothing to anybody.</summary>
-    public static readonly ReadScope ForSystem = new(default, [OrganisationDirectory.Everywhere], Administrator: true) { IsHost = true };
+    public static readonly ReadScope ForSystem = new(default, [OrganisationDirectory.Everywhere], Administrator: true)
+    {
+        IsHost = true,
+    };
 
     internal bool IsHost { get; init; }
 
@@ -32,9 +35,21 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     public static ReadScope Of(PersonId person, OrganisationDirectory directory, DateOnly today)
     {
         var posts = directory.PostsOf(person, today).ToArray();
-        return new(person, [.. posts.Select(post => directory.ReachAt(post.Organisation, today)).Distinct()], posts.Any(post => post.Role == Roles.Administrator))
+        return new(
+            person,
+            [.. posts.Select(post => directory.ReachAt(post.Organisation, today)).Distinct()],
+            posts.Any(post => post.Role == Roles.Administrator)
+        )
         {
-            Lost = LostBy(person, directory, today), Now = EndOf(today), Inspects = [.. posts.Where(post => directory.Roles.IsInspection(post.Role)).Select(post => post.Organisation).Distinct()],
+            Lost = LostBy(person, directory, today),
+            Now = EndOf(today),
+            Inspects =
+            [
+                .. posts
+                    .Where(post => directory.Roles.IsInspection(post.Role))
+                    .Select(post => post.Organisation)
+                    .Distinct(),
+            ],
         };
     }
 
@@ -42,12 +57,32 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     public static Instant EndOf(DateOnly day) => new(Instant.StartOf(day.AddDays(1)).Milliseconds - 1);
 
     /// <summary>Whether a row of a circle is his.</summary>
-    internal bool Is(Knower row) => row.KnowsAt(Now) && (row.Person is { } person ? person == Person && !Lost.Contains((row.Role, row.Organisation)) : Inspects.Contains(row.Organisation));
+    internal bool Is(Knower row) =>
+        row.KnowsAt(Now)
+        && (
+            row.Person is { } person
+                ? person == Person && !Lost.Contains((row.Role, row.Organisation))
+                : Inspects.Contains(row.Organisation)
+        );
 
-    public static ImmutableArray<(string Role, OrganisationId Organisation)> LostBy(PersonId person, OrganisationDirectory directory, DateOnly today)
+    public static ImmutableArray<(string Role, OrganisationId Organisation)> LostBy(
+        PersonId person,
+        OrganisationDirectory directory,
+        DateOnly today
+    )
     {
         var all = directory.AllPostsOf(person);
-        return [.. all.Where(post => post.To < today && !all.Any(held => held.Covers(today) && (held.Role, held.Organisation) == (post.Role, post.Organisation))).Select(post => (post.Role, post.Organisation)).Distinct()];
+        return
+        [
+            .. all.Where(post =>
+                    post.To < today
+                    && !all.Any(held =>
+                        held.Covers(today) && (held.Role, held.Organisation) == (post.Role, post.Organisation)
+                    )
+                )
+                .Select(post => (post.Role, post.Organisation))
+                .Distinct(),
+        ];
     }
 
     /// <summary>Whether he may know of a step of this class in a case there.</summary>

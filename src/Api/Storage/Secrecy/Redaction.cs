@@ -16,7 +16,9 @@ internal sealed class Redaction
 
     private readonly Secrets secrets;
     private readonly PersonId reader;
-    private readonly HashSet<int> items = [], deadlines = [];
+    private readonly HashSet<int> items = [],
+        deadlines = [];
+
     /// <summary>The human step from which the case came into a secret one.</summary>
     private readonly Dictionary<string, string?> before = [];
 
@@ -25,23 +27,40 @@ internal sealed class Redaction
     /// <param name="versions">every version on which the case has run</param>
     public static FoundCase Of(FoundCase found, IReadOnlyList<Definition> versions, PersonId reader)
     {
-        if (Secrets.Of(found.State, versions) is not { } secrets) return found;
+        if (Secrets.Of(found.State, versions) is not { } secrets)
+            return found;
         var redaction = new Redaction(secrets, reader);
-        foreach (var @event in found.Entries.SelectMany(entry => entry.Events)) redaction.Note(@event);
+        foreach (var @event in found.Entries.SelectMany(entry => entry.Events))
+            redaction.Note(@event);
         redaction.Note(found.State);
         var trail = new TokenTrail(secrets, redaction.Before);
-        ImmutableArray<CaseEntry> entries = [.. found.Entries.Select(entry => redaction.Told(entry, trail)).OfType<CaseEntry>()];
+        ImmutableArray<CaseEntry> entries =
+        [
+            .. found.Entries.Select(entry => redaction.Told(entry, trail)).OfType<CaseEntry>(),
+        ];
         var state = redaction.Told(found.State);
         // why a case rests is said by the entry that laid it to rest
-        if (state.Suspension is not null && entries.SelectMany(entry => entry.Events).OfType<CaseSuspended>().LastOrDefault() is { } rests) state = state with { Suspension = rests.Suspension };
-        var hidden = state.WorkItems.IsEmpty ? found.State.WorkItems.Values.FirstOrDefault(item => secrets.HasStep(item.Step)) : null;
-        return found with { State = state, Entries = entries, Meanwhile = hidden is null ? null : secrets.NameOf(hidden.Step) };
+        if (
+            state.Suspension is not null
+            && entries.SelectMany(entry => entry.Events).OfType<CaseSuspended>().LastOrDefault() is { } rests
+        )
+            state = state with { Suspension = rests.Suspension };
+        var hidden = state.WorkItems.IsEmpty
+            ? found.State.WorkItems.Values.FirstOrDefault(item => secrets.HasStep(item.Step))
+            : null;
+        return found with
+        {
+            State = state,
+            Entries = entries,
+            Meanwhile = hidden is null ? null : secrets.NameOf(hidden.Step),
+        };
     }
 
     /// <summary>A state alone, for lists: what is open of secret steps, and what they left behind.</summary>
     public static CaseState Of(CaseState state, IReadOnlyList<Definition> versions, PersonId reader)
     {
-        if (Secrets.Of(state, versions) is not { } secrets) return state;
+        if (Secrets.Of(state, versions) is not { } secrets)
+            return state;
         var redaction = new Redaction(secrets, reader);
         redaction.Note(state);
         return redaction.Told(state);
@@ -49,67 +68,131 @@ internal sealed class Redaction
 
     private void Note(CaseEvent @event)
     {
-        if ((@event is WorkItemRedrawn redrawn ? redrawn.Item : (@event as WorkItemOpened)?.Item) is { } item && secrets.HasStep(item.Step)) items.Add(item.Id);
-        if (@event is DeadlineChanged changed && secrets.HasDeadline(changed.Deadline.Of)) deadlines.Add(changed.Deadline.Id);
-        if (@event is WorkItemCompleted done && secrets.HasStep(done.Step)) before[done.Step] = done.From;
-        if (@event is TokenPlaced { Token: var token } && secrets.HasStep(token.Node)) before[token.Node] = token.From;
+        if (
+            (@event is WorkItemRedrawn redrawn ? redrawn.Item : (@event as WorkItemOpened)?.Item) is { } item
+            && secrets.HasStep(item.Step)
+        )
+            items.Add(item.Id);
+        if (@event is DeadlineChanged changed && secrets.HasDeadline(changed.Deadline.Of))
+            deadlines.Add(changed.Deadline.Id);
+        if (@event is WorkItemCompleted done && secrets.HasStep(done.Step))
+            before[done.Step] = done.From;
+        if (@event is TokenPlaced { Token: var token } && secrets.HasStep(token.Node))
+            before[token.Node] = token.From;
     }
 
     private void Note(CaseState state)
     {
         items.UnionWith(state.WorkItems.Values.Where(item => secrets.HasStep(item.Step)).Select(item => item.Id));
-        deadlines.UnionWith(state.Deadlines.Values.Where(deadline => secrets.HasDeadline(deadline.Of)).Select(deadline => deadline.Id));
+        deadlines.UnionWith(
+            state.Deadlines.Values.Where(deadline => secrets.HasDeadline(deadline.Of)).Select(deadline => deadline.Id)
+        );
         foreach (var step in secrets.Steps)
-            if (state.Visits.TryGetValue(step, out var visit)) before.TryAdd(step, visit.From);
+            if (state.Visits.TryGetValue(step, out var visit))
+                before.TryAdd(step, visit.From);
     }
 
     /// <summary>The step from which a case came, told as if it had gone on straight from there.</summary>
     private string? Before(string? from)
     {
         for (var tries = before.Count; secrets.HasStep(from); tries--)
-            if (tries < 0 || !before.TryGetValue(from!, out from)) return null;
+            if (tries < 0 || !before.TryGetValue(from!, out from))
+                return null;
         return from;
     }
 
-    private CaseState Told(CaseState state) => state with
-    {
-        WorkItems = Each(state.WorkItems.RemoveRange(items), item => item.Returned is not null, item => item with { Returned = Told(item.Returned!, state) }),
-        Visits = Veiled(Each(state.Visits.RemoveRange(secrets.Steps), visit => secrets.HasStep(visit.From), visit => visit with { From = Before(visit.From) })),
-        Parts = state.Parts?.RemoveRange(secrets.Steps) is { IsEmpty: false } begun ? begun : null,
-        Deadlines = Each(state.Deadlines.RemoveRange(deadlines), deadline => secrets.HasRule(deadline.Rule ?? ""), deadline => deadline with { Rule = null }),
-        Dossier = state.Dossier.RemoveRange(secrets.Papers),
-        Tokens = Each(state.Tokens.RemoveRange(state.Tokens.Values.Where(token => IsAway(token) && token.Fault is null).Select(token => token.Id)),
-            token => IsAway(token) || secrets.HasStep(token.From) || secrets.HasStep(token.Via),
-            token => (IsAway(token) ? token with { Node = secrets.Start, Fault = Secrets.InTrouble } : token) with { From = Before(token.From), Via = Before(token.Via) }),
-        Papers = [.. state.Papers.Where(paper => !secrets.HasStep(paper.Step) && !secrets.HasPaper(paper.Code))],
-        RulesUsed = [.. state.RulesUsed.Where(rule => !secrets.HasRule(rule))],
-        Suspension = state.Suspension is { Until: not null } rests ? rests with { Reason = "", Until = null, Drawn = false } : state.Suspension,
-        Rests = null,
-        Last = state.Last is { } last && secrets.HasStep(last.Step) ? null : state.Last,
-    };
+    private CaseState Told(CaseState state) =>
+        state with
+        {
+            WorkItems = Each(
+                state.WorkItems.RemoveRange(items),
+                item => item.Returned is not null,
+                item => item with { Returned = Told(item.Returned!, state) }
+            ),
+            Visits = Veiled(
+                Each(
+                    state.Visits.RemoveRange(secrets.Steps),
+                    visit => secrets.HasStep(visit.From),
+                    visit => visit with { From = Before(visit.From) }
+                )
+            ),
+            Parts = state.Parts?.RemoveRange(secrets.Steps) is { IsEmpty: false } begun ? begun : null,
+            Deadlines = Each(
+                state.Deadlines.RemoveRange(deadlines),
+                deadline => secrets.HasRule(deadline.Rule ?? ""),
+                deadline => deadline with { Rule = null }
+            ),
+            Dossier = state.Dossier.RemoveRange(secrets.Papers),
+            Tokens = Each(
+                state.Tokens.RemoveRange(
+                    state.Tokens.Values.Where(token => IsAway(token) && token.Fault is null).Select(token => token.Id)
+                ),
+                token => IsAway(token) || secrets.HasStep(token.From) || secrets.HasStep(token.Via),
+                token =>
+                    (IsAway(token) ? token with { Node = secrets.Start, Fault = Secrets.InTrouble } : token) with
+                    {
+                        From = Before(token.From),
+                        Via = Before(token.Via),
+                    }
+            ),
+            Papers = [.. state.Papers.Where(paper => !secrets.HasStep(paper.Step) && !secrets.HasPaper(paper.Code))],
+            RulesUsed = [.. state.RulesUsed.Where(rule => !secrets.HasRule(rule))],
+            Suspension = state.Suspension is { Until: not null } rests
+                ? rests with
+                {
+                    Reason = "",
+                    Until = null,
+                    Drawn = false,
+                }
+                : state.Suspension,
+            Rests = null,
+            Last = state.Last is { } last && secrets.HasStep(last.Step) ? null : state.Last,
+        };
 
     private Returned? Told(Returned returned, CaseState state) =>
         secrets.HasStep(returned.From) ? null
-        : state.Visits.TryGetValue(returned.From, out var visit) && visit.By != reader && secrets.ToldAs(returned.From, visit.Outcome) is not null ? returned with { Reason = secrets.WordsOf(returned.From, visit.Outcome).Vi }
+        : state.Visits.TryGetValue(returned.From, out var visit)
+        && visit.By != reader
+        && secrets.ToldAs(returned.From, visit.Outcome) is not null
+            ? returned with
+            {
+                Reason = secrets.WordsOf(returned.From, visit.Outcome).Vi,
+            }
         : returned;
 
     /// <summary>At a secret step, or past it and waiting for other branches.</summary>
-    private bool IsAway(Token token) => secrets.HasStep(token.Node) || (secrets.Steers(token.Node) && secrets.HasStep(token.From));
+    private bool IsAway(Token token) =>
+        secrets.HasStep(token.Node) || (secrets.Steers(token.Node) && secrets.HasStep(token.From));
 
-    private static ImmutableSortedDictionary<TKey, T> Each<TKey, T>(ImmutableSortedDictionary<TKey, T> all, Func<T, bool> concerned, Func<T, T> without) where TKey : notnull =>
-        all.SetItems(all.Where(pair => concerned(pair.Value)).Select(pair => KeyValuePair.Create(pair.Key, without(pair.Value))));
+    private static ImmutableSortedDictionary<TKey, T> Each<TKey, T>(
+        ImmutableSortedDictionary<TKey, T> all,
+        Func<T, bool> concerned,
+        Func<T, T> without
+    )
+        where TKey : notnull =>
+        all.SetItems(
+            all.Where(pair => concerned(pair.Value)).Select(pair => KeyValuePair.Create(pair.Key, without(pair.Value)))
+        );
 
     private ImmutableSortedDictionary<string, Visit> Veiled(ImmutableSortedDictionary<string, Visit> visits)
     {
         foreach (var (step, visit) in visits)
         {
-            if (visit.By == reader) continue;
+            if (visit.By == reader)
+                continue;
             var told = visit;
             foreach (var (outcome, times) in visit.Outcomes)
                 if (secrets.ToldAs(step, outcome) is { } name)
-                    told = told with { Outcomes = told.Outcomes.Remove(outcome).SetItem(name, told.Outcomes.GetValueOrDefault(name) + times) };
-            if (secrets.ToldAs(step, visit.Outcome) is { } last) told = told with { Outcome = last, Data = Nothing, Record = null, Words = null };
-            if (told != visit) visits = visits.SetItem(step, told);
+                    told = told with
+                    {
+                        Outcomes = told
+                            .Outcomes.Remove(outcome)
+                            .SetItem(name, told.Outcomes.GetValueOrDefault(name) + times),
+                    };
+            if (secrets.ToldAs(step, visit.Outcome) is { } last)
+                told = told with { Outcome = last, Data = Nothing, Record = null, Words = null };
+            if (told != visit)
+                visits = visits.SetItem(step, told);
         }
         return visits;
     }
@@ -117,66 +200,115 @@ internal sealed class Redaction
     /// <summary>Null when nothing is left of it that a reader would notice.</summary>
     private CaseEntry? Told(CaseEntry entry, TokenTrail trail)
     {
-        var secret = entry.Events.OfType<WorkItemCompleted>().FirstOrDefault(done => secrets.HasStep(done.Step) || IsVeiled(done));
+        var secret = entry
+            .Events.OfType<WorkItemCompleted>()
+            .FirstOrDefault(done => secrets.HasStep(done.Step) || IsVeiled(done));
         var told = trail.Follow(entry.Events).Select(Told).OfType<CaseEvent>().ToImmutableArray();
-        if (told.Length < entry.Events.Length && told.All(@event => @event is TokenPlaced or TokenConsumed or ScopeOpened or RouteTaken or RulesApplied or SubjectLookedUp)) return null;
-        if (secret is null) return entry with { Events = told };
+        if (
+            told.Length < entry.Events.Length
+            && told.All(@event =>
+                @event is TokenPlaced or TokenConsumed or ScopeOpened or RouteTaken or RulesApplied or SubjectLookedUp
+            )
+        )
+            return null;
+        if (secret is null)
+            return entry with { Events = told };
         var words = secrets.WordsOf(secret.Step, secret.Outcome);
         told = [.. told.Select(@event => Hushed(@event, secret, words))];
         // whoever did a secret step is not named by what came of it
-        return !secrets.HasStep(secret.Step) ? entry with { Events = told }
-            : entry with { Events = told, Person = null, PersonName = Actor.Clock.Name, Role = null, Organisation = null, On = entry.At.Day };
+        return !secrets.HasStep(secret.Step)
+            ? entry with
+            {
+                Events = told,
+            }
+            : entry with
+            {
+                Events = told,
+                Person = null,
+                PersonName = Actor.Clock.Name,
+                Role = null,
+                Organisation = null,
+                On = entry.At.Day,
+            };
     }
 
-    private bool IsVeiled(WorkItemCompleted done) => done.By != reader && secrets.ToldAs(done.Step, done.Outcome) is not null;
+    private bool IsVeiled(WorkItemCompleted done) =>
+        done.By != reader && secrets.ToldAs(done.Step, done.Outcome) is not null;
 
-    private CaseEvent? Told(CaseEvent @event) => @event switch
-    {
-        WorkItemOpened e => items.Contains(e.Item.Id) ? null : secrets.HasStep(e.Item.Returned?.From) ? new WorkItemOpened(e.Item with { Returned = null }) : e,
-        WorkItemRedrawn e => items.Contains(e.Item.Id) || secrets.HasStep(e.From) ? null : e,
-        WorkItemCompleted e => secrets.HasStep(e.Step) ? null : Told(e),
-        WorkItemClosed e => secrets.HasStep(e.Step) ? null : e,
-        PartVoided e => secrets.HasStep(e.Step) ? null : e,
-        WorkItemAssigned e => items.Contains(e.WorkItem) ? null : e,
-        SheetRowMoved e => secrets.HasStep(e.Step) ? null : e,
-        SheetEntered e => items.Contains(e.WorkItem) ? null : e,
-        SheetDisputed e => items.Contains(e.WorkItem) ? null : e,
-        DossierTicked e => secrets.HasPaper(e.Code) ? null : e,
-        PaperScanned e => secrets.HasStep(e.Line.Step) || secrets.HasPaper(e.Line.Code) ? null : e,
-        ScanTakenOff e => secrets.HasStep(e.Line.Step) || secrets.HasPaper(e.Line.Code) ? null : e,
-        PaperIssued e => secrets.HasStep(e.Paper.Step) || secrets.HasPaper(e.Paper.Code) ? null : e,
-        DeadlineChanged e => deadlines.Contains(e.Deadline.Id) ? null : e,
-        DeadlineAttached e => items.Contains(e.WorkItem) ? null : e,
-        DeadlineEnded e => deadlines.Contains(e.Deadline) ? null : e,
-        Reminded e => deadlines.Contains(e.Deadline) ? null : e,
-        NoticeSent e => secrets.HasStep(e.Step) ? null : e,
-        MeetingCalled e => secrets.HasStep(e.Step) ? null : e,
-        RegisterChanged e => secrets.HasStep(e.Step) ? null : e,
-        Rerouted e => secrets.HasStep(e.Step) ? null : e,
-        CampaignLaunched e => secrets.HasStep(e.Step) ? null : e,
-        MilestoneMoved e => secrets.HasStep(e.Step) ? null : e,
-        ScopeAdjusted e => secrets.HasStep(e.Step) ? null : e,
-        AskingEnded e => secrets.HasStep(e.Step) ? null : e,
-        RulesApplied e => e.Rules.Any(secrets.HasRule) ? e.Rules.Where(rule => !secrets.HasRule(rule)).ToImmutableArray() is { IsEmpty: false } rules ? new RulesApplied(rules) : null : e,
-        Lapsed e => e with { Codes = [.. e.Codes.Where(code => !secrets.HasPaper(code))], Steps = [.. e.Steps.Where(step => !secrets.HasStep(step))] },
-        Disclosed e => e.Steps.Where(step => !secrets.HasStep(step)).ToImmutableArray() is { IsEmpty: false } open ? new Disclosed(open) : null,
-        CircleChanged => null,
-        CaseOpened e => e with { Dossier = [.. e.Dossier.Where(code => !secrets.HasPaper(code))] },
-        CaseMigrated e => e with
+    private CaseEvent? Told(CaseEvent @event) =>
+        @event switch
         {
-            Mapping = e.Mapping.RemoveRange(e.Mapping.Where(pair => secrets.HasStep(pair.Key) || secrets.HasStep(pair.Value)).Select(pair => pair.Key)),
-            Asked = [.. e.Asked.Where(code => !secrets.HasPaper(code))], Dropped = [.. e.Dropped.Where(code => !secrets.HasPaper(code))],
-        },
-        CaseReopened e => e with { Before = Told(e.Before) },
-        TakenBack e => secrets.HasStep(e.Step) ? null : e with { Before = Told(e.Before) },
-        MigrationUndone e => e with { Before = Told(e.Before) },
-        _ => @event,
-    };
+            WorkItemOpened e => items.Contains(e.Item.Id) ? null
+            : secrets.HasStep(e.Item.Returned?.From) ? new WorkItemOpened(e.Item with { Returned = null })
+            : e,
+            WorkItemRedrawn e => items.Contains(e.Item.Id) || secrets.HasStep(e.From) ? null : e,
+            WorkItemCompleted e => secrets.HasStep(e.Step) ? null : Told(e),
+            WorkItemClosed e => secrets.HasStep(e.Step) ? null : e,
+            PartVoided e => secrets.HasStep(e.Step) ? null : e,
+            WorkItemAssigned e => items.Contains(e.WorkItem) ? null : e,
+            SheetRowMoved e => secrets.HasStep(e.Step) ? null : e,
+            SheetEntered e => items.Contains(e.WorkItem) ? null : e,
+            SheetDisputed e => items.Contains(e.WorkItem) ? null : e,
+            DossierTicked e => secrets.HasPaper(e.Code) ? null : e,
+            PaperScanned e => secrets.HasStep(e.Line.Step) || secrets.HasPaper(e.Line.Code) ? null : e,
+            ScanTakenOff e => secrets.HasStep(e.Line.Step) || secrets.HasPaper(e.Line.Code) ? null : e,
+            PaperIssued e => secrets.HasStep(e.Paper.Step) || secrets.HasPaper(e.Paper.Code) ? null : e,
+            DeadlineChanged e => deadlines.Contains(e.Deadline.Id) ? null : e,
+            DeadlineAttached e => items.Contains(e.WorkItem) ? null : e,
+            DeadlineEnded e => deadlines.Contains(e.Deadline) ? null : e,
+            Reminded e => deadlines.Contains(e.Deadline) ? null : e,
+            NoticeSent e => secrets.HasStep(e.Step) ? null : e,
+            MeetingCalled e => secrets.HasStep(e.Step) ? null : e,
+            RegisterChanged e => secrets.HasStep(e.Step) ? null : e,
+            Rerouted e => secrets.HasStep(e.Step) ? null : e,
+            CampaignLaunched e => secrets.HasStep(e.Step) ? null : e,
+            MilestoneMoved e => secrets.HasStep(e.Step) ? null : e,
+            ScopeAdjusted e => secrets.HasStep(e.Step) ? null : e,
+            AskingEnded e => secrets.HasStep(e.Step) ? null : e,
+            RulesApplied e => e.Rules.Any(secrets.HasRule)
+                ? e.Rules.Where(rule => !secrets.HasRule(rule)).ToImmutableArray() is { IsEmpty: false } rules
+                    ? new RulesApplied(rules)
+                    : null
+                : e,
+            Lapsed e => e with
+            {
+                Codes = [.. e.Codes.Where(code => !secrets.HasPaper(code))],
+                Steps = [.. e.Steps.Where(step => !secrets.HasStep(step))],
+            },
+            Disclosed e => e.Steps.Where(step => !secrets.HasStep(step)).ToImmutableArray() is { IsEmpty: false } open
+                ? new Disclosed(open)
+                : null,
+            CircleChanged => null,
+            CaseOpened e => e with { Dossier = [.. e.Dossier.Where(code => !secrets.HasPaper(code))] },
+            CaseMigrated e => e with
+            {
+                Mapping = e.Mapping.RemoveRange(
+                    e.Mapping.Where(pair => secrets.HasStep(pair.Key) || secrets.HasStep(pair.Value))
+                        .Select(pair => pair.Key)
+                ),
+                Asked = [.. e.Asked.Where(code => !secrets.HasPaper(code))],
+                Dropped = [.. e.Dropped.Where(code => !secrets.HasPaper(code))],
+            },
+            CaseReopened e => e with { Before = Told(e.Before) },
+            TakenBack e => secrets.HasStep(e.Step) ? null : e with { Before = Told(e.Before) },
+            MigrationUndone e => e with { Before = Told(e.Before) },
+            _ => @event,
+        };
 
     private WorkItemCompleted Told(WorkItemCompleted done)
     {
-        if (secrets.HasStep(done.From)) done = done with { From = Before(done.From) };
-        return IsVeiled(done) ? done with { Outcome = secrets.ToldAs(done.Step, done.Outcome)!, Data = Nothing, Comment = null, Record = null, Words = null } : done;
+        if (secrets.HasStep(done.From))
+            done = done with { From = Before(done.From) };
+        return IsVeiled(done)
+            ? done with
+            {
+                Outcome = secrets.ToldAs(done.Step, done.Outcome)!,
+                Data = Nothing,
+                Comment = null,
+                Record = null,
+                Words = null,
+            }
+            : done;
     }
 
     /// <summary>What was written with a secret act is the reason of what followed from it: a case that rests, deadlines that rest with it, work that ended.</summary>
@@ -184,12 +316,25 @@ internal sealed class Redaction
     {
         return @event switch
         {
-            CaseSuspended e => new CaseSuspended(e.Suspension with { Reason = Instead(e.Suspension.Reason), Until = null, Drawn = false, By = secrets.HasStep(secret.Step) ? default : e.Suspension.By }),
+            CaseSuspended e => new CaseSuspended(
+                e.Suspension with
+                {
+                    Reason = Instead(e.Suspension.Reason),
+                    Until = null,
+                    Drawn = false,
+                    By = secrets.HasStep(secret.Step) ? default : e.Suspension.By,
+                }
+            ),
             DeadlineChanged e => e with { Reason = e.Reason is { } reason ? Instead(reason) : null },
             DeadlineEnded e => e with { BreachReason = e.BreachReason is null ? null : words.Vi },
             WorkItemClosed e => e with { Reason = Instead(e.Reason) },
             WorkItemAssigned e => e with { Reason = e.Reason is { } reason ? Instead(reason) : null },
-            WorkItemOpened { Item.Returned: { } returned } e => new WorkItemOpened(e.Item with { Returned = returned with { Reason = Instead(returned.Reason) } }),
+            WorkItemOpened { Item.Returned: { } returned } e => new WorkItemOpened(
+                e.Item with
+                {
+                    Returned = returned with { Reason = Instead(returned.Reason) },
+                }
+            ),
             Lapsed e => e with { Reason = Instead(e.Reason) },
             CaseMoved e => e with { Reason = Instead(e.Reason) },
             _ => @event,

@@ -14,7 +14,10 @@ internal sealed record Secrets
 
     private readonly ImmutableDictionary<string, Text> steps;
     private readonly ImmutableDictionary<(string Step, string Outcome), (string Told, Text Words)> outcomes;
-    private readonly ImmutableHashSet<string> spans, papers, rules, steering;
+    private readonly ImmutableHashSet<string> spans,
+        papers,
+        rules,
+        steering;
     private readonly ImmutableHashSet<string> labels;
 
     private Secrets(IReadOnlyList<Definition> versions)
@@ -22,21 +25,65 @@ internal sealed record Secrets
         Start = versions is [.., var latest] ? latest.First : "";
         HumanStep[] all = [.. versions.SelectMany(version => version.Nodes.Values).OfType<HumanStep>()];
         var secret = all.Where(step => step.Class.IsNeedToKnow()).ToArray();
-        steps = secret.GroupBy(step => step.Id).ToImmutableDictionary(same => same.Key, same => same.Last().NeutralName);
-        outcomes = all.SelectMany(step => step.Outcomes.Where(outcome => outcome.Class.IsNeedToKnow()).Select(outcome => (Key: (step.Id, outcome.Id), Told: step.InPlaceOf(outcome))))
-            .GroupBy(one => one.Key).ToImmutableDictionary(same => same.Key, same => (same.Last().Told.Id, same.Last().Told.Label));
-        spans = [.. versions.SelectMany(version => version.Spans).Where(span => steps.ContainsKey(span.StartsAt ?? "")).Select(span => span.Id)];
-        papers = [.. versions.SelectMany(version => version.Dossier).Where(line => line.Class.IsNeedToKnow()).Select(line => line.Code)];
-        rules = [.. secret.SelectMany(RulesOf).Except(all.Except(secret).SelectMany(RulesOf)).Except(versions.SelectMany(version => version.Spans).SelectMany(span => new[] { span.Rule, span.Ladder, span.Extension }.OfType<string>()))];
-        steering = [.. versions.SelectMany(version => version.Nodes.Values).Where(node => node is StartNode or EndNode or FlowDecision or FlowSwitch or FlowFork or FlowJoin).Select(node => node.Id)];
-        labels = [.. secret.SelectMany(step => step.Outcomes).Concat(all.SelectMany(step => step.Outcomes).Where(outcome => outcome.Class.IsNeedToKnow())).Select(outcome => outcome.Label.Vi)];
+        steps = secret
+            .GroupBy(step => step.Id)
+            .ToImmutableDictionary(same => same.Key, same => same.Last().NeutralName);
+        outcomes = all.SelectMany(step =>
+                step.Outcomes.Where(outcome => outcome.Class.IsNeedToKnow())
+                    .Select(outcome => (Key: (step.Id, outcome.Id), Told: step.InPlaceOf(outcome)))
+            )
+            .GroupBy(one => one.Key)
+            .ToImmutableDictionary(same => same.Key, same => (same.Last().Told.Id, same.Last().Told.Label));
+        spans =
+        [
+            .. versions
+                .SelectMany(version => version.Spans)
+                .Where(span => steps.ContainsKey(span.StartsAt ?? ""))
+                .Select(span => span.Id),
+        ];
+        papers =
+        [
+            .. versions
+                .SelectMany(version => version.Dossier)
+                .Where(line => line.Class.IsNeedToKnow())
+                .Select(line => line.Code),
+        ];
+        rules =
+        [
+            .. secret
+                .SelectMany(RulesOf)
+                .Except(all.Except(secret).SelectMany(RulesOf))
+                .Except(
+                    versions
+                        .SelectMany(version => version.Spans)
+                        .SelectMany(span => new[] { span.Rule, span.Ladder, span.Extension }.OfType<string>())
+                ),
+        ];
+        steering =
+        [
+            .. versions
+                .SelectMany(version => version.Nodes.Values)
+                .Where(node => node is StartNode or EndNode or FlowDecision or FlowSwitch or FlowFork or FlowJoin)
+                .Select(node => node.Id),
+        ];
+        labels =
+        [
+            .. secret
+                .SelectMany(step => step.Outcomes)
+                .Concat(all.SelectMany(step => step.Outcomes).Where(outcome => outcome.Class.IsNeedToKnow()))
+                .Select(outcome => outcome.Label.Vi),
+        ];
     }
 
     private static readonly ConditionalWeakTable<Definition, Secrets> OfOne = [];
 
     /// <summary>Null when there is nothing to keep: the drawings have no secrets, or the whole case is one and who sees it belongs to its circle.</summary>
     public static Secrets? Of(CaseState @case, IReadOnlyList<Definition> versions) =>
-        !@case.Class.IsNeedToKnow() && (versions is [var only] ? OfOne.GetValue(only, one => new Secrets([one])) : new Secrets(versions)) is { IsEmpty: false } secrets ? secrets : null;
+        !@case.Class.IsNeedToKnow()
+        && (versions is [var only] ? OfOne.GetValue(only, one => new Secrets([one])) : new Secrets(versions))
+            is { IsEmpty: false } secrets
+            ? secrets
+            : null;
 
     private bool IsEmpty => steps.IsEmpty && outcomes.IsEmpty && papers.IsEmpty;
 
@@ -47,24 +94,33 @@ internal sealed record Secrets
     public IEnumerable<string> Steps => steps.Keys;
 
     public bool HasStep(string? step) => step is not null && steps.ContainsKey(step);
+
     public bool HasPaper(string code) => papers.Contains(code);
+
     /// <summary>Of a step, or of a span that a secret step began.</summary>
     public bool HasDeadline(string of) => steps.ContainsKey(of) || spans.Contains(of);
+
     /// <summary>A value that only secret steps look at: "id@version".</summary>
     public bool HasRule(string used) => rules.Contains(used.Split('@')[0]);
+
     /// <summary>A node that only says where a way goes: nobody sees a case there.</summary>
     public bool Steers(string node) => steering.Contains(node);
 
     /// <summary>Under which outcome others read this one; null: it is told as it is.</summary>
-    public string? ToldAs(string step, string outcome) => outcomes.TryGetValue((step, outcome), out var told) ? told.Told : null;
+    public string? ToldAs(string step, string outcome) =>
+        outcomes.TryGetValue((step, outcome), out var told) ? told.Told : null;
 
     /// <summary>What is said in place of the reasons that went with it.</summary>
-    public Text WordsOf(string step, string outcome) => steps.TryGetValue(step, out var neutral) ? neutral : outcomes[(step, outcome)].Words;
+    public Text WordsOf(string step, string outcome) =>
+        steps.TryGetValue(step, out var neutral) ? neutral : outcomes[(step, outcome)].Words;
 
     public Text NameOf(string step) => steps[step];
 
     /// <summary>The engine gives the name of an outcome as a reason, where nobody wrote one.</summary>
     public bool IsLabel(string words) => labels.Contains(words);
 
-    private static IEnumerable<string> RulesOf(HumanStep step) => new[] { step.Deadline?.Rule, step.Deadline?.Ladder }.OfType<string>().Concat(step.Reminders.Select(reminder => reminder.Rule));
+    private static IEnumerable<string> RulesOf(HumanStep step) =>
+        new[] { step.Deadline?.Rule, step.Deadline?.Ladder }
+            .OfType<string>()
+            .Concat(step.Reminders.Select(reminder => reminder.Rule));
 }

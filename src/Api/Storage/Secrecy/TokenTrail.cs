@@ -12,8 +12,10 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
 {
     /// <summary>Tokens in hiding, each with the node at which it was seen last.</summary>
     private readonly Dictionary<int, string?> away = [];
+
     /// <summary>Tokens and scopes that would not be there without a secret branch, each with the one that would have gone on.</summary>
-    private readonly Dictionary<int, int> tokens = [], scopes = [];
+    private readonly Dictionary<int, int> tokens = [],
+        scopes = [];
 
     public IEnumerable<CaseEvent> Follow(ImmutableArray<CaseEvent> events)
     {
@@ -29,25 +31,41 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
                         break;
                     }
                     passed.Remove(token.Node);
-                    yield return new TokenPlaced(token with
-                    {
-                        Id = Told(tokens, token.Id), Scope = Told(scopes, token.Scope), From = before(token.From), Via = away.Remove(token.Id, out var seen) ? seen : token.Via,
-                    });
+                    yield return new TokenPlaced(
+                        token with
+                        {
+                            Id = Told(tokens, token.Id),
+                            Scope = Told(scopes, token.Scope),
+                            From = before(token.From),
+                            Via = away.Remove(token.Id, out var seen) ? seen : token.Via,
+                        }
+                    );
                     break;
                 case TokenConsumed { Token: var token }:
-                    if (!away.Remove(token) && !needless.Contains(at)) yield return new TokenConsumed(Told(tokens, token));
+                    if (!away.Remove(token) && !needless.Contains(at))
+                        yield return new TokenConsumed(Told(tokens, token));
                     break;
                 case ScopeOpened opened:
-                    if (!needless.Contains(at)) yield return opened;
+                    if (!needless.Contains(at))
+                        yield return opened;
                     break;
                 case TokenFaulted { Token: var token } faulted:
-                    yield return away.ContainsKey(token) ? new TokenFaulted(token, Secrets.InTrouble) : faulted with { Token = Told(tokens, token) };
+                    yield return away.ContainsKey(token)
+                        ? new TokenFaulted(token, Secrets.InTrouble)
+                        : faulted with
+                        {
+                            Token = Told(tokens, token),
+                        };
                     break;
                 case TokenRepaired { To: { } to } repaired when secrets.HasStep(to):
-                    yield return repaired with { To = null };
+                    yield return repaired with
+                    {
+                        To = null,
+                    };
                     break;
                 case RouteTaken { Node: var node }:
-                    if (!passed.Contains(node)) yield return events[at];
+                    if (!passed.Contains(node))
+                        yield return events[at];
                     break;
                 case WorkItemOpened { Item: var item } when tokens.ContainsKey(item.Token):
                     yield return new WorkItemOpened(item with { Token = tokens[item.Token] });
@@ -66,12 +84,24 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
         var needless = new HashSet<int>();
         for (var at = 0; at < events.Length; at++)
         {
-            if (events[at] is not ScopeOpened { Scope: var scope }) continue;
+            if (events[at] is not ScopeOpened { Scope: var scope })
+                continue;
             var end = at + 1;
             var open = new List<int>();
-            for (; end < events.Length && events[end] is TokenPlaced { Token: var branch } && branch.Scope == scope.Id; end++)
-                if (!Hides(branch, events, end)) open.Add(branch.Id);
-            if (open.Count != 1 || end - at <= 2 || end == events.Length || events[end] is not TokenConsumed { Token: var forked }) continue;
+            for (
+                ;
+                end < events.Length && events[end] is TokenPlaced { Token: var branch } && branch.Scope == scope.Id;
+                end++
+            )
+                if (!Hides(branch, events, end))
+                    open.Add(branch.Id);
+            if (
+                open.Count != 1
+                || end - at <= 2
+                || end == events.Length
+                || events[end] is not TokenConsumed { Token: var forked }
+            )
+                continue;
             tokens[open[0]] = Told(tokens, forked);
             scopes[scope.Id] = Told(scopes, scope.Parent);
             needless.UnionWith([at, end]);
@@ -82,9 +112,14 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
     /// <summary>A node that only steers is as secret as the place to which it leads now; where a token rests at one, as the place from which it came.</summary>
     private bool Hides(Token token, ImmutableArray<CaseEvent> events, int at)
     {
-        if (secrets.HasStep(token.Node)) return true;
-        if (!secrets.Steers(token.Node)) return false;
-        var next = events.Skip(at + 1).OfType<TokenPlaced>().FirstOrDefault(placed => placed.Token.Id == token.Id && !secrets.Steers(placed.Token.Node));
+        if (secrets.HasStep(token.Node))
+            return true;
+        if (!secrets.Steers(token.Node))
+            return false;
+        var next = events
+            .Skip(at + 1)
+            .OfType<TokenPlaced>()
+            .FirstOrDefault(placed => placed.Token.Id == token.Id && !secrets.Steers(placed.Token.Node));
         return next is null ? away.ContainsKey(token.Id) : secrets.HasStep(next.Token.Node);
     }
 }

@@ -14,24 +14,41 @@ public sealed record SwitchOrder(string Number, DateOnly Date);
 /// </summary>
 public static class SwitchStore
 {
-    private const string Name = "switch.", Off = "off";
+    private const string Name = "switch.",
+        Off = "off";
 
     private static readonly Statement Read = new($"select name, value from settings where name like '{Name}%'");
-    private static readonly Statement SwitchOn = new("update settings set value = $2 where name = $1 and value = $3", Str, Str, Str);
+    private static readonly Statement SwitchOn = new(
+        "update settings set value = $2 where name = $1 and value = $3",
+        Str,
+        Str,
+        Str
+    );
+
     // an office that has begun with it under an earlier version goes on
     private static readonly Statement PutOff = new(
         """
         insert into settings (name, value)
         select $1, $2 where not exists (select 1 from definitions where procedure = $3 and version_id <> $4 and published_at is not null) on conflict (name) do nothing
-        """, Str, Str, Str, Str);
+        """,
+        Str,
+        Str,
+        Str,
+        Str
+    );
 
     /// <summary>Fills in every procedure that has a switch; null: it is off.</summary>
     public static Query All(Dictionary<string, SwitchOrder?> found) =>
-        new(Read.With(), row => found[row.Text(0)[Name.Length..]] = row.Text(1) == Off ? null : JsonSerializer.Deserialize<SwitchOrder>(row.Text(1)));
+        new(Read.With(), row =>
+            found[row.Text(0)[Name.Length..]] =
+                row.Text(1) == Off ? null : JsonSerializer.Deserialize<SwitchOrder>(row.Text(1))
+        );
 
     /// <summary>Of a drawing that is being published; nothing for one that needs no order.</summary>
-    public static IEnumerable<Call> OfNew(Definition definition) => definition.Start.ByOrder ? [PutOff.With(Name + definition.Id, Off, definition.Id, definition.VersionId)] : [];
+    public static IEnumerable<Call> OfNew(Definition definition) =>
+        definition.Start.ByOrder ? [PutOff.With(Name + definition.Id, Off, definition.Id, definition.VersionId)] : [];
 
     /// <summary>Touches no row when it is on already.</summary>
-    public static Call Setting(string procedure, SwitchOrder order) => SwitchOn.With(Name + procedure, JsonSerializer.Serialize(order), Off);
+    public static Call Setting(string procedure, SwitchOrder order) =>
+        SwitchOn.With(Name + procedure, JsonSerializer.Serialize(order), Off);
 }

@@ -19,26 +19,51 @@ public sealed class DueWorkStore
     private const int Page = 1_000;
 
     // of a person's rows over the day the one written last answers
-    private const string Everybody =
-        """
+    private const string Everybody = """
         select p.id, r.record from persons p join member_rows r on r.id =
         (select max(n.id) from member_rows n where n.person = p.id and n.valid_from <= $3 and (n.valid_to is null or n.valid_to >= $3)) where p.id > $1
         """;
 
-    private const string Members = $"{Everybody} and not exists (select 1 from {CaseRows.ForSystem} c where c.subject_person = p.id and c.procedure = $2 and c.status in ('running', 'suspended'))";
+    private const string Members =
+        $"{Everybody} and not exists (select 1 from {CaseRows.ForSystem} c where c.subject_person = p.id and c.procedure = $2 and c.status in ('running', 'suspended'))";
 
     // for a period it does not matter what else is open; the second parameter has the same place in all of them
-    private static readonly Statement ReadEverybody = new($"{Everybody} and $2 = '' order by p.id limit {Page}", Int, Str, Day);
+    private static readonly Statement ReadEverybody = new(
+        $"{Everybody} and $2 = '' order by p.id limit {Page}",
+        Int,
+        Str,
+        Day
+    );
 
-    private static readonly Statement ReadEverybodyInState = new($"{Everybody} and $2 = '' and p.state = $4 order by p.id limit {Page}", Int, Str, Day, Str);
+    private static readonly Statement ReadEverybodyInState = new(
+        $"{Everybody} and $2 = '' and p.state = $4 order by p.id limit {Page}",
+        Int,
+        Str,
+        Day,
+        Str
+    );
 
     private static readonly Statement ReadMembers = new($"{Members} order by p.id limit {Page}", Int, Str, Day);
 
-    private static readonly Statement ReadMembersInState = new($"{Members} and p.state = $4 order by p.id limit {Page}", Int, Str, Day, Str);
+    private static readonly Statement ReadMembersInState = new(
+        $"{Members} and p.state = $4 order by p.id limit {Page}",
+        Int,
+        Str,
+        Day,
+        Str
+    );
 
-    private static readonly Statement ReadCasesOf = new($"select id from {CaseRows.ForSystem} where subject_person = $1 and procedure = $2", Int, Str);
+    private static readonly Statement ReadCasesOf = new(
+        $"select id from {CaseRows.ForSystem} where subject_person = $1 and procedure = $2",
+        Int,
+        Str
+    );
 
-    private static readonly Statement ReadEntry = new($"select {Entries.Columns} from case_events where case_id = $1 and number = $2", Case, Int);
+    private static readonly Statement ReadEntry = new(
+        $"select {Entries.Columns} from case_events where case_id = $1 and number = $2",
+        Case,
+        Int
+    );
 
     private readonly IDatabase database;
 
@@ -46,15 +71,37 @@ public sealed class DueWorkStore
 
     /// <summary>The people of the register about whom no case of the procedure is open, as they stand on the day; page by page.</summary>
     /// <param name="state">only those in this state</param>
-    public IAsyncEnumerable<MemberRecord> MembersWithoutOpenCaseAsync(string procedure, string? state, DateOnly on, CancellationToken cancel = default) =>
-        PagesAsync(after => state is null ? ReadMembers.With(after, procedure, on) : ReadMembersInState.With(after, procedure, on, state), cancel);
+    public IAsyncEnumerable<MemberRecord> MembersWithoutOpenCaseAsync(
+        string procedure,
+        string? state,
+        DateOnly on,
+        CancellationToken cancel = default
+    ) =>
+        PagesAsync(
+            after =>
+                state is null
+                    ? ReadMembers.With(after, procedure, on)
+                    : ReadMembersInState.With(after, procedure, on, state),
+            cancel
+        );
 
     /// <summary>The people of the register as they stand on the day; page by page.</summary>
     /// <param name="state">only those in this state</param>
-    public IAsyncEnumerable<MemberRecord> MembersAsync(string? state, DateOnly on, CancellationToken cancel = default) =>
-        PagesAsync(after => state is null ? ReadEverybody.With(after, "", on) : ReadEverybodyInState.With(after, "", on, state), cancel);
+    public IAsyncEnumerable<MemberRecord> MembersAsync(
+        string? state,
+        DateOnly on,
+        CancellationToken cancel = default
+    ) =>
+        PagesAsync(
+            after =>
+                state is null ? ReadEverybody.With(after, "", on) : ReadEverybodyInState.With(after, "", on, state),
+            cancel
+        );
 
-    private async IAsyncEnumerable<MemberRecord> PagesAsync(Func<int, Call> read, [EnumeratorCancellation] CancellationToken cancel)
+    private async IAsyncEnumerable<MemberRecord> PagesAsync(
+        Func<int, Call> read,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
     {
         var page = new List<MemberRecord>(Page);
         var after = 0;
@@ -62,31 +109,55 @@ public sealed class DueWorkStore
         {
             page.Clear();
             await database.ReadAsync(cancel, new Query(read(after), row =>
-            {
-                after = row.Int(0);
-                page.Add(MemberJson.Read(row.Text(1)));
-            }));
-            foreach (var record in page) yield return record;
-        }
-        while (page.Count == Page);
+                {
+                    after = row.Int(0);
+                    page.Add(MemberJson.Read(row.Text(1)));
+                }));
+            foreach (var record in page)
+                yield return record;
+        } while (page.Count == Page);
     }
 
     /// <summary>As what the person stood in his cases of the procedure, open and closed.</summary>
-    public async Task<ImmutableArray<Subject>> SubjectsOfAsync(string procedure, PersonId person, CancellationToken cancel = default)
+    public async Task<ImmutableArray<Subject>> SubjectsOfAsync(
+        string procedure,
+        PersonId person,
+        CancellationToken cancel = default
+    )
     {
         var cases = new List<CaseId>();
         await database.ReadAsync(cancel, new Query(ReadCasesOf.With(person, procedure), row => cases.Add(row.Case(0))));
-        return [.. (await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), cases)).Values.Select(@case => @case.Subject)];
+        return
+        [
+            .. (await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), cases)).Values.Select(
+                @case => @case.Subject
+            ),
+        ];
     }
 
     /// <summary>From what these mails are written, by their ids.</summary>
-    public async Task<Dictionary<long, MailSource>> SourcesAsync(IReadOnlyCollection<OutboxMail> mails, CancellationToken cancel = default)
+    public async Task<Dictionary<long, MailSource>> SourcesAsync(
+        IReadOnlyCollection<OutboxMail> mails,
+        CancellationToken cancel = default
+    )
     {
         var entries = new Dictionary<(CaseId, int), CaseEntry>();
-        var read = mails.Where(mail => mail.Case is not null && mail.Entry is not null).Select(mail => (Case: mail.Case!.Value, Entry: mail.Entry!.Value)).Distinct()
+        var read = mails
+            .Where(mail => mail.Case is not null && mail.Entry is not null)
+            .Select(mail => (Case: mail.Case!.Value, Entry: mail.Entry!.Value))
+            .Distinct()
             .Select(one => new Query(ReadEntry.With(one.Case, one.Entry), row => entries.Add(one, Entries.Read(row))));
-        var cases = await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), mails.Select(mail => mail.Case).OfType<CaseId>(), [.. read]);
-        return mails.ToDictionary(mail => mail.Id, mail => new MailSource(
-            mail.Case is { } id ? cases.GetValueOrDefault(id) : null, mail is { Case: { } of, Entry: { } number } ? entries.GetValueOrDefault((of, number)) : null));
+        var cases = await StoredCases.ReadAsync(
+            queries => database.ReadAsync(cancel, queries),
+            mails.Select(mail => mail.Case).OfType<CaseId>(),
+            [.. read]
+        );
+        return mails.ToDictionary(
+            mail => mail.Id,
+            mail => new MailSource(
+                mail.Case is { } id ? cases.GetValueOrDefault(id) : null,
+                mail is { Case: { } of, Entry: { } number } ? entries.GetValueOrDefault((of, number)) : null
+            )
+        );
     }
 }

@@ -12,38 +12,82 @@ namespace Procedures.Api.Storage.Timers;
 /// <summary>What the morning's openings read of a whole province at once.</summary>
 public sealed class OpeningStore(IDatabase database)
 {
-    private static readonly Statement ReadPeriod = new($"select unit_path, subject_person from {CaseRows.ForSystem} where procedure = $1 and period = $2", Str, Str);
+    private static readonly Statement ReadPeriod = new(
+        $"select unit_path, subject_person from {CaseRows.ForSystem} where procedure = $1 and period = $2",
+        Str,
+        Str
+    );
 
     private static readonly Statement ReadNoted = new(
         """
         select r.id, r.valid_from, r.valid_to, r.data, r.state, r.organisation, r.kind from records r where r.organisation is not null and (r.state is null or r.state = 'under-review')
         and not exists (select 1 from records n where n.organisation = r.organisation and n.kind = r.kind and n.replaces = r.id) order by r.valid_from, r.id
-        """);
+        """
+    );
 
     /// <summary>Which organisations, or people, have a case of the period already, open or closed: by their numbers.</summary>
-    public async Task<HashSet<int>> OpenedAsync(string procedure, string period, bool organisations, CancellationToken cancel)
+    public async Task<HashSet<int>> OpenedAsync(
+        string procedure,
+        string period,
+        bool organisations,
+        CancellationToken cancel
+    )
     {
         var subjects = new HashSet<int>();
         await database.ReadAsync(cancel, new Query(ReadPeriod.With(procedure, period), row =>
-        {
-            var person = row.IntOrNull(1);
-            if (!organisations && person is not null) subjects.Add(person.Value);
-            else if (organisations && person is null && row.Text(0).TrimEnd('/') is var path && int.TryParse(path.AsSpan(path.LastIndexOf('/') + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var organisation)) subjects.Add(organisation);
-        }));
+            {
+                var person = row.IntOrNull(1);
+                if (!organisations && person is not null)
+                    subjects.Add(person.Value);
+                else if (
+                    organisations
+                    && person is null
+                    && row.Text(0).TrimEnd('/') is var path
+                    && int.TryParse(
+                        path.AsSpan(path.LastIndexOf('/') + 1),
+                        NumberStyles.None,
+                        CultureInfo.InvariantCulture,
+                        out var organisation
+                    )
+                )
+                    subjects.Add(organisation);
+            }));
         return subjects;
     }
 
     /// <summary>What is noted of every organisation: congresses, profiles, ratings and awards decide when something is due.</summary>
-    public async Task<Dictionary<FactKey, object?>> NotedAsync(OrganisationDirectory directory, CancellationToken cancel)
+    public async Task<Dictionary<FactKey, object?>> NotedAsync(
+        OrganisationDirectory directory,
+        CancellationToken cancel
+    )
     {
         var noted = new Dictionary<(string Kind, OrganisationId Organisation), List<RegisterRecord>>();
         await database.ReadAsync(cancel, new Query(ReadNoted.With(), row =>
-        {
-            var key = (row.Text(6), row.Organisation(5));
-            if (!noted.TryGetValue(key, out var rows)) noted.Add(key, rows = []);
-            rows.Add(new(row.Long(0), key.Item1, row.Day(1), row.DayOrNull(2), JsonElement.Parse(row.Text(3)), row.TextOrNull(4)));
-        }));
-        return directory.All.SelectMany(one => RecordKinds.All.Where(kind => kind.OfOrganisations || kind.Id is RecordKinds.Rating or RecordKinds.Award).Select(kind => (kind.Id, one.Id)))
-            .ToDictionary(key => (FactKey)new RecordsFact(key.Item1, null, key.Item2), key => (object?)(noted.TryGetValue(key, out var rows) ? [.. rows] : ImmutableArray<RegisterRecord>.Empty));
+            {
+                var key = (row.Text(6), row.Organisation(5));
+                if (!noted.TryGetValue(key, out var rows))
+                    noted.Add(key, rows = []);
+                rows.Add(
+                    new(
+                        row.Long(0),
+                        key.Item1,
+                        row.Day(1),
+                        row.DayOrNull(2),
+                        JsonElement.Parse(row.Text(3)),
+                        row.TextOrNull(4)
+                    )
+                );
+            }));
+        return directory
+            .All.SelectMany(one =>
+                RecordKinds
+                    .All.Where(kind => kind.OfOrganisations || kind.Id is RecordKinds.Rating or RecordKinds.Award)
+                    .Select(kind => (kind.Id, one.Id))
+            )
+            .ToDictionary(
+                key => (FactKey)new RecordsFact(key.Item1, null, key.Item2),
+                key =>
+                    (object?)(noted.TryGetValue(key, out var rows) ? [.. rows] : ImmutableArray<RegisterRecord>.Empty)
+            );
     }
 }

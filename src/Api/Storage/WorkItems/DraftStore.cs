@@ -9,38 +9,88 @@ public sealed record Draft(JsonElement Data, int Version, Instant At);
 
 public sealed class DraftStore(IDatabase database, TimeProvider time)
 {
-    private static readonly Statement Read = new("select data, version, at from drafts where case_id = $1 and item = $2 and person = $3", Case, Int, Int);
+    private static readonly Statement Read = new(
+        "select data, version, at from drafts where case_id = $1 and item = $2 and person = $3",
+        Case,
+        Int,
+        Int
+    );
     private static readonly Statement Put = new(
         "insert into drafts (case_id, item, person, data, version, at) values ($1, $2, $3, $4, 1, $5) on conflict (case_id, item, person) do update set data = $4, version = drafts.version + 1, at = $5",
-        Case, Int, Int, Str, Long);
-    private static readonly Statement Replace = new("update drafts set data = $4, version = version + 1, at = $5 where case_id = $1 and item = $2 and person = $3 and version = $6", Case, Int, Int, Str, Long, Int);
-    private static readonly Statement Add = new("insert into drafts (case_id, item, person, data, version, at) values ($1, $2, $3, $4, 1, $5) on conflict (case_id, item, person) do nothing", Case, Int, Int, Str, Long);
-    private static readonly Statement Drop = new("delete from drafts where case_id = $1 and item = $2 and person = $3", Case, Int, Int);
-    private static readonly Statement ReadAt = new("select at from drafts where case_id = $1 and item = $2 and person = $3", Case, Int, Int);
+        Case,
+        Int,
+        Int,
+        Str,
+        Long
+    );
+    private static readonly Statement Replace = new(
+        "update drafts set data = $4, version = version + 1, at = $5 where case_id = $1 and item = $2 and person = $3 and version = $6",
+        Case,
+        Int,
+        Int,
+        Str,
+        Long,
+        Int
+    );
+    private static readonly Statement Add = new(
+        "insert into drafts (case_id, item, person, data, version, at) values ($1, $2, $3, $4, 1, $5) on conflict (case_id, item, person) do nothing",
+        Case,
+        Int,
+        Int,
+        Str,
+        Long
+    );
+    private static readonly Statement Drop = new(
+        "delete from drafts where case_id = $1 and item = $2 and person = $3",
+        Case,
+        Int,
+        Int
+    );
+    private static readonly Statement ReadAt = new(
+        "select at from drafts where case_id = $1 and item = $2 and person = $3",
+        Case,
+        Int,
+        Int
+    );
 
     public async Task<Draft?> FindAsync(CaseId @case, int item, PersonId person, CancellationToken cancel = default)
     {
         Draft? draft = null;
         await database.ReadAsync(cancel, new Query(Read.With(@case, item, person), row =>
-        {
-            using var data = JsonDocument.Parse(row.Text(0));
-            draft = new(data.RootElement.Clone(), row.Int(1), row.Instant(2));
-        }));
+            {
+                using var data = JsonDocument.Parse(row.Text(0));
+                draft = new(data.RootElement.Clone(), row.Int(1), row.Instant(2));
+            }));
         return draft;
     }
 
     /// <summary>Which of these work items the person has typed into without sending it, and when last. One round trip, for a page of an inbox.</summary>
-    public async Task<IReadOnlyDictionary<(CaseId Case, int Item), Instant>> SavedAtAsync(PersonId person, IEnumerable<(CaseId Case, int Item)> items, CancellationToken cancel = default)
+    public async Task<IReadOnlyDictionary<(CaseId Case, int Item), Instant>> SavedAtAsync(
+        PersonId person,
+        IEnumerable<(CaseId Case, int Item)> items,
+        CancellationToken cancel = default
+    )
     {
         var saved = new Dictionary<(CaseId, int), Instant>();
-        var queries = items.Distinct().Select(item => new Query(ReadAt.With(item.Case, item.Item, person), row => saved[item] = row.Instant(0))).ToArray();
-        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
+        var queries = items
+            .Distinct()
+            .Select(item => new Query(ReadAt.With(item.Case, item.Item, person), row => saved[item] = row.Instant(0)))
+            .ToArray();
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
         return saved;
     }
 
     /// <summary>Saves over the version that was seen, 0 where there was none; without one, over any.</summary>
     /// <returns>as it is kept now; null when another page of the same person has saved meanwhile</returns>
-    public async Task<Draft?> SaveAsync(CaseId @case, int item, PersonId person, JsonElement data, int? version = null, CancellationToken cancel = default)
+    public async Task<Draft?> SaveAsync(
+        CaseId @case,
+        int item,
+        PersonId person,
+        JsonElement data,
+        int? version = null,
+        CancellationToken cancel = default
+    )
     {
         var now = Instant.From(time.GetUtcNow());
         var call = version switch
@@ -50,8 +100,11 @@ public sealed class DraftStore(IDatabase database, TimeProvider time)
             { } seen => Replace.With(@case, item, person, data.GetRawText(), now, seen),
         };
         var touched = await database.WriteAsync([call], cancel);
-        return touched[0] == 0 ? null : version is { } before ? new Draft(data, before + 1, now) : await FindAsync(@case, item, person, cancel);
+        return touched[0] == 0 ? null
+            : version is { } before ? new Draft(data, before + 1, now)
+            : await FindAsync(@case, item, person, cancel);
     }
 
-    public Task DropAsync(CaseId @case, int item, PersonId person, CancellationToken cancel = default) => database.WriteAsync([Drop.With(@case, item, person)], cancel);
+    public Task DropAsync(CaseId @case, int item, PersonId person, CancellationToken cancel = default) =>
+        database.WriteAsync([Drop.With(@case, item, person)], cancel);
 }

@@ -5,27 +5,54 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.WorkItems;
 
 /// <summary>The tabs of an inbox: his alone, one of several who may, what he has done and waits for others, what came back, what he did.</summary>
-public enum InboxBox { Mine, Queue, Waiting, Returned, Done }
+public enum InboxBox
+{
+    Mine,
+    Queue,
+    Waiting,
+    Returned,
+    Done,
+}
 
 /// <param name="Returned">of mine and queue, those that came back</param>
 public sealed record InboxCounts(int Mine, int Queue, int Waiting, int Returned, int Done)
 {
-    public int Of(InboxBox box) => box switch
-    {
-        InboxBox.Mine => Mine,
-        InboxBox.Queue => Queue,
-        InboxBox.Waiting => Waiting,
-        InboxBox.Returned => Returned,
-        InboxBox.Done => Done,
-    };
+    public int Of(InboxBox box) =>
+        box switch
+        {
+            InboxBox.Mine => Mine,
+            InboxBox.Queue => Queue,
+            InboxBox.Waiting => Waiting,
+            InboxBox.Returned => Returned,
+            InboxBox.Done => Done,
+        };
 }
 
 /// <param name="Search">number and subject of the case, folded</param>
 /// <param name="Role">the post through which he has it; null where he has not</param>
 /// <param name="DraftAt">when he last kept what he has typed into it; null when nothing is kept. Real time</param>
 public sealed record InboxEntry(
-    CaseId Case, string Number, string Procedure, string DefinitionVersion, string SubjectName, string Search, OrganisationId Organisation, int WorkItem, int Version, string Step, string? Role, string? How,
-    DateOnly? Due, bool Statutory, bool Returned, PersonId? ClaimedBy, Instant OpenedAt, Instant? DoneAt, string? Outcome, Instant? DraftAt)
+    CaseId Case,
+    string Number,
+    string Procedure,
+    string DefinitionVersion,
+    string SubjectName,
+    string Search,
+    OrganisationId Organisation,
+    int WorkItem,
+    int Version,
+    string Step,
+    string? Role,
+    string? How,
+    DateOnly? Due,
+    bool Statutory,
+    bool Returned,
+    PersonId? ClaimedBy,
+    Instant OpenedAt,
+    Instant? DoneAt,
+    string? Outcome,
+    Instant? DraftAt
+)
 {
     /// <summary>How secret the item is, its case too.</summary>
     public Confidentiality Class { get; init; }
@@ -38,7 +65,14 @@ public sealed record InboxEntry(
 }
 
 /// <summary>Somebody who has an item, through which post and by which right.</summary>
-public sealed record InboxAssignee(PersonId Person, string Name, string Role, OrganisationId Organisation, string How, string? UserName);
+public sealed record InboxAssignee(
+    PersonId Person,
+    string Name,
+    string Role,
+    OrganisationId Organisation,
+    string How,
+    string? UserName
+);
 
 /// <param name="Next">cursor of the next page; null on the last, and where all is read at once</param>
 public sealed record InboxListing(ImmutableArray<InboxEntry> Items, InboxCounts Counts, string? Next);

@@ -22,9 +22,11 @@ public sealed class InboxStore(IDatabase database)
 
     // work that came through a post ends with it, what was done and what waits alike; $2 holds the posts that he has lost
     private static readonly string Kept = KeptBy("a");
-    private const string KeptDone = "($2 = '' or not exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and $2 like '%|' || a.role || '@' || a.organisation || '|%'))";
+    private const string KeptDone =
+        "($2 = '' or not exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and $2 like '%|' || a.role || '@' || a.organisation || '|%'))";
 
-    private const string DraftAt = "(select d.at from drafts d where d.case_id = w.case_id and d.item = w.item and d.person = $1)";
+    private const string DraftAt =
+        "(select d.at from drafts d where d.case_id = w.case_id and d.item = w.item and d.person = $1)";
 
     // what waits for others: open items of cases in which he has done something, without those that are his own; of secret items only those he knows of
     private static readonly string WaitingRows = $"""
@@ -34,9 +36,17 @@ public sealed class InboxStore(IDatabase database)
         and (w.{ByClass.Open} or exists (select 1 from work_item_assignees a join work_items s on s.case_id = a.case_id and s.item = a.item where a.case_id = w.case_id and a.person = $1 and {Kept} and s.{ByClass.NeedToKnow}))
         """;
 
-    private static readonly Statement Counts = new($"select a.box, a.returned, count(*) from work_item_assignees a where a.person = $1 and a.box in ('mine', 'queue') and {Kept} group by a.box, a.returned", Int, Str);
+    private static readonly Statement Counts = new(
+        $"select a.box, a.returned, count(*) from work_item_assignees a where a.person = $1 and a.box in ('mine', 'queue') and {Kept} group by a.box, a.returned",
+        Int,
+        Str
+    );
     private static readonly Statement CountWaiting = new($"select count(*) {WaitingRows}", Int, Str);
-    private static readonly Statement CountDone = new($"select count(*) from work_items w where w.done_by = $1 and {KeptDone}", Int, Str);
+    private static readonly Statement CountDone = new(
+        $"select count(*) from work_items w where w.done_by = $1 and {KeptDone}",
+        Int,
+        Str
+    );
 
     private static readonly Statement Mine = Assigned("a.box = 'mine'");
     private static readonly Statement Queue = Assigned("a.box = 'queue'");
@@ -48,70 +58,127 @@ public sealed class InboxStore(IDatabase database)
         where w.done_by = $1 and {KeptDone} and w.done_at <= $4 and (w.done_at < $4 or w.case_id > $5 or (w.case_id = $5 and w.item > $6))
         and {string.Join(" and ", Enumerable.Range(7, Words).Select(number => $"c.search like ${number} escape '\\'"))}
         order by w.done_at desc, w.case_id, w.item limit $3
-        """, [Int, Str, Int, Long, Case, Int, .. Enumerable.Repeat(Str, Words)]);
+        """,
+        [Int, Str, Int, Long, Case, Int, .. Enumerable.Repeat(Str, Words)]
+    );
 
     private static readonly Statement OnSheet = new(
-        $"select 1 from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item where w.sheet_group = $3 and w.state = 'open' and a.person = $1 and a.box in ('mine', 'queue') and {Kept} limit 1", Int, Str, Str);
+        $"select 1 from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item where w.sheet_group = $3 and w.state = 'open' and a.person = $1 and a.box in ('mine', 'queue') and {Kept} limit 1",
+        Int,
+        Str,
+        Str
+    );
 
     private static readonly Statement SubjectName = new(
-        $"select c.subject_name from {CaseRows.ForViewer} c where c.id = $1 and exists (select 1 from work_item_assignees a where a.case_id = $1 and a.person = $2)", Case, Int);
+        $"select c.subject_name from {CaseRows.ForViewer} c where c.id = $1 and exists (select 1 from work_item_assignees a where a.case_id = $1 and a.person = $2)",
+        Case,
+        Int
+    );
 
-    private static readonly ManyStatement CampaignNames = new($"select case_id, name from campaigns where case_id in ($keys) and {ByClass.Open} order by case_id, step", Case);
+    private static readonly ManyStatement CampaignNames = new(
+        $"select case_id, name from campaigns where case_id in ($keys) and {ByClass.Open} order by case_id, step",
+        Case
+    );
 
-    private static readonly Statement DoneBy = new("select done_by from work_items where case_id = $1 and item = $2", Case, Int);
+    private static readonly Statement DoneBy = new(
+        "select done_by from work_items where case_id = $1 and item = $2",
+        Case,
+        Int
+    );
 
     // what others must not know of shows in no count either
-    private static readonly ManyStatement Load = LoadOf("'mine'"), LoadWithQueue = LoadOf("'mine', 'queue'");
+    private static readonly ManyStatement Load = LoadOf("'mine'"),
+        LoadWithQueue = LoadOf("'mine', 'queue'");
 
     private static readonly Statement[] Assignees = [AssigneesOf(16), AssigneesOf(50), AssigneesOf(200)];
 
     // the few items come first: cross join keeps SQLite from beginning with the table
-    private static Statement AssigneesOf(int items) => new(
-        $"""
-        with k (case_id, item) as (values {string.Join(", ", Enumerable.Range(0, items).Select(pair => $"(${(pair * 2) + 1}, ${(pair * 2) + 2})"))})
-        select a.person, coalesce(p.name, ''), a.role, a.organisation, a.how, (select min(u.user_name) from accounts u where u.person = a.person and u.enabled), a.case_id, a.item
-        from k cross join work_item_assignees a left join persons p on p.id = a.person where a.case_id = k.case_id and a.item = k.item and a.box <> 'past' order by a.person
-        """, [.. Enumerable.Repeat<Column[]>([Case, Int], items).SelectMany(pair => pair)]);
+    private static Statement AssigneesOf(int items) =>
+        new(
+            $"""
+            with k (case_id, item) as (values {string.Join(
+                ", ",
+                Enumerable.Range(0, items).Select(pair => $"(${(pair * 2) + 1}, ${(pair * 2) + 2})")
+            )})
+            select a.person, coalesce(p.name, ''), a.role, a.organisation, a.how, (select min(u.user_name) from accounts u where u.person = a.person and u.enabled), a.case_id, a.item
+            from k cross join work_item_assignees a left join persons p on p.id = a.person where a.case_id = k.case_id and a.item = k.item and a.box <> 'past' order by a.person
+            """,
+            [.. Enumerable.Repeat<Column[]>([Case, Int], items).SelectMany(pair => pair)]
+        );
 
     /// <summary>All that lies in a box, in no order; of what is done the last 200.</summary>
     public Task<InboxListing> ReadAsync(ReadScope scope, InboxBox box, CancellationToken cancel = default) =>
-        box == InboxBox.Done ? DoneAsync(scope, size: 200, cancel: cancel) : ReadAsync(scope, OpenIn(box).With(scope.Person, LostBy(scope)), int.MaxValue, cancel);
+        box == InboxBox.Done
+            ? DoneAsync(scope, size: 200, cancel: cancel)
+            : ReadAsync(scope, OpenIn(box).With(scope.Person, LostBy(scope)), int.MaxValue, cancel);
 
     /// <summary>What he did, last done first.</summary>
     /// <param name="words">parts of number or name</param>
-    public Task<InboxListing> DoneAsync(ReadScope scope, string? words = null, string? cursor = null, int size = 50, CancellationToken cancel = default)
+    public Task<InboxListing> DoneAsync(
+        ReadScope scope,
+        string? words = null,
+        string? cursor = null,
+        int size = 50,
+        CancellationToken cancel = default
+    )
     {
-        var (at, @case, item) = Cursor.Read(cursor, 3) is [var time, var id, var number]
-            && long.TryParse(time, CultureInfo.InvariantCulture, out var last) && Guid.TryParse(id, out var key) && int.TryParse(number, CultureInfo.InvariantCulture, out var place)
-                ? (last, new CaseId(key), place) : (long.MaxValue, default, 0);
+        var (at, @case, item) =
+            Cursor.Read(cursor, 3) is [var time, var id, var number]
+            && long.TryParse(time, CultureInfo.InvariantCulture, out var last)
+            && Guid.TryParse(id, out var key)
+            && int.TryParse(number, CultureInfo.InvariantCulture, out var place)
+                ? (last, new CaseId(key), place)
+                : (long.MaxValue, default, 0);
         size = Cursor.Size(size);
-        return ReadAsync(scope, Done.With([scope.Person, LostBy(scope), size + 1, at, @case, item, .. SearchPatterns.Of(words).Concat(Enumerable.Repeat("%", Words)).Take(Words)]), size, cancel);
+        return ReadAsync(
+            scope,
+            Done.With([
+                scope.Person,
+                LostBy(scope),
+                size + 1,
+                at,
+                @case,
+                item,
+                .. SearchPatterns.Of(words).Concat(Enumerable.Repeat("%", Words)).Take(Words),
+            ]),
+            size,
+            cancel
+        );
     }
 
     private async Task<InboxListing> ReadAsync(ReadScope scope, Call call, int size, CancellationToken cancel)
     {
         var (mine, queue, returned, waiting, done) = (0, 0, 0, 0, 0);
         var rows = ImmutableArray.CreateBuilder<InboxEntry>();
-        await database.ReadAsync(cancel,
-            new Query(Counts.With(scope.Person, LostBy(scope)), row =>
+        await database.ReadAsync(cancel, new Query(Counts.With(scope.Person, LostBy(scope)), row =>
             {
                 var count = row.Int(2);
-                if (row.Text(0) == "mine") mine += count;
-                else queue += count;
-                if (row.Flag(1)) returned += count;
-            }),
-            new Query(CountWaiting.With(scope.Person, LostBy(scope)), row => waiting = row.Int(0)),
-            new Query(CountDone.With(scope.Person, LostBy(scope)), row => done = row.Int(0)),
-            new Query(call, row => rows.Add(Read(row))));
-        var next = rows.Count > size && rows[size - 1] is { DoneAt: { } at } last ? Cursor.Write(at.Milliseconds, last.Case, last.WorkItem) : null;
-        return new([.. rows.Take(size).Where(row => !scope.IsOpenOnly || !row.Class.IsNeedToKnow())], new(mine, queue, waiting, returned, done), next);
+                if (row.Text(0) == "mine")
+                    mine += count;
+                else
+                    queue += count;
+                if (row.Flag(1))
+                    returned += count;
+            }), new Query(CountWaiting.With(scope.Person, LostBy(scope)), row => waiting = row.Int(0)), new Query(CountDone.With(scope.Person, LostBy(scope)), row => done = row.Int(0)), new Query(call, row => rows.Add(Read(row))));
+        var next =
+            rows.Count > size && rows[size - 1] is { DoneAt: { } at } last
+                ? Cursor.Write(at.Milliseconds, last.Case, last.WorkItem)
+                : null;
+        return new(
+            [.. rows.Take(size).Where(row => !scope.IsOpenOnly || !row.Class.IsNeedToKnow())],
+            new(mine, queue, waiting, returned, done),
+            next
+        );
     }
 
     /// <summary>Whether he has work that waits on a shared sheet.</summary>
     public async Task<bool> HasAsync(ReadScope scope, SheetKey sheet, CancellationToken cancel = default)
     {
         var has = false;
-        await database.ReadAsync(cancel, new Query(OnSheet.With(scope.Person, LostBy(scope), sheet.ToString()), _ => has = true));
+        await database.ReadAsync(
+            cancel,
+            new Query(OnSheet.With(scope.Person, LostBy(scope), sheet.ToString()), _ => has = true)
+        );
         return has;
     }
 
@@ -124,14 +191,19 @@ public sealed class InboxStore(IDatabase database)
     }
 
     /// <summary>What a campaign is called; null where only a circle may know of it.</summary>
-    public async Task<string?> CampaignNameAsync(CaseId launching, CancellationToken cancel = default) => (await CampaignNamesAsync([launching], cancel)).GetValueOrDefault(launching);
+    public async Task<string?> CampaignNameAsync(CaseId launching, CancellationToken cancel = default) =>
+        (await CampaignNamesAsync([launching], cancel)).GetValueOrDefault(launching);
 
     /// <summary>The same of several; those of which only a circle may know are not among them.</summary>
-    public async Task<IReadOnlyDictionary<CaseId, string>> CampaignNamesAsync(IEnumerable<CaseId> launching, CancellationToken cancel = default)
+    public async Task<IReadOnlyDictionary<CaseId, string>> CampaignNamesAsync(
+        IEnumerable<CaseId> launching,
+        CancellationToken cancel = default
+    )
     {
         var names = new Dictionary<CaseId, string>();
         Query[] queries = [.. CampaignNames.Of(launching, row => names.TryAdd(row.Case(0), row.Text(1)))];
-        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
         return names;
     }
 
@@ -144,63 +216,143 @@ public sealed class InboxStore(IDatabase database)
     }
 
     /// <summary>How much each of these people alone has to do, and how much of it is late; confidential work is left out.</summary>
-    public Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> LoadsAsync(IEnumerable<PersonId> people, DateOnly today, CancellationToken cancel = default) => LoadsAsync(Load, people, today, cancel);
+    public Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> LoadsAsync(
+        IEnumerable<PersonId> people,
+        DateOnly today,
+        CancellationToken cancel = default
+    ) => LoadsAsync(Load, people, today, cancel);
 
     /// <summary>The same with what waits for them and others of their post.</summary>
-    public Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> OpenAsync(IEnumerable<PersonId> people, DateOnly today, CancellationToken cancel = default) => LoadsAsync(LoadWithQueue, people, today, cancel);
+    public Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> OpenAsync(
+        IEnumerable<PersonId> people,
+        DateOnly today,
+        CancellationToken cancel = default
+    ) => LoadsAsync(LoadWithQueue, people, today, cancel);
 
-    private async Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> LoadsAsync(ManyStatement load, IEnumerable<PersonId> people, DateOnly today, CancellationToken cancel)
+    private async Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> LoadsAsync(
+        ManyStatement load,
+        IEnumerable<PersonId> people,
+        DateOnly today,
+        CancellationToken cancel
+    )
     {
         // who has nothing to do has no row
         var loads = people.Distinct().ToDictionary(person => person, _ => (0, 0));
         Query[] queries = [.. load.Of(loads.Keys, row => loads[row.Person(0)] = (row.Int(1), row.Int(2)), today)];
-        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
         return loads;
     }
 
     /// <summary>Who has these open items, with their sign-in names; an item that nobody has is left out. Ask for items that the gate let through.</summary>
-    public async Task<ILookup<(CaseId Case, int Item), InboxAssignee>> AssigneesAsync(IEnumerable<(CaseId Case, int Item)> items, CancellationToken cancel = default)
+    public async Task<ILookup<(CaseId Case, int Item), InboxAssignee>> AssigneesAsync(
+        IEnumerable<(CaseId Case, int Item)> items,
+        CancellationToken cancel = default
+    )
     {
         var found = new List<((CaseId, int) Key, InboxAssignee One)>();
-        var queries = items.Distinct().Chunk(Assignees[^1].Columns.Length / 2).Select(some =>
-        {
-            var statement = Assignees.First(one => one.Columns.Length / 2 >= some.Length);
-            // no item has the number -1: it stands for those that are missing
-            return new Query(statement.With([.. some.Concat(Enumerable.Repeat((some[0].Case, -1), statement.Columns.Length / 2 - some.Length)).SelectMany(item => new object[] { item.Item1, item.Item2 })]),
-                row => found.Add(((row.Case(6), row.Int(7)), new(row.Person(0), row.Text(1), row.Text(2), row.Organisation(3), row.Text(4), row.TextOrNull(5)))));
-        }).ToArray();
-        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
+        var queries = items
+            .Distinct()
+            .Chunk(Assignees[^1].Columns.Length / 2)
+            .Select(some =>
+            {
+                var statement = Assignees.First(one => one.Columns.Length / 2 >= some.Length);
+                // no item has the number -1: it stands for those that are missing
+                return new Query(
+                    statement.With([
+                        .. some.Concat(
+                                Enumerable.Repeat((some[0].Case, -1), statement.Columns.Length / 2 - some.Length)
+                            )
+                            .SelectMany(item => new object[] { item.Item1, item.Item2 }),
+                    ]),
+                    row =>
+                        found.Add(
+                            (
+                                (row.Case(6), row.Int(7)),
+                                new(
+                                    row.Person(0),
+                                    row.Text(1),
+                                    row.Text(2),
+                                    row.Organisation(3),
+                                    row.Text(4),
+                                    row.TextOrNull(5)
+                                )
+                            )
+                        )
+                );
+            })
+            .ToArray();
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
         return found.ToLookup(each => each.Key, each => each.One);
     }
 
     /// <summary>"|clerk@12|": empty for nearly everybody, and then nothing is compared.</summary>
-    internal static string LostBy(ReadScope scope) => scope.Lost.IsEmpty ? "" : $"|{string.Join('|', scope.Lost.Select(post => $"{post.Role}@{post.Organisation}"))}|";
+    internal static string LostBy(ReadScope scope) =>
+        scope.Lost.IsEmpty
+            ? ""
+            : $"|{string.Join('|', scope.Lost.Select(post => $"{post.Role}@{post.Organisation}"))}|";
 
     /// <summary>That work which came through a post is still his: <see cref="LostBy"/> is parameter $2.</summary>
     /// <param name="assignee">the alias of the table</param>
-    internal static string KeptBy(string assignee) => $"($2 = '' or $2 not like '%|' || {assignee}.role || '@' || {assignee}.organisation || '|%')";
+    internal static string KeptBy(string assignee) =>
+        $"($2 = '' or $2 not like '%|' || {assignee}.role || '@' || {assignee}.organisation || '|%')";
 
-    private static ManyStatement LoadOf(string boxes) => new(
-        $"""
-        select a.person, count(*), coalesce(sum(case when w.due < $1 then 1 else 0 end), 0) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item
-        where a.person in ($keys) and a.box in ({boxes}) and w.{ByClass.Open} group by a.person
-        """, Int, Day);
+    private static ManyStatement LoadOf(string boxes) =>
+        new(
+            $"""
+            select a.person, count(*), coalesce(sum(case when w.due < $1 then 1 else 0 end), 0) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item
+            where a.person in ($keys) and a.box in ({boxes}) and w.{ByClass.Open} group by a.person
+            """,
+            Int,
+            Day
+        );
 
-    private static Statement OpenIn(InboxBox box) => box switch
-    {
-        InboxBox.Queue => Queue,
-        InboxBox.Waiting => Waiting,
-        InboxBox.Returned => Returned,
-        _ => Mine,
-    };
+    private static Statement OpenIn(InboxBox box) =>
+        box switch
+        {
+            InboxBox.Queue => Queue,
+            InboxBox.Waiting => Waiting,
+            InboxBox.Returned => Returned,
+            _ => Mine,
+        };
 
-    private static Statement Assigned(string which) => new(
-        $"""
-        select {Columns}, a.role, a.how, {DraftAt} from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id
-        where a.person = $1 and {which} and {Kept}
-        """, Int, Str);
+    private static Statement Assigned(string which) =>
+        new(
+            $"""
+            select {Columns}, a.role, a.how, {DraftAt} from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id
+            where a.person = $1 and {which} and {Kept}
+            """,
+            Int,
+            Str
+        );
 
-    private static InboxEntry Read(Row row) => new(
-        row.Case(0), row.Text(1), row.Text(2), row.Text(3), row.Text(4), row.Text(16), row.Organisation(5), row.Int(6), row.Int(7), row.Text(8), row.TextOrNull(20), row.TextOrNull(21),
-        row.DayOrNull(9), row.Flag(10), row.Flag(11), row.PersonOrNull(12), row.Instant(13), row.InstantOrNull(14), row.TextOrNull(15), row.InstantOrNull(22)) { Class = (Confidentiality)row.Int(19), Sheet = SheetKey.Read(row.TextOrNull(17)), Part = row.TextOrNull(18) };
+    private static InboxEntry Read(Row row) =>
+        new(
+            row.Case(0),
+            row.Text(1),
+            row.Text(2),
+            row.Text(3),
+            row.Text(4),
+            row.Text(16),
+            row.Organisation(5),
+            row.Int(6),
+            row.Int(7),
+            row.Text(8),
+            row.TextOrNull(20),
+            row.TextOrNull(21),
+            row.DayOrNull(9),
+            row.Flag(10),
+            row.Flag(11),
+            row.PersonOrNull(12),
+            row.Instant(13),
+            row.InstantOrNull(14),
+            row.TextOrNull(15),
+            row.InstantOrNull(22)
+        )
+        {
+            Class = (Confidentiality)row.Int(19),
+            Sheet = SheetKey.Read(row.TextOrNull(17)),
+            Part = row.TextOrNull(18),
+        };
 }

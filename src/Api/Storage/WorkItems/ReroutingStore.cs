@@ -20,14 +20,41 @@ public sealed class ReroutingStore
     private const string Current = "box in ('mine', 'queue', 'taken')";
     private const string OpenBelow = "c.unit_path >= $1 and c.unit_path < $2 and c.status in ('running', 'suspended')";
 
-    private static readonly Statement Add = new("insert into reroutings (kind, organisation, people, reason) values ($1, $2, $3, $4)", Str, Int, Str, Str);
-    private static readonly Statement Read = new("select id, kind, organisation, people, reason from reroutings order by id limit $1", Int);
+    private static readonly Statement Add = new(
+        "insert into reroutings (kind, organisation, people, reason) values ($1, $2, $3, $4)",
+        Str,
+        Int,
+        Str,
+        Str
+    );
+    private static readonly Statement Read = new(
+        "select id, kind, organisation, people, reason from reroutings order by id limit $1",
+        Int
+    );
     private static readonly Statement Remove = new("delete from reroutings where id = $1", Long);
-    private static readonly Statement OfPerson = new($"select distinct case_id from work_item_assignees where person = $1 and {Current}", Int);
-    private static readonly Statement OfPersonThrough = new($"select distinct case_id from work_item_assignees where person = $1 and {Current} and organisation = $2", Int, Int);
-    private static readonly Statement OnBehalf = new($"select distinct c.id from {CaseRows.ForSystem} c join work_item_assignees a on a.case_id = c.id where {OpenBelow} and a.how = 'on-behalf' and a.{Current}", Str, Str);
-    private static readonly Statement Open = new($"select c.id from {CaseRows.ForSystem} c where {OpenBelow}", Str, Str);
-    private static readonly Statement AboutPerson = new($"select id from {CaseRows.ForSystem} where subject_person = $1 and status in ('running', 'suspended')", Int);
+    private static readonly Statement OfPerson = new(
+        $"select distinct case_id from work_item_assignees where person = $1 and {Current}",
+        Int
+    );
+    private static readonly Statement OfPersonThrough = new(
+        $"select distinct case_id from work_item_assignees where person = $1 and {Current} and organisation = $2",
+        Int,
+        Int
+    );
+    private static readonly Statement OnBehalf = new(
+        $"select distinct c.id from {CaseRows.ForSystem} c join work_item_assignees a on a.case_id = c.id where {OpenBelow} and a.how = 'on-behalf' and a.{Current}",
+        Str,
+        Str
+    );
+    private static readonly Statement Open = new(
+        $"select c.id from {CaseRows.ForSystem} c where {OpenBelow}",
+        Str,
+        Str
+    );
+    private static readonly Statement AboutPerson = new(
+        $"select id from {CaseRows.ForSystem} where subject_person = $1 and status in ('running', 'suspended')",
+        Int
+    );
     private static readonly Statement CellOf = new("select cell from persons where id = $1", Int);
 
     private readonly IDatabase database;
@@ -35,23 +62,51 @@ public sealed class ReroutingStore
     public ReroutingStore(IDatabase database) => this.database = database;
 
     /// <summary>To be written with the change.</summary>
-    public static Call Adding(RoutingChange change) => Add.With(
-        change.Kind.ToString().ToLowerInvariant(), change.Organisation, string.Join(',', change.People.Select(person => person.Value.ToString(CultureInfo.InvariantCulture))), change.Reason.Vi);
+    public static Call Adding(RoutingChange change) =>
+        Add.With(
+            change.Kind.ToString().ToLowerInvariant(),
+            change.Organisation,
+            string.Join(',', change.People.Select(person => person.Value.ToString(CultureInfo.InvariantCulture))),
+            change.Reason.Vi
+        );
 
     /// <summary>The oldest first.</summary>
     public async Task<ImmutableArray<PendingRerouting>> PendingAsync(int limit, CancellationToken cancel)
     {
         var pending = ImmutableArray.CreateBuilder<PendingRerouting>();
-        await database.ReadAsync(cancel, new Query(Read.With(limit), row => pending.Add(new(row.Long(0), new RoutingChange(
-            Enum.Parse<RoutingChangeKind>(row.Text(1), ignoreCase: true), row.OrganisationOrNull(2),
-            [.. row.Text(3).Split(',', StringSplitOptions.RemoveEmptyEntries).Select(id => new PersonId(int.Parse(id, CultureInfo.InvariantCulture)))], new Text(row.Text(4)))))));
+        await database.ReadAsync(
+            cancel,
+            new Query(Read.With(limit), row =>
+                pending.Add(
+                    new(
+                        row.Long(0),
+                        new RoutingChange(
+                            Enum.Parse<RoutingChangeKind>(row.Text(1), ignoreCase: true),
+                            row.OrganisationOrNull(2),
+                            [
+                                .. row.Text(3)
+                                    .Split(',', StringSplitOptions.RemoveEmptyEntries)
+                                    .Select(id => new PersonId(int.Parse(id, CultureInfo.InvariantCulture))),
+                            ],
+                            new Text(row.Text(4))
+                        )
+                    )
+                )
+            )
+        );
         return pending.ToImmutable();
     }
 
-    public Task RemoveAsync(IEnumerable<PendingRerouting> done, CancellationToken cancel) => database.WriteAsync([.. done.Select(one => Remove.With(one.Id))], cancel);
+    public Task RemoveAsync(IEnumerable<PendingRerouting> done, CancellationToken cancel) =>
+        database.WriteAsync([.. done.Select(one => Remove.With(one.Id))], cancel);
 
     /// <summary>The open cases whose work the change may concern. Whether it does, the engine says.</summary>
-    public async Task<HashSet<CaseId>> CasesAsync(RoutingChange change, OrganisationDirectory directory, DateOnly today, CancellationToken cancel)
+    public async Task<HashSet<CaseId>> CasesAsync(
+        RoutingChange change,
+        OrganisationDirectory directory,
+        DateOnly today,
+        CancellationToken cancel
+    )
     {
         var cases = new HashSet<CaseId>();
         Query Each(Call call) => new(call, row => cases.Add(row.Case(0)));
@@ -62,7 +117,9 @@ public sealed class ReroutingStore
                 queries.Add(Each(Below(Open, change.Organisation!.Value)));
                 break;
             case RoutingChangeKind.Posts:
-                queries.AddRange(change.People.Select(person => Each(OfPersonThrough.With(person, change.Organisation))));
+                queries.AddRange(
+                    change.People.Select(person => Each(OfPersonThrough.With(person, change.Organisation)))
+                );
                 queries.Add(Each(Below(OnBehalf, change.Organisation!.Value)));
                 break;
             case RoutingChangeKind.Member:
@@ -72,8 +129,22 @@ public sealed class ReroutingStore
                 queries.AddRange(change.People.Select(person => Each(OfPerson.With(person))));
                 // a case that names somebody names a member of its own cell
                 var cells = new HashSet<OrganisationId>();
-                await database.ReadAsync(cancel, [.. change.People.Select(person => new Query(CellOf.With(person), row => cells.Add(row.Organisation(0))))]);
-                queries.AddRange(cells.Where(cell => directory.Find(cell) is { } found && OrganisationTypes.IsCell(directory.TypeAt(found.Id, today))).Select(cell => Each(Below(Open, cell))));
+                await database.ReadAsync(
+                    cancel,
+                    [
+                        .. change.People.Select(person => new Query(CellOf.With(person), row =>
+                            cells.Add(row.Organisation(0))
+                        )),
+                    ]
+                );
+                queries.AddRange(
+                    cells
+                        .Where(cell =>
+                            directory.Find(cell) is { } found
+                            && OrganisationTypes.IsCell(directory.TypeAt(found.Id, today))
+                        )
+                        .Select(cell => Each(Below(Open, cell)))
+                );
                 break;
         }
         await database.ReadAsync(cancel, [.. queries]);
@@ -87,13 +158,25 @@ public sealed class ReroutingStore
     }
 
     /// <summary>Writes the changes of a day and moves the schedule on, both or neither; false when another host was first.</summary>
-    public Task<bool> AddDayAsync(string schedule, Instant due, Instant next, IEnumerable<RoutingChange> changes, CancellationToken cancel) => database.RunAsync(async session =>
-    {
-        await session.TakeNumbersAsync(schedule, 0, 1);
-        Instant? still = null;
-        await session.ReadAsync(new Query(ScheduleStore.Read.With(schedule), row => still = row.Instant(0)));
-        if (still != due) return false;
-        await session.CommitAsync([ScheduleStore.Move.With(schedule, due, next), .. changes.Select(Adding)]);
-        return true;
-    }, alone: true, cancel);
+    public Task<bool> AddDayAsync(
+        string schedule,
+        Instant due,
+        Instant next,
+        IEnumerable<RoutingChange> changes,
+        CancellationToken cancel
+    ) =>
+        database.RunAsync(
+            async session =>
+            {
+                await session.TakeNumbersAsync(schedule, 0, 1);
+                Instant? still = null;
+                await session.ReadAsync(new Query(ScheduleStore.Read.With(schedule), row => still = row.Instant(0)));
+                if (still != due)
+                    return false;
+                await session.CommitAsync([ScheduleStore.Move.With(schedule, due, next), .. changes.Select(Adding)]);
+                return true;
+            },
+            alone: true,
+            cancel
+        );
 }

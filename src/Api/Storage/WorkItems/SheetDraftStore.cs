@@ -8,22 +8,60 @@ namespace Procedures.Api.Storage.WorkItems;
 /// <summary>What a person has typed into a shared sheet: the sheet is one form, and is kept as one. It goes when nothing of it is left to send.</summary>
 public sealed class SheetDraftStore(IDatabase database, TimeProvider time)
 {
-    private static readonly Statement Read = new("select data, version, at from sheet_drafts where person = $1 and sheet_group = $2", Int, Str);
-    private static readonly Statement Add = new("insert into sheet_drafts (person, sheet_group, data, version, at) values ($1, $2, $3, 1, $4) on conflict (person, sheet_group) do nothing", Int, Str, Str, Long);
-    private static readonly Statement Replace = new("update sheet_drafts set data = $3, version = version + 1, at = $4 where person = $1 and sheet_group = $2 and version = $5", Int, Str, Str, Long, Int);
-    private static readonly Statement Put = new("insert into sheet_drafts (person, sheet_group, data, version, at) values ($1, $2, $3, 1, $4) on conflict (person, sheet_group) do update set data = $3, version = sheet_drafts.version + 1, at = $4", Int, Str, Str, Long);
-    private static readonly Statement Drop = new("delete from sheet_drafts where person = $1 and sheet_group = $2", Int, Str);
+    private static readonly Statement Read = new(
+        "select data, version, at from sheet_drafts where person = $1 and sheet_group = $2",
+        Int,
+        Str
+    );
+    private static readonly Statement Add = new(
+        "insert into sheet_drafts (person, sheet_group, data, version, at) values ($1, $2, $3, 1, $4) on conflict (person, sheet_group) do nothing",
+        Int,
+        Str,
+        Str,
+        Long
+    );
+    private static readonly Statement Replace = new(
+        "update sheet_drafts set data = $3, version = version + 1, at = $4 where person = $1 and sheet_group = $2 and version = $5",
+        Int,
+        Str,
+        Str,
+        Long,
+        Int
+    );
+    private static readonly Statement Put = new(
+        "insert into sheet_drafts (person, sheet_group, data, version, at) values ($1, $2, $3, 1, $4) on conflict (person, sheet_group) do update set data = $3, version = sheet_drafts.version + 1, at = $4",
+        Int,
+        Str,
+        Str,
+        Long
+    );
+    private static readonly Statement Drop = new(
+        "delete from sheet_drafts where person = $1 and sheet_group = $2",
+        Int,
+        Str
+    );
 
     public async Task<Draft?> FindAsync(PersonId person, SheetKey sheet, CancellationToken cancel = default)
     {
         Draft? draft = null;
-        await database.ReadAsync(cancel, new Query(Read.With(person, sheet.ToString()), row => draft = new(JsonElement.Parse(row.Text(0)), row.Int(1), row.Instant(2))));
+        await database.ReadAsync(
+            cancel,
+            new Query(Read.With(person, sheet.ToString()), row =>
+                draft = new(JsonElement.Parse(row.Text(0)), row.Int(1), row.Instant(2))
+            )
+        );
         return draft;
     }
 
     /// <summary>Saves over the version that was seen, 0 where there was none; without one, over any.</summary>
     /// <returns>null when another page of the same person has saved meanwhile</returns>
-    public async Task<Draft?> SaveAsync(PersonId person, SheetKey sheet, JsonElement typed, int? seen, CancellationToken cancel = default)
+    public async Task<Draft?> SaveAsync(
+        PersonId person,
+        SheetKey sheet,
+        JsonElement typed,
+        int? seen,
+        CancellationToken cancel = default
+    )
     {
         var now = Instant.From(time.GetUtcNow());
         var call = seen switch
@@ -32,8 +70,11 @@ public sealed class SheetDraftStore(IDatabase database, TimeProvider time)
             0 => Add.With(person, sheet.ToString(), typed.GetRawText(), now),
             { } version => Replace.With(person, sheet.ToString(), typed.GetRawText(), now, version),
         };
-        return (await database.WriteAsync([call], cancel))[0] == 0 ? null : seen is { } before ? new Draft(typed, before + 1, now) : await FindAsync(person, sheet, cancel);
+        return (await database.WriteAsync([call], cancel))[0] == 0 ? null
+            : seen is { } before ? new Draft(typed, before + 1, now)
+            : await FindAsync(person, sheet, cancel);
     }
 
-    public Task DropAsync(PersonId person, SheetKey sheet, CancellationToken cancel = default) => database.WriteAsync([Drop.With(person, sheet.ToString())], cancel);
+    public Task DropAsync(PersonId person, SheetKey sheet, CancellationToken cancel = default) =>
+        database.WriteAsync([Drop.With(person, sheet.ToString())], cancel);
 }

@@ -39,19 +39,36 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache register)
     private static readonly Statement Rows = new(
         $"""
         select w.item, {StoredCases.Of("c")}, d.data, d.version, d.at,
-        (select max(s.class) from work_item_assignees b join work_items s on s.case_id = b.case_id and s.item = b.item where b.case_id = w.case_id and b.person = $1 and {InboxStore.KeptBy("b")}), w.case_id
+        (select max(s.class) from work_item_assignees b join work_items s on s.case_id = b.case_id and s.item = b.item where b.case_id = w.case_id and b.person = $1 and {InboxStore.KeptBy(
+            "b"
+        )}), w.case_id
         from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item join {CaseRows.ForViewer} c on c.id = w.case_id
         left join drafts d on d.case_id = w.case_id and d.item = w.item and d.person = $1
-        where w.sheet_group = $3 and w.state = 'open' and a.person = $1 and a.box in ('mine', 'queue') and {InboxStore.KeptBy("a")}
-        """, Int, Str, Str);
+        where w.sheet_group = $3 and w.state = 'open' and a.person = $1 and a.box in ('mine', 'queue') and {InboxStore.KeptBy(
+            "a"
+        )}
+        """,
+        Int,
+        Str,
+        Str
+    );
 
     // what he had on a sheet he may know of
     private static readonly Statement Gone = new(
         $"""
-        select w.step, w.version, w.state, w.done_by, w.opened_at, case when w.state = 'open' then {StoredCases.Of("c")} end, c.procedure, c.definition_version, c.number, c.organisation, c.subject_kind, c.subject_person, c.subject_name
+        select w.step, w.version, w.state, w.done_by, w.opened_at, case when w.state = 'open' then {StoredCases.Of(
+            "c"
+        )} end, c.procedure, c.definition_version, c.number, c.organisation, c.subject_kind, c.subject_person, c.subject_name
         from work_items w join {CaseRows.ForViewer} c on c.id = w.case_id
-        where w.case_id = $3 and w.item = $4 and w.{ByClass.Open} and exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and a.box = 'past' and {InboxStore.KeptBy("a")})
-        """, Int, Str, Case, Int);
+        where w.case_id = $3 and w.item = $4 and w.{ByClass.Open} and exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and a.box = 'past' and {InboxStore.KeptBy(
+            "a"
+        )})
+        """,
+        Int,
+        Str,
+        Case,
+        Int
+    );
 
     // whoever may do a row of it is named by its name alone: both see the sheet
     private static readonly Statement Typists = new(
@@ -59,68 +76,158 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache register)
         select distinct d.person, p.name, d.at from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item
         join sheet_drafts d on d.person = a.person and d.sheet_group = w.sheet_group join persons p on p.id = d.person
         where w.sheet_group = $2 and w.state = 'open' and a.person <> $1 and d.at >= $3 order by d.at desc limit 3
-        """, Int, Str, Long);
+        """,
+        Int,
+        Str,
+        Long
+    );
 
     private static readonly Statement Progress = new(
         $"""
         select count(distinct w.case_id), count(distinct case when w.state = 'open' then w.case_id end), min(w.opened_at) from sub_cases s join work_items w on w.case_id = s.case_id
         where s.parent = $1 and s.unit_path >= $2 and s.unit_path < $3 and w.sheet_group = $4 and w.{ByClass.Open}
-        """, Case, Str, Str, Str);
+        """,
+        Case,
+        Str,
+        Str,
+        Str
+    );
 
     // a sheet and those of the days to which its rows were put off
     private const string OnAnyDay = "w.sheet_group >= $1 and w.sheet_group < $2";
 
-    private static readonly Statement Waiting = new($"select w.case_id, w.step, w.sheet_group, w.item, w.version from work_items w where {OnAnyDay} and w.state = 'open' and w.{ByClass.Open}", Str, Str);
+    private static readonly Statement Waiting = new(
+        $"select w.case_id, w.step, w.sheet_group, w.item, w.version from work_items w where {OnAnyDay} and w.state = 'open' and w.{ByClass.Open}",
+        Str,
+        Str
+    );
 
     private static readonly Statement DoneInCampaign = new(
         $"""
         select w.case_id, w.step, w.sheet_group from sub_cases s join work_items w on w.case_id = s.case_id
         where s.parent = $3 and s.unit_path >= $4 and s.unit_path < $5 and {OnAnyDay} and w.state = 'done' and w.{ByClass.Open}
-        """, Str, Str, Case, Str, Str);
+        """,
+        Str,
+        Str,
+        Case,
+        Str,
+        Str
+    );
 
     private static readonly Statement DoneInPeriod = new(
         $"""
         select w.case_id, w.step, w.sheet_group from {CaseRows.ForSystem} o join {CaseRows.ForSystem} c on c.procedure = o.procedure and c.period = o.period join work_items w on w.case_id = c.id
         where o.id = $3 and c.unit_path >= $4 and c.unit_path < $5 and {OnAnyDay} and w.state = 'done' and w.{ByClass.Open}
-        """, Str, Str, Case, Str, Str);
+        """,
+        Str,
+        Str,
+        Case,
+        Str,
+        Str
+    );
 
     /// <summary>The open rows that he has on the sheet, in no order.</summary>
     /// <param name="only">which of them; null: all</param>
-    public async Task<IReadOnlyList<SheetWork>> ReadAsync(ReadScope scope, SheetKey sheet, Func<CaseId, int, bool>? only = null, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<SheetWork>> ReadAsync(
+        ReadScope scope,
+        SheetKey sheet,
+        Func<CaseId, int, bool>? only = null,
+        CancellationToken cancel = default
+    )
     {
         var found = new List<(int Item, byte[] State, Draft? Draft, bool Knows)>();
-        await database.ReadAsync(cancel, new Query(Rows.With(scope.Person, InboxStore.LostBy(scope), sheet.ToString()), row =>
-        {
-            if (only?.Invoke(row.Case(6), row.Int(0)) != false)
-                found.Add((row.Int(0), row.Bytes(1), row.TextOrNull(2) is { } typed ? new Draft(JsonElement.Parse(typed), row.Int(3), row.Instant(4)) : null, ((Confidentiality)row.Int(5)).IsNeedToKnow()));
-        }));
+        await database.ReadAsync(
+            cancel,
+            new Query(Rows.With(scope.Person, InboxStore.LostBy(scope), sheet.ToString()), row =>
+            {
+                if (only?.Invoke(row.Case(6), row.Int(0)) != false)
+                    found.Add(
+                        (
+                            row.Int(0),
+                            row.Bytes(1),
+                            row.TextOrNull(2) is { } typed
+                                ? new Draft(JsonElement.Parse(typed), row.Int(3), row.Instant(4))
+                                : null,
+                            ((Confidentiality)row.Int(5)).IsNeedToKnow()
+                        )
+                    );
+            })
+        );
         var book = register.Current.Definitions;
         return found.Count <= Few ? [.. found.Select(Open)] : [.. found.AsParallel().Select(Open)];
 
         SheetWork Open((int Item, byte[] State, Draft? Draft, bool Knows) row)
         {
             var state = StoredCases.Read(row.State);
-            if (!row.Knows) state = Redaction.Of(state, CaseStore.VersionsOf(state, book), scope.Person);
+            if (!row.Knows)
+                state = Redaction.Of(state, CaseStore.VersionsOf(state, book), scope.Person);
             return new(state, state.WorkItems[row.Item], row.Draft);
         }
     }
 
     /// <summary>What became of work that he had on a sheet and has no more, read together. Of need-to-know work nothing is told here.</summary>
-    public async Task<IReadOnlyList<SheetGone>> GoneAsync(ReadScope scope, IReadOnlyCollection<(CaseId Case, int Item)> items, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<SheetGone>> GoneAsync(
+        ReadScope scope,
+        IReadOnlyCollection<(CaseId Case, int Item)> items,
+        CancellationToken cancel = default
+    )
     {
         var found = new List<SheetGone>(items.Count);
-        if (items.Count == 0) return found;
-        await database.ReadAsync(cancel, [.. items.Select(item => new Query(Gone.With(scope.Person, InboxStore.LostBy(scope), item.Case, item.Item), row =>
-        {
-            var (opened, kind, organisation) = (row.Instant(4), row.Text(10), row.Organisation(9));
-            var state = StoredCases.StateOf(row, 5) ?? new CaseState
-            {
-                Id = item.Case, Procedure = row.Text(6), DefinitionVersion = row.Text(7), Number = row.Text(8), Organisation = organisation, OpenedAt = opened, EventDate = opened.Day,
-                Subject = new Subject(kind, row.PersonOrNull(11), kind == Subject.OrganisationKind ? organisation : null, row.Text(12)),
-            };
-            var work = state.WorkItems.GetValueOrDefault(item.Item) ?? new WorkItem { Id = item.Item, Step = row.Text(0), Token = 0, Version = row.Int(1), Assignees = [], OpenedAt = opened, OpenedOn = opened.Day };
-            found.Add(new(state, work, row.Text(2) switch { "open" => null, "done" => true, _ => false }, row.PersonOrNull(3)));
-        }))]);
+        if (items.Count == 0)
+            return found;
+        await database.ReadAsync(
+            cancel,
+            [
+                .. items.Select(item => new Query(
+                    Gone.With(scope.Person, InboxStore.LostBy(scope), item.Case, item.Item),
+                    row =>
+                    {
+                        var (opened, kind, organisation) = (row.Instant(4), row.Text(10), row.Organisation(9));
+                        var state = StoredCases.StateOf(row, 5)
+                            ?? new CaseState
+                            {
+                                Id = item.Case,
+                                Procedure = row.Text(6),
+                                DefinitionVersion = row.Text(7),
+                                Number = row.Text(8),
+                                Organisation = organisation,
+                                OpenedAt = opened,
+                                EventDate = opened.Day,
+                                Subject = new Subject(
+                                    kind,
+                                    row.PersonOrNull(11),
+                                    kind == Subject.OrganisationKind ? organisation : null,
+                                    row.Text(12)
+                                ),
+                            };
+                        var work = state.WorkItems.GetValueOrDefault(item.Item)
+                            ?? new WorkItem
+                            {
+                                Id = item.Item,
+                                Step = row.Text(0),
+                                Token = 0,
+                                Version = row.Int(1),
+                                Assignees = [],
+                                OpenedAt = opened,
+                                OpenedOn = opened.Day,
+                            };
+                        found.Add(
+                            new(
+                                state,
+                                work,
+                                row.Text(2) switch
+                                {
+                                    "open" => null,
+                                    "done" => true,
+                                    _ => false,
+                                },
+                                row.PersonOrNull(3)
+                            )
+                        );
+                    }
+                )),
+            ]
+        );
         return found;
     }
 
@@ -129,7 +236,12 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache register)
     /// <param name="like">outside a campaign, done work is that of the same procedure and period as one of these</param>
     /// <param name="but">open work that is left out while it has this version</param>
     public async Task<IReadOnlyList<(CaseState State, string Step)>> OthersAsync(
-        SheetKey sheet, string path, IEnumerable<CaseId> like, IReadOnlySet<(CaseId Case, int Item, int Version)> but, CancellationToken cancel = default)
+        SheetKey sheet,
+        string path,
+        IEnumerable<CaseId> like,
+        IReadOnlySet<(CaseId Case, int Item, int Version)> but,
+        CancellationToken cancel = default
+    )
     {
         var (found, known) = (new HashSet<(CaseId Case, string Step)>(), new HashSet<(CaseId Case, string Step)>());
         var list = sheet with { On = null };
@@ -137,35 +249,73 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache register)
         var (first, last, end) = (list.ToString(), $"{list}/", SubCaseStore.EndOf(path));
         void Add(Row row, HashSet<(CaseId, string)> to)
         {
-            if (row.Text(2) is var key && (key == first || SheetKey.Read(key)?.Campaign == list.Campaign)) to.Add((row.Case(0), row.Text(1)));
+            if (row.Text(2) is var key && (key == first || SheetKey.Read(key)?.Campaign == list.Campaign))
+                to.Add((row.Case(0), row.Text(1)));
         }
-        IEnumerable<Call> done = list.Campaign is { } campaign ? [DoneInCampaign.With(first, last, campaign, path, end)] : like.Select(one => DoneInPeriod.With(first, last, one, path, end));
+        IEnumerable<Call> done = list.Campaign is { } campaign
+            ? [DoneInCampaign.With(first, last, campaign, path, end)]
+            : like.Select(one => DoneInPeriod.With(first, last, one, path, end));
         // what is open is read first, so that nothing is missed that is done in between
-        await database.ReadAsync(cancel,
-            [new Query(Waiting.With(first, last), row => Add(row, but.Contains((row.Case(0), row.Int(3), row.Int(4))) ? known : found)), .. done.Select(call => new Query(call, row => Add(row, found)))]);
+        await database.ReadAsync(
+            cancel,
+            [
+                new Query(Waiting.With(first, last), row =>
+                    Add(row, but.Contains((row.Case(0), row.Int(3), row.Int(4))) ? known : found)
+                ),
+                .. done.Select(call => new Query(call, row => Add(row, found))),
+            ]
+        );
         found.ExceptWith(known);
-        var states = await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), found.Select(one => one.Case));
+        var states = await StoredCases.ReadAsync(
+            queries => database.ReadAsync(cancel, queries),
+            found.Select(one => one.Case)
+        );
         return [.. found.Select(one => (states[one.Case], one.Step))];
     }
 
     /// <summary>Who else has typed into it since then, the last first.</summary>
-    public async Task<IReadOnlyList<SheetTypist>> TypistsAsync(PersonId but, SheetKey sheet, Instant since, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<SheetTypist>> TypistsAsync(
+        PersonId but,
+        SheetKey sheet,
+        Instant since,
+        CancellationToken cancel = default
+    )
     {
         var found = new List<SheetTypist>();
-        await database.ReadAsync(cancel, new Query(Typists.With(but, sheet.ToString(), since), row => found.Add(new(row.Person(0), row.Text(1), row.Instant(2)))));
+        await database.ReadAsync(
+            cancel,
+            new Query(Typists.With(but, sheet.ToString(), since), row =>
+                found.Add(new(row.Person(0), row.Text(1), row.Instant(2)))
+            )
+        );
         return found;
     }
 
     /// <summary>How far these sheets of one campaign are, in the order in which their work came; one to which none came is left out.</summary>
     /// <param name="path">the way to the organisation whose sheets they are</param>
-    public async Task<IReadOnlyList<SheetProgress>> ProgressAsync(CaseId campaign, string path, IReadOnlyCollection<SheetKey> sheets, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<SheetProgress>> ProgressAsync(
+        CaseId campaign,
+        string path,
+        IReadOnlyCollection<SheetKey> sheets,
+        CancellationToken cancel = default
+    )
     {
         var found = new List<SheetProgress>();
-        if (sheets.Count == 0) return found;
-        await database.ReadAsync(cancel, [.. sheets.Select(sheet => new Query(Progress.With(campaign, path, SubCaseStore.EndOf(path), sheet.ToString()), row =>
-        {
-            if (row.Int(0) is > 0 and var all) found.Add(new(sheet, all, row.Int(1), row.Instant(2)));
-        }))]);
+        if (sheets.Count == 0)
+            return found;
+        await database.ReadAsync(
+            cancel,
+            [
+                .. sheets.Select(sheet => new Query(
+                    Progress.With(campaign, path, SubCaseStore.EndOf(path), sheet.ToString()),
+                    row =>
+                    {
+                        if (row.Int(0) is > 0 and var all)
+                            found.Add(new(sheet, all, row.Int(1), row.Instant(2)));
+                    }
+                )),
+            ]
+        );
         return [.. found.OrderBy(part => part.Since.Milliseconds)];
     }
 }

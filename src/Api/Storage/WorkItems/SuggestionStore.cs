@@ -9,7 +9,18 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.WorkItems;
 
 /// <summary>A suggestion as somebody who decides reads it.</summary>
-public sealed record StoredSuggestion(long Id, string Procedure, PersonId? Person, OrganisationId Place, OrganisationId Organisation, string Role, Text Words, Occasion Occasion, JsonElement Data, DateOnly Since);
+public sealed record StoredSuggestion(
+    long Id,
+    string Procedure,
+    PersonId? Person,
+    OrganisationId Place,
+    OrganisationId Organisation,
+    string Role,
+    Text Words,
+    Occasion Occasion,
+    JsonElement Data,
+    DateOnly Since
+);
 
 /// <summary>A suggestion that the morning's job has found.</summary>
 public sealed record FoundSuggestion(byte[] Key, PersonId? Person, OrganisationId Place, Suggestion Suggestion);
@@ -21,47 +32,155 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
         """
         select r.person, r.id, r.valid_from, r.valid_to, r.data, r.state from records r where r.kind = $1 and r.person >= $2 and r.person <= $3 and (r.state is null or r.state = 'under-review')
         and not exists (select 1 from records n where n.person = r.person and n.kind = r.kind and n.replaces = r.id) order by r.person, r.valid_from, r.id
-        """, Str, Int, Int);
-    private static readonly Statement ReadLast = new("select (select coalesce(max(id), 0) from records), (select coalesce(max(id), 0) from member_rows)");
+        """,
+        Str,
+        Int,
+        Int
+    );
+    private static readonly Statement ReadLast = new(
+        "select (select coalesce(max(id), 0) from records), (select coalesce(max(id), 0) from member_rows)"
+    );
+
     // every meeting notes who was not there
-    private static readonly Statement ReadLastBesideAbsences = new($"select (select coalesce(max(id), 0) from records where kind <> '{RecordKinds.Absence}'), (select coalesce(max(id), 0) from member_rows)");
-    private const string Columns = "s.id, s.procedure, s.person, s.place, s.organisation, s.role, s.vi, s.en, s.occasion, s.data, s.since";
-    private const string Waits = "s.dismissed_at is null and not exists (select 1 from openings o where o.procedure = s.procedure and o.subject_key = s.subject_key)";
+    private static readonly Statement ReadLastBesideAbsences = new(
+        $"select (select coalesce(max(id), 0) from records where kind <> '{RecordKinds.Absence}'), (select coalesce(max(id), 0) from member_rows)"
+    );
+    private const string Columns =
+        "s.id, s.procedure, s.person, s.place, s.organisation, s.role, s.vi, s.en, s.occasion, s.data, s.since";
+    private const string Waits =
+        "s.dismissed_at is null and not exists (select 1 from openings o where o.procedure = s.procedure and o.subject_key = s.subject_key)";
 
     // what was dismissed is not said again
     private static readonly Statement Put = new(
         """
         insert into suggestions (procedure, subject_key, person, place, organisation, role, vi, en, occasion, data, since, seen) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)
         on conflict (procedure, subject_key) do update set place = excluded.place, organisation = excluded.organisation, role = excluded.role, vi = excluded.vi, en = excluded.en, occasion = excluded.occasion, data = excluded.data, seen = excluded.seen
-        """, Str, Bytes, Int, Int, Int, Str, Str, Str, Str, Str, Day, Day) { PutsRow = true };
-    private static readonly Statement Keep = new("update suggestions set seen = $3 where procedure = $1 and seen = $2", Str, Day, Day);
-    private static readonly Statement Drop = new("delete from suggestions where procedure = $1 and seen < $2 and dismissed_at is null", Str, Day);
-    private static readonly Statement Read = new($"select {Columns} from suggestions s where s.organisation = $1 and s.role = $2 and s.id > $3 and {Waits} order by s.id limit $4", Int, Str, Long, Int);
-    private static readonly Statement Count = new($"select count(*) from suggestions s where s.organisation = $1 and s.role = $2 and {Waits}", Int, Str);
-    private static readonly Statement One = new($"select {Columns} from suggestions s where s.id = $1 and {Waits}", Long);
-    private static readonly Statement Dismiss = new("update suggestions set dismissed_at = $2, dismissed_by = $3, why = $4 where id = $1 and dismissed_at is null", Long, Long, Int, Str);
+        """,
+        Str,
+        Bytes,
+        Int,
+        Int,
+        Int,
+        Str,
+        Str,
+        Str,
+        Str,
+        Str,
+        Day,
+        Day
+    )
+    {
+        PutsRow = true,
+    };
+    private static readonly Statement Keep = new(
+        "update suggestions set seen = $3 where procedure = $1 and seen = $2",
+        Str,
+        Day,
+        Day
+    );
+    private static readonly Statement Drop = new(
+        "delete from suggestions where procedure = $1 and seen < $2 and dismissed_at is null",
+        Str,
+        Day
+    );
+    private static readonly Statement Read = new(
+        $"select {Columns} from suggestions s where s.organisation = $1 and s.role = $2 and s.id > $3 and {Waits} order by s.id limit $4",
+        Int,
+        Str,
+        Long,
+        Int
+    );
+    private static readonly Statement Count = new(
+        $"select count(*) from suggestions s where s.organisation = $1 and s.role = $2 and {Waits}",
+        Int,
+        Str
+    );
+    private static readonly Statement One = new(
+        $"select {Columns} from suggestions s where s.id = $1 and {Waits}",
+        Long
+    );
+    private static readonly Statement Dismiss = new(
+        "update suggestions set dismissed_at = $2, dismissed_by = $3, why = $4 where id = $1 and dismissed_at is null",
+        Long,
+        Long,
+        Int,
+        Str
+    );
 
-    public Task PutAsync(string procedure, IEnumerable<FoundSuggestion> found, DateOnly today, CancellationToken cancel) => database.WriteAsync([.. found.Select(one => Put.With(
-        procedure, one.Key, one.Person, one.Place, one.Suggestion.At, one.Suggestion.Role, one.Suggestion.Words.Vi, one.Suggestion.Words.English, JsonSerializer.Serialize(one.Suggestion.Occasion, CaseJson.Options), one.Suggestion.Data.GetRawText(), today, today))], cancel);
+    public Task PutAsync(
+        string procedure,
+        IEnumerable<FoundSuggestion> found,
+        DateOnly today,
+        CancellationToken cancel
+    ) =>
+        database.WriteAsync(
+            [
+                .. found.Select(one =>
+                    Put.With(
+                        procedure,
+                        one.Key,
+                        one.Person,
+                        one.Place,
+                        one.Suggestion.At,
+                        one.Suggestion.Role,
+                        one.Suggestion.Words.Vi,
+                        one.Suggestion.Words.English,
+                        JsonSerializer.Serialize(one.Suggestion.Occasion, CaseJson.Options),
+                        one.Suggestion.Data.GetRawText(),
+                        today,
+                        today
+                    )
+                ),
+            ],
+            cancel
+        );
 
     /// <summary>What was found on a morning is so today.</summary>
-    public Task KeepAsync(string procedure, DateOnly found, DateOnly today, CancellationToken cancel) => database.WriteAsync([Keep.With(procedure, found, today)], cancel);
+    public Task KeepAsync(string procedure, DateOnly found, DateOnly today, CancellationToken cancel) =>
+        database.WriteAsync([Keep.With(procedure, found, today)], cancel);
 
     /// <summary>What was not found this morning is no longer so.</summary>
-    public Task DropOldAsync(string procedure, DateOnly today, CancellationToken cancel) => database.WriteAsync([Drop.With(procedure, today)], cancel);
+    public Task DropOldAsync(string procedure, DateOnly today, CancellationToken cancel) =>
+        database.WriteAsync([Drop.With(procedure, today)], cancel);
 
     /// <summary>What waits for the holders of these posts, the oldest first.</summary>
-    public async Task<ImmutableArray<StoredSuggestion>> OfAsync(IEnumerable<(OrganisationId Organisation, string Role)> posts, long after, int count, CancellationToken cancel)
+    public async Task<ImmutableArray<StoredSuggestion>> OfAsync(
+        IEnumerable<(OrganisationId Organisation, string Role)> posts,
+        long after,
+        int count,
+        CancellationToken cancel
+    )
     {
         var found = new List<StoredSuggestion>();
-        await database.ReadAsync(cancel, [.. posts.Distinct().Select(post => new Query(Read.With(post.Organisation, post.Role, after, count), row => found.Add(Of(row))))]);
+        await database.ReadAsync(
+            cancel,
+            [
+                .. posts
+                    .Distinct()
+                    .Select(post => new Query(Read.With(post.Organisation, post.Role, after, count), row =>
+                        found.Add(Of(row))
+                    )),
+            ]
+        );
         return [.. found.OrderBy(one => one.Id).Take(count)];
     }
 
-    public async Task<int> CountAsync(IEnumerable<(OrganisationId Organisation, string Role)> posts, CancellationToken cancel)
+    public async Task<int> CountAsync(
+        IEnumerable<(OrganisationId Organisation, string Role)> posts,
+        CancellationToken cancel
+    )
     {
         var count = 0;
-        await database.ReadAsync(cancel, [.. posts.Distinct().Select(post => new Query(Count.With(post.Organisation, post.Role), row => count += (int)row.Long(0)))]);
+        await database.ReadAsync(
+            cancel,
+            [
+                .. posts
+                    .Distinct()
+                    .Select(post => new Query(Count.With(post.Organisation, post.Role), row =>
+                        count += (int)row.Long(0)
+                    )),
+            ]
+        );
         return count;
     }
 
@@ -73,24 +192,62 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     }
 
     /// <returns>false when somebody else has answered it meanwhile</returns>
-    public async Task<bool> DismissAsync(long id, Instant now, PersonId by, string why, CancellationToken cancel) => (await database.WriteAsync([Dismiss.With(id, now, by, why)], cancel))[0] == 1;
+    public async Task<bool> DismissAsync(long id, Instant now, PersonId by, string why, CancellationToken cancel) =>
+        (await database.WriteAsync([Dismiss.With(id, now, by, why)], cancel))[0] == 1;
 
-    private static StoredSuggestion Of(Row row) => new(row.Long(0), row.Text(1), row.PersonOrNull(2), row.Organisation(3), row.Organisation(4), row.Text(5), new(row.Text(6), row.TextOrNull(7)),
-        JsonSerializer.Deserialize<Occasion>(row.Text(8), CaseJson.Options)!, JsonElement.Parse(row.Text(9)), row.Day(10));
+    private static StoredSuggestion Of(Row row) =>
+        new(
+            row.Long(0),
+            row.Text(1),
+            row.PersonOrNull(2),
+            row.Organisation(3),
+            row.Organisation(4),
+            row.Text(5),
+            new(row.Text(6), row.TextOrNull(7)),
+            JsonSerializer.Deserialize<Occasion>(row.Text(8), CaseJson.Options)!,
+            JsonElement.Parse(row.Text(9)),
+            row.Day(10)
+        );
 
     /// <summary>The last record and the last row of members' histories: while both stay, nothing new can be suggested.</summary>
     public Task<(long Record, long MemberRow)> LastNotedAsync(bool withAbsences, CancellationToken cancel) =>
-        database.SingleAsync((withAbsences ? ReadLast : ReadLastBesideAbsences).With(), row => (row.Long(0), row.Long(1)), cancel);
+        database.SingleAsync(
+            (withAbsences ? ReadLast : ReadLastBesideAbsences).With(),
+            row => (row.Long(0), row.Long(1)),
+            cancel
+        );
 
     /// <summary>The records of one kind that stand for these people; who has none has an empty list.</summary>
-    public async Task<Dictionary<PersonId, List<RegisterRecord>>> RecordsAsync(string kind, IReadOnlyCollection<PersonId> people, CancellationToken cancel)
+    public async Task<Dictionary<PersonId, List<RegisterRecord>>> RecordsAsync(
+        string kind,
+        IReadOnlyCollection<PersonId> people,
+        CancellationToken cancel
+    )
     {
         var records = people.ToDictionary(person => person, _ => new List<RegisterRecord>());
-        await database.ReadAsync(cancel, new Query(ReadNoted.With(kind, people.Min(person => person.Value), people.Max(person => person.Value)), row =>
-            records.GetValueOrDefault(row.Person(0))?.Add(new(row.Long(1), kind, row.Day(2), row.DayOrNull(3), JsonElement.Parse(row.Text(4)), row.TextOrNull(5)))));
+        await database.ReadAsync(
+            cancel,
+            new Query(
+                ReadNoted.With(kind, people.Min(person => person.Value), people.Max(person => person.Value)),
+                row =>
+                    records
+                        .GetValueOrDefault(row.Person(0))
+                        ?.Add(
+                            new(
+                                row.Long(1),
+                                kind,
+                                row.Day(2),
+                                row.DayOrNull(3),
+                                JsonElement.Parse(row.Text(4)),
+                                row.TextOrNull(5)
+                            )
+                        )
+            )
+        );
         return records;
     }
 
     /// <summary>The key that the case gets when somebody opens it.</summary>
-    public byte[] KeyOf(Subject subject, Occasion occasion) => StepRows.SubjectKey(subject, occasion, settings.SubjectKey);
+    public byte[] KeyOf(Subject subject, Occasion occasion) =>
+        StepRows.SubjectKey(subject, occasion, settings.SubjectKey);
 }

@@ -15,21 +15,34 @@ public readonly record struct WorkItemKey(CaseId Case, int Item) : IParsable<Wor
     {
         result = default;
         var at = s?.LastIndexOf('-') ?? -1;
-        if (at <= 0 || !Guid.TryParse(s.AsSpan(0, at), out var id) || !int.TryParse(s.AsSpan(at + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var item)) return false;
+        if (
+            at <= 0
+            || !Guid.TryParse(s.AsSpan(0, at), out var id)
+            || !int.TryParse(s.AsSpan(at + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var item)
+        )
+            return false;
         result = new WorkItemKey(new CaseId(id), item);
         return true;
     }
 
     public static bool TryParse(string? text, out WorkItemKey key) => TryParse(text, null, out key);
 
-    public static WorkItemKey Parse(string s, IFormatProvider? provider) => TryParse(s, provider, out var key) ? key : throw new FormatException("A work item is written {case}-{number}.");
+    public static WorkItemKey Parse(string s, IFormatProvider? provider) =>
+        TryParse(s, provider, out var key) ? key : throw new FormatException("A work item is written {case}-{number}.");
 
     /// <summary>The same word as in an address.</summary>
     internal sealed class InJson : JsonConverter<WorkItemKey>
     {
-        public override WorkItemKey Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-            reader.TokenType == JsonTokenType.String && TryParse(reader.GetString(), out var key) ? key : throw new JsonException("A work item is written {case}-{number}.");
+        public override WorkItemKey Read(
+            ref Utf8JsonReader reader,
+            Type typeToConvert,
+            JsonSerializerOptions options
+        ) =>
+            reader.TokenType == JsonTokenType.String && TryParse(reader.GetString(), out var key)
+                ? key
+                : throw new JsonException("A work item is written {case}-{number}.");
 
-        public override void Write(Utf8JsonWriter writer, WorkItemKey value, JsonSerializerOptions options) => writer.WriteStringValue(value.ToString());
+        public override void Write(Utf8JsonWriter writer, WorkItemKey value, JsonSerializerOptions options) =>
+            writer.WriteStringValue(value.ToString());
     }
 }

@@ -5,47 +5,72 @@ namespace Procedures.Figures.Forms;
 /// <summary>Form 2: who was admitted in the period. What the register does not keep of people comes from the forms of their admissions; where one is missing nobody knows the sum.</summary>
 public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới kết nạp", "Members admitted"))
 {
-    private const string Of = Figure.Admitted, Again = Of + ".again", Union = Of + ".youth-union", Religion = Of + ".religion", Education = Of + ".education-",
-        Admitting = "grassroots.admitting", NotAdmitting = "grassroots.not-admitting";
+    private const string Of = Figure.Admitted,
+        Again = Of + ".again",
+        Union = Of + ".youth-union",
+        Religion = Of + ".religion",
+        Education = Of + ".education-",
+        Admitting = "grassroots.admitting",
+        NotAdmitting = "grassroots.not-admitting";
 
     private static readonly (string Id, Text Name)[] Schooling =
     [
-        ("none", new("Chưa học xong tiểu học", "Below primary")), ("primary", new("Tiểu học", "Primary")), ("lower-secondary", new("Trung học cơ sở", "Lower secondary")), ("upper-secondary", new("Trung học phổ thông", "Upper secondary")),
-        ("intermediate", new("Trung cấp", "Intermediate vocational")), ("college", new("Cao đẳng", "College")), ("university", new("Đại học", "University")), ("master", new("Thạc sĩ", "Master")), ("doctor", new("Tiến sĩ", "Doctor")),
+        ("none", new("Chưa học xong tiểu học", "Below primary")),
+        ("primary", new("Tiểu học", "Primary")),
+        ("lower-secondary", new("Trung học cơ sở", "Lower secondary")),
+        ("upper-secondary", new("Trung học phổ thông", "Upper secondary")),
+        ("intermediate", new("Trung cấp", "Intermediate vocational")),
+        ("college", new("Cao đẳng", "College")),
+        ("university", new("Đại học", "University")),
+        ("master", new("Thạc sĩ", "Master")),
+        ("doctor", new("Tiến sĩ", "Doctor")),
     ];
 
     public override IEnumerable<FormRow> Rows(FormLook look) =>
-    [
-        new(Of, new("Đảng viên mới kết nạp", "Members admitted")) { Mark = "I" },
-        new(Of + MemberLines.Women, new("Phụ nữ", "Women"), 1),
-        new(Of + MemberLines.Minority, new("Dân tộc thiểu số", "Ethnic minorities"), 1),
-        new(Religion, new("Có tôn giáo", "Of a religion"), 1),
-        new(Union, new("Đoàn viên Đoàn Thanh niên Cộng sản Hồ Chí Minh", "Members of the Youth Union"), 1),
-        new(Again, new("Kết nạp lại", "Admitted again"), 1),
-        .. MemberLines.OfAges(Of, look),
-        new(null, new("Trình độ học vấn", "Education")),
-        .. Schooling.Select(one => new FormRow(Education + one.Id, one.Name, 1)),
-        new(null, new("Nghề nghiệp", "Occupation")),
-        .. MembershipForm.Occupations(Of),
-        new(null, new("Tổ chức cơ sở đảng", "Grassroots organisations")) { Mark = "II" },
-        new(Admitting, new("Có kết nạp đảng viên", "That admitted members"), 1),
-        new(NotAdmitting, new("Chưa kết nạp được đảng viên", "That admitted nobody"), 1),
-    ];
+        [
+            new(Of, new("Đảng viên mới kết nạp", "Members admitted")) { Mark = "I" },
+            new(Of + MemberLines.Women, new("Phụ nữ", "Women"), 1),
+            new(Of + MemberLines.Minority, new("Dân tộc thiểu số", "Ethnic minorities"), 1),
+            new(Religion, new("Có tôn giáo", "Of a religion"), 1),
+            new(Union, new("Đoàn viên Đoàn Thanh niên Cộng sản Hồ Chí Minh", "Members of the Youth Union"), 1),
+            new(Again, new("Kết nạp lại", "Admitted again"), 1),
+            .. MemberLines.OfAges(Of, look),
+            new(null, new("Trình độ học vấn", "Education")),
+            .. Schooling.Select(one => new FormRow(Education + one.Id, one.Name, 1)),
+            new(null, new("Nghề nghiệp", "Occupation")),
+            .. MembershipForm.Occupations(Of),
+            new(null, new("Tổ chức cơ sở đảng", "Grassroots organisations")) { Mark = "II" },
+            new(Admitting, new("Có kết nạp đảng viên", "That admitted members"), 1),
+            new(NotAdmitting, new("Chưa kết nạp được đảng viên", "That admitted nobody"), 1),
+        ];
 
     internal override void Count(UnitFacts unit, FormTally tally)
     {
         var people = unit.Moves.AdmittedIn(unit.Unit);
         var known = unit.Knows(people.Count);
         MemberLines.Count(Of, [.. people.Select(one => one.Who)], unit, known, tally);
-        tally.Set(Figure.AdmittedDecided, unit.Moves.Of(unit.Unit, UnitMoves.Decided), unit.Knows(unit.Moves.Of(unit.Unit, UnitMoves.Decided)));
+        tally.Set(
+            Figure.AdmittedDecided,
+            unit.Moves.Of(unit.Unit, UnitMoves.Decided),
+            unit.Knows(unit.Moves.Of(unit.Unit, UnitMoves.Decided))
+        );
         tally.Leave(MembershipForm.Occupations(Of));
         tally.Set(Again, people.Count(one => one.Who.Readmitted), known);
 
         AdmittedPerson?[] asked = [.. people.Select(one => unit.Admissions.GetValueOrDefault(one.Person))];
-        tally.Set(Union, asked.Count(one => one?.YouthUnion == true), known && asked.All(one => one?.YouthUnion is not null));
-        tally.Set(Religion, asked.Count(one => one is { Religion.Length: > 0 }), known && asked.All(one => one?.Religion is not null));
+        tally.Set(
+            Union,
+            asked.Count(one => one?.YouthUnion == true),
+            known && asked.All(one => one?.YouthUnion is not null)
+        );
+        tally.Set(
+            Religion,
+            asked.Count(one => one is { Religion.Length: > 0 }),
+            known && asked.All(one => one?.Religion is not null)
+        );
         var schooled = known && asked.All(one => one?.Education is not null);
-        foreach (var (id, _) in Schooling) tally.Set(Education + id, asked.Count(one => one?.Education == id), schooled);
+        foreach (var (id, _) in Schooling)
+            tally.Set(Education + id, asked.Count(one => one?.Education == id), schooled);
 
         var grassroots = unit.Organisations.Count(one => OrganisationTypes.IsGrassroots(one.Type));
         tally.Set(Admitting, unit.GrassrootsAdmitting, known);

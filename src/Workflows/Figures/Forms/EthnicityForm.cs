@@ -3,20 +3,48 @@ using Procedures.Organisations;
 namespace Procedures.Figures.Forms;
 
 /// <summary>Form 4: members by ethnicity, with the women among them. Religion is kept of nobody.</summary>
-public sealed record EthnicityForm() : ReportForm(4, new("Đảng viên theo dân tộc, tôn giáo", "Members by ethnicity and religion"))
+public sealed record EthnicityForm()
+    : ReportForm(4, new("Đảng viên theo dân tộc, tôn giáo", "Members by ethnicity and religion"))
 {
-    internal static readonly FormRow OfReligion = new(Figure.Members + ".religion", new("Có tôn giáo", "Of a religion"), 1);
+    internal static readonly FormRow OfReligion = new(
+        Figure.Members + ".religion",
+        new("Có tôn giáo", "Of a religion"),
+        1
+    );
 
-    private const string Of = "ethnicity.", Women = "ethnicity-women.", Unsaid = "-";
+    private const string Of = "ethnicity.",
+        Women = "ethnicity-women.",
+        Unsaid = "-";
 
     public override IEnumerable<FormRow> Rows(FormLook look)
     {
         yield return new(Figure.Members, new("Tổng số đảng viên", "All members")) { Mark = "I" };
         yield return new(Figure.Members + MemberLines.Women, new("Trong đó: phụ nữ", "Of these: women"), 1);
         // the largest group of the country first, who has none noted last, the others as people look them up
-        foreach (var id in look.EndsOf(Of).OrderBy(id => id switch { "kinh" => 0, "other" => 2, Unsaid => 3, _ => 1 }).ThenBy(id => Ethnicities.NameOf(id), StringComparer.Ordinal))
+        foreach (
+            var id in look.EndsOf(Of)
+                .OrderBy(id =>
+                    id switch
+                    {
+                        "kinh" => 0,
+                        "other" => 2,
+                        Unsaid => 3,
+                        _ => 1,
+                    }
+                )
+                .ThenBy(id => Ethnicities.NameOf(id), StringComparer.Ordinal)
+        )
         {
-            yield return new(Of + id, id == Unsaid ? new("Chưa ghi dân tộc", "Not noted") : new(Ethnicities.NameOf(id), Ethnicities.NameOf(id, english: true)), 1) { IsRare = true };
+            yield return new(
+                Of + id,
+                id == Unsaid
+                    ? new("Chưa ghi dân tộc", "Not noted")
+                    : new(Ethnicities.NameOf(id), Ethnicities.NameOf(id, english: true)),
+                1
+            )
+            {
+                IsRare = true,
+            };
             yield return new(Women + id, new("Trong đó: phụ nữ", "Of these: women"), 2) { IsRare = true };
         }
         yield return new(null, new("Tôn giáo", "Religion")) { Mark = "II" };

@@ -7,7 +7,19 @@ public static class FigureSentences
 {
     private static readonly ImmutableArray<(string Name, ImmutableArray<string> Figures)> Parts =
     [
-        ("1. Tổ chức đảng", [Figure.Committees, Figure.Grassroots, Figure.Cells, Figure.VillageCommittees, Figure.VillageHeads, Figure.VillageSecretaries, Figure.VacantSeats, Figure.Congresses]),
+        (
+            "1. Tổ chức đảng",
+            [
+                Figure.Committees,
+                Figure.Grassroots,
+                Figure.Cells,
+                Figure.VillageCommittees,
+                Figure.VillageHeads,
+                Figure.VillageSecretaries,
+                Figure.VacantSeats,
+                Figure.Congresses,
+            ]
+        ),
         ("2. Đảng viên", [Figure.Members, Figure.Admitted, Figure.StruckOff, Figure.Disciplined]),
         ("3. Sinh hoạt", [Figure.Rhythm, Figure.Informed]),
         ("4. Kiến nghị của cơ sở", [Figure.Proposals]),
@@ -15,9 +27,20 @@ public static class FigureSentences
     ];
 
     /// <summary>By part of the report; a part of which nothing is known is left out.</summary>
-    public static IEnumerable<(string Name, ImmutableArray<string> Sentences)> Of(IReadOnlyCollection<FigureLine> lines) => Parts
-        .Select(part => (part.Name, Sentences: part.Figures.Select(figure => lines.FirstOrDefault(line => line.Figure.Id == figure)).Where(line => line is { Now: { IsKnown: true, Of: not 0 } }).Select(line => Of(line!)).ToImmutableArray()))
-        .Where(part => !part.Sentences.IsEmpty);
+    public static IEnumerable<(string Name, ImmutableArray<string> Sentences)> Of(
+        IReadOnlyCollection<FigureLine> lines
+    ) =>
+        Parts
+            .Select(part =>
+                (
+                    part.Name,
+                    Sentences: part.Figures.Select(figure => lines.FirstOrDefault(line => line.Figure.Id == figure))
+                        .Where(line => line is { Now: { IsKnown: true, Of: not 0 } })
+                        .Select(line => Of(line!))
+                        .ToImmutableArray()
+                )
+            )
+            .Where(part => !part.Sentences.IsEmpty);
 
     /// <summary>"Kết nạp đảng viên: 787, đạt 43,72 % chỉ tiêu năm (787/1.800); tăng 85 so với cùng kỳ năm trước." · "Chi bộ thôn có chi ủy: 1.465/1.576, đạt 92,95 %."</summary>
     public static string Of(FigureLine line)
@@ -26,7 +49,8 @@ public static class FigureSentences
         var count = (now.N, now.Percent) switch
         {
             (0, _) or (_, null) => now.Words.Vi,
-            ({ } n, var percent) when line.Figure.HasTarget => $"{FigureNumber.Written(n)}, đạt {percent} chỉ tiêu năm ({now.Words.Vi})",
+            ({ } n, var percent) when line.Figure.HasTarget =>
+                $"{FigureNumber.Written(n)}, đạt {percent} chỉ tiêu năm ({now.Words.Vi})",
             var (_, percent) => $"{now.Words.Vi}, đạt {percent}",
         };
         // two shares are not compared by their parts

@@ -9,33 +9,73 @@ namespace Procedures.Figures.Forms;
 /// <param name="Joined">the first day of each group but the first</param>
 public sealed record FormBands(ImmutableArray<int> Ages, ImmutableArray<DateOnly> Joined)
 {
-    private const string AgesRule = "figures.ages", JoinedRule = "figures.joined";
+    private const string AgesRule = "figures.ages",
+        JoinedRule = "figures.joined";
 
     /// <summary>As the rules of a day have them.</summary>
-    public static FormBands On(RuleBook rules, DateOnly day, string? province) => new(
-        [.. Items(rules, AgesRule, day, province).Select(item => int.Parse(item, NumberStyles.None, CultureInfo.InvariantCulture)).Order()],
-        [.. Items(rules, JoinedRule, day, province).Select(item => DateOnly.ParseExact(item, "yyyy-MM-dd", CultureInfo.InvariantCulture)).Order()]);
+    public static FormBands On(RuleBook rules, DateOnly day, string? province) =>
+        new(
+            [
+                .. Items(rules, AgesRule, day, province)
+                    .Select(item => int.Parse(item, NumberStyles.None, CultureInfo.InvariantCulture))
+                    .Order(),
+            ],
+            [
+                .. Items(rules, JoinedRule, day, province)
+                    .Select(item => DateOnly.ParseExact(item, "yyyy-MM-dd", CultureInfo.InvariantCulture))
+                    .Order(),
+            ]
+        );
 
-    private static ImmutableArray<string> Items(RuleBook rules, string id, DateOnly day, string? province) => rules.At(id, day, province).Content is ListRule list ? list.Items : [];
+    private static ImmutableArray<string> Items(RuleBook rules, string id, DateOnly day, string? province) =>
+        rules.At(id, day, province).Content is ListRule list ? list.Items : [];
 
     /// <summary>All groups of ages by the ends of their ids.</summary>
-    public IEnumerable<(string Id, Text Name)> AgeGroups => Ages.Select((first, at) => (AgeId(first), at + 1 < Ages.Length
-        ? new Text($"Từ {first} đến {Ages[at + 1] - 1} tuổi", $"{first} to {Ages[at + 1] - 1}") : new Text($"Trên {first - 1} tuổi", $"Over {first - 1}")));
+    public IEnumerable<(string Id, Text Name)> AgeGroups =>
+        Ages.Select(
+            (first, at) =>
+                (
+                    AgeId(first),
+                    at + 1 < Ages.Length
+                        ? new Text($"Từ {first} đến {Ages[at + 1] - 1} tuổi", $"{first} to {Ages[at + 1] - 1}")
+                        : new Text($"Trên {first - 1} tuổi", $"Over {first - 1}")
+                )
+        );
 
     /// <summary>All groups by the day of joining.</summary>
     public IEnumerable<(string Id, Text Name)> JoinedGroups =>
-    [
-        .. Joined.Take(1).Select(first => ("joined-before", new Text($"Vào Đảng trước {Written(first)}", $"Joined before {Written(first)}"))),
-        .. Joined.Select((first, at) => (JoinedId(first), at + 1 < Joined.Length
-            ? new Text($"Từ {Written(first)} đến {Written(Joined[at + 1].AddDays(-1))}", $"{Written(first)} to {Written(Joined[at + 1].AddDays(-1))}") : new Text($"Từ {Written(first)}", $"Since {Written(first)}"))),
-    ];
+        [
+            .. Joined
+                .Take(1)
+                .Select(first =>
+                    ("joined-before", new Text($"Vào Đảng trước {Written(first)}", $"Joined before {Written(first)}"))
+                ),
+            .. Joined.Select(
+                (first, at) =>
+                    (
+                        JoinedId(first),
+                        at + 1 < Joined.Length
+                            ? new Text(
+                                $"Từ {Written(first)} đến {Written(Joined[at + 1].AddDays(-1))}",
+                                $"{Written(first)} to {Written(Joined[at + 1].AddDays(-1))}"
+                            )
+                            : new Text($"Từ {Written(first)}", $"Since {Written(first)}")
+                    )
+            ),
+        ];
 
     /// <summary>The group of an age. Whoever is younger than the first group is in it all the same.</summary>
     public string GroupOf(int age) => AgeId(Ages.LastOrDefault(first => first <= age, Ages[0]));
 
-    public string GroupOf(DateOnly joined) => Joined.LastOrDefault(first => first <= joined) is var first && first == default ? "joined-before" : JoinedId(first);
+    public string GroupOf(DateOnly joined) =>
+        Joined.LastOrDefault(first => first <= joined) is var first && first == default
+            ? "joined-before"
+            : JoinedId(first);
 
     private static string AgeId(int first) => string.Create(CultureInfo.InvariantCulture, $"age-{first}");
-    private static string JoinedId(DateOnly first) => string.Create(CultureInfo.InvariantCulture, $"joined-{first:yyyy-MM-dd}");
+
+    private static string JoinedId(DateOnly first) =>
+        string.Create(CultureInfo.InvariantCulture, $"joined-{first:yyyy-MM-dd}");
+
     private static string Written(DateOnly day) => day.ToString("d-M-yyyy", CultureInfo.InvariantCulture);
 }

@@ -3,24 +3,41 @@ namespace Procedures.Figures.Forms;
 /// <summary>Lines that two forms ask of people: one of everybody who is a member, one of those who were admitted.</summary>
 internal static class MemberLines
 {
-    public const string Women = ".women", Minority = ".minority", Ages = ".ages";
+    public const string Women = ".women",
+        Minority = ".minority",
+        Ages = ".ages";
     private const string Kinh = "kinh";
 
     /// <param name="figure">of whom: "members", "admitted"</param>
     public static IEnumerable<FormRow> OfAges(string figure, FormLook look) =>
-    [
-        new(null, new("Tuổi đời", "Age")),
-        .. look.Bands.AgeGroups.Select(group => new FormRow($"{figure}.{group.Id}", group.Name, 1)),
-        .. look.Shown.Contains($"{figure}.age-unknown") ? [new FormRow($"{figure}.age-unknown", new("Chưa ghi ngày sinh", "Date of birth not noted"), 1) { IsRare = true }] : Array.Empty<FormRow>(),
-        new(figure + Ages, new("Tuổi bình quân", "Average age"), 1) { IsMean = true },
-    ];
+        [
+            new(null, new("Tuổi đời", "Age")),
+            .. look.Bands.AgeGroups.Select(group => new FormRow($"{figure}.{group.Id}", group.Name, 1)),
+            .. look.Shown.Contains($"{figure}.age-unknown")
+                ?
+                [
+                    new FormRow($"{figure}.age-unknown", new("Chưa ghi ngày sinh", "Date of birth not noted"), 1)
+                    {
+                        IsRare = true,
+                    },
+                ]
+                : Array.Empty<FormRow>(),
+            new(figure + Ages, new("Tuổi bình quân", "Average age"), 1) { IsMean = true },
+        ];
 
-    public static void Count(string figure, IReadOnlyCollection<CountedMember> people, UnitFacts unit, bool known, FormTally tally)
+    public static void Count(
+        string figure,
+        IReadOnlyCollection<CountedMember> people,
+        UnitFacts unit,
+        bool known,
+        FormTally tally
+    )
     {
         tally.Set(figure, people.Count, known);
         tally.Set(figure + Women, people.Count(one => one.Sex == "female"), known);
         tally.Set(figure + Minority, people.Count(IsOfMinority), known);
-        foreach (var (id, _) in unit.Bands.AgeGroups) tally.Set($"{figure}.{id}", 0, known);
+        foreach (var (id, _) in unit.Bands.AgeGroups)
+            tally.Set($"{figure}.{id}", 0, known);
         var (years, of) = (0L, 0L);
         foreach (var one in people)
         {

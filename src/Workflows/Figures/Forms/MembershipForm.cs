@@ -5,31 +5,40 @@ namespace Procedures.Figures.Forms;
 /// <summary>Form 3: what the members are like. Occupation, schooling and theory are kept nowhere: these lines wait for a person.</summary>
 public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng viên", "The members"))
 {
-    private const string Of = Figure.Members, Probationary = Of + ".probationary", Exempt = Of + ".exempt", Unsaid = Of + ".joined-unknown";
+    private const string Of = Figure.Members,
+        Probationary = Of + ".probationary",
+        Exempt = Of + ".exempt",
+        Unsaid = Of + ".joined-unknown";
 
     public override IEnumerable<FormRow> Rows(FormLook look) =>
-    [
-        new(Of, new("Tổng số đảng viên", "All members")) { Mark = "I" },
-        new(Of + MemberLines.Women, new("Phụ nữ", "Women"), 1),
-        new(Probationary, new("Đảng viên dự bị", "Probationers"), 1),
-        new(Of + MemberLines.Minority, new("Dân tộc thiểu số", "Ethnic minorities"), 1),
-        EthnicityForm.OfReligion,
-        new(Exempt, new("Được miễn công tác và sinh hoạt đảng", "Excused from work and Party life"), 1),
-        .. MemberLines.OfAges(Of, look),
-        new(null, new("Thời gian vào Đảng", "When they joined")),
-        .. look.Bands.JoinedGroups.Select(group => new FormRow($"{Of}.{group.Id}", group.Name, 1)),
-        .. look.Shown.Contains(Unsaid) ? [new FormRow(Unsaid, new("Chưa ghi ngày vào Đảng", "Day of joining not noted"), 1) { IsRare = true }] : Array.Empty<FormRow>(),
-        new(null, new("Nghề nghiệp", "Occupation")),
-        .. Occupations(Of),
-        new(null, new("Trình độ", "Schooling")),
-        .. Schooling,
-    ];
+        [
+            new(Of, new("Tổng số đảng viên", "All members")) { Mark = "I" },
+            new(Of + MemberLines.Women, new("Phụ nữ", "Women"), 1),
+            new(Probationary, new("Đảng viên dự bị", "Probationers"), 1),
+            new(Of + MemberLines.Minority, new("Dân tộc thiểu số", "Ethnic minorities"), 1),
+            EthnicityForm.OfReligion,
+            new(Exempt, new("Được miễn công tác và sinh hoạt đảng", "Excused from work and Party life"), 1),
+            .. MemberLines.OfAges(Of, look),
+            new(null, new("Thời gian vào Đảng", "When they joined")),
+            .. look.Bands.JoinedGroups.Select(group => new FormRow($"{Of}.{group.Id}", group.Name, 1)),
+            .. look.Shown.Contains(Unsaid)
+                ? [new FormRow(Unsaid, new("Chưa ghi ngày vào Đảng", "Day of joining not noted"), 1) { IsRare = true }]
+                : Array.Empty<FormRow>(),
+            new(null, new("Nghề nghiệp", "Occupation")),
+            .. Occupations(Of),
+            new(null, new("Trình độ", "Schooling")),
+            .. Schooling,
+        ];
 
     private static readonly FormRow[] Schooling =
     [
         new(Of + ".schooling-lower", new("Học vấn: trung học cơ sở trở xuống", "School: lower secondary or less"), 1),
         new(Of + ".schooling-upper", new("Học vấn: trung học phổ thông", "School: upper secondary"), 1),
-        new(Of + ".schooling-degree", new("Chuyên môn: cao đẳng, đại học trở lên", "Profession: college, university or more"), 1),
+        new(
+            Of + ".schooling-degree",
+            new("Chuyên môn: cao đẳng, đại học trở lên", "Profession: college, university or more"),
+            1
+        ),
         new(Of + ".theory-basic", new("Lý luận chính trị: sơ cấp", "Political theory: basic"), 1),
         new(Of + ".theory-middle", new("Lý luận chính trị: trung cấp", "Political theory: intermediate"), 1),
         new(Of + ".theory-high", new("Lý luận chính trị: cao cấp, cử nhân", "Political theory: advanced"), 1),
@@ -37,15 +46,15 @@ public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng v
 
     /// <summary>What people work as: nobody keeps it.</summary>
     internal static IEnumerable<FormRow> Occupations(string of) =>
-    [
-        new(of + ".work-official", new("Cán bộ, công chức, viên chức", "Officials and public employees"), 1),
-        new(of + ".work-forces", new("Quân đội, công an", "Army and police"), 1),
-        new(of + ".work-worker", new("Công nhân, người lao động trong doanh nghiệp", "Workers in enterprises"), 1),
-        new(of + ".work-farmer", new("Nông dân", "Farmers"), 1),
-        new(of + ".work-student", new("Học sinh, sinh viên", "Pupils and students"), 1),
-        new(of + ".work-retired", new("Hưu trí", "Retired"), 1),
-        new(of + ".work-other", new("Nghề nghiệp khác", "Other"), 1),
-    ];
+        [
+            new(of + ".work-official", new("Cán bộ, công chức, viên chức", "Officials and public employees"), 1),
+            new(of + ".work-forces", new("Quân đội, công an", "Army and police"), 1),
+            new(of + ".work-worker", new("Công nhân, người lao động trong doanh nghiệp", "Workers in enterprises"), 1),
+            new(of + ".work-farmer", new("Nông dân", "Farmers"), 1),
+            new(of + ".work-student", new("Học sinh, sinh viên", "Pupils and students"), 1),
+            new(of + ".work-retired", new("Hưu trí", "Retired"), 1),
+            new(of + ".work-other", new("Nghề nghiệp khác", "Other"), 1),
+        ];
 
     internal override void Count(UnitFacts unit, FormTally tally)
     {
@@ -53,7 +62,9 @@ public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng v
         tally.Leave([.. Occupations(Of), .. Schooling, EthnicityForm.OfReligion]);
         tally.Set(Probationary, unit.Members.Count(one => one.State == MemberStates.Probationary), unit.IsKnown);
         tally.Set(Exempt, unit.Members.Count(one => one.Exempt), unit.IsKnown);
-        foreach (var (id, _) in unit.Bands.JoinedGroups) tally.Set($"{Of}.{id}", 0, unit.IsKnown);
-        foreach (var one in unit.Members) tally.Add(one.JoinDate is { } joined ? $"{Of}.{unit.Bands.GroupOf(joined)}" : Unsaid, unit.IsKnown);
+        foreach (var (id, _) in unit.Bands.JoinedGroups)
+            tally.Set($"{Of}.{id}", 0, unit.IsKnown);
+        foreach (var one in unit.Members)
+            tally.Add(one.JoinDate is { } joined ? $"{Of}.{unit.Bands.GroupOf(joined)}" : Unsaid, unit.IsKnown);
     }
 }

@@ -5,56 +5,84 @@ namespace Procedures.Figures.Forms;
 /// <summary>Form 1: how many members there were, who came, who went, and how many there are. It has to add up.</summary>
 public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng viên", "Members who came and went"))
 {
-    public const string Opening = "members.opening", Increase = "members.increase", Decrease = "members.decrease";
+    public const string Opening = "members.opening",
+        Increase = "members.increase",
+        Decrease = "members.decrease";
+
     /// <summary>What was entered after the period before was locked, or came between two units that were locked on different days.</summary>
     public const string Adjusted = "members.adjusted";
 
-    private static readonly ImmutableArray<(string Figure, string Kind, Text Name)>
-        In =
+    private static readonly ImmutableArray<(string Figure, string Kind, Text Name)> In =
+
         [
             (Figure.Admitted, MemberMoves.Admitted, new("Kết nạp", "Admitted")),
             ("members.arrived", MemberMoves.Arrived, new("Chuyển đến từ tỉnh khác", "Came from other provinces")),
-            ("members.arrived-within", UnitMoves.ArrivedWithin, new("Chuyển đến từ đảng bộ khác trong tỉnh", "Came from other organisations of the province")),
+            (
+                "members.arrived-within",
+                UnitMoves.ArrivedWithin,
+                new("Chuyển đến từ đảng bộ khác trong tỉnh", "Came from other organisations of the province")
+            ),
             ("members.restored", MemberMoves.Restored, new("Khôi phục đảng tịch", "Restored")),
         ],
         Out =
+
         [
             ("members.deceased", MemberMoves.Deceased, new("Từ trần", "Deceased")),
             (Expelled, MemberMoves.Expelled, new("Khai trừ", "Expelled")),
             (Figure.StruckOff, MemberMoves.StruckOff, new("Xóa tên", "Struck off")),
             ("members.left", MemberMoves.Left, new("Xin ra khỏi Đảng", "Left")),
             ("members.departed", MemberMoves.Departed, new("Chuyển đi tỉnh khác", "Went to other provinces")),
-            ("members.departed-within", UnitMoves.DepartedWithin, new("Chuyển đi đảng bộ khác trong tỉnh", "Went to other organisations of the province")),
+            (
+                "members.departed-within",
+                UnitMoves.DepartedWithin,
+                new("Chuyển đi đảng bộ khác trong tỉnh", "Went to other organisations of the province")
+            ),
             (Others, MemberMoves.OffList, new("Lý do khác", "For other reasons")),
         ];
 
     public const string Expelled = "members.expelled";
-    private const string Others = "members.off-list", OfProbationers = Figure.StruckOff + ".probationary";
+    private const string Others = "members.off-list",
+        OfProbationers = Figure.StruckOff + ".probationary";
 
     /// <summary>What comes to the opening figure, and what goes from it.</summary>
-    public static readonly ImmutableArray<string> Increases = [.. In.Select(one => one.Figure)], Decreases = [.. Out.Select(one => one.Figure)];
+    public static readonly ImmutableArray<string> Increases = [.. In.Select(one => one.Figure)],
+        Decreases = [.. Out.Select(one => one.Figure)];
 
     /// <summary>Whether the sum of the members' coming and going is made of it.</summary>
-    public static bool IsPart(string figure) => figure == Opening || Increases.Contains(figure) || Decreases.Contains(figure);
+    public static bool IsPart(string figure) =>
+        figure == Opening || Increases.Contains(figure) || Decreases.Contains(figure);
 
     /// <summary>Whether it counts moves between organisations of the province, which are none for the one above both.</summary>
-    public static bool IsWithin(string figure) => In.Concat(Out).Any(one => one.Figure == figure && one.Kind is UnitMoves.ArrivedWithin or UnitMoves.DepartedWithin);
+    public static bool IsWithin(string figure) =>
+        In.Concat(Out)
+            .Any(one => one.Figure == figure && one.Kind is UnitMoves.ArrivedWithin or UnitMoves.DepartedWithin);
 
     public override IEnumerable<FormRow> Rows(FormLook look) =>
-    [
-        new(Opening, new("Đảng viên đầu kỳ", "Members when the period began")) { Mark = "A" },
-        new(Increase, new("Tăng trong kỳ", "Came in the period")) { Mark = "B", Sum = Increases },
-        .. In.Select((one, at) => new FormRow(one.Figure, one.Name, 1) { Mark = $"{at + 1}" }),
-        new(Decrease, new("Giảm trong kỳ", "Went in the period")) { Mark = "C", Sum = Decreases },
-        .. Out.Where(one => one.Figure != Others || look.Shown.Contains(Others)).SelectMany((one, at) => One(one.Figure, one.Name, at)),
-        .. look.Shown.Contains(Adjusted) ? [new FormRow(Adjusted, new("Điều chỉnh: ghi sau khi đã chốt", "Adjusted: entered after a lock")) { Mark = "±", IsRare = true }] : Array.Empty<FormRow>(),
-        new(Figure.Members, new("Đảng viên cuối kỳ", "Members at its end")) { Mark = "D" },
-    ];
+        [
+            new(Opening, new("Đảng viên đầu kỳ", "Members when the period began")) { Mark = "A" },
+            new(Increase, new("Tăng trong kỳ", "Came in the period")) { Mark = "B", Sum = Increases },
+            .. In.Select((one, at) => new FormRow(one.Figure, one.Name, 1) { Mark = $"{at + 1}" }),
+            new(Decrease, new("Giảm trong kỳ", "Went in the period")) { Mark = "C", Sum = Decreases },
+            .. Out.Where(one => one.Figure != Others || look.Shown.Contains(Others))
+                .SelectMany((one, at) => One(one.Figure, one.Name, at)),
+            .. look.Shown.Contains(Adjusted)
+                ?
+                [
+                    new FormRow(Adjusted, new("Điều chỉnh: ghi sau khi đã chốt", "Adjusted: entered after a lock"))
+                    {
+                        Mark = "±",
+                        IsRare = true,
+                    },
+                ]
+                : Array.Empty<FormRow>(),
+            new(Figure.Members, new("Đảng viên cuối kỳ", "Members at its end")) { Mark = "D" },
+        ];
 
     private static IEnumerable<FormRow> One(string figure, Text name, int at)
     {
         yield return new(figure, name, 1) { Mark = $"{at + 1}", IsRare = figure == Others };
-        if (figure == Figure.StruckOff) yield return new(OfProbationers, new("Trong đó: đảng viên dự bị", "Of these: probationers"), 2);
+        if (figure == Figure.StruckOff)
+            yield return new(OfProbationers, new("Trong đó: đảng viên dự bị", "Of these: probationers"), 2);
     }
 
     internal override void Count(UnitFacts unit, FormTally tally)
@@ -62,14 +90,17 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
         tally.Set(Opening, unit.Opening, unit.IsOpeningKnown);
         foreach (var (figure, kind, _) in In.Concat(Out))
         {
-            var count = unit.Moves.Of(unit.Unit, kind) + kind switch
-            {
-                MemberMoves.StruckOff => unit.Moves.Of(unit.Unit, MemberMoves.StruckOffProbationary),
-                MemberMoves.OffList => unit.Moves.Of(unit.Unit, MemberMoves.AdmissionCancelled),
-                _ => 0,
-            };
+            var count =
+                unit.Moves.Of(unit.Unit, kind)
+                + kind switch
+                {
+                    MemberMoves.StruckOff => unit.Moves.Of(unit.Unit, MemberMoves.StruckOffProbationary),
+                    MemberMoves.OffList => unit.Moves.Of(unit.Unit, MemberMoves.AdmissionCancelled),
+                    _ => 0,
+                };
             // a line for what hardly ever happens stands there only when it has
-            if (figure != Others || count > 0) tally.Set(figure, count, unit.Knows(count));
+            if (figure != Others || count > 0)
+                tally.Set(figure, count, unit.Knows(count));
         }
         var probationers = unit.Moves.Of(unit.Unit, MemberMoves.StruckOffProbationary);
         tally.Set(OfProbationers, probationers, unit.Knows(probationers));

@@ -11,12 +11,19 @@ public readonly record struct NotedFigure(OrganisationId Place, string Figure, l
 
 /// <summary>What a period's forms are counted from.</summary>
 /// <param name="On">the day of everything that there is: the period's last, or today while it runs</param>
-public sealed record PeriodFacts(FigurePeriod Period, DateOnly On, MemberBook Members, OrganisationDirectory Tree, FormBands Bands)
+public sealed record PeriodFacts(
+    FigurePeriod Period,
+    DateOnly On,
+    MemberBook Members,
+    OrganisationDirectory Tree,
+    FormBands Bands
+)
 {
     /// <summary>That a rating of the reported year may end with, the best first.</summary>
     public ImmutableArray<(string Id, Text Name)> Grades { get; init; } = [];
     public ImmutableArray<NotedFigure> Noted { get; init; } = [];
-    public IReadOnlyDictionary<PersonId, AdmittedPerson> Admissions { get; init; } = FrozenDictionary<PersonId, AdmittedPerson>.Empty;
+    public IReadOnlyDictionary<PersonId, AdmittedPerson> Admissions { get; init; } =
+        FrozenDictionary<PersonId, AdmittedPerson>.Empty;
 }
 
 /// <summary>A period as the register knows it today, ready to be counted for any organisation of the province: everybody was looked at once.</summary>
@@ -46,29 +53,55 @@ public sealed class PeriodBook
     /// <summary>Every figure of every form for an organisation and all below it.</summary>
     public IReadOnlyDictionary<string, CountedFigure> Of(OrganisationId unit)
     {
-        if (counted.TryGetValue(unit, out var known)) return known;
+        if (counted.TryGetValue(unit, out var known))
+            return known;
         var tree = facts.Tree;
-        OrganisationId[] within = [.. tree.WithinAt(unit, facts.On)], opened = [.. tree.WithinAt(unit, facts.Period.First.AddDays(-1))];
-        var looked = new UnitFacts(unit, facts.Period, facts.On, facts.Bands, [.. facts.Grades.Select(grade => grade.Id)])
+        OrganisationId[] within = [.. tree.WithinAt(unit, facts.On)],
+            opened = [.. tree.WithinAt(unit, facts.Period.First.AddDays(-1))];
+        var looked = new UnitFacts(
+            unit,
+            facts.Period,
+            facts.On,
+            facts.Bands,
+            [.. facts.Grades.Select(grade => grade.Id)]
+        )
         {
-            Members = [.. within.SelectMany(one => members[one])], Opening = opened.Sum(one => before.GetValueOrDefault(one)), Begins = facts.Members.Begins(within.Union(opened)), Moves = moves,
-            Organisations = [.. within.Select(tree.Get).Where(one => one.Exists(facts.On)).Select(one => (one, tree.TypeAt(one.Id, facts.On), TreeCounts.KindOf(one, tree, facts.On)))],
+            Members = [.. within.SelectMany(one => members[one])],
+            Opening = opened.Sum(one => before.GetValueOrDefault(one)),
+            Begins = facts.Members.Begins(within.Union(opened)),
+            Moves = moves,
+            Organisations =
+            [
+                .. within
+                    .Select(tree.Get)
+                    .Where(one => one.Exists(facts.On))
+                    .Select(one => (one, tree.TypeAt(one.Id, facts.On), TreeCounts.KindOf(one, tree, facts.On))),
+            ],
             GrassrootsAdmitting = moves.AdmittedIn(unit).Select(GrassrootsOf).Distinct().Count(),
-            Noted = within.SelectMany(one => noted[one]).GroupBy(one => one.Figure).ToFrozenDictionary(same => same.Key, same => same.Sum(one => one.Count)), Admissions = facts.Admissions,
+            Noted = within
+                .SelectMany(one => noted[one])
+                .GroupBy(one => one.Figure)
+                .ToFrozenDictionary(same => same.Key, same => same.Sum(one => one.Count)),
+            Admissions = facts.Admissions,
         };
         var tally = new FormTally();
-        foreach (var form in ReportForm.All) form.Count(looked, tally);
+        foreach (var form in ReportForm.All)
+            form.Count(looked, tally);
         return counted[unit] = tally.Done();
     }
 
     /// <summary>How many more there are known to be than were counted once.</summary>
-    public long? Since(OrganisationId unit, string figure, FigureNumber reported) => Of(unit).TryGetValue(figure, out var now) && now.IsKnown ? now.N - reported.N : null;
+    public long? Since(OrganisationId unit, string figure, FigureNumber reported) =>
+        Of(unit).TryGetValue(figure, out var now) && now.IsKnown ? now.N - reported.N : null;
 
     /// <summary>How many each cell had when the period began: the day before, or on a first list of the first day itself.</summary>
     private Dictionary<OrganisationId, int> Opening()
     {
         var first = facts.Period.First;
-        var listed = facts.Members.On(first).Where(one => one.From == first && one.JoinDate != first && BeginsOn(one.Cell, first)).ToDictionary(one => one.Person, one => one.Cell);
+        var listed = facts
+            .Members.On(first)
+            .Where(one => one.From == first && one.JoinDate != first && BeginsOn(one.Cell, first))
+            .ToDictionary(one => one.Person, one => one.Cell);
         var counts = new Dictionary<OrganisationId, int>();
         foreach (var one in facts.Members.On(first.AddDays(-1)))
         {
@@ -76,12 +109,17 @@ public sealed class PeriodBook
             listed.Remove(one.Person);
             counts[one.Cell] = counts.GetValueOrDefault(one.Cell) + 1;
         }
-        foreach (var cell in listed.Values) counts[cell] = counts.GetValueOrDefault(cell) + 1;
+        foreach (var cell in listed.Values)
+            counts[cell] = counts.GetValueOrDefault(cell) + 1;
         return counts;
     }
 
-    private bool BeginsOn(OrganisationId cell, DateOnly day) => begins.TryGetValue(cell, out var known) ? known == day : (begins[cell] = facts.Members.Begins([cell])) == day;
+    private bool BeginsOn(OrganisationId cell, DateOnly day) =>
+        begins.TryGetValue(cell, out var known) ? known == day : (begins[cell] = facts.Members.Begins([cell])) == day;
 
     private OrganisationId GrassrootsOf(MemberMove move) =>
-        facts.Tree.AncestorsAt(move.Cell, move.Day).Prepend(move.Cell).FirstOrDefault(one => OrganisationTypes.IsGrassroots(facts.Tree.TypeAt(one, move.Day)), move.Cell);
+        facts
+            .Tree.AncestorsAt(move.Cell, move.Day)
+            .Prepend(move.Cell)
+            .FirstOrDefault(one => OrganisationTypes.IsGrassroots(facts.Tree.TypeAt(one, move.Day)), move.Cell);
 }

@@ -6,35 +6,72 @@ namespace Procedures.Figures.Forms;
 /// <summary>Form 7: awards, badges, cards. Whoever moved stands in form 1.</summary>
 public sealed record ServiceForm() : ReportForm(7, new("Nghiệp vụ công tác đảng viên", "Awards, badges and cards"))
 {
-    private const string Award = "award-", Badges = "badges", Cards = "cards";
+    private const string Award = "award-",
+        Badges = "badges",
+        Cards = "cards";
 
-    private static readonly ImmutableArray<(string Id, Text Name)> Forms = [("certificate", new("Giấy khen", "Certificates")), ("diploma", new("Bằng khen", "Diplomas"))],
-        Objects = [("organisation", new("Khen thưởng tổ chức đảng", "Awards of organisations")), ("member", new("Khen thưởng đảng viên", "Awards of members"))];
+    private static readonly ImmutableArray<(string Id, Text Name)> Forms =
+        [("certificate", new("Giấy khen", "Certificates")), ("diploma", new("Bằng khen", "Diplomas"))],
+        Objects =
 
-    public static string AwardOf(bool organisation, string form) => $"{Award}{(organisation ? "organisation" : "member")}.{form}";
+        [
+            ("organisation", new("Khen thưởng tổ chức đảng", "Awards of organisations")),
+            ("member", new("Khen thưởng đảng viên", "Awards of members")),
+        ];
+
+    public static string AwardOf(bool organisation, string form) =>
+        $"{Award}{(organisation ? "organisation" : "member")}.{form}";
+
     public static string BadgeOf(int years) => string.Create(CultureInfo.InvariantCulture, $"{Badges}.{years}");
+
     public static string CardsOf(bool again) => again ? Cards + ".again" : Cards + ".first";
 
     public override IEnumerable<FormRow> Rows(FormLook look)
     {
         foreach (var (at, (awarded, name)) in Objects.Index())
         {
-            yield return new(Award + awarded, name) { Mark = $"{at + 1}", Sum = [.. Forms.Select(form => $"{Award}{awarded}.{form.Id}")] };
-            foreach (var (form, called) in Forms) yield return new($"{Award}{awarded}.{form}", called, 1);
+            yield return new(Award + awarded, name)
+            {
+                Mark = $"{at + 1}",
+                Sum = [.. Forms.Select(form => $"{Award}{awarded}.{form.Id}")],
+            };
+            foreach (var (form, called) in Forms)
+                yield return new($"{Award}{awarded}.{form}", called, 1);
         }
         yield return new(Badges, new("Tặng Huy hiệu Đảng", "Party badges")) { Mark = "3" };
-        foreach (var years in look.EndsOf(Badges + ".").OrderBy(years => years.Length).ThenBy(years => years, StringComparer.Ordinal)) yield return new($"{Badges}.{years}", new($"Huy hiệu {years} năm tuổi Đảng", $"{years} years"), 1) { IsRare = true };
-        yield return new(Cards, new("Phát thẻ đảng viên", "Member cards")) { Mark = "4", Sum = [CardsOf(false), CardsOf(true)] };
+        foreach (
+            var years in look.EndsOf(Badges + ".")
+                .OrderBy(years => years.Length)
+                .ThenBy(years => years, StringComparer.Ordinal)
+        )
+            yield return new($"{Badges}.{years}", new($"Huy hiệu {years} năm tuổi Đảng", $"{years} years"), 1)
+            {
+                IsRare = true,
+            };
+        yield return new(Cards, new("Phát thẻ đảng viên", "Member cards"))
+        {
+            Mark = "4",
+            Sum = [CardsOf(false), CardsOf(true)],
+        };
         yield return new(CardsOf(false), new("Phát lần đầu", "First ones"), 1);
         yield return new(CardsOf(true), new("Cấp lại, đổi thẻ", "Replaced"), 1);
     }
 
     internal override void Count(UnitFacts unit, FormTally tally)
     {
-        foreach (var figure in Objects.SelectMany(one => Forms.Select(form => $"{Award}{one.Id}.{form.Id}")).Concat([CardsOf(false), CardsOf(true)])) Set(figure, unit.Noted.GetValueOrDefault(figure));
-        Set(Badges, unit.Noted.Where(one => one.Key.StartsWith(Badges + ".", StringComparison.Ordinal)).Sum(one => one.Value));
+        foreach (
+            var figure in Objects
+                .SelectMany(one => Forms.Select(form => $"{Award}{one.Id}.{form.Id}"))
+                .Concat([CardsOf(false), CardsOf(true)])
+        )
+            Set(figure, unit.Noted.GetValueOrDefault(figure));
+        Set(
+            Badges,
+            unit.Noted.Where(one => one.Key.StartsWith(Badges + ".", StringComparison.Ordinal)).Sum(one => one.Value)
+        );
         foreach (var (figure, count) in unit.Noted)
-            if (figure.StartsWith(Badges + ".", StringComparison.Ordinal)) Set(figure, count);
+            if (figure.StartsWith(Badges + ".", StringComparison.Ordinal))
+                Set(figure, count);
 
         void Set(string figure, long count) => tally.Set(figure, count, unit.Knows(count));
     }

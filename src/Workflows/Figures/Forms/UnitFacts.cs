@@ -21,12 +21,14 @@ internal sealed class FormTally
     public void Set(string figure, long n, bool known, long? of = null) => figures[figure] = new(n, of, known);
 
     /// <summary>One more of what has a line only where there is somebody.</summary>
-    public void Add(string figure, bool known, long n = 1) => figures[figure] = new(figures.GetValueOrDefault(figure).N + n, null, known);
+    public void Add(string figure, bool known, long n = 1) =>
+        figures[figure] = new(figures.GetValueOrDefault(figure).N + n, null, known);
 
     /// <summary>Lines that no register fills: they wait for a person.</summary>
     public void Leave(IEnumerable<FormRow> rows)
     {
-        foreach (var row in rows) figures[row.Figure!] = default;
+        foreach (var row in rows)
+            figures[row.Figure!] = default;
     }
 
     public IReadOnlyDictionary<string, CountedFigure> Done() => figures;
@@ -35,26 +37,39 @@ internal sealed class FormTally
 /// <summary>What the register says of a unit, with all below it, over a period.</summary>
 /// <param name="On">the day of everything that there is: the period's last, or today while it runs</param>
 /// <param name="Grades">that a rating may end with</param>
-internal sealed record UnitFacts(OrganisationId Unit, FigurePeriod Period, DateOnly On, FormBands Bands, ImmutableArray<string> Grades)
+internal sealed record UnitFacts(
+    OrganisationId Unit,
+    FigurePeriod Period,
+    DateOnly On,
+    FormBands Bands,
+    ImmutableArray<string> Grades
+)
 {
     /// <summary>Everybody who is counted there on the day.</summary>
     public required IReadOnlyList<CountedMember> Members { get; init; }
+
     /// <summary>How many there were when the period began.</summary>
     public required long Opening { get; init; }
+
     /// <summary>From which day on the register has its members; null: it has none.</summary>
     public required DateOnly? Begins { get; init; }
     public required UnitMoves Moves { get; init; }
+
     /// <summary>Organisations on the day, itself among them, each with its type and the kind of place.</summary>
     public required IReadOnlyList<(Organisation One, string Type, string Kind)> Organisations { get; init; }
+
     /// <summary>Where members were admitted: the grassroots organisations of their cells on that day.</summary>
     public required int GrassrootsAdmitting { get; init; }
+
     /// <summary>Ratings, awards, badges and cards of the period, by figure.</summary>
     public required IReadOnlyDictionary<string, long> Noted { get; init; }
+
     /// <summary>What the cases of those who were admitted say of them.</summary>
     public required IReadOnlyDictionary<PersonId, AdmittedPerson> Admissions { get; init; }
 
     /// <summary>Whether it is known how many there were on the last day.</summary>
     public bool IsKnown => Begins <= On;
+
     /// <summary>Whether it is known how many there were when the period began.</summary>
     public bool IsOpeningKnown => Begins <= Period.First;
 

@@ -10,7 +10,8 @@ namespace Procedures.Figures.Forms;
 public sealed class UnitMoves
 {
     /// <summary>From, and to, another organisation of the province.</summary>
-    public const string ArrivedWithin = "arrived-within", DepartedWithin = "departed-within";
+    public const string ArrivedWithin = "arrived-within",
+        DepartedWithin = "departed-within";
 
     /// <summary>Whose admission was decided, whenever the ceremony was.</summary>
     public const string Decided = "decided";
@@ -26,22 +27,33 @@ public sealed class UnitMoves
         var ways = new Dictionary<(OrganisationId, DateOnly), OrganisationId[]>();
         foreach (var move in members.Moves(period))
         {
-            if (move.Kind == MemberMoves.Moved) moves.Move(Way(move.From), Way(move.To), 1);
+            if (move.Kind == MemberMoves.Moved)
+                moves.Move(Way(move.From), Way(move.To), 1);
             else
                 foreach (var unit in Way(move.Cell))
                 {
                     moves.Add(unit, move.Kind, 1);
-                    if (move.Kind == MemberMoves.Admitted) moves.AdmittedTo(unit).Add(move);
+                    if (move.Kind == MemberMoves.Admitted)
+                        moves.AdmittedTo(unit).Add(move);
                 }
 
-            OrganisationId[] Way(OrganisationId? cell) => cell is not { } at ? [] : ways.TryGetValue((at, move.Day), out var known) ? known : ways[(at, move.Day)] = WayUp(directory, at, move.Day);
+            OrganisationId[] Way(OrganisationId? cell) =>
+                cell is not { } at ? []
+                : ways.TryGetValue((at, move.Day), out var known) ? known
+                : ways[(at, move.Day)] = WayUp(directory, at, move.Day);
         }
         foreach (var (who, day) in members.Decided(period))
-            foreach (var unit in WayUp(directory, who.Cell, day)) moves.Add(unit, Decided, 1);
+        foreach (var unit in WayUp(directory, who.Cell, day))
+            moves.Add(unit, Decided, 1);
         // what hung elsewhere the day before has brought everybody whom it had then
-        foreach (var day in directory.All.SelectMany(one => one.Parents.Select(row => row.From).Order().Skip(1)).Where(period.Covers).Distinct())
-            foreach (var (cell, count) in members.On(day.AddDays(-1)).CountBy(one => one.Cell))
-                moves.Move(WayUp(directory, cell, day.AddDays(-1)), WayUp(directory, cell, day), count);
+        foreach (
+            var day in directory
+                .All.SelectMany(one => one.Parents.Select(row => row.From).Order().Skip(1))
+                .Where(period.Covers)
+                .Distinct()
+        )
+        foreach (var (cell, count) in members.On(day.AddDays(-1)).CountBy(one => one.Cell))
+            moves.Move(WayUp(directory, cell, day.AddDays(-1)), WayUp(directory, cell, day), count);
         return moves;
     }
 
@@ -50,16 +62,21 @@ public sealed class UnitMoves
     /// <summary>Everybody who was admitted there, also who is no longer a member.</summary>
     public IReadOnlyList<MemberMove> AdmittedIn(OrganisationId unit) => admitted.GetValueOrDefault(unit) ?? [];
 
-    private static OrganisationId[] WayUp(OrganisationDirectory directory, OrganisationId cell, DateOnly day) => directory.Find(cell) is null ? [] : [cell, .. directory.AncestorsAt(cell, day)];
+    private static OrganisationId[] WayUp(OrganisationDirectory directory, OrganisationId cell, DateOnly day) =>
+        directory.Find(cell) is null ? [] : [cell, .. directory.AncestorsAt(cell, day)];
 
     private void Move(OrganisationId[] from, OrganisationId[] to, long count)
     {
-        if (from.AsSpan().SequenceEqual(to)) return;
-        foreach (var unit in from.Except(to)) Add(unit, DepartedWithin, count);
-        foreach (var unit in to.Except(from)) Add(unit, ArrivedWithin, count);
+        if (from.AsSpan().SequenceEqual(to))
+            return;
+        foreach (var unit in from.Except(to))
+            Add(unit, DepartedWithin, count);
+        foreach (var unit in to.Except(from))
+            Add(unit, ArrivedWithin, count);
     }
 
     private void Add(OrganisationId unit, string kind, long count) => counts[(unit, kind)] = Of(unit, kind) + count;
 
-    private List<MemberMove> AdmittedTo(OrganisationId unit) => admitted.TryGetValue(unit, out var known) ? known : admitted[unit] = [];
+    private List<MemberMove> AdmittedTo(OrganisationId unit) =>
+        admitted.TryGetValue(unit, out var known) ? known : admitted[unit] = [];
 }

@@ -6,7 +6,10 @@ namespace Procedures.Figures.Locks;
 
 /// <summary>What comes of the wish to lock the figures of a period.</summary>
 /// <param name="Units">who is locked, from below upwards, with the figures that stay</param>
-public sealed record LockDecision(Refusal? Refusal, ImmutableArray<(OrganisationId Unit, IReadOnlyDictionary<string, FigureNumber> Figures)> Units);
+public sealed record LockDecision(
+    Refusal? Refusal,
+    ImmutableArray<(OrganisationId Unit, IReadOnlyDictionary<string, FigureNumber> Figures)> Units
+);
 
 /// <summary>Figures are locked from below upwards, once their period is over and the members of it add up.</summary>
 public static class FigureLocking
@@ -15,19 +18,45 @@ public static class FigureLocking
     public static LockDecision Decide(ReportBook book, OrganisationId unit, bool forThoseBelow, DateOnly today)
     {
         var (tree, period) = (book.Register.Tree, book.Register.Period);
-        if (today <= period.Last) return No(new("period-runs", $"Kỳ này đến hết ngày {period.Last:dd/MM/yyyy} mới chốt được.", $"This period can be locked after {period.Last:dd/MM/yyyy}."));
-        if (!ReportingUnits.Reports(unit, tree, period.Last)) return No(new("does-not-report", $"{tree.NameOf(unit)} không lập biểu riêng của kỳ này.", $"{tree.NameOf(unit, true)} has no forms of its own for this period."));
-        if (book.IsLocked(unit)) return No(new("locked", "Số liệu kỳ này đã chốt.", "The figures of this period are locked already."));
+        if (today <= period.Last)
+            return No(
+                new(
+                    "period-runs",
+                    $"Kỳ này đến hết ngày {period.Last:dd/MM/yyyy} mới chốt được.",
+                    $"This period can be locked after {period.Last:dd/MM/yyyy}."
+                )
+            );
+        if (!ReportingUnits.Reports(unit, tree, period.Last))
+            return No(
+                new(
+                    "does-not-report",
+                    $"{tree.NameOf(unit)} không lập biểu riêng của kỳ này.",
+                    $"{tree.NameOf(unit, true)} has no forms of its own for this period."
+                )
+            );
+        if (book.IsLocked(unit))
+            return No(new("locked", "Số liệu kỳ này đã chốt.", "The figures of this period are locked already."));
         OrganisationId[] open = [.. OpenBelow(book, unit)];
         if (open.Length > 0 && !forThoseBelow)
         {
             var direct = book.Below(unit).ToArray();
             var (left, all) = (direct.Count(one => !book.IsLocked(one)), direct.Length);
-            return No(Refusal.At("below", "open-below", new(
-                $"Còn {left}/{all} đơn vị cấp dưới chưa chốt. Chờ các đơn vị này, hoặc chọn chốt thay.", $"{left} of {all} organisations below have not locked. Wait for them, or lock for them.")));
+            return No(
+                Refusal.At(
+                    "below",
+                    "open-below",
+                    new(
+                        $"Còn {left}/{all} đơn vị cấp dưới chưa chốt. Chờ các đơn vị này, hoặc chọn chốt thay.",
+                        $"{left} of {all} organisations below have not locked. Wait for them, or lock for them."
+                    )
+                )
+            );
         }
         foreach (var one in open.Append(unit))
-            if (FaultOf(book, one) is { } fault) return No(new("does-not-add-up", $"{tree.NameOf(one)}: {fault.Vi}", $"{tree.NameOf(one, true)}: {fault.En}"));
+            if (FaultOf(book, one) is { } fault)
+                return No(
+                    new("does-not-add-up", $"{tree.NameOf(one)}: {fault.Vi}", $"{tree.NameOf(one, true)}: {fault.En}")
+                );
         return new(null, [.. open.Append(unit).Select(one => (one, book.Of(one)))]);
     }
 
@@ -39,7 +68,8 @@ public static class FigureLocking
     public static Text? FaultOf(ReportBook book, OrganisationId unit)
     {
         var figures = book.Of(unit);
-        if (!figures.GetValueOrDefault(Figure.Members).IsKnown) return new("chưa có danh sách đảng viên của kỳ này.", "there is no list of members for this period.");
+        if (!figures.GetValueOrDefault(Figure.Members).IsKnown)
+            return new("chưa có danh sách đảng viên của kỳ này.", "there is no list of members for this period.");
         var balance = MovementBalance.Of(figures);
         return balance.Off == 0 ? null : balance.Words;
     }

@@ -14,9 +14,19 @@ public sealed record MovementBalance(long? Opening, long Increase, long Decrease
     {
         get
         {
-            if (Opening is not { } opening) return new("Chưa có số đảng viên đầu kỳ.", "Nobody knows how many members there were when the period began.");
-            var sum = $"{Written(opening)} + {Written(Increase)} − {Written(Decrease)} = {Written(opening + Increase - Decrease)}";
-            return Off == 0 ? new(sum) : new($"{sum}; danh sách có {Written(Members)}: lệch {Written(Math.Abs(Off!.Value))}", $"{sum}; the list has {Written(Members)}: {Written(Math.Abs(Off.Value))} off");
+            if (Opening is not { } opening)
+                return new(
+                    "Chưa có số đảng viên đầu kỳ.",
+                    "Nobody knows how many members there were when the period began."
+                );
+            var sum =
+                $"{Written(opening)} + {Written(Increase)} − {Written(Decrease)} = {Written(opening + Increase - Decrease)}";
+            return Off == 0
+                ? new(sum)
+                : new(
+                    $"{sum}; danh sách có {Written(Members)}: lệch {Written(Math.Abs(Off!.Value))}",
+                    $"{sum}; the list has {Written(Members)}: {Written(Math.Abs(Off.Value))} off"
+                );
         }
     }
 
@@ -24,7 +34,12 @@ public sealed record MovementBalance(long? Opening, long Increase, long Decrease
     public static MovementBalance Of(IReadOnlyDictionary<string, FigureNumber> figures)
     {
         var adjusted = figures.GetValueOrDefault(MovementForm.Adjusted).N ?? 0;
-        return new(figures.GetValueOrDefault(MovementForm.Opening).N, MovementForm.Increases.Sum(Count) + Math.Max(0, adjusted), MovementForm.Decreases.Sum(Count) + Math.Max(0, -adjusted), Count(Figure.Members));
+        return new(
+            figures.GetValueOrDefault(MovementForm.Opening).N,
+            MovementForm.Increases.Sum(Count) + Math.Max(0, adjusted),
+            MovementForm.Decreases.Sum(Count) + Math.Max(0, -adjusted),
+            Count(Figure.Members)
+        );
 
         long Count(string figure) => figures.GetValueOrDefault(figure).N ?? 0;
     }

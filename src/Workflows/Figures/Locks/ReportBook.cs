@@ -10,10 +10,16 @@ namespace Procedures.Figures.Locks;
 /// <param name="Typed">numbers that nobody can count, by organisation</param>
 /// <param name="Closed">with how many members each has closed the period before</param>
 public sealed record ReportedFacts(
-    IReadOnlyDictionary<OrganisationId, IReadOnlyDictionary<string, FigureNumber>> Locked, ILookup<OrganisationId, FigureEntry> Typed, IReadOnlyDictionary<OrganisationId, long> Closed)
+    IReadOnlyDictionary<OrganisationId, IReadOnlyDictionary<string, FigureNumber>> Locked,
+    ILookup<OrganisationId, FigureEntry> Typed,
+    IReadOnlyDictionary<OrganisationId, long> Closed
+)
 {
     public static readonly ReportedFacts Nothing = new(
-        FrozenDictionary<OrganisationId, IReadOnlyDictionary<string, FigureNumber>>.Empty, Array.Empty<FigureEntry>().ToLookup(_ => default(OrganisationId)), FrozenDictionary<OrganisationId, long>.Empty);
+        FrozenDictionary<OrganisationId, IReadOnlyDictionary<string, FigureNumber>>.Empty,
+        Array.Empty<FigureEntry>().ToLookup(_ => default(OrganisationId)),
+        FrozenDictionary<OrganisationId, long>.Empty
+    );
 }
 
 /// <summary>
@@ -35,28 +41,46 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
 
     /// <summary>Who has locked, and was merged into this one since: when it locks, it reports for them.</summary>
     public IEnumerable<OrganisationId> MergedInto(OrganisationId unit) =>
-        IsLocked(unit) ? [] : facts.Locked.Keys.Where(one => register.Tree.Find(one) is { Successor: not null } ended && !ended.Exists(register.On) && LastOf(ended, register.Tree) == unit);
+        IsLocked(unit)
+            ? []
+            : facts.Locked.Keys.Where(one =>
+                register.Tree.Find(one) is { Successor: not null } ended
+                && !ended.Exists(register.On)
+                && LastOf(ended, register.Tree) == unit
+            );
 
     private static OrganisationId LastOf(Organisation ended, OrganisationDirectory tree)
     {
         var last = ended;
-        while (last.Successor is { } next && tree.Find(next) is { } found) last = found;
+        while (last.Successor is { } next && tree.Find(next) is { } found)
+            last = found;
         return last.Id;
     }
 
-    public IEnumerable<OrganisationId> Below(OrganisationId unit) => ReportingUnits.Below(unit, register.Tree, register.On);
+    public IEnumerable<OrganisationId> Below(OrganisationId unit) =>
+        ReportingUnits.Below(unit, register.Tree, register.On);
 
     /// <summary>The figures of an organisation: as it has locked them, else as they would be locked now.</summary>
     public IReadOnlyDictionary<string, FigureNumber> Of(OrganisationId unit) =>
-        facts.Locked.TryGetValue(unit, out var locked) ? locked : reported.TryGetValue(unit, out var known) ? known : reported[unit] = Make(unit);
+        facts.Locked.TryGetValue(unit, out var locked) ? locked
+        : reported.TryGetValue(unit, out var known) ? known
+        : reported[unit] = Make(unit);
 
     /// <summary>How many more there are known to be than an organisation has locked; null: it has not, nothing came later, or a person wrote the number down.</summary>
     public long? Later(OrganisationId unit, string figure) =>
-        figure != MovementForm.Opening && facts.Locked.TryGetValue(unit, out var locked) && locked.GetValueOrDefault(figure).N is { } then && !facts.Typed[unit].Any(entry => entry.Figure == figure)
-            && register.Of(unit).TryGetValue(figure, out var now) && now.IsKnown && now.N != then ? now.N - then : null;
+        figure != MovementForm.Opening
+        && facts.Locked.TryGetValue(unit, out var locked)
+        && locked.GetValueOrDefault(figure).N is { } then
+        && !facts.Typed[unit].Any(entry => entry.Figure == figure)
+        && register.Of(unit).TryGetValue(figure, out var now)
+        && now.IsKnown
+        && now.N != then
+            ? now.N - then
+            : null;
 
     /// <summary>Who wrote down a number, and where it comes from.</summary>
-    public FigureEntry? Typed(OrganisationId unit, string figure) => facts.Typed[unit].LastOrDefault(entry => entry.Figure == figure);
+    public FigureEntry? Typed(OrganisationId unit, string figure) =>
+        facts.Typed[unit].LastOrDefault(entry => entry.Figure == figure);
 
     private Dictionary<string, FigureNumber> Make(OrganisationId unit)
     {
@@ -64,41 +88,85 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
         var figures = counted.ToDictionary(one => one.Key, one => one.Value.Number, StringComparer.Ordinal);
         OrganisationId[] below = [.. Below(unit).Concat(merged[unit]).Where(Differs)];
         var all = Below(unit).Count();
-        foreach (var figure in below.SelectMany(one => Of(one).Keys).Distinct().Where(figure => AddsUp(figure, counted)).ToArray())
+        foreach (
+            var figure in below
+                .SelectMany(one => Of(one).Keys)
+                .Distinct()
+                .Where(figure => AddsUp(figure, counted))
+                .ToArray()
+        )
         {
             // what has a line only where there is somebody is nothing where there is no line
-            var ours = counted.TryGetValue(figure, out var found) ? found : new(0, null, counted[Figure.Members].IsKnown);
-            var theirs = below.Select(one => (Said: Of(one).GetValueOrDefault(figure), Counted: register.Of(one).GetValueOrDefault(figure))).Where(one => one.Said.IsKnown).ToArray();
+            var ours = counted.TryGetValue(figure, out var found)
+                ? found
+                : new(0, null, counted[Figure.Members].IsKnown);
+            var theirs = below
+                .Select(one =>
+                    (Said: Of(one).GetValueOrDefault(figure), Counted: register.Of(one).GetValueOrDefault(figure))
+                )
+                .Where(one => one.Said.IsKnown)
+                .ToArray();
             // nobody can count it, but everybody below has said it
             if (ours.IsKnown || theirs.Length > 0 && theirs.Length >= all)
-                figures[figure] = new(ours.N + theirs.Sum(one => one.Said.N!.Value - one.Counted.N), ours.Of + theirs.Sum(one => (one.Said.Of ?? 0) - (one.Counted.Of ?? 0)));
+                figures[figure] = new(
+                    ours.N + theirs.Sum(one => one.Said.N!.Value - one.Counted.N),
+                    ours.Of + theirs.Sum(one => (one.Said.Of ?? 0) - (one.Counted.Of ?? 0))
+                );
         }
-        foreach (var entry in facts.Typed[unit]) figures[entry.Figure] = new(entry.Number, figures.GetValueOrDefault(entry.Figure).Of);
-        if (facts.Closed.TryGetValue(unit, out var closed)) figures[MovementForm.Opening] = new(closed);
+        foreach (var entry in facts.Typed[unit])
+            figures[entry.Figure] = new(entry.Number, figures.GetValueOrDefault(entry.Figure).Of);
+        if (facts.Closed.TryGetValue(unit, out var closed))
+            figures[MovementForm.Opening] = new(closed);
         // where a person wrote down who came and went it has to add up by itself
-        if (!facts.Typed[unit].Any(entry => MovementForm.IsPart(entry.Figure)) && MovementBalance.Of(figures).Off is not (null or 0) and var off) figures[MovementForm.Adjusted] = new(off);
+        if (
+            !facts.Typed[unit].Any(entry => MovementForm.IsPart(entry.Figure))
+            && MovementBalance.Of(figures).Off is not (null or 0) and var off
+        )
+            figures[MovementForm.Adjusted] = new(off);
         return figures;
     }
 
     /// <summary>Whether a figure of an organisation is the sum of the same one of those below it. Nobody knows whom it lost to another one below it, and the board counts its own.</summary>
     private static bool AddsUp(string figure, IReadOnlyDictionary<string, CountedFigure> counted) =>
-        !MovementForm.IsWithin(figure) && figure != MovementForm.Adjusted && (counted.ContainsKey(figure) || Figure.Find(figure) is null);
+        !MovementForm.IsWithin(figure)
+        && figure != MovementForm.Adjusted
+        && (counted.ContainsKey(figure) || Figure.Find(figure) is null);
 
     /// <summary>Whether what an organisation reports may be something else than the register counts today.</summary>
-    private bool Differs(OrganisationId unit) => differing.TryGetValue(unit, out var known) ? known
-        : differing[unit] = IsLocked(unit) || facts.Typed[unit].Any() || facts.Closed.ContainsKey(unit) || merged[unit].Any() || Below(unit).Any(Differs);
+    private bool Differs(OrganisationId unit) =>
+        differing.TryGetValue(unit, out var known)
+            ? known
+            : differing[unit] =
+                IsLocked(unit)
+                || facts.Typed[unit].Any()
+                || facts.Closed.ContainsKey(unit)
+                || merged[unit].Any()
+                || Below(unit).Any(Differs);
 
     /// <summary>Those that were merged, as of a day before the period's end, after both they and the other had locked: the one above is made of both reports.</summary>
     private static ILookup<OrganisationId, OrganisationId> Merged(PeriodBook register, ReportedFacts facts)
     {
         var (tree, on) = (register.Tree, register.On);
-        return facts.Locked.Keys.Where(unit => tree.Find(unit) is not null && !ReportingUnits.Reports(unit, tree, on)).Select(unit => (Unit: unit, Into: Into(unit))).Where(one => one.Into is not null)
-            .ToLookup(one => tree.AncestorsAt(one.Into!.Value, on).FirstOrDefault(above => ReportingUnits.Reports(above, tree, on)), one => one.Unit);
+        return facts
+            .Locked.Keys.Where(unit => tree.Find(unit) is not null && !ReportingUnits.Reports(unit, tree, on))
+            .Select(unit => (Unit: unit, Into: Into(unit)))
+            .Where(one => one.Into is not null)
+            .ToLookup(
+                one =>
+                    tree.AncestorsAt(one.Into!.Value, on)
+                        .FirstOrDefault(above => ReportingUnits.Reports(above, tree, on)),
+                one => one.Unit
+            );
 
         OrganisationId? Into(OrganisationId unit)
         {
-            for (var next = tree.Get(unit).Successor; next is { } one && tree.Find(one) is { } found; next = found.Successor)
-                if (facts.Locked.ContainsKey(one)) return one;
+            for (
+                var next = tree.Get(unit).Successor;
+                next is { } one && tree.Find(one) is { } found;
+                next = found.Successor
+            )
+                if (facts.Locked.ContainsKey(one))
+                    return one;
             return null;
         }
     }

@@ -6,14 +6,24 @@ namespace Procedures.Figures.Locks;
 public static class ReportingUnits
 {
     public static bool Reports(OrganisationId unit, OrganisationDirectory tree, DateOnly on) =>
-        tree.Find(unit) is { } one && one.Exists(on) && tree.TypeAt(unit, on) is var type && (OrganisationTypes.IsGrassroots(type) || type is OrganisationTypes.Province or OrganisationTypes.DirectSuperior);
+        tree.Find(unit) is { } one
+        && one.Exists(on)
+        && tree.TypeAt(unit, on) is var type
+        && (
+            OrganisationTypes.IsGrassroots(type)
+            || type is OrganisationTypes.Province or OrganisationTypes.DirectSuperior
+        );
 
     /// <summary>Those whose figures an organisation's are made of, by code. Of a grassroots organisation there are none: its cells report nothing.</summary>
     public static IEnumerable<OrganisationId> Below(OrganisationId unit, OrganisationDirectory tree, DateOnly on) =>
-        OrganisationTypes.IsGrassroots(tree.TypeAt(unit, on)) ? []
-            : tree.ChildrenAt(unit, on).Where(one => Reports(one, tree, on)).OrderBy(one => tree.Get(one).Code, StringComparer.Ordinal);
+        OrganisationTypes.IsGrassroots(tree.TypeAt(unit, on))
+            ? []
+            : tree.ChildrenAt(unit, on)
+                .Where(one => Reports(one, tree, on))
+                .OrderBy(one => tree.Get(one).Code, StringComparer.Ordinal);
 
     /// <summary>Whether somebody keeps the figures of an organisation: who keeps its members, and the secretary of a grassroots cell.</summary>
     public static bool MayKeep(OrganisationId unit, PersonId by, OrganisationDirectory tree, DateOnly today) =>
-        RegisterRights.MayEditMembersOf(unit, by, tree, today) || tree.PostsOf(by, today).Any(post => post.Organisation == unit && post.Role == Roles.CellSecretary);
+        RegisterRights.MayEditMembersOf(unit, by, tree, today)
+        || tree.PostsOf(by, today).Any(post => post.Organisation == unit && post.Role == Roles.CellSecretary);
 }

@@ -19,7 +19,8 @@ public sealed record Competence(
     string DeciderBody,
     string DeciderRule,
     string State,
-    string Basis)
+    string Basis
+)
 {
     /// <summary>Every body that the row names, from below, each with what it may do.</summary>
     public ImmutableArray<CompetentBody> Named { get; init; } = [];
@@ -29,17 +30,25 @@ public sealed record Competence(
 
     /// <summary>What a body may do with a grade; null: it is not on its ballot. A body that the row does not name may propose every grade.</summary>
     public Power? PowerOf(OrganisationId organisation, string body, string grade) =>
-        Named.Where(one => one.Is(organisation, body)).ToArray() is { Length: > 0 } named ? named.Max(one => one.May.Over(grade)) : Power.Propose;
+        Named.Where(one => one.Is(organisation, body)).ToArray() is { Length: > 0 } named
+            ? named.Max(one => one.May.Over(grade))
+            : Power.Propose;
 
     /// <summary>The rule value that the vote of a body must reach, where the row names all bodies; null: it does not name this one.</summary>
-    public string? RuleOf(OrganisationId organisation, string body) => IsByGrade ? Named.FirstOrDefault(one => one.Is(organisation, body))?.Rule : null;
+    public string? RuleOf(OrganisationId organisation, string body) =>
+        IsByGrade ? Named.FirstOrDefault(one => one.Is(organisation, body))?.Rule : null;
 
     /// <summary>Whether a body may decide any grade at all.</summary>
-    public bool DecidesAny(OrganisationId organisation, string body) => Named.Any(one => one.Is(organisation, body) && one.DecidesAny);
+    public bool DecidesAny(OrganisationId organisation, string body) =>
+        Named.Any(one => one.Is(organisation, body) && one.DecidesAny);
 
     /// <summary>The row of a table that names all bodies, before anybody has voted.</summary>
     internal static Competence ByGrade(string @case, ImmutableArray<CompetentBody> named, string state, string basis) =>
-        new Competence(@case, null, null, null, named[^1].Organisation, named[^1].Body, named[^1].Rule, state, basis) { Named = named, IsByGrade = true }.After(null);
+        new Competence(@case, null, null, null, named[^1].Organisation, named[^1].Body, named[^1].Rule, state, basis)
+        {
+            Named = named,
+            IsByGrade = true,
+        }.After(null);
 
     /// <summary>
     /// The same after a ballot. What was proposed is decided by the first body above the one that voted which may do so; where no grade was named, by the first that may decide all of them.
@@ -48,30 +57,53 @@ public sealed record Competence(
     /// <param name="last">null: nobody has voted yet</param>
     public Competence After(LastBallot? last)
     {
-        if (!IsByGrade) return this;
-        var voted = last is null ? -1 : Array.FindIndex(Named.ToArray(), one => one.Organisation == last.Organisation && (last.Body is null || one.Body == last.Body));
+        if (!IsByGrade)
+            return this;
+        var voted = last is null
+            ? -1
+            : Array.FindIndex(Named.ToArray(), one =>
+                one.Organisation == last.Organisation && (last.Body is null || one.Body == last.Body)
+            );
         // who took the case himself is asked first, who has voted is not asked again
         var next = last is { Body: null } ? Math.Max(0, voted) : voted + 1;
         int[] able = [.. Enumerable.Range(0, Named.Length).Where(at => Decides(Named[at], last?.Grade))];
-        if (able.Length == 0) able = [.. Enumerable.Range(0, Named.Length).Where(at => Named[at].DecidesAny)];
-        var decider = last is { IsDecided: true } && voted >= 0 && (last.Grade is null ? Named[voted].DecidesAny : Decides(Named[voted], last.Grade)) ? voted
-            : able.Where(at => at >= next).DefaultIfEmpty(able.LastOrDefault(Named.Length - 1)).First();
-        var between = Named.Take(decider).Skip(next).LastOrDefault(one => one.IsCommittee && (last?.Grade is not { } grade || one.May.Over(grade) is not null));
+        if (able.Length == 0)
+            able = [.. Enumerable.Range(0, Named.Length).Where(at => Named[at].DecidesAny)];
+        var decider =
+            last is { IsDecided: true }
+            && voted >= 0
+            && (last.Grade is null ? Named[voted].DecidesAny : Decides(Named[voted], last.Grade))
+                ? voted
+                : able.Where(at => at >= next).DefaultIfEmpty(able.LastOrDefault(Named.Length - 1)).First();
+        var between = Named
+            .Take(decider)
+            .Skip(next)
+            .LastOrDefault(one => one.IsCommittee && (last?.Grade is not { } grade || one.May.Over(grade) is not null));
         return this with
         {
-            Proposer = between?.Organisation, ProposerBody = between?.Body, ProposerRule = between?.Rule,
-            Decider = Named[decider].Organisation, DeciderBody = Named[decider].Body, DeciderRule = Named[decider].Rule,
+            Proposer = between?.Organisation,
+            ProposerBody = between?.Body,
+            ProposerRule = between?.Rule,
+            Decider = Named[decider].Organisation,
+            DeciderBody = Named[decider].Body,
+            DeciderRule = Named[decider].Rule,
         };
     }
 
     /// <summary>Whether a body may decide a grade; without one, all that the row tells apart.</summary>
-    private bool Decides(CompetentBody body, string? grade) => grade is not null ? body.May.Over(grade) == Power.Decide
-        : body.May.WithAll == Power.Decide || body.May.WithAll is null && Named.SelectMany(one => one.May.ByGrade.Keys).All(each => body.May.Over(each) == Power.Decide);
+    private bool Decides(CompetentBody body, string? grade) =>
+        grade is not null
+            ? body.May.Over(grade) == Power.Decide
+            : body.May.WithAll == Power.Decide
+                || body.May.WithAll is null
+                    && Named.SelectMany(one => one.May.ByGrade.Keys).All(each => body.May.Over(each) == Power.Decide);
 
     /// <summary>Who is competent on that day and by what document, for whoever meant another body.</summary>
-    internal Text InWords(DateOnly on, OrganisationDirectory organisations) => new(
-        $"Ngày {on:dd/MM/yyyy} thẩm quyền thuộc {organisations.Bodies.NameOf(DeciderBody).ToLowerInvariant()} {organisations.NameOf(Decider)} ({Basis}).",
-        $"On {on:dd/MM/yyyy} the competent body is the {organisations.Bodies.NameOf(DeciderBody, true)} of {organisations.NameOf(Decider, true)} ({Basis}).");
+    internal Text InWords(DateOnly on, OrganisationDirectory organisations) =>
+        new(
+            $"Ngày {on:dd/MM/yyyy} thẩm quyền thuộc {organisations.Bodies.NameOf(DeciderBody).ToLowerInvariant()} {organisations.NameOf(Decider)} ({Basis}).",
+            $"On {on:dd/MM/yyyy} the competent body is the {organisations.Bodies.NameOf(DeciderBody, true)} of {organisations.NameOf(Decider, true)} ({Basis})."
+        );
 }
 
 /// <summary>A body that a row of the competence table names, where it sits for a case.</summary>

@@ -14,15 +14,36 @@ namespace Procedures.Organisations;
 public static class CompetenceFields
 {
     public const string Rows = "rows";
+
     /// <summary>Fields of a row. <see cref="Was"/> is the number of the row that it was, from 1; a new one has none.</summary>
-    public const string Was = "was", Place = "place", Closed = "closed", Refused = "refused", RefusedEn = "refusedEn", Parties = "bodies", Targets = "targets", Terms = "terms", When = "when", Basis = "basis", State = "state";
+    public const string Was = "was",
+        Place = "place",
+        Closed = "closed",
+        Refused = "refused",
+        RefusedEn = "refusedEn",
+        Parties = "bodies",
+        Targets = "targets",
+        Terms = "terms",
+        When = "when",
+        Basis = "basis",
+        State = "state";
 }
 
 /// <summary>How the rows of a matter are asked for: who decides, for whom, on which document; and how they are read from what was typed.</summary>
 internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook look)
 {
-    private const string Of = "of", Body = "body", OrElse = "orElse", Rule = "rule", May = "may", Decides = "decides", Proposes = "proposes", ByGrade = "by-grade", What = "what";
-    private const string Type = "type:", With = "with:", Without = "without:";
+    private const string Of = "of",
+        Body = "body",
+        OrElse = "orElse",
+        Rule = "rule",
+        May = "may",
+        Decides = "decides",
+        Proposes = "proposes",
+        ByGrade = "by-grade",
+        What = "what";
+    private const string Type = "type:",
+        With = "with:",
+        Without = "without:";
 
     private readonly ImmutableArray<TermWords> terms = [.. look.Competence.ConditionsOf(matter)];
 
@@ -30,59 +51,210 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
     {
         var grades = Grades();
         // what a row names stays to be chosen there, also when nobody else may choose it any more
-        var named = (now?.Rows ?? []).SelectMany(row => row.Named).SelectMany(party => new[] { party.Body, party.OrElse, party.Rule }).ToHashSet();
+        var named = (now?.Rows ?? [])
+            .SelectMany(row => row.Named)
+            .SelectMany(party => new[] { party.Body, party.OrElse, party.Rule })
+            .ToHashSet();
         var bodies = look.Known.Bodies.Kinds.Where(body => !body.Retired || named.Contains(body.Id)).ToArray();
-        var shares = look.Rules.All.Where(value => value.Content is ThresholdRule && (value.CoversDay(look.Today) || named.Contains(value.Id))).GroupBy(value => value.Id).Select(same => same.FirstOrDefault(value => value.CoversDay(look.Today)) ?? same.Last());
+        var shares = look
+            .Rules.All.Where(value =>
+                value.Content is ThresholdRule && (value.CoversDay(look.Today) || named.Contains(value.Id))
+            )
+            .GroupBy(value => value.Id)
+            .Select(same => same.FirstOrDefault(value => value.CoversDay(look.Today)) ?? same.Last());
         Field row = new(Rows, FieldType.Repeat, new("Các dòng", "Rows"))
         {
-            Required = true, MinItems = 1, Help = new("Dòng đầu tiên đúng với hồ sơ là dòng được dùng.", "The first row that fits a case answers."),
+            Required = true,
+            MinItems = 1,
+            Help = new("Dòng đầu tiên đúng với hồ sơ là dòng được dùng.", "The first row that fits a case answers."),
             Fields =
             [
-                new(Was, FieldType.Text, new("Dòng cũ", "Former row")), new(Place, FieldType.Number, new("Thứ tự", "Place")) { Whole = true, Min = 1 },
+                new(Was, FieldType.Text, new("Dòng cũ", "Former row")),
+                new(Place, FieldType.Number, new("Thứ tự", "Place")) { Whole = true, Min = 1 },
                 new(Closed, FieldType.YesNo, new("Không lập hồ sơ trên hệ thống", "No case is opened here")),
-                new(Refused, FieldType.Text, new("Câu báo cho người định lập hồ sơ", "Sentence for whoever wants to open it")) { ShownWhen = IsClosed, RequiredWhen = IsClosed },
-                new(RefusedEn, FieldType.Text, new("Câu đó bằng tiếng Anh", "The same in English")) { ShownWhen = IsClosed },
-                new(Parties, FieldType.Repeat, new("Ai đề nghị, ai quyết định, từ dưới lên", "Who proposes and who decides, from below"))
+                new(
+                    Refused,
+                    FieldType.Text,
+                    new("Câu báo cho người định lập hồ sơ", "Sentence for whoever wants to open it")
+                )
                 {
-                    ShownWhen = new Not(IsClosed), RequiredWhen = new Not(IsClosed),
+                    ShownWhen = IsClosed,
+                    RequiredWhen = IsClosed,
+                },
+                new(RefusedEn, FieldType.Text, new("Câu đó bằng tiếng Anh", "The same in English"))
+                {
+                    ShownWhen = IsClosed,
+                },
+                new(
+                    Parties,
+                    FieldType.Repeat,
+                    new("Ai đề nghị, ai quyết định, từ dưới lên", "Who proposes and who decides, from below")
+                )
+                {
+                    ShownWhen = new Not(IsClosed),
+                    RequiredWhen = new Not(IsClosed),
                     Fields =
                     [
-                        new(Body, FieldType.Choice, new("Tập thể", "Body")) { Required = true, Options = [.. bodies.Select(body => new FieldOption(body.Id, body.Name))] },
+                        new(Body, FieldType.Choice, new("Tập thể", "Body"))
+                        {
+                            Required = true,
+                            Options = [.. bodies.Select(body => new FieldOption(body.Id, body.Name))],
+                        },
                         new(Of, FieldType.Choice, new("Ở", "At")) { Required = true, Options = Levels },
-                        new(OrElse, FieldType.Choice, new("Nơi không có ban thường vụ thì", "Where there is no standing committee")) { Options = [.. bodies.Where(body => body.Committee).Select(body => new FieldOption(body.Id, body.Name))] },
-                        new(May, FieldType.Choice, new("Được", "May")) { Required = true, Options = [new("propose", new("đề nghị", "propose")), new("decide", new("quyết định", "decide")), .. grades.IsEmpty ? (IEnumerable<FieldOption>)[] : [new(ByGrade, new("tùy mức", "it depends on the grade"))]] },
-                        .. grades.IsEmpty ? (IEnumerable<Field>)[] :
-                        [
-                            new(Decides, FieldType.MultiChoice, new("Quyết định những mức", "Decides on these grades")) { Options = grades, ShownWhen = Is(May, ByGrade) }, new(Proposes, FieldType.MultiChoice, new("Đề nghị những mức", "Proposes these grades")) { Options = grades, ShownWhen = Is(May, ByGrade) },
-                        ],
-                        new(Rule, FieldType.Choice, new("Tỷ lệ biểu quyết", "Share of the votes")) { Required = true, Options = [.. shares.Select(value => new FieldOption(value.Id, new(value.Vi, value.En)) { Short = value.Short })] },
+                        new(
+                            OrElse,
+                            FieldType.Choice,
+                            new("Nơi không có ban thường vụ thì", "Where there is no standing committee")
+                        )
+                        {
+                            Options =
+                            [
+                                .. bodies
+                                    .Where(body => body.Committee)
+                                    .Select(body => new FieldOption(body.Id, body.Name)),
+                            ],
+                        },
+                        new(May, FieldType.Choice, new("Được", "May"))
+                        {
+                            Required = true,
+                            Options =
+                            [
+                                new("propose", new("đề nghị", "propose")),
+                                new("decide", new("quyết định", "decide")),
+                                .. grades.IsEmpty
+                                    ? (IEnumerable<FieldOption>)[]
+                                    : [new(ByGrade, new("tùy mức", "it depends on the grade"))],
+                            ],
+                        },
+                        .. grades.IsEmpty
+                            ? (IEnumerable<Field>)[]
+                            :
+                            [
+                                new(
+                                    Decides,
+                                    FieldType.MultiChoice,
+                                    new("Quyết định những mức", "Decides on these grades")
+                                )
+                                {
+                                    Options = grades,
+                                    ShownWhen = Is(May, ByGrade),
+                                },
+                                new(Proposes, FieldType.MultiChoice, new("Đề nghị những mức", "Proposes these grades"))
+                                {
+                                    Options = grades,
+                                    ShownWhen = Is(May, ByGrade),
+                                },
+                            ],
+                        new(Rule, FieldType.Choice, new("Tỷ lệ biểu quyết", "Share of the votes"))
+                        {
+                            Required = true,
+                            Options =
+                            [
+                                .. shares.Select(value => new FieldOption(value.Id, new(value.Vi, value.En))
+                                {
+                                    Short = value.Short,
+                                }),
+                            ],
+                        },
                     ],
                 },
-                new(Targets, FieldType.MultiChoice, new("Chỉ khi người được xét là", "Only if the person concerned is")) { Options = [.. CompetenceTargets.All.Select(target => new FieldOption(target, CompetenceTargets.NameOf(target)))] },
-                .. terms.IsEmpty ? (IEnumerable<Field>)[] : [new(Terms, FieldType.MultiChoice, new("Chỉ khi hồ sơ ghi", "Only if the case says")) { Options = [.. terms.Select(term => new FieldOption(term.Id, term.Name))] }],
-                new(When, FieldType.Repeat, new("Chỉ khi tổ chức", "Only if an organisation")) { Fields = [new(Of, FieldType.Choice, new("Tổ chức", "Organisation")) { Required = true, Options = Levels }, new(What, FieldType.Choice, new("Là", "Is")) { Required = true, Options = Marks }] },
-                new(Basis, FieldType.Text, new("Căn cứ", "Legal basis")) { Required = true, Help = new("Số, ngày văn bản, điểm nào", "Number, date and article of the document") },
-                new(State, FieldType.Choice, new("Mức xác nhận", "How sure it is")) { Required = true, Options = States },
+                new(Targets, FieldType.MultiChoice, new("Chỉ khi người được xét là", "Only if the person concerned is"))
+                {
+                    Options =
+                    [
+                        .. CompetenceTargets.All.Select(target => new FieldOption(
+                            target,
+                            CompetenceTargets.NameOf(target)
+                        )),
+                    ],
+                },
+                .. terms.IsEmpty
+                    ? (IEnumerable<Field>)[]
+                    :
+                    [
+                        new(Terms, FieldType.MultiChoice, new("Chỉ khi hồ sơ ghi", "Only if the case says"))
+                        {
+                            Options = [.. terms.Select(term => new FieldOption(term.Id, term.Name))],
+                        },
+                    ],
+                new(When, FieldType.Repeat, new("Chỉ khi tổ chức", "Only if an organisation"))
+                {
+                    Fields =
+                    [
+                        new(Of, FieldType.Choice, new("Tổ chức", "Organisation")) { Required = true, Options = Levels },
+                        new(What, FieldType.Choice, new("Là", "Is")) { Required = true, Options = Marks },
+                    ],
+                },
+                new(Basis, FieldType.Text, new("Căn cứ", "Legal basis"))
+                {
+                    Required = true,
+                    Help = new("Số, ngày văn bản, điểm nào", "Number, date and article of the document"),
+                },
+                new(State, FieldType.Choice, new("Mức xác nhận", "How sure it is"))
+                {
+                    Required = true,
+                    Options = States,
+                },
             ],
         };
-        return now is null ? [new("vi", FieldType.Text, new("Tên việc", "Name of the matter")) { Required = true }, new("en", FieldType.Text, new("Tên tiếng Anh", "English name")), row] : [row];
+        return now is null
+            ?
+            [
+                new("vi", FieldType.Text, new("Tên việc", "Name of the matter")) { Required = true },
+                new("en", FieldType.Text, new("Tên tiếng Anh", "English name")),
+                row,
+            ]
+            : [row];
     }
 
-    public JsonObject Fill() => new() { [Rows] = new JsonArray([.. (now?.Rows ?? []).Index().Select(row => Fill(row.Index, row.Item))]) };
+    public JsonObject Fill() =>
+        new() { [Rows] = new JsonArray([.. (now?.Rows ?? []).Index().Select(row => Fill(row.Index, row.Item))]) };
 
-    private static JsonObject Fill(int index, CompetenceRow row) => new()
-    {
-        [Was] = $"{index + 1}", [Place] = index + 1, [Closed] = row.Refused is not null, [Refused] = row.Refused?.Vi, [RefusedEn] = row.Refused?.En, [Basis] = row.Basis, [State] = row.State,
-        [Parties] = new JsonArray([.. row.Bodies is { } all ? all.Select(party => Fill(party, party.May!)) : new[] { (row.Proposer, Powers.Proposes), (row.Decider, Powers.Decides) }.Where(one => one.Item1 is not null).Select(one => Fill(one.Item1!, one.Item2))]),
-        [Targets] = Words(row.When.SelectMany(condition => condition.Target ?? [])), [Terms] = Words(row.When.Where(condition => condition.Term is not null).Select(condition => $"{condition.Term}={Value.From(condition.Is!.Value).Print()}")),
-        [When] = new JsonArray([.. row.When.SelectMany(condition => MarksOf(condition).Select(mark => new JsonObject { [Of] = condition.Of, [What] = mark }))]),
-    };
+    private static JsonObject Fill(int index, CompetenceRow row) =>
+        new()
+        {
+            [Was] = $"{index + 1}",
+            [Place] = index + 1,
+            [Closed] = row.Refused is not null,
+            [Refused] = row.Refused?.Vi,
+            [RefusedEn] = row.Refused?.En,
+            [Basis] = row.Basis,
+            [State] = row.State,
+            [Parties] = new JsonArray([
+                .. row.Bodies is { } all
+                    ? all.Select(party => Fill(party, party.May!))
+                    : new[] { (row.Proposer, Powers.Proposes), (row.Decider, Powers.Decides) }
+                        .Where(one => one.Item1 is not null)
+                        .Select(one => Fill(one.Item1!, one.Item2)),
+            ]),
+            [Targets] = Words(row.When.SelectMany(condition => condition.Target ?? [])),
+            [Terms] = Words(
+                row.When.Where(condition => condition.Term is not null)
+                    .Select(condition => $"{condition.Term}={Value.From(condition.Is!.Value).Print()}")
+            ),
+            [When] = new JsonArray([
+                .. row.When.SelectMany(condition =>
+                    MarksOf(condition).Select(mark => new JsonObject { [Of] = condition.Of, [What] = mark })
+                ),
+            ]),
+        };
 
-    private static JsonObject Fill(CompetentParty party, Powers may) => new()
-    {
-        [Of] = party.Of, [Body] = party.Body, [OrElse] = party.OrElse, [Rule] = party.Rule, [May] = may.WithAll switch { Power.Propose => "propose", Power.Decide => "decide", null => ByGrade },
-        [Decides] = Words(may.ByGrade.Where(one => one.Value == Power.Decide).Select(one => one.Key)), [Proposes] = Words(may.ByGrade.Where(one => one.Value == Power.Propose).Select(one => one.Key)),
-    };
+    private static JsonObject Fill(CompetentParty party, Powers may) =>
+        new()
+        {
+            [Of] = party.Of,
+            [Body] = party.Body,
+            [OrElse] = party.OrElse,
+            [Rule] = party.Rule,
+            [May] = may.WithAll switch
+            {
+                Power.Propose => "propose",
+                Power.Decide => "decide",
+                null => ByGrade,
+            },
+            [Decides] = Words(may.ByGrade.Where(one => one.Value == Power.Decide).Select(one => one.Key)),
+            [Proposes] = Words(may.ByGrade.Where(one => one.Value == Power.Propose).Select(one => one.Key)),
+        };
 
     /// <summary>The rows in their new order. What does not go together is thrown at its field.</summary>
     /// <exception cref="WrongRule">A grade that nobody may decide, a row in which nobody decides.</exception>
@@ -91,19 +263,49 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
         var rows = typed.Rows(Rows);
         var letters = (now?.Rows ?? []).Select(row => row.Case).ToHashSet();
         // of two in one place the one that was moved there has it; who moves a row down means behind what stands there
-        var read = rows.Select(row => (Place: row.Number(Place, decimal.MaxValue), Was: Number(row) ?? decimal.MaxValue, Row: Row(row, letters)))
-            .OrderBy(one => one.Place).ThenBy(one => one.Place.CompareTo(one.Was)).Select(one => one.Row).ToImmutableArray();
+        var read = rows.Select(row =>
+                (
+                    Place: row.Number(Place, decimal.MaxValue),
+                    Was: Number(row) ?? decimal.MaxValue,
+                    Row: Row(row, letters)
+                )
+            )
+            .OrderBy(one => one.Place)
+            .ThenBy(one => one.Place.CompareTo(one.Was))
+            .Select(one => one.Row)
+            .ToImmutableArray();
         return now is null ? new(read, typed.Word("vi"), typed.Word("en")) : now with { Rows = read };
     }
 
-    private static int? Number(Typed typed) => int.TryParse(typed.Word(Was), System.Globalization.CultureInfo.InvariantCulture, out var number) ? number : null;
+    private static int? Number(Typed typed) =>
+        int.TryParse(typed.Word(Was), System.Globalization.CultureInfo.InvariantCulture, out var number)
+            ? number
+            : null;
 
     private CompetenceRow Row(Typed typed, HashSet<string> letters)
     {
-        var was = Number(typed) is { } number && number >= 1 && number <= (now?.Rows.Length ?? 0) ? now!.Rows[number - 1] : null;
-        var row = new CompetenceRow(was?.Case ?? Slug.Of("own", letters), [matter], null, null, Conditions(typed), null, null, typed.Word(State)!, typed.Word(Basis)!);
+        var was =
+            Number(typed) is { } number && number >= 1 && number <= (now?.Rows.Length ?? 0)
+                ? now!.Rows[number - 1]
+                : null;
+        var row = new CompetenceRow(
+            was?.Case ?? Slug.Of("own", letters),
+            [matter],
+            null,
+            null,
+            Conditions(typed),
+            null,
+            null,
+            typed.Word(State)!,
+            typed.Word(Basis)!
+        );
         letters.Add(row.Case);
-        row = typed.Yes(Closed) ? row with { Refused = new(typed.Word(Refused)!, typed.Word(RefusedEn) ?? typed.Word(Refused)!) } : Decided(row, typed);
+        row = typed.Yes(Closed)
+            ? row with
+            {
+                Refused = new(typed.Word(Refused)!, typed.Word(RefusedEn) ?? typed.Word(Refused)!),
+            }
+            : Decided(row, typed);
         // who changes nothing of a row leaves it as old as it was
         return was is not null && JsonNode.DeepEquals(Fill(0, row), Fill(0, was)) ? was : row;
     }
@@ -111,58 +313,157 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
     private CompetenceRow Decided(CompetenceRow row, Typed typed)
     {
         CompetentParty[] parties = [.. typed.Rows(Parties).Select(Party)];
-        if (parties.Length == 0) throw typed.Wrong(Parties, "Đề nghị chọn tập thể quyết định.", "Choose the body that decides.");
+        if (parties.Length == 0)
+            throw typed.Wrong(Parties, "Đề nghị chọn tập thể quyết định.", "Choose the body that decides.");
         if (CompetenceRow.Undecided(parties) is { } open)
-            throw typed.Wrong(Parties, open.Length == 0 ? "Chưa có tập thể nào được quyết định." : $"Chưa có tập thể nào được quyết định {GradeName(open).Vi.ToLowerInvariant()}.", open.Length == 0 ? "No body may decide." : $"No body may decide on {GradeName(open).En.ToLowerInvariant()}.");
+            throw typed.Wrong(
+                Parties,
+                open.Length == 0
+                    ? "Chưa có tập thể nào được quyết định."
+                    : $"Chưa có tập thể nào được quyết định {GradeName(open).Vi.ToLowerInvariant()}.",
+                open.Length == 0
+                    ? "No body may decide."
+                    : $"No body may decide on {GradeName(open).En.ToLowerInvariant()}."
+            );
         // the short form, where nothing depends on a grade
-        var isPlain = now?.Rows.Any(other => other.Bodies is not null) != true && parties.Length <= 2 && parties[^1].May!.WithAll == Power.Decide && (parties.Length == 1 || parties[0].May!.WithAll == Power.Propose) && parties.All(party => party.OrElse is null);
-        return isPlain ? row with { Proposer = parties.Length == 2 ? parties[0] with { May = null } : null, Decider = parties[^1] with { May = null } } : row with { Bodies = parties };
+        var isPlain =
+            now?.Rows.Any(other => other.Bodies is not null) != true
+            && parties.Length <= 2
+            && parties[^1].May!.WithAll == Power.Decide
+            && (parties.Length == 1 || parties[0].May!.WithAll == Power.Propose)
+            && parties.All(party => party.OrElse is null);
+        return isPlain
+            ? row with
+            {
+                Proposer = parties.Length == 2 ? parties[0] with { May = null } : null,
+                Decider = parties[^1] with { May = null },
+            }
+            : row with
+            {
+                Bodies = parties,
+            };
     }
 
     private static CompetentParty Party(Typed typed)
     {
-        var byGrade = typed.Words(Proposes).Select(grade => (grade, Power.Propose)).Concat(typed.Words(Decides).Select(grade => (grade, Power.Decide))).GroupBy(one => one.grade).ToImmutableSortedDictionary(one => one.Key, one => one.Max(power => power.Item2), StringComparer.Ordinal);
-        if (typed.Word(May) == ByGrade && byGrade.IsEmpty) throw typed.Wrong(Decides, "Đề nghị chọn các mức.", "Choose the grades.");
-        return new(typed.Word(Of)!, typed.Word(Body)!, typed.Word(Rule)!, typed.Word(OrElse), typed.Word(May) switch { "propose" => Powers.Proposes, "decide" => Powers.Decides, _ => new Powers(null, byGrade) });
+        var byGrade = typed
+            .Words(Proposes)
+            .Select(grade => (grade, Power.Propose))
+            .Concat(typed.Words(Decides).Select(grade => (grade, Power.Decide)))
+            .GroupBy(one => one.grade)
+            .ToImmutableSortedDictionary(one => one.Key, one => one.Max(power => power.Item2), StringComparer.Ordinal);
+        if (typed.Word(May) == ByGrade && byGrade.IsEmpty)
+            throw typed.Wrong(Decides, "Đề nghị chọn các mức.", "Choose the grades.");
+        return new(
+            typed.Word(Of)!,
+            typed.Word(Body)!,
+            typed.Word(Rule)!,
+            typed.Word(OrElse),
+            typed.Word(May) switch
+            {
+                "propose" => Powers.Proposes,
+                "decide" => Powers.Decides,
+                _ => new Powers(null, byGrade),
+            }
+        );
     }
 
     private CompetenceCondition[] Conditions(Typed typed) =>
-    [
-        .. typed.Words(Targets) is { IsEmpty: false } targets ? [new CompetenceCondition(CompetenceCondition.Subject, null, null, null, [.. targets])] : (IEnumerable<CompetenceCondition>)[],
-        .. typed.Words(Terms).Select(id => terms.First(term => term.Id == id)).Select(term => new CompetenceCondition(CompetenceCondition.Case, null, null, null, null, term.Term, term.Is)),
-        .. typed.Rows(When).Select(row => (Of: row.Word(Of)!, What: row.Word(What)!)).Select(row => new CompetenceCondition(row.Of, After(row.What, Type), After(row.What, With), After(row.What, Without))),
-    ];
+        [
+            .. typed.Words(Targets) is { IsEmpty: false } targets
+                ? [new CompetenceCondition(CompetenceCondition.Subject, null, null, null, [.. targets])]
+                : (IEnumerable<CompetenceCondition>)[],
+            .. typed
+                .Words(Terms)
+                .Select(id => terms.First(term => term.Id == id))
+                .Select(term => new CompetenceCondition(
+                    CompetenceCondition.Case,
+                    null,
+                    null,
+                    null,
+                    null,
+                    term.Term,
+                    term.Is
+                )),
+            .. typed
+                .Rows(When)
+                .Select(row => (Of: row.Word(Of)!, What: row.Word(What)!))
+                .Select(row => new CompetenceCondition(
+                    row.Of,
+                    After(row.What, Type),
+                    After(row.What, With),
+                    After(row.What, Without)
+                )),
+        ];
 
-    private static string? After(string word, string prefix) => word.StartsWith(prefix, StringComparison.Ordinal) ? word[prefix.Length..] : null;
+    private static string? After(string word, string prefix) =>
+        word.StartsWith(prefix, StringComparison.Ordinal) ? word[prefix.Length..] : null;
 
     private static IEnumerable<string> MarksOf(CompetenceCondition condition) =>
-        new[] { condition.Type is { } type ? Type + type : null, condition.Flag is { } flag ? With + flag : null, condition.WithoutFlag is { } without ? Without + without : null }.OfType<string>();
+        new[]
+        {
+            condition.Type is { } type ? Type + type : null,
+            condition.Flag is { } flag ? With + flag : null,
+            condition.WithoutFlag is { } without ? Without + without : null,
+        }.OfType<string>();
 
     /// <summary>The grades among which the matter's rows tell apart; none: they tell none apart.</summary>
     private ImmutableArray<FieldOption> Grades()
     {
-        var named = (now?.Rows ?? []).SelectMany(row => row.Bodies ?? []).SelectMany(party => party.May!.ByGrade.Keys).ToHashSet();
-        return [.. look.Rules.All.Where(value => value.CoversDay(look.Today)).Select(value => value.Content).OfType<GradesRule>().Where(rule => named.Count > 0 && named.IsSubsetOf(rule.Grades.Select(grade => grade.Id)))
-            .SelectMany(rule => rule.Grades).Where(grade => grade.Id != Grade.None).DistinctBy(grade => grade.Id).Select(grade => new FieldOption(grade.Id, grade.Name))];
+        var named = (now?.Rows ?? [])
+            .SelectMany(row => row.Bodies ?? [])
+            .SelectMany(party => party.May!.ByGrade.Keys)
+            .ToHashSet();
+        return
+        [
+            .. look
+                .Rules.All.Where(value => value.CoversDay(look.Today))
+                .Select(value => value.Content)
+                .OfType<GradesRule>()
+                .Where(rule => named.Count > 0 && named.IsSubsetOf(rule.Grades.Select(grade => grade.Id)))
+                .SelectMany(rule => rule.Grades)
+                .Where(grade => grade.Id != Grade.None)
+                .DistinctBy(grade => grade.Id)
+                .Select(grade => new FieldOption(grade.Id, grade.Name)),
+        ];
     }
 
     private Text GradeName(string id) => Grades().FirstOrDefault(grade => grade.Id == id)?.Label ?? new Text(id);
 
     private static JsonArray Words(IEnumerable<string> words) => new([.. words.Select(word => (JsonNode)word)]);
 
-    private static Compare Is(string field, string value) => new(new PathTerm(field), Operator.Is, new LiteralTerm(JsonSerializer.SerializeToElement(value)));
+    private static Compare Is(string field, string value) =>
+        new(new PathTerm(field), Operator.Is, new LiteralTerm(JsonSerializer.SerializeToElement(value)));
 
-    private static Condition IsClosed { get; } = new Compare(new PathTerm(Closed), Operator.Is, new LiteralTerm(JsonSerializer.SerializeToElement(true)));
+    private static Condition IsClosed { get; } =
+        new Compare(new PathTerm(Closed), Operator.Is, new LiteralTerm(JsonSerializer.SerializeToElement(true)));
 
-    private static ImmutableArray<FieldOption> Levels { get; } = [.. CompetenceWords.Named.Select(level => new FieldOption(level.Id, level.Name))];
+    private static ImmutableArray<FieldOption> Levels { get; } =
+    [.. CompetenceWords.Named.Select(level => new FieldOption(level.Id, level.Name))];
 
     /// <summary>What an organisation may be asked for: its type, a mark that it has or has not.</summary>
     private static ImmutableArray<FieldOption> Marks { get; } =
     [
-        .. OrganisationTypes.All.Select(type => new FieldOption(Type + type, new(OrganisationTypes.NameOf(type), OrganisationTypes.NameOf(type, true)))),
-        .. OrganisationFlags.All.SelectMany(flag => new[] { new FieldOption(With + flag, new(OrganisationFlags.NameOf(flag), OrganisationFlags.NameOf(flag, true))), new FieldOption(Without + flag, new(OrganisationFlags.NameWithout(flag), OrganisationFlags.NameWithout(flag, true))) }),
+        .. OrganisationTypes.All.Select(type => new FieldOption(
+            Type + type,
+            new(OrganisationTypes.NameOf(type), OrganisationTypes.NameOf(type, true))
+        )),
+        .. OrganisationFlags.All.SelectMany(flag =>
+            new[]
+            {
+                new FieldOption(With + flag, new(OrganisationFlags.NameOf(flag), OrganisationFlags.NameOf(flag, true))),
+                new FieldOption(
+                    Without + flag,
+                    new(OrganisationFlags.NameWithout(flag), OrganisationFlags.NameWithout(flag, true))
+                ),
+            }
+        ),
     ];
 
     private static ImmutableArray<FieldOption> States { get; } =
-        [new("confirmed", new("Đã đọc văn bản", "The document was read")), new("reported", new("Đọc gián tiếp", "Read about")), new("assumed", new("Giả định, chờ văn bản", "Assumed until the document is out"))];
+    [
+        new("confirmed", new("Đã đọc văn bản", "The document was read")),
+        new("reported", new("Đọc gián tiếp", "Read about")),
+        new("assumed", new("Giả định, chờ văn bản", "Assumed until the document is out")),
+    ];
 }

@@ -16,31 +16,50 @@ internal sealed class CompetenceKind : OwnKind
     public override string Id => OwnCompetence.Kind;
     public override Text Name => new("Thẩm quyền", "Competence");
     public override Text? New => new("Thêm việc", "Add a matter");
+
     /// <summary>Each row has its own document.</summary>
     public override bool HasBasis => false;
 
-    public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files) => StretchesOf(files.Competence);
+    public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files) =>
+        StretchesOf(files.Competence);
 
-    public override Text NameOf(string key, JsonElement content) => OwnCompetence.Read(content) is { Vi: { } name } read ? new(name, read.En) : new(key);
+    public override Text NameOf(string key, JsonElement content) =>
+        OwnCompetence.Read(content) is { Vi: { } name } read ? new(name, read.En) : new(key);
 
     public override Text Words(string key, JsonElement content, OwnLook look)
     {
         var words = WordsOf(key, look);
         Text[] rows = [.. OwnCompetence.Read(content).Rows.Select(words.Of)];
-        return rows is [var only] ? only : new(Numbered(rows.Select(row => row.Vi)), Numbered(rows.Select(row => row.En)));
+        return rows is [var only]
+            ? only
+            : new(Numbered(rows.Select(row => row.Vi)), Numbered(rows.Select(row => row.En)));
     }
 
-    public override Text? Short(string key, JsonElement content) => OwnCompetence.Read(content).Rows.Length is var rows ? new($"{rows} dòng", rows == 1 ? "1 row" : $"{rows} rows") : null;
+    public override Text? Short(string key, JsonElement content) =>
+        OwnCompetence.Read(content).Rows.Length is var rows
+            ? new($"{rows} dòng", rows == 1 ? "1 row" : $"{rows} rows")
+            : null;
 
-    public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look) => new CompetenceForm(key, now is { } content ? OwnCompetence.Read(content) : null, look).Fields();
+    public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look) =>
+        new CompetenceForm(key, now is { } content ? OwnCompetence.Read(content) : null, look).Fields();
 
-    public override JsonObject Fill(string key, JsonElement now, OwnLook look) => new CompetenceForm(key, OwnCompetence.Read(now), look).Fill();
+    public override JsonObject Fill(string key, JsonElement now, OwnLook look) =>
+        new CompetenceForm(key, OwnCompetence.Read(now), look).Fill();
 
     public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
     {
         try
         {
-            return new(new CompetenceForm(now is null ? KeyOf(typed) : key, now is { } content ? OwnCompetence.Read(content) : null, look).Read(new Typed(typed)).ToJson(), []);
+            return new(
+                new CompetenceForm(
+                    now is null ? KeyOf(typed) : key,
+                    now is { } content ? OwnCompetence.Read(content) : null,
+                    look
+                )
+                    .Read(new Typed(typed))
+                    .ToJson(),
+                []
+            );
         }
         catch (WrongRule wrong)
         {
@@ -59,46 +78,112 @@ internal sealed class CompetenceKind : OwnKind
         }
         catch (FormatException unread)
         {
-            return new("Nội dung này không phải là thẩm quyền của một việc.", $"This is not the competence of a matter: {unread.Message}");
+            return new(
+                "Nội dung này không phải là thẩm quyền của một việc.",
+                $"This is not the competence of a matter: {unread.Message}"
+            );
         }
         foreach (var (index, row) in read.Rows.Index())
         {
-            if (row.Bodies is { } bodies && bodies.All(body => body.May is not null) && CompetenceRow.Undecided(bodies) is { } open)
-                return open.Length == 0 ? new($"Dòng {index + 1}: chưa có tập thể nào được quyết định.", $"Row {index + 1}: no body may decide.")
-                    : WordsOf(key, look).GradeName(open) is var grade ? new($"Dòng {index + 1}: chưa có tập thể nào được quyết định {grade.Vi.ToLowerInvariant()}.", $"Row {index + 1}: no body may decide on {grade.En.ToLowerInvariant()}.") : null;
-            if (row.Fault([new Matter(key, key, key)], look.Known.Bodies) is { } fault) return new($"Dòng {index + 1} có nội dung mà bảng thẩm quyền không nhận.", $"Row {index + 1}: {fault}.");
-            if (row.Named.FirstOrDefault(party => !look.Rules.All.Any(rule => rule.Id == party.Rule && rule.Content is ThresholdRule)) is { } without)
-                return new($"Dòng {index + 1}: không có tỷ lệ biểu quyết “{without.Rule}”.", $"Row {index + 1}: there is no share of votes “{without.Rule}”.");
+            if (
+                row.Bodies is { } bodies
+                && bodies.All(body => body.May is not null)
+                && CompetenceRow.Undecided(bodies) is { } open
+            )
+                return open.Length == 0
+                        ? new(
+                            $"Dòng {index + 1}: chưa có tập thể nào được quyết định.",
+                            $"Row {index + 1}: no body may decide."
+                        )
+                    : WordsOf(key, look).GradeName(open) is var grade
+                        ? new(
+                            $"Dòng {index + 1}: chưa có tập thể nào được quyết định {grade.Vi.ToLowerInvariant()}.",
+                            $"Row {index + 1}: no body may decide on {grade.En.ToLowerInvariant()}."
+                        )
+                    : null;
+            if (row.Fault([new Matter(key, key, key)], look.Known.Bodies) is { } fault)
+                return new(
+                    $"Dòng {index + 1} có nội dung mà bảng thẩm quyền không nhận.",
+                    $"Row {index + 1}: {fault}."
+                );
+            if (
+                row.Named.FirstOrDefault(party =>
+                    !look.Rules.All.Any(rule => rule.Id == party.Rule && rule.Content is ThresholdRule)
+                ) is
+                { } without
+            )
+                return new(
+                    $"Dòng {index + 1}: không có tỷ lệ biểu quyết “{without.Rule}”.",
+                    $"Row {index + 1}: there is no share of votes “{without.Rule}”."
+                );
         }
         return null;
     }
 
     /// <summary>The steps of a procedure about the matter that ask who is competent; else the procedure itself.</summary>
     public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) =>
-        drawing.Definition.Matter != key ? [] : drawing.Uses.Where(one => one.Use is MatterUse).Select(one => one.Node.Id).Distinct().Select(node => new UsedAt(node)).DefaultIfEmpty(new UsedAt(null));
+        drawing.Definition.Matter != key
+            ? []
+            : drawing
+                .Uses.Where(one => one.Use is MatterUse)
+                .Select(one => one.Node.Id)
+                .Distinct()
+                .Select(node => new UsedAt(node))
+                .DefaultIfEmpty(new UsedAt(null));
 
     /// <summary>Who would decide instead of whom, about a member without any office.</summary>
     public override Text? ChangeFor(OrganisationId organisation, string key, DateOnly on, OwnLook before, OwnLook after)
     {
-        if (before.Directory is not { } directory || after.Directory is not { } then) return null;
+        if (before.Directory is not { } directory || after.Directory is not { } then)
+            return null;
         var (was, now) = (Decider(before.Competence, directory), Decider(after.Competence, then));
-        return was.Vi == now.Vi ? null : new($"{now.Vi} quyết định, thay vì {Small(was.Vi)}", $"{now.En} decides instead of {Small(was.En)}");
+        return was.Vi == now.Vi
+            ? null
+            : new($"{now.Vi} quyết định, thay vì {Small(was.Vi)}", $"{now.En} decides instead of {Small(was.En)}");
 
-        Text Decider(CompetenceTable table, OrganisationDirectory tree) => table.Find(key, organisation, on, tree, CompetenceTargets.IsUsual) is { } found
-            ? new($"{tree.Bodies.NameOf(found.DeciderBody)} {tree.NameOf(found.Decider)}", $"{tree.Bodies.NameOf(found.DeciderBody, true)} of {tree.NameOf(found.Decider, true)}") : new("Không tập thể nào", "Nobody");
+        Text Decider(CompetenceTable table, OrganisationDirectory tree) =>
+            table.Find(key, organisation, on, tree, CompetenceTargets.IsUsual) is { } found
+                ? new(
+                    $"{tree.Bodies.NameOf(found.DeciderBody)} {tree.NameOf(found.Decider)}",
+                    $"{tree.Bodies.NameOf(found.DeciderBody, true)} of {tree.NameOf(found.Decider, true)}"
+                )
+                : new("Không tập thể nào", "Nobody");
     }
 
     private static string Small(string text) => char.ToLowerInvariant(text[0]) + text[1..];
 
-    public override IReadOnlyDictionary<string, ImmutableArray<Stretch>>? ReadFile(string name, string text) => name.EndsWith("competence.json", StringComparison.Ordinal) ? StretchesOf(CompetenceTable.Load(text)) : null;
+    public override IReadOnlyDictionary<string, ImmutableArray<Stretch>>? ReadFile(string name, string text) =>
+        name.EndsWith("competence.json", StringComparison.Ordinal) ? StretchesOf(CompetenceTable.Load(text)) : null;
 
-    private static FrozenDictionary<string, ImmutableArray<Stretch>> StretchesOf(CompetenceTable table) => table.Matters.ToFrozenDictionary(matter => matter.Id, matter => table.ShippedOf(matter.Id)
-        .Select(one => new Stretch(one.From == DateOnly.MinValue ? null : one.From, one.To, new OwnCompetence(one.Rows, matter.Vi, matter.En).ToJson()) { State = one.Rows.Max(row => StateOf(row.State)) }).ToImmutableArray());
+    private static FrozenDictionary<string, ImmutableArray<Stretch>> StretchesOf(CompetenceTable table) =>
+        table.Matters.ToFrozenDictionary(
+            matter => matter.Id,
+            matter =>
+                table
+                    .ShippedOf(matter.Id)
+                    .Select(one => new Stretch(
+                        one.From == DateOnly.MinValue ? null : one.From,
+                        one.To,
+                        new OwnCompetence(one.Rows, matter.Vi, matter.En).ToJson()
+                    )
+                    {
+                        State = one.Rows.Max(row => StateOf(row.State)),
+                    })
+                    .ToImmutableArray()
+        );
 
     /// <summary>A list is as sure as its least sure row.</summary>
-    private static Confidence StateOf(string state) => state switch { "confirmed" => Confidence.Confirmed, "reported" => Confidence.Reported, _ => Confidence.Assumed };
+    private static Confidence StateOf(string state) =>
+        state switch
+        {
+            "confirmed" => Confidence.Confirmed,
+            "reported" => Confidence.Reported,
+            _ => Confidence.Assumed,
+        };
 
-    private static CompetenceWords WordsOf(string key, OwnLook look) => new(look.Known.Bodies, look.Rules, look.Competence.ConditionsOf(key), look.Today);
+    private static CompetenceWords WordsOf(string key, OwnLook look) =>
+        new(look.Known.Bodies, look.Rules, look.Competence.ConditionsOf(key), look.Today);
 
-    private static string Numbered(IEnumerable<string> rows) => string.Join("\n", rows.Select((row, at) => $"{at + 1}. {row}"));
+    private static string Numbered(IEnumerable<string> rows) =>
+        string.Join("\n", rows.Select((row, at) => $"{at + 1}. {row}"));
 }

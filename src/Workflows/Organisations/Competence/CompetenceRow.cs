@@ -7,7 +7,12 @@ namespace Procedures.Organisations;
 
 /// <summary>The file of the competence table.</summary>
 /// <param name="Conditions">how rows that ask for a term of the procedure say it in words</param>
-internal sealed record CompetenceFile(int FormatVersion, Matter[] Matters, CompetenceRow[] Rows, TermWords[]? Conditions = null)
+internal sealed record CompetenceFile(
+    int FormatVersion,
+    Matter[] Matters,
+    CompetenceRow[] Rows,
+    TermWords[]? Conditions = null
+)
 {
     /// <summary>What is wrong with it, naming the row; null: nothing.</summary>
     public string? Fault(Bodies bodies)
@@ -15,30 +20,54 @@ internal sealed record CompetenceFile(int FormatVersion, Matter[] Matters, Compe
         for (var i = 0; i < Rows.Length; i++)
             if (Rows[i].Fault(Matters, bodies) is { } fault)
                 return $"Row {i + 1} of the competence table: {fault}.";
-        return Matters.FirstOrDefault(matter => !Rows.Any(row => row.Matters.Contains(matter.Id))) is { } forgotten ? $"The competence table has no row for the matter '{forgotten.Id}'." : null;
+        return Matters.FirstOrDefault(matter => !Rows.Any(row => row.Matters.Contains(matter.Id))) is { } forgotten
+            ? $"The competence table has no row for the matter '{forgotten.Id}'."
+            : null;
     }
 }
 
 /// <summary>What a term of a procedure being something means: "vi phạm khi thực hiện nhiệm vụ do cấp trên giao".</summary>
 internal sealed record TermWords(string[] Matters, string Term, JsonElement Is, string Vi, string En)
 {
-    [JsonIgnore] public Text Name => new(Vi, En);
+    [JsonIgnore]
+    public Text Name => new(Vi, En);
+
     /// <summary>As a form chooses it.</summary>
-    [JsonIgnore] public string Id => $"{Term}={Value.From(Is).Print()}";
+    [JsonIgnore]
+    public string Id => $"{Term}={Value.From(Is).Print()}";
 }
 
 /// <summary>One row: when it holds, and either who proposes and decides, or all bodies from below with what each may do, or why no case is opened.</summary>
 /// <param name="From">null: as long as the list in which it stands</param>
 internal sealed record CompetenceRow(
-    string Case, string[] Matters, DateOnly? From, DateOnly? To, CompetenceCondition[] When, CompetentParty? Proposer, CompetentParty? Decider, string State, string Basis,
-    CompetentParty[]? Bodies = null, CompetenceRefusal? Refused = null)
+    string Case,
+    string[] Matters,
+    DateOnly? From,
+    DateOnly? To,
+    CompetenceCondition[] When,
+    CompetentParty? Proposer,
+    CompetentParty? Decider,
+    string State,
+    string Basis,
+    CompetentParty[]? Bodies = null,
+    CompetenceRefusal? Refused = null
+)
 {
-    private string? UndecidedFault => Bodies is null ? null : Undecided(Bodies) switch { null => null, "" => "nobody may decide", var grade => $"nobody may decide '{grade}'" };
+    private string? UndecidedFault =>
+        Bodies is null
+            ? null
+            : Undecided(Bodies) switch
+            {
+                null => null,
+                "" => "nobody may decide",
+                var grade => $"nobody may decide '{grade}'",
+            };
 
     private static readonly string[] States = ["confirmed", "reported", "assumed"];
 
     /// <summary>Every body that it names, from below.</summary>
-    [JsonIgnore] public IEnumerable<CompetentParty> Named => Bodies ?? new[] { Proposer, Decider }.OfType<CompetentParty>();
+    [JsonIgnore]
+    public IEnumerable<CompetentParty> Named => Bodies ?? new[] { Proposer, Decider }.OfType<CompetentParty>();
 
     public bool Holds(string matter, DateOnly on) => Matters.Contains(matter) && !(on < From) && !(on > To);
 
@@ -52,24 +81,40 @@ internal sealed record CompetenceRow(
             return $"'{State}' is no state; use {string.Join(", ", States)}";
         if (To is { } to && to < From)
             return "it ends before it begins";
-        if (new object?[] { Decider, Bodies, Refused }.Count(given => given is not null) != 1 || Bodies is { Length: 0 } || Proposer is not null && Decider is null)
+        if (
+            new object?[] { Decider, Bodies, Refused }.Count(given => given is not null) != 1
+            || Bodies is { Length: 0 }
+            || Proposer is not null && Decider is null
+        )
             return "it needs a decider, or bodies, or the sentence with which a case is refused";
         if (Named.Any(party => (party.May is null) != (Bodies is null)))
             return "of several bodies each says what it may do";
-        return Named.Select(party => party.Fault(bodies)).FirstOrDefault(fault => fault is not null) ?? UndecidedFault ?? When.Select(condition => condition.Fault()).FirstOrDefault(fault => fault is not null);
+        return Named.Select(party => party.Fault(bodies)).FirstOrDefault(fault => fault is not null)
+            ?? UndecidedFault
+            ?? When.Select(condition => condition.Fault()).FirstOrDefault(fault => fault is not null);
     }
 
     /// <summary>What would wait for ever: a grade that no body may decide; empty: no body may decide at all; null: nothing.</summary>
     public static string? Undecided(IReadOnlyCollection<CompetentParty> bodies) =>
-        !bodies.Any(body => body.May!.WithAll == Power.Decide || body.May.ByGrade.ContainsValue(Power.Decide)) ? ""
-        : bodies.SelectMany(body => body.May!.ByGrade.Keys).FirstOrDefault(grade => !bodies.Any(body => body.May!.Over(grade) == Power.Decide));
+        !bodies.Any(body => body.May!.WithAll == Power.Decide || body.May.ByGrade.ContainsValue(Power.Decide))
+            ? ""
+            : bodies
+                .SelectMany(body => body.May!.ByGrade.Keys)
+                .FirstOrDefault(grade => !bodies.Any(body => body.May!.Over(grade) == Power.Decide));
 }
 
 /// <param name="OrElse">the body that acts where the organisation has no standing committee; null: its full committee</param>
 /// <param name="May">of a row that names all bodies</param>
 internal sealed record CompetentParty(string Of, string Body, string Rule, string? OrElse = null, Powers? May = null)
 {
-    public static readonly ImmutableArray<string> Places = [Organisations.Places.Cell, Organisations.Places.Grassroots, Organisations.Places.Above, Organisations.Places.Province, CompetenceCondition.Case];
+    public static readonly ImmutableArray<string> Places =
+    [
+        Organisations.Places.Cell,
+        Organisations.Places.Grassroots,
+        Organisations.Places.Above,
+        Organisations.Places.Province,
+        CompetenceCondition.Case,
+    ];
 
     public static bool IsPlace(string of) => Places.Contains(of);
 
@@ -84,40 +129,68 @@ internal sealed record CompetentParty(string Of, string Body, string Rule, strin
 
     /// <summary>Which body acts there.</summary>
     public string ActingAt(OrganisationId organisation, DateOnly on, OrganisationDirectory directory) =>
-        OrElse is not null && directory.HasFlag(organisation, OrganisationFlags.NoStandingCommittee, on) ? OrElse : directory.ActingBody(organisation, Body, on);
+        OrElse is not null && directory.HasFlag(organisation, OrganisationFlags.NoStandingCommittee, on)
+            ? OrElse
+            : directory.ActingBody(organisation, Body, on);
 
     /// <summary>The same; null: an organisation of that type has none.</summary>
     public string? BodyAt(OrganisationId organisation, DateOnly on, OrganisationDirectory directory) =>
-        ActingAt(organisation, on, directory) is var acting && directory.Bodies.IsAt(acting, directory.TypeAt(organisation, on)) ? acting : null;
+        ActingAt(organisation, on, directory) is var acting
+        && directory.Bodies.IsAt(acting, directory.TypeAt(organisation, on))
+            ? acting
+            : null;
 }
 
 /// <param name="Target">of the subject: one of <see cref="CompetenceTargets"/></param>
 /// <param name="Term">of the case: a term that its procedure defines, and what it has to be</param>
-internal sealed record CompetenceCondition(string Of, string? Type, string? Flag, string? WithoutFlag, string[]? Target = null, string? Term = null, JsonElement? Is = null)
+internal sealed record CompetenceCondition(
+    string Of,
+    string? Type,
+    string? Flag,
+    string? WithoutFlag,
+    string[]? Target = null,
+    string? Term = null,
+    JsonElement? Is = null
+)
 {
-    public const string Case = "case", Subject = "subject";
+    public const string Case = "case",
+        Subject = "subject";
 
     public string? Fault()
     {
         if (!CompetentParty.IsPlace(Of) && Of != Subject)
             return $"'{Of}' is none of cell, grassroots, above, province, case and subject";
-        if ((Of == Subject) != (Target is not null) || Target?.FirstOrDefault(one => !CompetenceTargets.All.Contains(one)) is not null)
+        if (
+            (Of == Subject) != (Target is not null)
+            || Target?.FirstOrDefault(one => !CompetenceTargets.All.Contains(one)) is not null
+        )
             return $"a condition on the subject, and no other, has a target: {string.Join(", ", CompetenceTargets.All)}";
         if ((Term is null) != (Is is null) || Term is not null && Of != Case)
             return "a condition on a term is one on the case, and says what the term is";
         if (Type is { } type && !OrganisationTypes.IsKnown(type))
             return $"'{type}' is no organisation type";
-        return new[] { Flag, WithoutFlag }.OfType<string>().FirstOrDefault(f => !OrganisationFlags.All.Contains(f)) is { } flag ? $"'{flag}' is no flag" : null;
+        return
+            new[] { Flag, WithoutFlag }.OfType<string>().FirstOrDefault(f => !OrganisationFlags.All.Contains(f))
+                is { } flag
+            ? $"'{flag}' is no flag"
+            : null;
     }
 
     /// <param name="isTarget">null: nobody knows the subject</param>
     /// <param name="termOf">null: nobody knows the case</param>
-    public bool Holds(OrganisationId organisation, DateOnly on, OrganisationDirectory directory, Func<string, bool>? isTarget, Func<string, Value>? termOf) =>
-        Target is not null ? isTarget is not null && Target.Any(isTarget)
-        : (Type is null || directory.TypeAt(organisation, on) == Type)
-            && (Flag is null || directory.HasFlag(organisation, Flag, on))
-            && (WithoutFlag is null || !directory.HasFlag(organisation, WithoutFlag, on))
-            && (Term is null || termOf is not null && termOf(Term).IsSameAs(Value.From(Is!.Value)));
+    public bool Holds(
+        OrganisationId organisation,
+        DateOnly on,
+        OrganisationDirectory directory,
+        Func<string, bool>? isTarget,
+        Func<string, Value>? termOf
+    ) =>
+        Target is not null
+            ? isTarget is not null && Target.Any(isTarget)
+            : (Type is null || directory.TypeAt(organisation, on) == Type)
+                && (Flag is null || directory.HasFlag(organisation, Flag, on))
+                && (WithoutFlag is null || !directory.HasFlag(organisation, WithoutFlag, on))
+                && (Term is null || termOf is not null && termOf(Term).IsSameAs(Value.From(Is!.Value)));
 }
 
 /// <summary>Why no case is opened.</summary>

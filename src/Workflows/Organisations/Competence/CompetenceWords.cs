@@ -14,13 +14,30 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
     /// <summary>The places that the table knows, from below: as a body is placed there, and by themselves.</summary>
     private static readonly ImmutableArray<(string Id, Text Of, Text Name)> Levels =
     [
-        (Places.Cell, new("chi bộ", "of the cell"), new("Chi bộ", "The cell")), (CompetenceCondition.Case, new("của tổ chức có hồ sơ", "of the case's own organisation"), new("Tổ chức có hồ sơ", "The case's own organisation")),
-        (Places.Grassroots, new("cấp cơ sở", "at the grass roots"), new("Cấp cơ sở", "The grassroots organisation")), (Places.Above, new("cấp trên trực tiếp", "at the next level above"), new("Cấp trên trực tiếp", "The organisation above")),
+        (Places.Cell, new("chi bộ", "of the cell"), new("Chi bộ", "The cell")),
+        (
+            CompetenceCondition.Case,
+            new("của tổ chức có hồ sơ", "of the case's own organisation"),
+            new("Tổ chức có hồ sơ", "The case's own organisation")
+        ),
+        (Places.Grassroots, new("cấp cơ sở", "at the grass roots"), new("Cấp cơ sở", "The grassroots organisation")),
+        (
+            Places.Above,
+            new("cấp trên trực tiếp", "at the next level above"),
+            new("Cấp trên trực tiếp", "The organisation above")
+        ),
         (Places.Province, new("cấp tỉnh", "of the province"), new("Cấp tỉnh", "The province")),
     ];
 
     /// <summary>In the order of their rules.</summary>
-    private readonly ImmutableArray<Grade> grades = [.. rules.All.Select(value => value.Content).OfType<GradesRule>().SelectMany(rule => rule.Grades).DistinctBy(grade => grade.Id)];
+    private readonly ImmutableArray<Grade> grades =
+    [
+        .. rules
+            .All.Select(value => value.Content)
+            .OfType<GradesRule>()
+            .SelectMany(rule => rule.Grades)
+            .DistinctBy(grade => grade.Id),
+    ];
 
     /// <summary>The places of the table with their names, from below.</summary>
     public static IEnumerable<(string Id, Text Name)> Named => Levels.Select(level => (level.Id, level.Name));
@@ -35,56 +52,123 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
         var whom = string.Join(en ? " and " : " và ", row.When.Select(condition => For(condition, en)));
         var since = (row.From, row.To) switch
         {
-            ({ } from, { } to) => en ? $" From {from:dd/MM/yyyy} to {to:dd/MM/yyyy}." : $" Từ {from:dd/MM/yyyy} đến {to:dd/MM/yyyy}.",
+            ({ } from, { } to) => en
+                ? $" From {from:dd/MM/yyyy} to {to:dd/MM/yyyy}."
+                : $" Từ {from:dd/MM/yyyy} đến {to:dd/MM/yyyy}.",
             ({ } from, null) => en ? $" Since {from:dd/MM/yyyy}." : $" Từ {from:dd/MM/yyyy}.",
             (null, { } to) => en ? $" Until {to:dd/MM/yyyy}." : $" Đến {to:dd/MM/yyyy}.",
             _ => "",
         };
-        return string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{Who(row, en)}{(whom.Length == 0 ? "" : en ? $", if {whom}" : $"; khi {whom}")}.{since} {(en ? "Legal basis" : "Căn cứ")}: {row.Basis}.");
+        return string.Create(
+            System.Globalization.CultureInfo.InvariantCulture,
+            $"{Who(row, en)}{(whom.Length == 0 ? "" : en ? $", if {whom}" : $"; khi {whom}")}.{since} {(en ? "Legal basis" : "Căn cứ")}: {row.Basis}."
+        );
     }
 
     private string Who(CompetenceRow row, bool en)
     {
-        if (row.Refused is { } refused) return en ? $"No case is opened (“{refused.En}”)" : $"Không lập hồ sơ (“{refused.Vi}”)";
-        if (row.Bodies is { } all) return Capital(string.Join("; ", all.Select(party => $"{Party(party, en)} ({Share(party, en)}) {What(party.May!, en)}")));
+        if (row.Refused is { } refused)
+            return en ? $"No case is opened (“{refused.En}”)" : $"Không lập hồ sơ (“{refused.Vi}”)";
+        if (row.Bodies is { } all)
+            return Capital(
+                string.Join(
+                    "; ",
+                    all.Select(party => $"{Party(party, en)} ({Share(party, en)}) {What(party.May!, en)}")
+                )
+            );
         var decides = $"{Party(row.Decider!, en)} {(en ? "decides" : "quyết định")} ({Share(row.Decider!, en)})";
-        return Capital(row.Proposer is { } proposer ? $"{Party(proposer, en)} {(en ? "proposes" : "đề nghị")} ({Share(proposer, en)}), {decides}" : decides);
+        return Capital(
+            row.Proposer is { } proposer
+                ? $"{Party(proposer, en)} {(en ? "proposes" : "đề nghị")} ({Share(proposer, en)}), {decides}"
+                : decides
+        );
     }
 
     /// <summary>"ban thường vụ cấp trên trực tiếp"</summary>
     private string Party(CompetentParty party, bool en)
     {
         var of = party.Of == Places.Cell ? "" : " " + In(Levels.First(level => level.Id == party.Of).Of, en);
-        var instead = party.OrElse is { } other ? en ? $", where there is none the {Small(bodies.NameOf(other, true))}" : $", nơi không có thì {Small(bodies.NameOf(other))}" : "";
+        var instead = party.OrElse is { } other
+            ? en
+                ? $", where there is none the {Small(bodies.NameOf(other, true))}"
+                : $", nơi không có thì {Small(bodies.NameOf(other))}"
+            : "";
         return $"{(en ? "the " : "")}{Small(bodies.NameOf(party.Body, en))}{of}{instead}";
     }
 
     /// <summary>"trên 1/2"</summary>
-    private string Share(CompetentParty party, bool en) => rules.TryAt(party.Rule, on, out var rule) ? rule.Short is { } few ? In(few, en) : en ? rule.En : rule.Vi : party.Rule;
+    private string Share(CompetentParty party, bool en) =>
+        rules.TryAt(party.Rule, on, out var rule)
+            ? rule.Short is { } few
+                ? In(few, en)
+                : en
+                    ? rule.En
+                    : rule.Vi
+            : party.Rule;
 
-    private string What(Powers may, bool en) => may.WithAll switch
-    {
-        Power.Decide => en ? "decides" : "quyết định",
-        Power.Propose => en ? "proposes" : "đề nghị",
-        null => string.Join(en ? " and " : " và ", new[] { (May: Power.Decide, Says: en ? "decides on" : "quyết định"), (May: Power.Propose, Says: en ? "proposes" : "đề nghị") }
-            .Select(one => (one.Says, Grades: grades.Where(grade => may.Over(grade.Id) == one.May).Select(grade => Small(In(grade.Name, en))).ToArray()))
-            .Where(one => one.Grades.Length > 0).Select(one => $"{one.Says} {string.Join(", ", one.Grades)}")),
-    };
+    private string What(Powers may, bool en) =>
+        may.WithAll switch
+        {
+            Power.Decide => en ? "decides" : "quyết định",
+            Power.Propose => en ? "proposes" : "đề nghị",
+            null => string.Join(
+                en ? " and " : " và ",
+                new[]
+                {
+                    (May: Power.Decide, Says: en ? "decides on" : "quyết định"),
+                    (May: Power.Propose, Says: en ? "proposes" : "đề nghị"),
+                }
+                    .Select(one =>
+                        (
+                            one.Says,
+                            Grades: grades
+                                .Where(grade => may.Over(grade.Id) == one.May)
+                                .Select(grade => Small(In(grade.Name, en)))
+                                .ToArray()
+                        )
+                    )
+                    .Where(one => one.Grades.Length > 0)
+                    .Select(one => $"{one.Says} {string.Join(", ", one.Grades)}")
+            ),
+        };
 
     private string For(CompetenceCondition condition, bool en)
     {
-        if (condition.Target is { } targets) return (en ? "the person concerned is " : "người được xét là ") + string.Join(en ? " or " : " hoặc ", targets.Select(target => Small(In(CompetenceTargets.NameOf(target), en))));
-        if (condition.Term is { } term) return conditions.FirstOrDefault(one => one.Term == term && Value.From(one.Is).IsSameAs(Value.From(condition.Is!.Value))) is { } known ? Small(In(known.Name, en)) : $"{term} = {Value.From(condition.Is!.Value).Print()}";
+        if (condition.Target is { } targets)
+            return (en ? "the person concerned is " : "người được xét là ")
+                + string.Join(
+                    en ? " or " : " hoặc ",
+                    targets.Select(target => Small(In(CompetenceTargets.NameOf(target), en)))
+                );
+        if (condition.Term is { } term)
+            return
+                conditions.FirstOrDefault(one =>
+                    one.Term == term && Value.From(one.Is).IsSameAs(Value.From(condition.Is!.Value))
+                )
+                    is { } known
+                ? Small(In(known.Name, en))
+                : $"{term} = {Value.From(condition.Is!.Value).Print()}";
         var place = Small(In(Levels.First(level => level.Id == condition.Of).Name, en));
-        return string.Join(en ? " and " : " và ", new[]
-        {
-            condition.Type is { } type ? en ? $"{place} is a {Small(OrganisationTypes.NameOf(type, true))}" : $"{place} là {Small(OrganisationTypes.NameOf(type))}" : null,
-            condition.Flag is { } flag ? $"{place}: {Small(OrganisationFlags.NameOf(flag, en))}" : null,
-            condition.WithoutFlag is { } without ? $"{place}: {Small(OrganisationFlags.NameWithout(without, en))}" : null,
-        }.OfType<string>());
+        return string.Join(
+            en ? " and " : " và ",
+            new[]
+            {
+                condition.Type is { } type
+                    ? en
+                        ? $"{place} is a {Small(OrganisationTypes.NameOf(type, true))}"
+                        : $"{place} là {Small(OrganisationTypes.NameOf(type))}"
+                    : null,
+                condition.Flag is { } flag ? $"{place}: {Small(OrganisationFlags.NameOf(flag, en))}" : null,
+                condition.WithoutFlag is { } without
+                    ? $"{place}: {Small(OrganisationFlags.NameWithout(without, en))}"
+                    : null,
+            }.OfType<string>()
+        );
     }
 
     private static string In(Text text, bool en) => en ? text.En : text.Vi;
+
     private static string Small(string text) => text.Length == 0 ? text : char.ToLowerInvariant(text[0]) + text[1..];
+
     private static string Capital(string text) => text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
 }

@@ -10,14 +10,20 @@ internal sealed record OwnCompetence(ImmutableArray<CompetenceRow> Rows, string?
 {
     public const string Kind = "competence";
 
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web) { UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    {
+        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    };
 
     /// <exception cref="FormatException">The content is none of a matter.</exception>
     public static OwnCompetence Read(JsonElement content)
     {
         try
         {
-            return content.Deserialize<OwnCompetence>(Json) is { Rows.IsDefaultOrEmpty: false } read ? read : throw new FormatException("a matter has rows");
+            return content.Deserialize<OwnCompetence>(Json) is { Rows.IsDefaultOrEmpty: false } read
+                ? read
+                : throw new FormatException("a matter has rows");
         }
         catch (JsonException wrong)
         {

@@ -12,31 +12,58 @@ public sealed record FieldChange(string Field, string? Old, string? New);
 /// <param name="Id">keep, follow, new, person/12, cell/3</param>
 public sealed record RowChoice(string Id, Text Words)
 {
-    public const string Keep = "keep", Follow = "follow", New = "new";
+    public const string Keep = "keep",
+        Follow = "follow",
+        New = "new";
 
     /// <summary>As the register has it.</summary>
     public static readonly RowChoice Keeping = new(Keep, new("Giữ như trong sổ", "Keep the register"));
+
     /// <summary>As the list has it.</summary>
     public static readonly RowChoice Following = new(Follow, new("Theo tệp", "Follow the file"));
 
     public static RowChoice Of(PersonId person, Text words) => new($"person/{person}", words);
+
     public static RowChoice Of(OrganisationId cell, Text words) => new($"cell/{cell}", words);
 }
 
 /// <summary>What the register knows of somebody beside his record.</summary>
 /// <param name="Personal">whether his personal number is known, by its hash</param>
-public sealed record KnownMember(MemberRecord Record, string? CardNumber = null, string? Email = null, bool Personal = false);
+public sealed record KnownMember(
+    MemberRecord Record,
+    string? CardNumber = null,
+    string? Email = null,
+    bool Personal = false
+);
 
 /// <summary>What becomes of a line about somebody who is in the register.</summary>
 /// <param name="Followed">the record if the list is followed</param>
 /// <param name="Reason">why somebody has to choose</param>
-public sealed record Compared(RowState State, MemberRecord Followed, ImmutableArray<FieldChange> Changes, Text? Reason = null, ImmutableArray<RowChoice> Choices = default);
+public sealed record Compared(
+    RowState State,
+    MemberRecord Followed,
+    ImmutableArray<FieldChange> Changes,
+    Text? Reason = null,
+    ImmutableArray<RowChoice> Choices = default
+);
 
 /// <summary>Sets a line of a list against the register.</summary>
 public static class Comparison
 {
-    public const string Name = "name", BirthDate = "birthDate", Sex = "sex", Ethnicity = "ethnicity", State = "state", Cell = "cell", JoinDate = "joinDate", DecisionDate = "decisionDate",
-        OfficialDate = "officialDate", CardNumber = "cardNumber", MemberNumber = "memberNumber", PersonalId = "personalId", Email = "email", Mark = "mark";
+    public const string Name = "name",
+        BirthDate = "birthDate",
+        Sex = "sex",
+        Ethnicity = "ethnicity",
+        State = "state",
+        Cell = "cell",
+        JoinDate = "joinDate",
+        DecisionDate = "decisionDate",
+        OfficialDate = "officialDate",
+        CardNumber = "cardNumber",
+        MemberNumber = "memberNumber",
+        PersonalId = "personalId",
+        Email = "email",
+        Mark = "mark";
 
     /// <summary>What cases about a person decide; no list does it while one is open.</summary>
     private static readonly string[] Decided = [State, Cell, JoinDate, DecisionDate, OfficialDate];
@@ -46,7 +73,15 @@ public static class Comparison
     /// <param name="cellName">a cell in words</param>
     /// <param name="probation">its months</param>
     /// <param name="chosen">what somebody has chosen for this line</param>
-    public static Compared Of(ListedMember line, bool personal, KnownMember known, string? openCase, Func<OrganisationId, string> cellName, int probation, string? chosen = null)
+    public static Compared Of(
+        ListedMember line,
+        bool personal,
+        KnownMember known,
+        string? openCase,
+        Func<OrganisationId, string> cellName,
+        int probation,
+        string? chosen = null
+    )
     {
         var record = known.Record;
         var cell = line.Cells switch
@@ -54,59 +89,106 @@ public static class Comparison
             [] => record.Cell,
             [var one] => one,
             _ when line.Cells.Contains(record.Cell) => record.Cell,
-            _ => line.Cells.Select(one => (OrganisationId?)one).FirstOrDefault(one => chosen == $"cell/{one}") ?? default,
+            _ => line.Cells.Select(one => (OrganisationId?)one).FirstOrDefault(one => chosen == $"cell/{one}")
+                ?? default,
         };
         if (cell == default)
         {
             var words = line.Cells.Select(one => RowChoice.Of(one, new(cellName(one)))).ToImmutableArray();
-            return new(RowState.Conflict, record, [], new($"Có {words.Length} chi bộ tên như vậy; đồng chí này chuyển đến chi bộ nào?", $"{words.Length} cells bear this name. To which did he move?"), [.. words, RowChoice.Keeping]);
+            return new(
+                RowState.Conflict,
+                record,
+                [],
+                new(
+                    $"Có {words.Length} chi bộ tên như vậy; đồng chí này chuyển đến chi bộ nào?",
+                    $"{words.Length} cells bear this name. To which did he move?"
+                ),
+                [.. words, RowChoice.Keeping]
+            );
         }
         var followed = line.Follow(record, cell, probation);
         ImmutableArray<FieldChange> changes = [.. Between(record, followed), .. Beside(line, personal, known)];
-        if (changes.IsEmpty || chosen == RowChoice.Keep) return new(RowState.Same, record, []);
+        if (changes.IsEmpty || chosen == RowChoice.Keep)
+            return new(RowState.Same, record, []);
         var follows = chosen is not null && chosen != RowChoice.Keep;
-        if (!follows && Doubt(changes, record, followed, openCase) is { } reason) return new(RowState.Conflict, followed, changes, reason, [RowChoice.Keeping, RowChoice.Following]);
+        if (!follows && Doubt(changes, record, followed, openCase) is { } reason)
+            return new(RowState.Conflict, followed, changes, reason, [RowChoice.Keeping, RowChoice.Following]);
         return new(RowState.Changed, followed, changes);
     }
 
     /// <summary>What differs between two records of a person.</summary>
     public static IEnumerable<FieldChange> Between(MemberRecord was, MemberRecord now)
     {
-        if (was.Name != now.Name) yield return new(Name, was.Name, now.Name);
-        if (was.Born != now.Born) yield return new(BirthDate, was.Born?.ToString(), now.Born?.ToString());
-        if (was.Sex != now.Sex) yield return new(Sex, Or(was.Sex), now.Sex);
-        if (was.Ethnicity != now.Ethnicity) yield return new(Ethnicity, Or(was.Ethnicity), now.Ethnicity);
-        if (was.State != now.State) yield return new(State, was.State, now.State);
-        if (was.Cell != now.Cell) yield return new(Cell, was.Cell.ToString(), now.Cell.ToString());
-        if (was.Joined != now.Joined) yield return new(JoinDate, was.Joined?.ToString(), now.Joined?.ToString());
-        if (was.DecisionDate != now.DecisionDate) yield return new(DecisionDate, Day(was.DecisionDate), Day(now.DecisionDate));
-        if (was.OfficialDate != now.OfficialDate) yield return new(OfficialDate, Day(was.OfficialDate), Day(now.OfficialDate));
-        if (was.MemberNumber != now.MemberNumber) yield return new(MemberNumber, was.MemberNumber, now.MemberNumber);
-        if (was.Exempt != now.Exempt) yield return new(Mark, null, ListedMember.Exempt);
-        if (was.Suspended != now.Suspended) yield return new(Mark, null, ListedMember.Suspended);
-        if (was.TemporaryElsewhere != now.TemporaryElsewhere) yield return new(Mark, null, ListedMember.TemporaryElsewhere);
-        if (was.TemporaryHere != now.TemporaryHere) yield return new(Mark, null, ListedMember.TemporaryHere);
-        if (was.TransferPending != now.TransferPending) yield return new(Mark, null, ListedMember.TransferPending);
+        if (was.Name != now.Name)
+            yield return new(Name, was.Name, now.Name);
+        if (was.Born != now.Born)
+            yield return new(BirthDate, was.Born?.ToString(), now.Born?.ToString());
+        if (was.Sex != now.Sex)
+            yield return new(Sex, Or(was.Sex), now.Sex);
+        if (was.Ethnicity != now.Ethnicity)
+            yield return new(Ethnicity, Or(was.Ethnicity), now.Ethnicity);
+        if (was.State != now.State)
+            yield return new(State, was.State, now.State);
+        if (was.Cell != now.Cell)
+            yield return new(Cell, was.Cell.ToString(), now.Cell.ToString());
+        if (was.Joined != now.Joined)
+            yield return new(JoinDate, was.Joined?.ToString(), now.Joined?.ToString());
+        if (was.DecisionDate != now.DecisionDate)
+            yield return new(DecisionDate, Day(was.DecisionDate), Day(now.DecisionDate));
+        if (was.OfficialDate != now.OfficialDate)
+            yield return new(OfficialDate, Day(was.OfficialDate), Day(now.OfficialDate));
+        if (was.MemberNumber != now.MemberNumber)
+            yield return new(MemberNumber, was.MemberNumber, now.MemberNumber);
+        if (was.Exempt != now.Exempt)
+            yield return new(Mark, null, ListedMember.Exempt);
+        if (was.Suspended != now.Suspended)
+            yield return new(Mark, null, ListedMember.Suspended);
+        if (was.TemporaryElsewhere != now.TemporaryElsewhere)
+            yield return new(Mark, null, ListedMember.TemporaryElsewhere);
+        if (was.TemporaryHere != now.TemporaryHere)
+            yield return new(Mark, null, ListedMember.TemporaryHere);
+        if (was.TransferPending != now.TransferPending)
+            yield return new(Mark, null, ListedMember.TransferPending);
     }
 
     private static IEnumerable<FieldChange> Beside(ListedMember line, bool personal, KnownMember known)
     {
-        if (line.CardNumber is { } card && card != known.CardNumber) yield return new(CardNumber, known.CardNumber, card);
-        if (personal && !known.Personal) yield return new(PersonalId, null, null);
-        if (line.Email is { } email && !string.Equals(email, known.Email, StringComparison.OrdinalIgnoreCase)) yield return new(Email, known.Email, email);
+        if (line.CardNumber is { } card && card != known.CardNumber)
+            yield return new(CardNumber, known.CardNumber, card);
+        if (personal && !known.Personal)
+            yield return new(PersonalId, null, null);
+        if (line.Email is { } email && !string.Equals(email, known.Email, StringComparison.OrdinalIgnoreCase))
+            yield return new(Email, known.Email, email);
     }
 
-    private static Text? Doubt(ImmutableArray<FieldChange> changes, MemberRecord record, MemberRecord followed, string? openCase)
+    private static Text? Doubt(
+        ImmutableArray<FieldChange> changes,
+        MemberRecord record,
+        MemberRecord followed,
+        string? openCase
+    )
     {
         if (openCase is not null && changes.Any(change => Decided.Contains(change.Field)))
             return new($"Hồ sơ {openCase} đang mở về việc này.", $"Case {openCase} about this is open.");
-        if (record.State != followed.State && (MemberStates.HasEnded(record.State) || (record.State, followed.State) is (MemberStates.Official, MemberStates.Probationary)))
-            return new($"Trong sổ là “{MemberStates.OpenNameOf(record.State)}”, tệp ghi “{MemberStates.NameOf(followed.State)}”.", $"The register says “{MemberStates.OpenNameOf(record.State, true)}”, the file “{MemberStates.NameOf(followed.State, true)}”.");
-        if (record.Name != followed.Name) return new("Cùng số nhưng tên khác.", "The same number, another name.");
-        if (record.Born is { } was && followed.Born is { } now && !was.Agrees(now)) return new("Cùng số nhưng ngày sinh khác.", "The same number, another date of birth.");
+        if (
+            record.State != followed.State
+            && (
+                MemberStates.HasEnded(record.State)
+                || (record.State, followed.State) is (MemberStates.Official, MemberStates.Probationary)
+            )
+        )
+            return new(
+                $"Trong sổ là “{MemberStates.OpenNameOf(record.State)}”, tệp ghi “{MemberStates.NameOf(followed.State)}”.",
+                $"The register says “{MemberStates.OpenNameOf(record.State, true)}”, the file “{MemberStates.NameOf(followed.State, true)}”."
+            );
+        if (record.Name != followed.Name)
+            return new("Cùng số nhưng tên khác.", "The same number, another name.");
+        if (record.Born is { } was && followed.Born is { } now && !was.Agrees(now))
+            return new("Cùng số nhưng ngày sinh khác.", "The same number, another date of birth.");
         return null;
     }
 
     private static string? Or(string text) => text.Length == 0 ? null : text;
+
     private static string? Day(DateOnly? day) => day?.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
 }

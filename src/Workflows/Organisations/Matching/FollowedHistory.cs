@@ -9,7 +9,14 @@ public static class FollowedHistory
     /// From a day on the record is another. Where later days already say something else of a value, they keep it: a list of June does not undo a move of November.
     /// </summary>
     /// <param name="rows">in the order in which they were written</param>
-    public static ImmutableArray<MemberRow> Follow(IReadOnlyList<MemberRow> rows, MemberRecord was, MemberRecord now, DateOnly from, Instant at, string cause)
+    public static ImmutableArray<MemberRow> Follow(
+        IReadOnlyList<MemberRow> rows,
+        MemberRecord was,
+        MemberRecord now,
+        DateOnly from,
+        Instant at,
+        string cause
+    )
     {
         // before the first known day there is nothing to change
         var start = rows.Min(row => row.ValidFrom) is var first && first > from ? first : from;
@@ -17,26 +24,70 @@ public static class FollowedHistory
     }
 
     /// <summary>Says again what was said before an act, over the days that it touched.</summary>
-    public static ImmutableArray<MemberRow> TakeBack(IReadOnlyList<MemberRow> rows, string act, Instant at, string cause)
+    public static ImmutableArray<MemberRow> TakeBack(
+        IReadOnlyList<MemberRow> rows,
+        string act,
+        Instant at,
+        string cause
+    )
     {
         var before = rows.Where(row => row.Cause != act).ToArray();
         var touched = rows.Where(row => row.Cause == act).ToArray();
-        if (touched.Length == 0) return [];
-        return before.Length == 0 ? [touched[0] with { Record = touched[0].Record with { State = MemberStates.Out }, RecordedAt = at, Cause = cause }]
-            : Say(before, touched.Min(row => row.ValidFrom), touched.Any(row => row.ValidTo is null) ? null : touched.Max(row => row.ValidTo), record => record, at, cause);
+        if (touched.Length == 0)
+            return [];
+        return before.Length == 0
+            ?
+            [
+                touched[0] with
+                {
+                    Record = touched[0].Record with { State = MemberStates.Out },
+                    RecordedAt = at,
+                    Cause = cause,
+                },
+            ]
+            : Say(
+                before,
+                touched.Min(row => row.ValidFrom),
+                touched.Any(row => row.ValidTo is null) ? null : touched.Max(row => row.ValidTo),
+                record => record,
+                at,
+                cause
+            );
     }
 
-    private static ImmutableArray<MemberRow> Say(IReadOnlyList<MemberRow> rows, DateOnly from, DateOnly? until, Func<MemberRecord, MemberRecord> change, Instant at, string cause)
+    private static ImmutableArray<MemberRow> Say(
+        IReadOnlyList<MemberRow> rows,
+        DateOnly from,
+        DateOnly? until,
+        Func<MemberRecord, MemberRecord> change,
+        Instant at,
+        string cause
+    )
     {
-        DateOnly[] borders = [.. rows.SelectMany(row => row.ValidTo is { } to ? new[] { row.ValidFrom, to.AddDays(1) } : [row.ValidFrom]).Where(day => day > from && !(day > until)).Append(from).Distinct().Order()];
+        DateOnly[] borders =
+        [
+            .. rows.SelectMany(row => row.ValidTo is { } to ? new[] { row.ValidFrom, to.AddDays(1) } : [row.ValidFrom])
+                .Where(day => day > from && !(day > until))
+                .Append(from)
+                .Distinct()
+                .Order(),
+        ];
         var said = ImmutableArray.CreateBuilder<MemberRow>();
         for (var i = 0; i < borders.Length; i++)
         {
-            if (MemberHistory.AsOf(rows, borders[i], new Instant(long.MaxValue)) is not { } record) continue;
+            if (MemberHistory.AsOf(rows, borders[i], new Instant(long.MaxValue)) is not { } record)
+                continue;
             var changed = change(record);
             var to = i + 1 < borders.Length ? borders[i + 1].AddDays(-1) : until;
-            if (said.Count > 0 && said[^1].Record == changed && said[^1].ValidTo is { } end && end.AddDays(1) == borders[i]) said[^1] = said[^1] with { ValidTo = to };
-            else said.Add(new MemberRow(changed, borders[i], to, at, cause));
+            if (
+                said.Count > 0
+                && said[^1].Record == changed
+                && said[^1].ValidTo is { } end
+                && end.AddDays(1) == borders[i]
+            )
+                said[^1] = said[^1] with { ValidTo = to };
+            else
+                said.Add(new MemberRow(changed, borders[i], to, at, cause));
         }
         return said.ToImmutable();
     }
@@ -44,14 +95,30 @@ public static class FollowedHistory
     /// <summary>What changed between two records, carried into a third where it still said the old.</summary>
     private static MemberRecord Carry(MemberRecord was, MemberRecord now, MemberRecord record)
     {
-        T Then<T>(Func<MemberRecord, T> value) => EqualityComparer<T>.Default.Equals(value(record), value(was)) ? value(now) : value(record);
+        T Then<T>(Func<MemberRecord, T> value) =>
+            EqualityComparer<T>.Default.Equals(value(record), value(was)) ? value(now) : value(record);
         var (born, joined) = (Then(one => one.Born), Then(one => one.Joined));
         return record with
         {
-            Name = Then(one => one.Name), BirthDate = born?.First, BirthKnown = born?.Part ?? KnownPart.Day, Sex = Then(one => one.Sex), Ethnicity = Then(one => one.Ethnicity), State = Then(one => one.State),
-            Cell = Then(one => one.Cell), JoinDate = joined?.First, JoinKnown = joined?.Part ?? KnownPart.Day, DecisionDate = Then(one => one.DecisionDate), ProbationEnd = Then(one => one.ProbationEnd),
-            OfficialDate = Then(one => one.OfficialDate), VotingFrom = Then(one => one.VotingFrom), MemberNumber = Then(one => one.MemberNumber), TemporaryElsewhere = Then(one => one.TemporaryElsewhere),
-            TemporaryHere = Then(one => one.TemporaryHere), Exempt = Then(one => one.Exempt), Suspended = Then(one => one.Suspended), TransferPending = Then(one => one.TransferPending),
+            Name = Then(one => one.Name),
+            BirthDate = born?.First,
+            BirthKnown = born?.Part ?? KnownPart.Day,
+            Sex = Then(one => one.Sex),
+            Ethnicity = Then(one => one.Ethnicity),
+            State = Then(one => one.State),
+            Cell = Then(one => one.Cell),
+            JoinDate = joined?.First,
+            JoinKnown = joined?.Part ?? KnownPart.Day,
+            DecisionDate = Then(one => one.DecisionDate),
+            ProbationEnd = Then(one => one.ProbationEnd),
+            OfficialDate = Then(one => one.OfficialDate),
+            VotingFrom = Then(one => one.VotingFrom),
+            MemberNumber = Then(one => one.MemberNumber),
+            TemporaryElsewhere = Then(one => one.TemporaryElsewhere),
+            TemporaryHere = Then(one => one.TemporaryHere),
+            Exempt = Then(one => one.Exempt),
+            Suspended = Then(one => one.Suspended),
+            TransferPending = Then(one => one.TransferPending),
         };
     }
 }

@@ -15,19 +15,28 @@ public readonly record struct PersonKeys(long Personal, long Card, long Number, 
 public enum FoundBy
 {
     Nobody,
+
     /// <summary>By a number that only he has.</summary>
     Number,
+
     /// <summary>By name, date of birth and cell.</summary>
     Name,
+
     /// <summary>By name and date of birth in another cell, or but for the marks: somebody has to say whether it is he.</summary>
     Guess,
+
     /// <summary>Several fit equally well.</summary>
     Several,
 }
 
 /// <param name="Person">whom it is, or the first of those who may be meant</param>
 /// <param name="EarlierLine">another line of the same list that means the same person; 0: none</param>
-public readonly record struct FoundPerson(FoundBy By, PersonId Person, int EarlierLine, ImmutableArray<PersonId> Candidates)
+public readonly record struct FoundPerson(
+    FoundBy By,
+    PersonId Person,
+    int EarlierLine,
+    ImmutableArray<PersonId> Candidates
+)
 {
     public static readonly FoundPerson Nobody = new(FoundBy.Nobody, default, 0, []);
 }
@@ -39,7 +48,10 @@ public readonly record struct FoundPerson(FoundBy By, PersonId Person, int Earli
 /// <param name="expected">how many people there will be</param>
 public sealed class KnownPeople(int expected = 0)
 {
-    private const int Personal = 1, Card = 2, Number = 3, Plain = 4;
+    private const int Personal = 1,
+        Card = 2,
+        Number = 3,
+        Plain = 4;
 
     private readonly Dictionary<long, int> heads = new(expected * 3);
     private readonly List<Hop> links = new(expected * 3);
@@ -51,27 +63,55 @@ public sealed class KnownPeople(int expected = 0)
     /// <param name="member">whether a list of members should name him</param>
     public void Add(PersonId person, PersonKeys keys, OrganisationId cell, bool member)
     {
-        if (member) Members++;
-        Add(new Entry { Person = person.Value, Cell = cell.Value, Name = keys.Name, Personal = keys.Personal, Born = keys.Born?.First.DayNumber ?? -1, Part = keys.Born?.Part ?? default, Member = member }, keys);
+        if (member)
+            Members++;
+        Add(
+            new Entry
+            {
+                Person = person.Value,
+                Cell = cell.Value,
+                Name = keys.Name,
+                Personal = keys.Personal,
+                Born = keys.Born?.First.DayNumber ?? -1,
+                Part = keys.Born?.Part ?? default,
+                Member = member,
+            },
+            keys
+        );
     }
 
     /// <summary>Somebody whom a line adds, so that a later line about him is noticed.</summary>
     public void AddLine(int line, PersonKeys keys, OrganisationId cell) =>
-        Add(new Entry { Cell = cell.Value, Name = keys.Name, Personal = keys.Personal, Born = keys.Born?.First.DayNumber ?? -1, Part = keys.Born?.Part ?? default, Line = line }, keys);
+        Add(
+            new Entry
+            {
+                Cell = cell.Value,
+                Name = keys.Name,
+                Personal = keys.Personal,
+                Born = keys.Born?.First.DayNumber ?? -1,
+                Part = keys.Born?.Part ?? default,
+                Line = line,
+            },
+            keys
+        );
 
     /// <summary>Whom a line means. What it finds for certain is noted as named by the list.</summary>
     /// <param name="cells">the cells that the line may mean</param>
     public FoundPerson Find(int line, PersonKeys keys, ImmutableArray<OrganisationId> cells)
     {
         List<int>? several = null;
-        foreach (var (kind, key) in ((int, long)[])[(Personal, keys.Personal), (Card, keys.Card), (Number, keys.Number)])
+        foreach (
+            var (kind, key) in ((int, long)[])[(Personal, keys.Personal), (Card, keys.Card), (Number, keys.Number)]
+        )
         {
-            if (key == 0) continue;
+            if (key == 0)
+                continue;
             var (first, more) = (-1, false);
             foreach (var at in Chain(kind, key))
             {
                 // one number in two hands: whoever has another personal number is somebody else
-                if (kind != Personal && Differ(entries[at].Personal, keys.Personal)) continue;
+                if (kind != Personal && Differ(entries[at].Personal, keys.Personal))
+                    continue;
                 if (first >= 0)
                 {
                     more = true;
@@ -82,46 +122,73 @@ public sealed class KnownPeople(int expected = 0)
                     first = at;
                 }
             }
-            if (first >= 0 && !more) return Named(line, first, FoundBy.Number);
+            if (first >= 0 && !more)
+                return Named(line, first, FoundBy.Number);
         }
-        if (several is not null) return Unclear(FoundBy.Several, several);
-        if (keys.Born is not { } born) return FoundPerson.Nobody;
+        if (several is not null)
+            return Unclear(FoundBy.Several, several);
+        if (keys.Born is not { } born)
+            return FoundPerson.Nobody;
 
-        List<int> exact = [], near = [];
+        List<int> exact = [],
+            near = [];
         foreach (var at in Chain(Plain, keys.Plain))
         {
             var entry = entries[at];
-            if (entry.Born < 0 || !born.Agrees(new KnownDay(DateOnly.FromDayNumber(entry.Born), entry.Part)) || Differ(entry.Personal, keys.Personal)) continue;
+            if (
+                entry.Born < 0
+                || !born.Agrees(new KnownDay(DateOnly.FromDayNumber(entry.Born), entry.Part))
+                || Differ(entry.Personal, keys.Personal)
+            )
+                continue;
             var (sameName, sameCell) = (entry.Name == keys.Name, cells.Contains(new OrganisationId(entry.Cell)));
-            if (sameName && sameCell) exact.Add(at);
+            if (sameName && sameCell)
+                exact.Add(at);
             // two new people of one name and birthday in two cells are two people
-            else if ((sameName || sameCell) && entry.Line == 0) near.Add(at);
+            else if ((sameName || sameCell) && entry.Line == 0)
+                near.Add(at);
         }
-        if (exact.Count == 1) return Named(line, exact[0], FoundBy.Name);
-        if (exact.Count > 1) return Unclear(FoundBy.Several, exact);
+        if (exact.Count == 1)
+            return Named(line, exact[0], FoundBy.Name);
+        if (exact.Count > 1)
+            return Unclear(FoundBy.Several, exact);
         return near.Count > 0 ? Unclear(near.Count == 1 ? FoundBy.Guess : FoundBy.Several, near) : FoundPerson.Nobody;
     }
 
     /// <summary>The members of these cells whom no line has named.</summary>
     public IEnumerable<PersonId> Unnamed(Func<OrganisationId, bool> within) =>
-        entries.Where(entry => entry is { Member: true, Line: 0, Guessed: false } && within(new OrganisationId(entry.Cell))).Select(entry => new PersonId(entry.Person));
+        entries
+            .Where(entry =>
+                entry is { Member: true, Line: 0, Guessed: false } && within(new OrganisationId(entry.Cell))
+            )
+            .Select(entry => new PersonId(entry.Person));
 
     /// <summary>How many members these cells have.</summary>
-    public int Count(Func<OrganisationId, bool> within) => entries.Count(entry => entry.Member && within(new OrganisationId(entry.Cell)));
+    public int Count(Func<OrganisationId, bool> within) =>
+        entries.Count(entry => entry.Member && within(new OrganisationId(entry.Cell)));
 
     private static bool Differ(long a, long b) => a != 0 && b != 0 && a != b;
 
     private FoundPerson Named(int line, int at, FoundBy by)
     {
         var entry = entries[at];
-        if (entry.Line == 0) entries[at] = entry with { Line = line };
+        if (entry.Line == 0)
+            entries[at] = entry with { Line = line };
         return new(by, new PersonId(entry.Person), entry.Line, []);
     }
 
     private FoundPerson Unclear(FoundBy by, List<int> those)
     {
-        foreach (var at in those) entries[at] = entries[at] with { Guessed = true };
-        ImmutableArray<PersonId> people = [.. those.Select(at => entries[at]).Where(entry => entry.Person != 0).Select(entry => new PersonId(entry.Person)).Distinct()];
+        foreach (var at in those)
+            entries[at] = entries[at] with { Guessed = true };
+        ImmutableArray<PersonId> people =
+        [
+            .. those
+                .Select(at => entries[at])
+                .Where(entry => entry.Person != 0)
+                .Select(entry => new PersonId(entry.Person))
+                .Distinct(),
+        ];
         return new(by, people.IsEmpty ? default : people[0], people.IsEmpty ? entries[those[0]].Line : 0, people);
     }
 
@@ -137,7 +204,8 @@ public sealed class KnownPeople(int expected = 0)
 
     private void Link(int kind, long key, int at)
     {
-        if (key == 0) return;
+        if (key == 0)
+            return;
         var salted = Salted(kind, key);
         links.Add(new(at, heads.TryGetValue(salted, out var next) ? next : -1));
         heads[salted] = links.Count - 1;
@@ -145,7 +213,8 @@ public sealed class KnownPeople(int expected = 0)
 
     private IEnumerable<int> Chain(int kind, long key)
     {
-        for (var at = heads.TryGetValue(Salted(kind, key), out var head) ? head : -1; at >= 0; at = links[at].Next) yield return links[at].Entry;
+        for (var at = heads.TryGetValue(Salted(kind, key), out var head) ? head : -1; at >= 0; at = links[at].Next)
+            yield return links[at].Entry;
     }
 
     private static long Salted(int kind, long key) => unchecked(key * 31 + kind);
@@ -159,10 +228,12 @@ public sealed class KnownPeople(int expected = 0)
         public int Person { get; init; }
         public int Cell { get; init; }
         public int Born { get; init; }
+
         /// <summary>The line that means him.</summary>
         public int Line { get; init; }
         public KnownPart Part { get; init; }
         public bool Member { get; init; }
+
         /// <summary>A line may mean him.</summary>
         public bool Guessed { get; init; }
     }

@@ -3,7 +3,11 @@ using System.Collections.Immutable;
 namespace Procedures.Organisations.Matching;
 
 /// <summary>What a file lists.</summary>
-public enum ListKind { Organisations, Members }
+public enum ListKind
+{
+    Organisations,
+    Members,
+}
 
 /// <summary>Something that was taken in another way than it was written, said once for the whole file.</summary>
 /// <param name="Id">capitals, partial-date, zeros-restored, …</param>
@@ -18,7 +22,8 @@ public sealed record ReadChoice(string Id, Text Words);
 /// <summary>Where a line stands in its file: "Đảng viên!24".</summary>
 public readonly record struct LinePlace(string Sheet, int Row)
 {
-    public override string ToString() => string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{Sheet}!{Row}");
+    public override string ToString() =>
+        string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{Sheet}!{Row}");
 }
 
 /// <summary>A sheet of a file: whether it was used, and where its header stands.</summary>

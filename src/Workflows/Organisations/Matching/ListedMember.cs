@@ -7,10 +7,26 @@ namespace Procedures.Organisations.Matching;
 /// <param name="State">one of <see cref="MemberStates"/></param>
 /// <param name="Marks">exempt, suspended, temporary-elsewhere, temporary-here, transfer-pending</param>
 public sealed record ListedMember(
-    string Name, KnownDay? BirthDate, ImmutableArray<OrganisationId> Cells, string? Sex = null, string? Ethnicity = null, KnownDay? JoinDate = null, KnownDay? OfficialDate = null,
-    DateOnly? DecisionDate = null, string? State = null, ImmutableArray<string> Marks = default, string? CardNumber = null, string? MemberNumber = null, string? Email = null)
+    string Name,
+    KnownDay? BirthDate,
+    ImmutableArray<OrganisationId> Cells,
+    string? Sex = null,
+    string? Ethnicity = null,
+    KnownDay? JoinDate = null,
+    KnownDay? OfficialDate = null,
+    DateOnly? DecisionDate = null,
+    string? State = null,
+    ImmutableArray<string> Marks = default,
+    string? CardNumber = null,
+    string? MemberNumber = null,
+    string? Email = null
+)
 {
-    public const string Exempt = "exempt", Suspended = "suspended", TemporaryElsewhere = "temporary-elsewhere", TemporaryHere = "temporary-here", TransferPending = "transfer-pending";
+    public const string Exempt = "exempt",
+        Suspended = "suspended",
+        TemporaryElsewhere = "temporary-elsewhere",
+        TemporaryHere = "temporary-here",
+        TransferPending = "transfer-pending";
 
     /// <summary>What the list makes of him; null when it does not say.</summary>
     public string? Standing => State ?? (OfficialDate is null ? null : MemberStates.Official);
@@ -18,8 +34,10 @@ public sealed record ListedMember(
     /// <summary>Somebody new, as the register begins to know him. Who is not said to be official is on probation.</summary>
     /// <param name="probation">its months</param>
     public MemberRecord Begin(PersonId person, OrganisationId cell, int probation) =>
-        Follow(new MemberRecord(person, Name, null, "", "", MemberStates.Out, cell), cell, probation) is var made && made.State == MemberStates.Out
-            ? Standingly(made with { State = MemberStates.Probationary }, probation) : made;
+        Follow(new MemberRecord(person, Name, null, "", "", MemberStates.Out, cell), cell, probation) is var made
+        && made.State == MemberStates.Out
+            ? Standingly(made with { State = MemberStates.Probationary }, probation)
+            : made;
 
     /// <summary>The record with what the list knows better. A less exact day that agrees is no news, and neither is a name in capitals.</summary>
     public MemberRecord Follow(MemberRecord record, OrganisationId cell, int probation)
@@ -29,8 +47,10 @@ public sealed record ListedMember(
         var followed = record with
         {
             Name = SameWords.Are(record.Name, Name) ? record.Name : Name,
-            BirthDate = born?.First, BirthKnown = born?.Part ?? KnownPart.Day,
-            JoinDate = joined?.First, JoinKnown = joined?.Part ?? KnownPart.Day,
+            BirthDate = born?.First,
+            BirthKnown = born?.Part ?? KnownPart.Day,
+            JoinDate = joined?.First,
+            JoinKnown = joined?.Part ?? KnownPart.Day,
             Sex = Sex ?? record.Sex,
             Ethnicity = Ethnicity ?? record.Ethnicity,
             Cell = cell,
@@ -44,26 +64,46 @@ public sealed record ListedMember(
             TemporaryHere = record.TemporaryHere || Has(TemporaryHere),
             TransferPending = record.TransferPending || Has(TransferPending),
         };
-        if (followed.State == record.State && followed.OfficialDate == record.OfficialDate && followed.JoinDate == record.JoinDate) return followed;
+        if (
+            followed.State == record.State
+            && followed.OfficialDate == record.OfficialDate
+            && followed.JoinDate == record.JoinDate
+        )
+            return followed;
         // a day of signing that a case has brought is better than what a list lets guess
-        return followed.State == record.State && record.VotingFrom is { } votes && votes != record.OfficialDate && votes != record.JoinDate?.AddMonths(probation) ? followed : Standingly(followed, probation);
+        return
+            followed.State == record.State
+            && record.VotingFrom is { } votes
+            && votes != record.OfficialDate
+            && votes != record.JoinDate?.AddMonths(probation)
+            ? followed
+            : Standingly(followed, probation);
     }
 
     /// <summary>What follows from state and dates: when probation ends, and since when he votes.</summary>
-    private static MemberRecord Standingly(MemberRecord record, int probation) => record.State switch
-    {
-        // no list has the day on which the recognition was signed
-        MemberStates.Official => record with { VotingFrom = record.OfficialDate ?? record.JoinDate?.AddMonths(probation) },
-        MemberStates.Probationary => record with { ProbationEnd = record.JoinDate?.AddMonths(probation), VotingFrom = null },
-        _ => record,
-    };
+    private static MemberRecord Standingly(MemberRecord record, int probation) =>
+        record.State switch
+        {
+            // no list has the day on which the recognition was signed
+            MemberStates.Official => record with
+            {
+                VotingFrom = record.OfficialDate ?? record.JoinDate?.AddMonths(probation),
+            },
+            MemberStates.Probationary => record with
+            {
+                ProbationEnd = record.JoinDate?.AddMonths(probation),
+                VotingFrom = null,
+            },
+            _ => record,
+        };
 
-    private static KnownDay? Better(KnownDay? known, KnownDay? listed) => (known, listed) switch
-    {
-        (_, null) => known,
-        (null, _) => listed,
-        ({ } was, { } now) => was.Agrees(now) && was.Part <= now.Part ? was : now,
-    };
+    private static KnownDay? Better(KnownDay? known, KnownDay? listed) =>
+        (known, listed) switch
+        {
+            (_, null) => known,
+            (null, _) => listed,
+            ({ } was, { } now) => was.Agrees(now) && was.Part <= now.Part ? was : now,
+        };
 
     private bool Has(string mark) => !Marks.IsDefaultOrEmpty && Marks.Contains(mark);
 }

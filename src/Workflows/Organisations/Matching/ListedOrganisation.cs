@@ -7,7 +7,18 @@ namespace Procedures.Organisations.Matching;
 /// <param name="Members">how many it says there are: compared, never taken over</param>
 /// <param name="Parent">the code of the organisation above: of another line, or of the register</param>
 public sealed record ListedOrganisation(
-    string Code, bool Provisional, string Name, string? Parent, string? NameEn = null, string? Type = null, string? Kind = null, string? Area = null, ImmutableArray<string>? Flags = null, DateOnly? Founded = null, int? Members = null)
+    string Code,
+    bool Provisional,
+    string Name,
+    string? Parent,
+    string? NameEn = null,
+    string? Type = null,
+    string? Kind = null,
+    string? Area = null,
+    ImmutableArray<string>? Flags = null,
+    DateOnly? Founded = null,
+    int? Members = null
+)
 {
     /// <summary>The flags that lists know; the others are for the office to set.</summary>
     private static readonly string[] Listed = [OrganisationFlags.EthnicMinority, OrganisationFlags.Border];
@@ -16,8 +27,21 @@ public sealed record ListedOrganisation(
     public Organisation Begin(OrganisationId id, OrganisationId above, DateOnly first)
     {
         var founded = Founded ?? first;
-        return new(id, Code, Name, NameEn ?? Name, Dated.Since<OrganisationId?>(above, founded), Dated.Since(Type ?? OrganisationTypes.Cell, founded),
-            [.. (Flags ?? []).Distinct().Select(flag => new Dated<string>(flag, founded))], Area, founded) { Kind = Kind, ProvisionalCode = Provisional };
+        return new(
+            id,
+            Code,
+            Name,
+            NameEn ?? Name,
+            Dated.Since<OrganisationId?>(above, founded),
+            Dated.Since(Type ?? OrganisationTypes.Cell, founded),
+            [.. (Flags ?? []).Distinct().Select(flag => new Dated<string>(flag, founded))],
+            Area,
+            founded
+        )
+        {
+            Kind = Kind,
+            ProvisionalCode = Provisional,
+        };
     }
 
     /// <summary>The organisation with what the list says otherwise; its place, type, kind and flags from a day on.</summary>
@@ -28,25 +52,48 @@ public sealed record ListedOrganisation(
         if (Flags is { IsEmpty: false } named)
         {
             foreach (var gone in Listed.Where(flag => known.HasFlag(flag, from) && !named.Contains(flag)))
-                flags = [.. flags.Select(row => row.Value == gone && row.Covers(from) ? row with { To = from.AddDays(-1) } : row).Where(row => row.To is not { } to || row.From <= to)];
-            foreach (var came in named.Where(flag => !known.HasFlag(flag, from))) flags = flags.Add(new(came, from));
+                flags =
+                [
+                    .. flags
+                        .Select(row => row.Value == gone && row.Covers(from) ? row with { To = from.AddDays(-1) } : row)
+                        .Where(row => row.To is not { } to || row.From <= to),
+                ];
+            foreach (var came in named.Where(flag => !known.HasFlag(flag, from)))
+                flags = flags.Add(new(came, from));
         }
-        return (known with
-        {
-            Name = SameWords.Are(known.Name, Name) ? known.Name : Name,
-            NameEn = NameEn is null ? known.NameEn : SameWords.Are(known.NameEn, NameEn) ? known.NameEn : NameEn,
-            FormerNames = renamed ? known.FormerNames.Add(new(now, known.Name, known.NameEn, known.Place)) : known.FormerNames,
-            Code = Provisional ? known.Code : Code,
-            ProvisionalCode = Provisional && known.ProvisionalCode,
-            Area = Area ?? known.Area,
-            Founded = Founded ?? known.Founded,
-            Types = Type is null || known.Types.RowAt(from)?.Value == Type ? known.Types : Then(known.Types, Type, from),
-            Parents = above is null || known.Parents.RowAt(from)?.Value == above ? known.Parents : Then(known.Parents, above, from),
-            Flags = flags,
-        }).WithKind(Kind ?? known.Kind, from);
+        return (
+            known with
+            {
+                Name = SameWords.Are(known.Name, Name) ? known.Name : Name,
+                NameEn =
+                    NameEn is null ? known.NameEn
+                    : SameWords.Are(known.NameEn, NameEn) ? known.NameEn
+                    : NameEn,
+                FormerNames = renamed
+                    ? known.FormerNames.Add(new(now, known.Name, known.NameEn, known.Place))
+                    : known.FormerNames,
+                Code = Provisional ? known.Code : Code,
+                ProvisionalCode = Provisional && known.ProvisionalCode,
+                Area = Area ?? known.Area,
+                Founded = Founded ?? known.Founded,
+                Types =
+                    Type is null || known.Types.RowAt(from)?.Value == Type
+                        ? known.Types
+                        : Then(known.Types, Type, from),
+                Parents =
+                    above is null || known.Parents.RowAt(from)?.Value == above
+                        ? known.Parents
+                        : Then(known.Parents, above, from),
+                Flags = flags,
+            }
+        ).WithKind(Kind ?? known.Kind, from);
     }
 
     /// <summary>Another value from a day on; what held before ends the day before.</summary>
     private static ImmutableArray<Dated<T>> Then<T>(ImmutableArray<Dated<T>> rows, T value, DateOnly from) =>
-        [.. rows.Where(row => row.From < from).Select(row => row.To is { } to && to < from ? row : row with { To = from.AddDays(-1) }), new(value, from)];
+        [
+            .. rows.Where(row => row.From < from)
+                .Select(row => row.To is { } to && to < from ? row : row with { To = from.AddDays(-1) }),
+            new(value, from),
+        ];
 }

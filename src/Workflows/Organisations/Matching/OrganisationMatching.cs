@@ -5,12 +5,26 @@ namespace Procedures.Organisations.Matching;
 
 /// <summary>What becomes of a line about an organisation.</summary>
 /// <param name="Organisation">as it will be, with its id; null for a line that cannot be used</param>
-public sealed record MatchedOrganisation(RowState State, Organisation? Organisation, ImmutableArray<FieldChange> Changes, Text? Reason = null, ImmutableArray<RowChoice> Choices = default);
+public sealed record MatchedOrganisation(
+    RowState State,
+    Organisation? Organisation,
+    ImmutableArray<FieldChange> Changes,
+    Text? Reason = null,
+    ImmutableArray<RowChoice> Choices = default
+);
 
 /// <summary>Finds the organisations of a list in the tree: by code, else by name below the same organisation. One that is not found is new.</summary>
 public sealed class OrganisationMatching
 {
-    public const string Code = "code", Name = "name", NameEn = "nameEn", Type = "type", Kind = "kind", Area = "area", Flags = "flags", Founded = "founded", Parent = "parent";
+    public const string Code = "code",
+        Name = "name",
+        NameEn = "nameEn",
+        Type = "type",
+        Kind = "kind",
+        Area = "area",
+        Flags = "flags",
+        Founded = "founded",
+        Parent = "parent";
 
     private readonly IReadOnlyList<ListedOrganisation> lines;
     private readonly OrganisationDirectory directory;
@@ -25,14 +39,29 @@ public sealed class OrganisationMatching
 
     /// <param name="from">the day from which a change holds</param>
     /// <param name="now">the moment at which it is recorded</param>
-    public OrganisationMatching(IReadOnlyList<ListedOrganisation> lines, OrganisationDirectory directory, DateOnly from, Instant now)
+    public OrganisationMatching(
+        IReadOnlyList<ListedOrganisation> lines,
+        OrganisationDirectory directory,
+        DateOnly from,
+        Instant now
+    )
     {
         (this.lines, this.directory, this.from, this.now) = (lines, directory, from, now);
-        for (var at = 0; at < lines.Count; at++) lineOf.TryAdd(lines[at].Code, at);
+        for (var at = 0; at < lines.Count; at++)
+            lineOf.TryAdd(lines[at].Code, at);
         Organisation[] standing = [.. directory.All.Where(one => one.Dissolved is not { } end || end >= from)];
-        foreach (var one in standing) byCode.TryAdd(one.Code, one.Id);
-        byName = standing.ToLookup(one => (directory.ParentAt(one.Id, from) ?? default, SameWords.Of(one.Name)), one => one.Id);
-        byTheirCode = [.. lines.Where(line => !line.Provisional && byCode.ContainsKey(line.Code)).Select(line => byCode[line.Code])];
+        foreach (var one in standing)
+            byCode.TryAdd(one.Code, one.Id);
+        byName = standing.ToLookup(
+            one => (directory.ParentAt(one.Id, from) ?? default, SameWords.Of(one.Name)),
+            one => one.Id
+        );
+        byTheirCode =
+        [
+            .. lines
+                .Where(line => !line.Provisional && byCode.ContainsKey(line.Code))
+                .Select(line => byCode[line.Code]),
+        ];
         places = new (OrganisationId?, bool, Text?)[lines.Count];
         next = directory.All.Max(one => one.Id.Value);
     }
@@ -46,9 +75,27 @@ public sealed class OrganisationMatching
         {
             Place(at, 0);
             var (id, known, fault) = places[at];
-            if (fault is not null || id is not { } found) made.Add(new(RowState.Error, null, [], fault));
-            else if (!seen.TryAdd(found, at)) made.Add(new(RowState.Error, null, [], new($"“{lines[at].Name}” có hai lần trong tệp.", $"“{lines[at].Name}” is in the file twice.")));
-            else made.Add(known ? Compare(lines[at], directory.Get(found), Above(at)) : new(RowState.New, lines[at].Begin(found, Above(at)!.Value, directory.Get(directory.Root).Founded), []));
+            if (fault is not null || id is not { } found)
+                made.Add(new(RowState.Error, null, [], fault));
+            else if (!seen.TryAdd(found, at))
+                made.Add(
+                    new(
+                        RowState.Error,
+                        null,
+                        [],
+                        new($"“{lines[at].Name}” có hai lần trong tệp.", $"“{lines[at].Name}” is in the file twice.")
+                    )
+                );
+            else
+                made.Add(
+                    known
+                        ? Compare(lines[at], directory.Get(found), Above(at))
+                        : new(
+                            RowState.New,
+                            lines[at].Begin(found, Above(at)!.Value, directory.Get(directory.Root).Founded),
+                            []
+                        )
+                );
         }
         return WithoutCircles(made);
     }
@@ -56,13 +103,24 @@ public sealed class OrganisationMatching
     /// <summary>Where a line stands: its organisation, known or new; its parent is placed first.</summary>
     private void Place(int at, int depth)
     {
-        if (places[at].Id is not null || places[at].Fault is not null) return;
+        if (places[at].Id is not null || places[at].Fault is not null)
+            return;
         var line = lines[at];
-        if (depth > 10) places[at] = (null, false, new($"{line.Name} nằm trong chính nó.", $"{line.Name} lies within itself."));
-        else if (!line.Provisional && byCode.TryGetValue(line.Code, out var found)) places[at] = (found, true, null);
-        else if (line.Type == OrganisationTypes.Province) places[at] = Province(line);
+        if (depth > 10)
+            places[at] = (null, false, new($"{line.Name} nằm trong chính nó.", $"{line.Name} lies within itself."));
+        else if (!line.Provisional && byCode.TryGetValue(line.Code, out var found))
+            places[at] = (found, true, null);
+        else if (line.Type == OrganisationTypes.Province)
+            places[at] = Province(line);
         else if (line.Parent is { } parent && !lineOf.ContainsKey(parent) && !byCode.ContainsKey(parent))
-            places[at] = (null, false, new($"Không có tổ chức cấp trên mã {parent}.", $"There is no organisation above with the code {parent}."));
+            places[at] = (
+                null,
+                false,
+                new(
+                    $"Không có tổ chức cấp trên mã {parent}.",
+                    $"There is no organisation above with the code {parent}."
+                )
+            );
         else
         {
             if (line.Parent is { } other && lineOf.TryGetValue(other, out var above) && above != at)
@@ -70,13 +128,33 @@ public sealed class OrganisationMatching
                 Place(above, depth + 1);
                 if (places[above].Fault is not null)
                 {
-                    places[at] = (null, false, new($"Dòng của tổ chức cấp trên ({lines[above].Name}) chưa dùng được.", $"The line of the organisation above ({lines[above].Name}) cannot be used."));
+                    places[at] = (
+                        null,
+                        false,
+                        new(
+                            $"Dòng của tổ chức cấp trên ({lines[above].Name}) chưa dùng được.",
+                            $"The line of the organisation above ({lines[above].Name}) cannot be used."
+                        )
+                    );
                     return;
                 }
             }
-            OrganisationId[] named = [.. byName[(Above(at)!.Value, SameWords.Of(line.Name))].Where(one => line.Provisional || !byTheirCode.Contains(one))];
-            places[at] = named.Length == 1 ? (named[0], true, null) : named.Length > 1
-                ? (null, false, new($"Trong sổ có {named.Length} tổ chức tên “{line.Name}” cùng trực thuộc; cần có mã.", $"{named.Length} organisations of the register bear the name “{line.Name}” there; give the code."))
+            OrganisationId[] named =
+            [
+                .. byName[(Above(at)!.Value, SameWords.Of(line.Name))]
+                    .Where(one => line.Provisional || !byTheirCode.Contains(one)),
+            ];
+            places[at] =
+                named.Length == 1 ? (named[0], true, null)
+                : named.Length > 1
+                    ? (
+                        null,
+                        false,
+                        new(
+                            $"Trong sổ có {named.Length} tổ chức tên “{line.Name}” cùng trực thuộc; cần có mã.",
+                            $"{named.Length} organisations of the register bear the name “{line.Name}” there; give the code."
+                        )
+                    )
                 : (new OrganisationId(++next), false, null);
         }
     }
@@ -85,17 +163,29 @@ public sealed class OrganisationMatching
     private (OrganisationId?, bool, Text?) Province(ListedOrganisation line)
     {
         var root = directory.Get(directory.Root);
-        return root.Code == "000" || root.ProvisionalCode || line.Provisional || SameWords.Are(root.Name, line.Name) ? (root.Id, true, null)
-            : (null, false, new($"Hệ thống này là của {root.Name}; mỗi hệ thống có một đảng bộ tỉnh.", $"This is the system of {root.NameEn}; each has one province."));
+        return root.Code == "000" || root.ProvisionalCode || line.Provisional || SameWords.Are(root.Name, line.Name)
+            ? (root.Id, true, null)
+            : (
+                null,
+                false,
+                new(
+                    $"Hệ thống này là của {root.Name}; mỗi hệ thống có một đảng bộ tỉnh.",
+                    $"This is the system of {root.NameEn}; each has one province."
+                )
+            );
     }
 
     /// <summary>The organisation above a line; who names none hangs below the province. Null for the province.</summary>
     private OrganisationId? Above(int at)
     {
         var line = lines[at];
-        if (places[at].Id == directory.Root || line.Type == OrganisationTypes.Province) return null;
-        if (line.Parent is not { } parent) return places[at] is { Known: true, Id: { } known } ? directory.ParentAt(known, from) : directory.Root;
-        return lineOf.TryGetValue(parent, out var above) && above != at && places[above].Id is { } placed ? placed : byCode.TryGetValue(parent, out var id) ? id : directory.Root;
+        if (places[at].Id == directory.Root || line.Type == OrganisationTypes.Province)
+            return null;
+        if (line.Parent is not { } parent)
+            return places[at] is { Known: true, Id: { } known } ? directory.ParentAt(known, from) : directory.Root;
+        return lineOf.TryGetValue(parent, out var above) && above != at && places[above].Id is { } placed ? placed
+            : byCode.TryGetValue(parent, out var id) ? id
+            : directory.Root;
     }
 
     private MatchedOrganisation Compare(ListedOrganisation line, Organisation known, OrganisationId? above)
@@ -107,37 +197,62 @@ public sealed class OrganisationMatching
 
     private IEnumerable<FieldChange> Between(Organisation was, Organisation now)
     {
-        if (was.Code != now.Code) yield return new(Code, was.Code, now.Code);
-        if (was.Name != now.Name) yield return new(Name, was.Name, now.Name);
-        if (was.NameEn != now.NameEn) yield return new(NameEn, was.NameEn, now.NameEn);
-        if (was.Types.RowAt(from)?.Value is var type && now.Types.RowAt(from)?.Value is { } other && type != other) yield return new(Type, type, other);
-        if (was.Parents.RowAt(from)?.Value is var above && now.Parents.RowAt(from)?.Value is { } parent && above != parent) yield return new(Parent, above?.ToString(), parent.ToString());
-        if (was.Kind != now.Kind) yield return new(Kind, was.Kind, now.Kind);
-        if (was.Area != now.Area) yield return new(Area, was.Area, now.Area);
-        if (was.Founded != now.Founded) yield return new(Founded, Day(was.Founded), Day(now.Founded));
-        if (Standing(was) is var flags && Standing(now) is var then && flags != then) yield return new(Flags, flags, then);
+        if (was.Code != now.Code)
+            yield return new(Code, was.Code, now.Code);
+        if (was.Name != now.Name)
+            yield return new(Name, was.Name, now.Name);
+        if (was.NameEn != now.NameEn)
+            yield return new(NameEn, was.NameEn, now.NameEn);
+        if (was.Types.RowAt(from)?.Value is var type && now.Types.RowAt(from)?.Value is { } other && type != other)
+            yield return new(Type, type, other);
+        if (
+            was.Parents.RowAt(from)?.Value is var above
+            && now.Parents.RowAt(from)?.Value is { } parent
+            && above != parent
+        )
+            yield return new(Parent, above?.ToString(), parent.ToString());
+        if (was.Kind != now.Kind)
+            yield return new(Kind, was.Kind, now.Kind);
+        if (was.Area != now.Area)
+            yield return new(Area, was.Area, now.Area);
+        if (was.Founded != now.Founded)
+            yield return new(Founded, Day(was.Founded), Day(now.Founded));
+        if (Standing(was) is var flags && Standing(now) is var then && flags != then)
+            yield return new(Flags, flags, then);
     }
 
     private string? Standing(Organisation organisation) =>
-        string.Join(',', organisation.MarksAt(from).Order(StringComparer.Ordinal)) is { Length: > 0 } flags ? flags : null;
+        string.Join(',', organisation.MarksAt(from).Order(StringComparer.Ordinal)) is { Length: > 0 } flags
+            ? flags
+            : null;
 
     /// <summary>A tree that bites its tail is refused where it does.</summary>
     private ImmutableArray<MatchedOrganisation> WithoutCircles(ImmutableArray<MatchedOrganisation>.Builder made)
     {
-        var parents = made.Where(one => one.Organisation is not null).ToDictionary(one => one.Organisation!.Id, one => one.Organisation!.Parents.RowAt(from)?.Value);
+        var parents = made.Where(one => one.Organisation is not null)
+            .ToDictionary(one => one.Organisation!.Id, one => one.Organisation!.Parents.RowAt(from)?.Value);
         for (var at = 0; at < made.Count; at++)
         {
-            if (made[at] is not { State: RowState.Changed, Organisation: { } moved }) continue;
+            if (made[at] is not { State: RowState.Changed, Organisation: { } moved })
+                continue;
             var above = parents[moved.Id];
             for (var steps = 0; above is { } up && steps < 20; steps++)
             {
                 if (up == moved.Id)
                 {
-                    made[at] = new(RowState.Error, null, [], new($"{moved.Name} nằm trong chính nó.", $"{moved.Name} lies within itself."));
+                    made[at] = new(
+                        RowState.Error,
+                        null,
+                        [],
+                        new($"{moved.Name} nằm trong chính nó.", $"{moved.Name} lies within itself.")
+                    );
                     parents[moved.Id] = directory.ParentAt(moved.Id, from);
                     break;
                 }
-                above = parents.TryGetValue(up, out var listed) ? listed : directory.Find(up) is null ? null : directory.ParentAt(up, from);
+                above =
+                    parents.TryGetValue(up, out var listed) ? listed
+                    : directory.Find(up) is null ? null
+                    : directory.ParentAt(up, from);
             }
         }
         return made.ToImmutable();

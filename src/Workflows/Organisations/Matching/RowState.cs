@@ -5,16 +5,22 @@ public enum RowState
 {
     /// <summary>Nobody was found: he is added.</summary>
     New,
+
     /// <summary>Some values differ.</summary>
     Changed,
+
     /// <summary>The register says the same; nothing is written.</summary>
     Same,
+
     /// <summary>Somebody has to choose; left out until then.</summary>
     Conflict,
+
     /// <summary>The line cannot be used as it is.</summary>
     Error,
+
     /// <summary>By the file's own word it does not count.</summary>
     Skipped,
+
     /// <summary>No line: in the register, and not in a list that covers nearly all of its organisation.</summary>
     Missing,
 }
@@ -23,29 +29,41 @@ public enum RowState
 public static class RowStates
 {
     /// <summary>In the order in which they are shown.</summary>
-    public static readonly IReadOnlyList<RowState> All = [RowState.New, RowState.Changed, RowState.Same, RowState.Conflict, RowState.Error, RowState.Skipped, RowState.Missing];
+    public static readonly IReadOnlyList<RowState> All =
+    [
+        RowState.New,
+        RowState.Changed,
+        RowState.Same,
+        RowState.Conflict,
+        RowState.Error,
+        RowState.Skipped,
+        RowState.Missing,
+    ];
 
-    public static string Id(this RowState state) => state switch
-    {
-        RowState.New => "new",
-        RowState.Changed => "changed",
-        RowState.Same => "same",
-        RowState.Conflict => "conflict",
-        RowState.Error => "error",
-        RowState.Skipped => "skipped",
-        RowState.Missing => "missing",
-    };
+    public static string Id(this RowState state) =>
+        state switch
+        {
+            RowState.New => "new",
+            RowState.Changed => "changed",
+            RowState.Same => "same",
+            RowState.Conflict => "conflict",
+            RowState.Error => "error",
+            RowState.Skipped => "skipped",
+            RowState.Missing => "missing",
+        };
 
-    public static RowState? Find(string? id) => All.Where(state => state.Id() == id).Select(state => (RowState?)state).FirstOrDefault();
+    public static RowState? Find(string? id) =>
+        All.Where(state => state.Id() == id).Select(state => (RowState?)state).FirstOrDefault();
 
-    public static Text NameOf(RowState state) => state switch
-    {
-        RowState.New => new("Mới", "New"),
-        RowState.Changed => new("Thay đổi", "Changed"),
-        RowState.Same => new("Giống", "Same"),
-        RowState.Conflict => new("Cần chọn", "To choose"),
-        RowState.Error => new("Lỗi", "Errors"),
-        RowState.Skipped => new("Bỏ qua", "Skipped"),
-        RowState.Missing => new("Vắng trong tệp", "Not in the file"),
-    };
+    public static Text NameOf(RowState state) =>
+        state switch
+        {
+            RowState.New => new("Mới", "New"),
+            RowState.Changed => new("Thay đổi", "Changed"),
+            RowState.Same => new("Giống", "Same"),
+            RowState.Conflict => new("Cần chọn", "To choose"),
+            RowState.Error => new("Lỗi", "Errors"),
+            RowState.Skipped => new("Bỏ qua", "Skipped"),
+            RowState.Missing => new("Vắng trong tệp", "Not in the file"),
+        };
 }

@@ -1,4 +1,3 @@
-
 namespace Procedures.Organisations.Matching;
 
 /// <summary>Whether two spellings are one name: capitals, spaces, kinds of apostrophe and composed or decomposed letters aside. Marks count: Hùng is not Hưng.</summary>
@@ -9,21 +8,24 @@ public static class SameWords
     /// <summary>The form in which spellings are compared.</summary>
     public static string Of(string? text)
     {
-        if (string.IsNullOrWhiteSpace(text)) return "";
+        if (string.IsNullOrWhiteSpace(text))
+            return "";
         var plain = Spelling.Of(text);
         var made = new System.Text.StringBuilder(plain.Length);
         foreach (var letter in plain)
         {
             if (char.IsWhiteSpace(letter))
             {
-                if (made.Length > 0 && made[^1] != ' ') made.Append(' ');
+                if (made.Length > 0 && made[^1] != ' ')
+                    made.Append(' ');
             }
             else
             {
                 made.Append(letter is '’' or '‘' or 'ʼ' or '`' or '´' ? '\'' : char.ToLowerInvariant(letter));
             }
         }
-        if (made.Length > 0 && made[^1] == ' ') made.Length--;
+        if (made.Length > 0 && made[^1] == ' ')
+            made.Length--;
         return made.ToString();
     }
 }

@@ -10,19 +10,32 @@ public static class Counted
         DateOnly? counted = null;
         foreach (var (record, from, to) in MemberHistory.Known(rows, now))
         {
-            if (from > now.Day) break;
+            if (from > now.Day)
+                break;
             // days of which nothing is known between two of his membership
-            if (record.IsMember && counted is { } last && last.AddDays(1) < from) return last.AddDays(1);
+            if (record.IsMember && counted is { } last && last.AddDays(1) < from)
+                return last.AddDays(1);
             counted = record.IsMember ? to ?? now.Day : null;
-            if (record.IsMember && WithoutCell(record.Cell, from, to < now.Day ? to.Value : now.Day, directory) is { } day) return day;
+            if (
+                record.IsMember
+                && WithoutCell(record.Cell, from, to < now.Day ? to.Value : now.Day, directory) is { } day
+            )
+                return day;
         }
         return null;
     }
 
-    private static DateOnly? WithoutCell(OrganisationId cell, DateOnly from, DateOnly to, OrganisationDirectory directory)
+    private static DateOnly? WithoutCell(
+        OrganisationId cell,
+        DateOnly from,
+        DateOnly to,
+        OrganisationDirectory directory
+    )
     {
-        if (directory.Find(cell) is not { } found) return from;
-        if (found.Dissolved < to) return found.Dissolved.Value.AddDays(1) is var after && after > from ? after : from;
+        if (directory.Find(cell) is not { } found)
+            return from;
+        if (found.Dissolved < to)
+            return found.Dissolved.Value.AddDays(1) is var after && after > from ? after : from;
         return OrganisationTypes.IsCell(directory.TypeAt(cell, to)) ? null : to;
     }
 }

@@ -5,7 +5,10 @@ namespace Procedures.Organisations;
 /// <summary>Dân tộc, by the ids that the forms use. What is not listed (an imported spelling) is shown as it stands.</summary>
 public static class Ethnicities
 {
-    private static readonly FrozenDictionary<string, (string Vi, string En)> Names = new Dictionary<string, (string, string)>
+    private static readonly FrozenDictionary<string, (string Vi, string En)> Names = new Dictionary<
+        string,
+        (string, string)
+    >
     {
         ["kinh"] = ("Kinh", "Kinh"),
         ["jrai"] = ("Gia Rai", "Jrai"),
@@ -27,5 +30,10 @@ public static class Ethnicities
 
     public static bool IsKnown(string ethnicity) => Names.ContainsKey(ethnicity);
 
-    public static string NameOf(string ethnicity, bool english = false) => Names.TryGetValue(ethnicity, out var name) ? english ? name.En : name.Vi : ethnicity;
+    public static string NameOf(string ethnicity, bool english = false) =>
+        Names.TryGetValue(ethnicity, out var name)
+            ? english
+                ? name.En
+                : name.Vi
+            : ethnicity;
 }

@@ -4,59 +4,157 @@ using System.Text.Json.Serialization;
 namespace Procedures.Organisations;
 
 /// <summary>What may stand beside a member's state for a time.</summary>
-public sealed record MemberMark(string Id, Text Name, Func<MemberRecord, bool> IsOn, Func<MemberRecord, bool, MemberRecord> Set)
+public sealed record MemberMark(
+    string Id,
+    Text Name,
+    Func<MemberRecord, bool> IsOn,
+    Func<MemberRecord, bool, MemberRecord> Set
+)
 {
     public static readonly ImmutableArray<MemberMark> All =
     [
-        new("suspended", new("Đình chỉ sinh hoạt đảng", "Party life suspended"), record => record.Suspended, (record, on) => record with { Suspended = on }),
-        new("committee-suspended", new("Đình chỉ sinh hoạt cấp ủy", "Suspended from the committee"), record => record.CommitteeSuspended, (record, on) => record with { CommitteeSuspended = on }),
-        new("exempt", new("Miễn công tác và sinh hoạt đảng", "Excused from Party life"), record => record.Exempt, (record, on) => record with { Exempt = on }),
-        new("temporary-elsewhere", new("Sinh hoạt tạm thời nơi khác", "Active elsewhere for a time"), record => record.TemporaryElsewhere, (record, on) => record with { TemporaryElsewhere = on }),
-        new("temporary-here", new("Sinh hoạt tạm thời tại đây", "Active here for a time"), record => record.TemporaryHere, (record, on) => record with { TemporaryHere = on }),
-        new("transfer-pending", new("Đang làm thủ tục chuyển sinh hoạt", "Transfer under way"), record => record.TransferPending, (record, on) => record with { TransferPending = on }),
+        new(
+            "suspended",
+            new("Đình chỉ sinh hoạt đảng", "Party life suspended"),
+            record => record.Suspended,
+            (record, on) => record with { Suspended = on }
+        ),
+        new(
+            "committee-suspended",
+            new("Đình chỉ sinh hoạt cấp ủy", "Suspended from the committee"),
+            record => record.CommitteeSuspended,
+            (record, on) => record with { CommitteeSuspended = on }
+        ),
+        new(
+            "exempt",
+            new("Miễn công tác và sinh hoạt đảng", "Excused from Party life"),
+            record => record.Exempt,
+            (record, on) => record with { Exempt = on }
+        ),
+        new(
+            "temporary-elsewhere",
+            new("Sinh hoạt tạm thời nơi khác", "Active elsewhere for a time"),
+            record => record.TemporaryElsewhere,
+            (record, on) => record with { TemporaryElsewhere = on }
+        ),
+        new(
+            "temporary-here",
+            new("Sinh hoạt tạm thời tại đây", "Active here for a time"),
+            record => record.TemporaryHere,
+            (record, on) => record with { TemporaryHere = on }
+        ),
+        new(
+            "transfer-pending",
+            new("Đang làm thủ tục chuyển sinh hoạt", "Transfer under way"),
+            record => record.TransferPending,
+            (record, on) => record with { TransferPending = on }
+        ),
     ];
 
     public static MemberMark? Find(string id) => All.FirstOrDefault(mark => mark.Id == id);
 }
 
 /// <summary>Something stands beside the member's state from a day on; with a last day it ends by itself.</summary>
-public sealed record Marked([property: JsonRequired] string Mark, [property: JsonRequired] DateOnly From, DateOnly? Until = null, string? Place = null) : MemberEffect
+public sealed record Marked(
+    [property: JsonRequired] string Mark,
+    [property: JsonRequired] DateOnly From,
+    DateOnly? Until = null,
+    string? Place = null
+) : MemberEffect
 {
-    [JsonIgnore] public override DateOnly? Last => Until;
-    public override string? MayApply(MemberRecord record) => MemberMark.Find(Mark) is null ? $"Không có tình trạng “{Mark}”." : Unless(record.IsMember, record, "ghi tình trạng kèm theo");
-    private protected override MemberRecord Changed(MemberRecord record) => MemberMark.Find(Mark)!.Set(record, true) with { Place = Place ?? record.Place };
+    [JsonIgnore]
+    public override DateOnly? Last => Until;
+
+    public override string? MayApply(MemberRecord record) =>
+        MemberMark.Find(Mark) is null
+            ? $"Không có tình trạng “{Mark}”."
+            : Unless(record.IsMember, record, "ghi tình trạng kèm theo");
+
+    private protected override MemberRecord Changed(MemberRecord record) =>
+        MemberMark.Find(Mark)!.Set(record, true) with
+        {
+            Place = Place ?? record.Place,
+        };
 }
 
-public sealed record Unmarked([property: JsonRequired] string Mark, [property: JsonRequired] DateOnly From) : MemberEffect
+public sealed record Unmarked([property: JsonRequired] string Mark, [property: JsonRequired] DateOnly From)
+    : MemberEffect
 {
-    public override string? MayApply(MemberRecord record) => MemberMark.Find(Mark) is null ? $"Không có tình trạng “{Mark}”." : Unless(record.IsMember, record, "bỏ tình trạng kèm theo");
-    private protected override MemberRecord Changed(MemberRecord record) => MemberMark.Find(Mark)!.Set(record, false) with { Place = null };
+    public override string? MayApply(MemberRecord record) =>
+        MemberMark.Find(Mark) is null
+            ? $"Không có tình trạng “{Mark}”."
+            : Unless(record.IsMember, record, "bỏ tình trạng kèm theo");
+
+    private protected override MemberRecord Changed(MemberRecord record) =>
+        MemberMark.Find(Mark)!.Set(record, false) with
+        {
+            Place = null,
+        };
 }
 
 /// <summary>Counted outside the province from that day on; his row here stays, for he may come back.</summary>
 public sealed record MovedOut([property: JsonRequired] DateOnly From, string? Place = null) : MemberEffect
 {
-    [JsonIgnore] public override int Headcount => -1;
-    public override string? MayApply(MemberRecord record) => record.IsMember ? null : $"{record.Name} không còn là đảng viên vào ngày đó.";
-    private protected override MemberRecord Changed(MemberRecord record) => record with { State = MemberStates.Elsewhere, Place = Place, TransferPending = false };
+    [JsonIgnore]
+    public override int Headcount => -1;
+
+    public override string? MayApply(MemberRecord record) =>
+        record.IsMember ? null : $"{record.Name} không còn là đảng viên vào ngày đó.";
+
+    private protected override MemberRecord Changed(MemberRecord record) =>
+        record with
+        {
+            State = MemberStates.Elsewhere,
+            Place = Place,
+            TransferPending = false,
+        };
 }
 
 /// <summary>From outside the province, counted by the cell from that day on: who comes back goes on as he was; of who was never here the dates are given.</summary>
 /// <param name="ProbationEnd">of a probationary member</param>
 /// <param name="OfficialDate">of an official one, who votes from <paramref name="VotingFrom"/>, else from that day</param>
-public sealed record MovedIn([property: JsonRequired] OrganisationId Cell, [property: JsonRequired] DateOnly From, string? Name = null, DateOnly? BirthDate = null, string? Sex = null, string? Ethnicity = null,
-    DateOnly? DecisionDate = null, DateOnly? JoinDate = null, DateOnly? ProbationEnd = null, DateOnly? OfficialDate = null, DateOnly? VotingFrom = null, string? MemberNumber = null) : MemberEffect
+public sealed record MovedIn(
+    [property: JsonRequired] OrganisationId Cell,
+    [property: JsonRequired] DateOnly From,
+    string? Name = null,
+    DateOnly? BirthDate = null,
+    string? Sex = null,
+    string? Ethnicity = null,
+    DateOnly? DecisionDate = null,
+    DateOnly? JoinDate = null,
+    DateOnly? ProbationEnd = null,
+    DateOnly? OfficialDate = null,
+    DateOnly? VotingFrom = null,
+    string? MemberNumber = null
+) : MemberEffect
 {
-    [JsonIgnore] public override int Headcount => 1;
-    public override string? MayApply(MemberRecord record) => Unless(record.State == MemberStates.Elsewhere || JoinDate is not null && record.State is MemberStates.Sympathiser or MemberStates.Out, record, "tiếp nhận từ nơi khác");
+    [JsonIgnore]
+    public override int Headcount => 1;
+
+    public override string? MayApply(MemberRecord record) =>
+        Unless(
+            record.State == MemberStates.Elsewhere
+                || JoinDate is not null && record.State is MemberStates.Sympathiser or MemberStates.Out,
+            record,
+            "tiếp nhận từ nơi khác"
+        );
 
     private protected override MemberRecord Changed(MemberRecord record)
     {
         var known = record with
         {
-            Name = Name ?? record.Name, BirthDate = BirthDate ?? record.BirthDate, Sex = Sex ?? record.Sex, Ethnicity = Ethnicity ?? record.Ethnicity, DecisionDate = DecisionDate ?? record.DecisionDate,
-            JoinDate = JoinDate ?? record.JoinDate, ProbationEnd = ProbationEnd ?? record.ProbationEnd, OfficialDate = OfficialDate ?? record.OfficialDate, VotingFrom = VotingFrom ?? OfficialDate ?? record.VotingFrom,
-            MemberNumber = MemberNumber ?? record.MemberNumber, Cell = Cell, Place = null,
+            Name = Name ?? record.Name,
+            BirthDate = BirthDate ?? record.BirthDate,
+            Sex = Sex ?? record.Sex,
+            Ethnicity = Ethnicity ?? record.Ethnicity,
+            DecisionDate = DecisionDate ?? record.DecisionDate,
+            JoinDate = JoinDate ?? record.JoinDate,
+            ProbationEnd = ProbationEnd ?? record.ProbationEnd,
+            OfficialDate = OfficialDate ?? record.OfficialDate,
+            VotingFrom = VotingFrom ?? OfficialDate ?? record.VotingFrom,
+            MemberNumber = MemberNumber ?? record.MemberNumber,
+            Cell = Cell,
+            Place = null,
         };
         return known with { State = MembershipRestored.StateOf(known) };
     }
@@ -64,12 +162,28 @@ public sealed record MovedIn([property: JsonRequired] OrganisationId Cell, [prop
 
 /// <summary>The end of the membership was annulled: it goes on from that day with its dates, as if it had never ended.</summary>
 /// <param name="VotingFrom">from when he votes again, where a decision says so; null: as before</param>
-public sealed record MembershipRestored([property: JsonRequired] DateOnly From, DateOnly? VotingFrom = null) : MemberEffect
+public sealed record MembershipRestored([property: JsonRequired] DateOnly From, DateOnly? VotingFrom = null)
+    : MemberEffect
 {
-    [JsonIgnore] public override int Headcount => 1;
-    public override string? MayApply(MemberRecord record) => Unless(MemberStates.HasEnded(record.State) && record.State != MemberStates.Deceased, record, "khôi phục đảng tịch");
-    private protected override MemberRecord Changed(MemberRecord record) => record with { State = StateOf(record), ExitDecisionNo = null, VotingFrom = record.VotingFrom is null ? null : VotingFrom ?? record.VotingFrom };
+    [JsonIgnore]
+    public override int Headcount => 1;
+
+    public override string? MayApply(MemberRecord record) =>
+        Unless(
+            MemberStates.HasEnded(record.State) && record.State != MemberStates.Deceased,
+            record,
+            "khôi phục đảng tịch"
+        );
+
+    private protected override MemberRecord Changed(MemberRecord record) =>
+        record with
+        {
+            State = StateOf(record),
+            ExitDecisionNo = null,
+            VotingFrom = record.VotingFrom is null ? null : VotingFrom ?? record.VotingFrom,
+        };
 
     /// <summary>What his dates make of him.</summary>
-    internal static string StateOf(MemberRecord record) => record.OfficialDate is null && record.VotingFrom is null ? MemberStates.Probationary : MemberStates.Official;
+    internal static string StateOf(MemberRecord record) =>
+        record.OfficialDate is null && record.VotingFrom is null ? MemberStates.Probationary : MemberStates.Official;
 }

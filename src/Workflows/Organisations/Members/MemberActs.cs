@@ -8,7 +8,14 @@ namespace Procedures.Organisations;
 /// <param name="History">his rows in the order in which they were written; none of somebody new</param>
 /// <param name="OpenCase">number of an open case about him of which who acts may know</param>
 /// <param name="Cause">what the new rows give as their cause</param>
-public sealed record MemberFacts(OrganisationDirectory Directory, DateOnly Today, Instant Now, ImmutableArray<MemberRow> History, string? OpenCase, string Cause)
+public sealed record MemberFacts(
+    OrganisationDirectory Directory,
+    DateOnly Today,
+    Instant Now,
+    ImmutableArray<MemberRow> History,
+    string? OpenCase,
+    string Cause
+)
 {
     public MemberRecord? Record => MemberHistory.AsOf(History, Today, Now);
 }
@@ -16,7 +23,13 @@ public sealed record MemberFacts(OrganisationDirectory Directory, DateOnly Today
 /// <summary>What an act on a person does: the refusal, or the rows that his history gains and the posts that end with it.</summary>
 /// <param name="Detail">what changes, old → new</param>
 /// <param name="Warnings">what whoever acts should know before</param>
-public sealed record MemberDecision(Refusal? Refusal, ImmutableArray<MemberRow> Added, ImmutableArray<Position> Posts, Text Detail, ImmutableArray<Text> Warnings)
+public sealed record MemberDecision(
+    Refusal? Refusal,
+    ImmutableArray<MemberRow> Added,
+    ImmutableArray<Position> Posts,
+    Text Detail,
+    ImmutableArray<Text> Warnings
+)
 {
     internal static MemberDecision No(Refusal refusal) => new(refusal, [], [], new(""), []);
 }
@@ -30,18 +43,34 @@ public static class MemberActs
     private static readonly DateOnly Earliest = new(1900, 1, 1);
 
     /// <summary>Ways in which membership may be said to have ended by hand.</summary>
-    public static readonly ImmutableArray<string> Exits = [MemberStates.Deceased, MemberStates.StruckOff, MemberStates.Left, MemberStates.Expelled, MemberStates.AdmissionCancelled];
+    public static readonly ImmutableArray<string> Exits =
+    [
+        MemberStates.Deceased,
+        MemberStates.StruckOff,
+        MemberStates.Left,
+        MemberStates.Expelled,
+        MemberStates.AdmissionCancelled,
+    ];
 
     public static MemberDecision Decide(MemberAct act, MemberFacts facts)
     {
-        if (act is AddMember add) return Add(add, facts);
-        if (facts.Record is not { } record) return MemberDecision.No(Unknown);
-        if (act.Since is { } since && since > facts.Today) return MemberDecision.No(NotYet("from", since));
+        if (act is AddMember add)
+            return Add(add, facts);
+        if (facts.Record is not { } record)
+            return MemberDecision.No(Unknown);
+        if (act.Since is { } since && since > facts.Today)
+            return MemberDecision.No(NotYet("from", since));
         return act switch
         {
             EditMember edit => Edit(edit, record, facts),
             // what a procedure decides belongs into its case while that is open
-            _ when facts.OpenCase is { } number => MemberDecision.No(new("open-case", $"Đang có hồ sơ {number}; ghi việc này trong hồ sơ.", $"There is an open case, {number}; note it there.")),
+            _ when facts.OpenCase is { } number => MemberDecision.No(
+                new(
+                    "open-case",
+                    $"Đang có hồ sơ {number}; ghi việc này trong hồ sơ.",
+                    $"There is an open case, {number}; note it there."
+                )
+            ),
             MoveMember move => Move(move, record, facts),
             RecogniseMember recognise => Recognise(recognise, record, facts),
             EndMember end => End(end, record, facts),
@@ -54,167 +83,395 @@ public static class MemberActs
         born is { } one && otherBorn is { } other && one.Agrees(other) && Matching.SameWords.Are(name, otherName);
 
     /// <summary>A typed name with composed letters and single spaces.</summary>
-    public static string Tidy(string? typed) => string.Join(' ', Spelling.Of(typed ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    public static string Tidy(string? typed) =>
+        string.Join(' ', Spelling.Of(typed ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
     private static MemberDecision Add(AddMember add, MemberFacts facts)
     {
         var record = add.Record with { Name = Tidy(add.Record.Name) };
         var errors = Faults(record, facts);
-        if (record.BirthDate is null) errors.TryAdd("birthDate", Ask("Đề nghị nhập ngày sinh; chỉ biết năm thì nhập năm.", "Give the date of birth; the year alone if no more is known."));
-        if (record.JoinDate is null) errors.TryAdd("joinDate", Ask("Đề nghị nhập ngày vào Đảng.", "Give the day of admission to the Party."));
-        if (!record.IsMember) errors.TryAdd("state", Ask("Đề nghị chọn chính thức hoặc dự bị.", "Choose full or probationary."));
+        if (record.BirthDate is null)
+            errors.TryAdd(
+                "birthDate",
+                Ask(
+                    "Đề nghị nhập ngày sinh; chỉ biết năm thì nhập năm.",
+                    "Give the date of birth; the year alone if no more is known."
+                )
+            );
+        if (record.JoinDate is null)
+            errors.TryAdd("joinDate", Ask("Đề nghị nhập ngày vào Đảng.", "Give the day of admission to the Party."));
+        if (!record.IsMember)
+            errors.TryAdd("state", Ask("Đề nghị chọn chính thức hoặc dự bị.", "Choose full or probationary."));
         if (record.State == MemberStates.Probationary)
         {
-            if (record.JoinDate is not null && record.JoinKnown != KnownPart.Day) errors.TryAdd("joinDate", Ask("Đảng viên dự bị cần đủ ngày, tháng, năm vào Đảng.", "Of a probationary member the whole day of admission is needed."));
-            if (string.IsNullOrWhiteSpace(record.AdmissionDecisionNo)) errors.TryAdd("admissionDecisionNo", Ask("Đề nghị nhập số quyết định kết nạp.", "Give the number of the decision on admission."));
-            if (record.DecisionDate is null) errors.TryAdd("decisionDate", Ask("Đề nghị nhập ngày quyết định kết nạp.", "Give the day of the decision on admission."));
+            if (record.JoinDate is not null && record.JoinKnown != KnownPart.Day)
+                errors.TryAdd(
+                    "joinDate",
+                    Ask(
+                        "Đảng viên dự bị cần đủ ngày, tháng, năm vào Đảng.",
+                        "Of a probationary member the whole day of admission is needed."
+                    )
+                );
+            if (string.IsNullOrWhiteSpace(record.AdmissionDecisionNo))
+                errors.TryAdd(
+                    "admissionDecisionNo",
+                    Ask("Đề nghị nhập số quyết định kết nạp.", "Give the number of the decision on admission.")
+                );
+            if (record.DecisionDate is null)
+                errors.TryAdd(
+                    "decisionDate",
+                    Ask("Đề nghị nhập ngày quyết định kết nạp.", "Give the day of the decision on admission.")
+                );
         }
-        if (add.From > facts.Today) errors.TryAdd("from", NotYet("from", add.From).Sentence);
-        if (errors.Count > 0) return MemberDecision.No(Invalid(errors));
-        if (facts.Record is { IsMember: true } there) return MemberDecision.No(There(there, facts));
+        if (add.From > facts.Today)
+            errors.TryAdd("from", NotYet("from", add.From).Sentence);
+        if (errors.Count > 0)
+            return MemberDecision.No(Invalid(errors));
+        if (facts.Record is { IsMember: true } there)
+            return MemberDecision.No(There(there, facts));
         // somebody of whom the register knows already (a sympathiser, one who left) goes on as the same person
         var row = new MemberRow(record, add.From, null, facts.Now, facts.Cause);
-        return new(null, [row], [], new($"{MemberStates.NameOf(record.State)}, {facts.Directory.NameOf(record.Cell)}", $"{MemberStates.NameOf(record.State, true)}, {facts.Directory.NameOf(record.Cell, true)}"), []);
+        return new(
+            null,
+            [row],
+            [],
+            new(
+                $"{MemberStates.NameOf(record.State)}, {facts.Directory.NameOf(record.Cell)}",
+                $"{MemberStates.NameOf(record.State, true)}, {facts.Directory.NameOf(record.Cell, true)}"
+            ),
+            []
+        );
     }
 
     /// <summary>The person is on a list already.</summary>
-    public static Refusal There(MemberRecord there, MemberFacts facts) => new("person-exists",
-        $"Đã có {there.Name}, sinh {there.Born}, ở {facts.Directory.NameOf(there.Cell)}. Mở người này?", $"{there.Name}, born {there.Born}, is in {facts.Directory.NameOf(there.Cell, true)} already. Open this person?");
+    public static Refusal There(MemberRecord there, MemberFacts facts) =>
+        new(
+            "person-exists",
+            $"Đã có {there.Name}, sinh {there.Born}, ở {facts.Directory.NameOf(there.Cell)}. Mở người này?",
+            $"{there.Name}, born {there.Born}, is in {facts.Directory.NameOf(there.Cell, true)} already. Open this person?"
+        );
 
     private static MemberDecision Edit(EditMember edit, MemberRecord record, MemberFacts facts)
     {
         var wanted = edit.Wanted with { Name = Tidy(edit.Wanted.Name) };
         var fields = MemberField.Differing(edit.Seen, wanted);
-        if (fields.IsEmpty) return MemberDecision.No(Unchanged);
+        if (fields.IsEmpty)
+            return MemberDecision.No(Unchanged);
         var errors = Faults(wanted, facts, fields);
-        if (edit.From is null && string.IsNullOrWhiteSpace(edit.Reason)) errors.TryAdd("reason", Refusal.ReasonMissing.Sentence);
+        if (edit.From is null && string.IsNullOrWhiteSpace(edit.Reason))
+            errors.TryAdd("reason", Refusal.ReasonMissing.Sentence);
         if (edit.From is not null)
             foreach (var field in fields.Where(field => !field.Becomes))
-                errors.TryAdd(field.Id, Ask($"{field.Name.Vi} không thay đổi theo thời gian. Nếu ghi sai, đề nghị chọn “Sửa cho đúng”.", $"{field.Name.En} does not change with time. If it was wrong, choose “Correct”."));
+                errors.TryAdd(
+                    field.Id,
+                    Ask(
+                        $"{field.Name.Vi} không thay đổi theo thời gian. Nếu ghi sai, đề nghị chọn “Sửa cho đúng”.",
+                        $"{field.Name.En} does not change with time. If it was wrong, choose “Correct”."
+                    )
+                );
         if (fields.Any(field => field.Id == "state"))
         {
-            if (!edit.Seen.IsMember || !wanted.IsMember) errors.TryAdd("state", Ask("Ở đây chỉ sửa được giữa dự bị và chính thức.", "Only probationary and full can be exchanged here."));
+            if (!edit.Seen.IsMember || !wanted.IsMember)
+                errors.TryAdd(
+                    "state",
+                    Ask(
+                        "Ở đây chỉ sửa được giữa dự bị và chính thức.",
+                        "Only probationary and full can be exchanged here."
+                    )
+                );
             else if (wanted.State == MemberStates.Official)
             {
-                if (string.IsNullOrWhiteSpace(wanted.RecognitionDecisionNo)) errors.TryAdd("recognitionDecisionNo", Ask("Đề nghị nhập số quyết định công nhận.", "Give the number of the decision on recognition."));
-                if (wanted.VotingFrom is null) errors.TryAdd("votingFrom", Ask("Đề nghị nhập ngày ký quyết định công nhận.", "Give the day on which the recognition was signed."));
-                if (wanted.OfficialDate is null) errors.TryAdd("officialDate", Ask("Đề nghị nhập ngày chính thức.", "Give the day since when the membership is full."));
+                if (string.IsNullOrWhiteSpace(wanted.RecognitionDecisionNo))
+                    errors.TryAdd(
+                        "recognitionDecisionNo",
+                        Ask("Đề nghị nhập số quyết định công nhận.", "Give the number of the decision on recognition.")
+                    );
+                if (wanted.VotingFrom is null)
+                    errors.TryAdd(
+                        "votingFrom",
+                        Ask(
+                            "Đề nghị nhập ngày ký quyết định công nhận.",
+                            "Give the day on which the recognition was signed."
+                        )
+                    );
+                if (wanted.OfficialDate is null)
+                    errors.TryAdd(
+                        "officialDate",
+                        Ask("Đề nghị nhập ngày chính thức.", "Give the day since when the membership is full.")
+                    );
             }
         }
-        if (errors.Count > 0) return MemberDecision.No(Invalid(errors));
+        if (errors.Count > 0)
+            return MemberDecision.No(Invalid(errors));
         var then = edit.From is { } from ? MemberHistory.AsOf(facts.History, from, facts.Now) ?? record : record;
         if (fields.FirstOrDefault(field => !Equals(field.Read(then), field.Read(edit.Seen))) is { } moved)
-            return MemberDecision.No(new("changed-meanwhile", $"{moved.Name.Vi} đã được người khác sửa thành “{moved.Print(then, facts.Directory.NameOf).Vi}”. Đề nghị xem lại.",
-                $"{moved.Name.En} was changed to “{moved.Print(then, facts.Directory.NameOf).En}” by somebody else. Look at it again."));
+            return MemberDecision.No(
+                new(
+                    "changed-meanwhile",
+                    $"{moved.Name.Vi} đã được người khác sửa thành “{moved.Print(then, facts.Directory.NameOf).Vi}”. Đề nghị xem lại.",
+                    $"{moved.Name.En} was changed to “{moved.Print(then, facts.Directory.NameOf).En}” by somebody else. Look at it again."
+                )
+            );
         var added = MemberHistory.Edit(facts.History, edit.Seen, wanted, edit.From, facts.Now, facts.Cause);
         var leaves = fields.Any(field => field.Id == "cell");
-        return new(null, added, leaves ? Ending(record.Id, edit.From ?? facts.Today, facts, edit.Seen.Cell) : [], Changes.Join(fields.Select(field => field.Change(edit.Seen, wanted, facts.Directory.NameOf))),
-            facts.OpenCase is { } number ? [new($"Hồ sơ {number} đang mở giữ nội dung đã ghi trong hồ sơ.", $"The open case {number} keeps what was written in it.")] : []);
+        return new(
+            null,
+            added,
+            leaves ? Ending(record.Id, edit.From ?? facts.Today, facts, edit.Seen.Cell) : [],
+            Changes.Join(fields.Select(field => field.Change(edit.Seen, wanted, facts.Directory.NameOf))),
+            facts.OpenCase is { } number
+                ?
+                [
+                    new(
+                        $"Hồ sơ {number} đang mở giữ nội dung đã ghi trong hồ sơ.",
+                        $"The open case {number} keeps what was written in it."
+                    ),
+                ]
+                : []
+        );
     }
 
     private static MemberDecision Move(MoveMember move, MemberRecord record, MemberFacts facts)
     {
         var errors = new Dictionary<string, Text>();
-        if (FaultOfCell(move.To, move.From, facts.Directory, facts.Today) is { } fault) errors.Add("to", fault);
-        else if (move.To == record.Cell) errors.Add("to", Ask($"{record.Name} đang sinh hoạt ở chính chi bộ này.", $"{record.Name} belongs to this very cell."));
+        if (FaultOfCell(move.To, move.From, facts.Directory, facts.Today) is { } fault)
+            errors.Add("to", fault);
+        else if (move.To == record.Cell)
+            errors.Add(
+                "to",
+                Ask($"{record.Name} đang sinh hoạt ở chính chi bộ này.", $"{record.Name} belongs to this very cell.")
+            );
         NeedPaper(move.Paper, errors, facts.Today);
-        if (errors.Count > 0) return MemberDecision.No(Invalid(errors));
-        if (MemberStates.HasEnded(record.State)) return MemberDecision.No(NotIn(record));
-        if (MemberHistory.AsOf(facts.History, move.From, facts.Now) is not { } then) return MemberDecision.No(Refusal.At("from", "invalid", TooEarly(facts)));
+        if (errors.Count > 0)
+            return MemberDecision.No(Invalid(errors));
+        if (MemberStates.HasEnded(record.State))
+            return MemberDecision.No(NotIn(record));
+        if (MemberHistory.AsOf(facts.History, move.From, facts.Now) is not { } then)
+            return MemberDecision.No(Refusal.At("from", "invalid", TooEarly(facts)));
         var wanted = then with { Cell = move.To, TransferPending = false };
         var posts = Ending(record.Id, move.From, facts, then.Cell);
-        return new(null, MemberHistory.Edit(facts.History, then, wanted, move.From, facts.Now, facts.Cause), posts,
-            MemberField.All.Single(field => field.Id == "cell").Change(then, wanted, facts.Directory.NameOf), Told(posts, facts.Directory.Roles));
+        return new(
+            null,
+            MemberHistory.Edit(facts.History, then, wanted, move.From, facts.Now, facts.Cause),
+            posts,
+            MemberField.All.Single(field => field.Id == "cell").Change(then, wanted, facts.Directory.NameOf),
+            Told(posts, facts.Directory.Roles)
+        );
     }
 
     private static MemberDecision Recognise(RecogniseMember recognise, MemberRecord record, MemberFacts facts)
     {
         var errors = new Dictionary<string, Text>();
         NeedPaper(recognise.Paper, errors, facts.Today);
-        if (record.JoinDate is { } joined && recognise.From <= joined) errors.TryAdd("from", Ask($"Ngày chính thức phải sau ngày vào Đảng ({record.Joined}).", $"It must be later than the admission ({record.Joined})."));
-        if (errors.Count > 0) return MemberDecision.No(Invalid(errors));
-        return Apply(new BecameOfficial(recognise.From, recognise.Paper!.Date!.Value, recognise.Paper.Number), record, facts, []);
+        if (record.JoinDate is { } joined && recognise.From <= joined)
+            errors.TryAdd(
+                "from",
+                Ask(
+                    $"Ngày chính thức phải sau ngày vào Đảng ({record.Joined}).",
+                    $"It must be later than the admission ({record.Joined})."
+                )
+            );
+        if (errors.Count > 0)
+            return MemberDecision.No(Invalid(errors));
+        return Apply(
+            new BecameOfficial(recognise.From, recognise.Paper!.Date!.Value, recognise.Paper.Number),
+            record,
+            facts,
+            []
+        );
     }
 
     private static MemberDecision End(EndMember end, MemberRecord record, MemberFacts facts)
     {
         var errors = new Dictionary<string, Text>();
-        if (!Exits.Contains(end.State)) errors.Add("state", Ask("Đề nghị chọn việc đã xảy ra.", "Choose what has happened."));
-        if (end.State != MemberStates.Deceased) NeedPaper(end.Paper, errors, facts.Today);
-        if (errors.Count > 0) return MemberDecision.No(Invalid(errors));
+        if (!Exits.Contains(end.State))
+            errors.Add("state", Ask("Đề nghị chọn việc đã xảy ra.", "Choose what has happened."));
+        if (end.State != MemberStates.Deceased)
+            NeedPaper(end.Paper, errors, facts.Today);
+        if (errors.Count > 0)
+            return MemberDecision.No(Invalid(errors));
         var number = end.Paper?.Number;
-        MemberEffect effect = end.State == MemberStates.StruckOff && record.State == MemberStates.Probationary
-            ? new StruckOffProbationary(end.From, number!) : new MembershipEnded(end.State, end.From, number);
+        MemberEffect effect =
+            end.State == MemberStates.StruckOff && record.State == MemberStates.Probationary
+                ? new StruckOffProbationary(end.From, number!)
+                : new MembershipEnded(end.State, end.From, number);
         return Apply(effect, record, facts, Ending(record.Id, end.From, facts, null));
     }
 
-    private static MemberDecision Apply(MemberEffect effect, MemberRecord record, MemberFacts facts, ImmutableArray<Position> posts)
+    private static MemberDecision Apply(
+        MemberEffect effect,
+        MemberRecord record,
+        MemberFacts facts,
+        ImmutableArray<Position> posts
+    )
     {
-        if (MemberHistory.AsOf(facts.History, effect.From, facts.Now) is not { } then) return MemberDecision.No(Refusal.At("from", "invalid", TooEarly(facts)));
-        if (effect.MayApply(then) is not null || effect.MayApply(record) is not null) return MemberDecision.No(NotIn(record));
+        if (MemberHistory.AsOf(facts.History, effect.From, facts.Now) is not { } then)
+            return MemberDecision.No(Refusal.At("from", "invalid", TooEarly(facts)));
+        if (effect.MayApply(then) is not null || effect.MayApply(record) is not null)
+            return MemberDecision.No(NotIn(record));
         var after = effect.Apply(then);
-        return new(null, MemberHistory.Change(facts.History, effect, facts.Now, facts.Cause), posts, MemberField.All.Single(field => field.Id == "state").Change(then, after), Told(posts, facts.Directory.Roles));
+        return new(
+            null,
+            MemberHistory.Change(facts.History, effect, facts.Now, facts.Cause),
+            posts,
+            MemberField.All.Single(field => field.Id == "state").Change(then, after),
+            Told(posts, facts.Directory.Roles)
+        );
     }
 
     /// <summary>His posts as they end the day before; the administrator's stays until somebody takes it over.</summary>
     /// <param name="at">only those of this organisation</param>
-    private static ImmutableArray<Position> Ending(PersonId person, DateOnly from, MemberFacts facts, OrganisationId? at) =>
-    [
-        .. facts.Directory.AllPostsOf(person).Where(post => (at is null || post.Organisation == at) && post.Role != Roles.Administrator && post.IsOpenAt(from)).Select(post => post.EndedBefore(from)),
-    ];
+    private static ImmutableArray<Position> Ending(
+        PersonId person,
+        DateOnly from,
+        MemberFacts facts,
+        OrganisationId? at
+    ) =>
+        [
+            .. facts
+                .Directory.AllPostsOf(person)
+                .Where(post =>
+                    (at is null || post.Organisation == at) && post.Role != Roles.Administrator && post.IsOpenAt(from)
+                )
+                .Select(post => post.EndedBefore(from)),
+        ];
 
     private static ImmutableArray<Text> Told(ImmutableArray<Position> ended, Roles roles) =>
-        [.. ended.Select(post => new Text($"Chức danh {roles.NameOf(post.Role).ToLowerInvariant()} kết thúc theo.", $"The post of {roles.NameOf(post.Role, true).ToLowerInvariant()} ends with it."))];
+        [
+            .. ended.Select(post => new Text(
+                $"Chức danh {roles.NameOf(post.Role).ToLowerInvariant()} kết thúc theo.",
+                $"The post of {roles.NameOf(post.Role, true).ToLowerInvariant()} ends with it."
+            )),
+        ];
 
     /// <summary>What cannot be so on any day. Only of these fields, when some are named.</summary>
-    private static Dictionary<string, Text> Faults(MemberRecord record, MemberFacts facts, ImmutableArray<MemberField> only = default)
+    private static Dictionary<string, Text> Faults(
+        MemberRecord record,
+        MemberFacts facts,
+        ImmutableArray<MemberField> only = default
+    )
     {
         var errors = new Dictionary<string, Text>();
-        if (record.Name.Length is 0 or > 200) errors.Add("name", record.Name.Length == 0 ? Ask("Đề nghị nhập họ và tên.", "Give the full name.") : Ask("Họ và tên quá dài.", "The name is too long."));
-        if (record.Born is { } born && (born.First < Earliest || born.First > facts.Today)) errors.Add("birthDate", Ask($"Ngày sinh {born} không thể đúng.", $"The date of birth {born} cannot be right."));
-        if (FaultOfCell(record.Cell, facts.Today, facts.Directory) is { } fault) errors.Add("cell", fault);
+        if (record.Name.Length is 0 or > 200)
+            errors.Add(
+                "name",
+                record.Name.Length == 0
+                    ? Ask("Đề nghị nhập họ và tên.", "Give the full name.")
+                    : Ask("Họ và tên quá dài.", "The name is too long.")
+            );
+        if (record.Born is { } born && (born.First < Earliest || born.First > facts.Today))
+            errors.Add(
+                "birthDate",
+                Ask($"Ngày sinh {born} không thể đúng.", $"The date of birth {born} cannot be right.")
+            );
+        if (FaultOfCell(record.Cell, facts.Today, facts.Directory) is { } fault)
+            errors.Add("cell", fault);
         Ordered("joinDate", record.Joined, "ngày sinh", "the date of birth", record.Born);
         Ordered("decisionDate", Whole(record.DecisionDate), "ngày sinh", "the date of birth", record.Born);
         Ordered("officialDate", Whole(record.OfficialDate), "ngày vào Đảng", "the admission", record.Joined);
         Ordered("probationEnd", Whole(record.ProbationEnd), "ngày vào Đảng", "the admission", record.Joined);
         Ordered("votingFrom", Whole(record.VotingFrom), "ngày vào Đảng", "the admission", record.Joined);
-        if (record.MemberNumber?.Length > 30) errors.TryAdd("memberNumber", Ask("Số lý lịch quá dài.", "The member number is too long."));
+        if (record.MemberNumber?.Length > 30)
+            errors.TryAdd("memberNumber", Ask("Số lý lịch quá dài.", "The member number is too long."));
         // a fault that stood there before is no reason to refuse another correction
-        if (!only.IsDefault) foreach (var other in errors.Keys.Where(id => only.All(field => field.Id != id)).ToArray()) errors.Remove(other);
+        if (!only.IsDefault)
+            foreach (var other in errors.Keys.Where(id => only.All(field => field.Id != id)).ToArray())
+                errors.Remove(other);
         return errors;
 
         void Ordered(string field, KnownDay? day, string than, string thanEn, KnownDay? before)
         {
-            if (day is { } later && before is { } earlier && later.Last < earlier.First) errors.TryAdd(field, Ask($"Ngày {later} ở trước {than} ({earlier}).", $"{later} is before {thanEn} ({earlier})."));
-            else if (day is { } known && field != "probationEnd" && known.First > facts.Today) errors.TryAdd(field, NotYet(field, known.First).Sentence);
+            if (day is { } later && before is { } earlier && later.Last < earlier.First)
+                errors.TryAdd(
+                    field,
+                    Ask($"Ngày {later} ở trước {than} ({earlier}).", $"{later} is before {thanEn} ({earlier}).")
+                );
+            else if (day is { } known && field != "probationEnd" && known.First > facts.Today)
+                errors.TryAdd(field, NotYet(field, known.First).Sentence);
         }
     }
 
     /// <summary>Why an effect of a case would leave a day on which no cell counts him; null: there is none.</summary>
-    internal static Text? Homeless(MemberEffect effect, MemberRecord before, MemberRecord after, OrganisationDirectory directory, DateOnly today) =>
-        !after.IsMember || after.Cell == before.Cell && before.IsMember ? null : FaultOfCell(after.Cell, effect.From, directory, today);
+    internal static Text? Homeless(
+        MemberEffect effect,
+        MemberRecord before,
+        MemberRecord after,
+        OrganisationDirectory directory,
+        DateOnly today
+    ) =>
+        !after.IsMember || after.Cell == before.Cell && before.IsMember
+            ? null
+            : FaultOfCell(after.Cell, effect.From, directory, today);
 
     /// <param name="today">he would still be there today; null: that day is meant alone</param>
-    internal static Text? FaultOfCell(OrganisationId cell, DateOnly on, OrganisationDirectory directory, DateOnly? today = null) =>
+    internal static Text? FaultOfCell(
+        OrganisationId cell,
+        DateOnly on,
+        OrganisationDirectory directory,
+        DateOnly? today = null
+    ) =>
         directory.Find(cell) is not { } found ? Ask("Đề nghị chọn chi bộ.", "Choose the cell.")
-        : !OrganisationTypes.IsCell(directory.TypeAt(cell, on)) ? Ask($"{found.Name} không phải là chi bộ. Đề nghị chọn chi bộ.", $"{found.NameEn} is no cell. Choose one.")
-        : found.Dissolved < (today > on ? today : on) ? Ask($"{found.Name} đã kết thúc hoạt động ngày {found.Dissolved:dd/MM/yyyy}.", $"{found.NameEn} ended on {found.Dissolved:dd/MM/yyyy}.")
+        : !OrganisationTypes.IsCell(directory.TypeAt(cell, on))
+            ? Ask($"{found.Name} không phải là chi bộ. Đề nghị chọn chi bộ.", $"{found.NameEn} is no cell. Choose one.")
+        : found.Dissolved < (today > on ? today : on)
+            ? Ask(
+                $"{found.Name} đã kết thúc hoạt động ngày {found.Dissolved:dd/MM/yyyy}.",
+                $"{found.NameEn} ended on {found.Dissolved:dd/MM/yyyy}."
+            )
         : null;
 
     private static void NeedPaper(PaperMark? paper, Dictionary<string, Text> errors, DateOnly today)
     {
-        if (string.IsNullOrWhiteSpace(paper?.Number)) errors.Add("paperNumber", Ask("Đề nghị nhập số quyết định.", "Give the number of the decision."));
-        if (paper?.Date is not { } day) errors.Add("paperDate", Ask("Đề nghị nhập ngày quyết định.", "Give the day of the decision."));
-        else if (day > today) errors.Add("paperDate", NotYet("paperDate", day).Sentence);
+        if (string.IsNullOrWhiteSpace(paper?.Number))
+            errors.Add("paperNumber", Ask("Đề nghị nhập số quyết định.", "Give the number of the decision."));
+        if (paper?.Date is not { } day)
+            errors.Add("paperDate", Ask("Đề nghị nhập ngày quyết định.", "Give the day of the decision."));
+        else if (day > today)
+            errors.Add("paperDate", NotYet("paperDate", day).Sentence);
     }
 
     private static KnownDay? Whole(DateOnly? day) => day is { } known ? new KnownDay(known) : null;
+
     private static Text Ask(string vi, string en) => new(vi, en);
-    private static Text TooEarly(MemberFacts facts) => Ask($"Danh sách chỉ biết người này từ {Written(facts.History.Min(row => row.ValidFrom))}.", $"The register knows this person since {Written(facts.History.Min(row => row.ValidFrom))} only.");
+
+    private static Text TooEarly(MemberFacts facts) =>
+        Ask(
+            $"Danh sách chỉ biết người này từ {Written(facts.History.Min(row => row.ValidFrom))}.",
+            $"The register knows this person since {Written(facts.History.Min(row => row.ValidFrom))} only."
+        );
+
     private static string Written(DateOnly day) => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
-    private static Refusal Invalid(Dictionary<string, Text> errors) => Refusal.Invalid(errors.ToImmutableSortedDictionary(error => error.Key, error => ImmutableArray.Create(error.Value), StringComparer.Ordinal));
-    internal static Refusal NotYet(string path, DateOnly day) => Refusal.At(path, "invalid", new($"Ngày {Written(day)} chưa đến; đề nghị ghi khi đến ngày.", $"{Written(day)} has not come yet; note it then."));
-    private static Refusal NotIn(MemberRecord record) => new("wrong-state", $"{record.Name} đang là “{MemberStates.OpenNameOf(record.State)}” nên không ghi được việc này.", $"{record.Name} is “{MemberStates.OpenNameOf(record.State, true)}”; this cannot be noted.");
-    private static readonly Refusal Unknown = new("not-found", "Không tìm thấy người này trong danh sách.", "There is no such person in the register.");
+
+    private static Refusal Invalid(Dictionary<string, Text> errors) =>
+        Refusal.Invalid(
+            errors.ToImmutableSortedDictionary(
+                error => error.Key,
+                error => ImmutableArray.Create(error.Value),
+                StringComparer.Ordinal
+            )
+        );
+
+    internal static Refusal NotYet(string path, DateOnly day) =>
+        Refusal.At(
+            path,
+            "invalid",
+            new(
+                $"Ngày {Written(day)} chưa đến; đề nghị ghi khi đến ngày.",
+                $"{Written(day)} has not come yet; note it then."
+            )
+        );
+
+    private static Refusal NotIn(MemberRecord record) =>
+        new(
+            "wrong-state",
+            $"{record.Name} đang là “{MemberStates.OpenNameOf(record.State)}” nên không ghi được việc này.",
+            $"{record.Name} is “{MemberStates.OpenNameOf(record.State, true)}”; this cannot be noted."
+        );
+
+    private static readonly Refusal Unknown = new(
+        "not-found",
+        "Không tìm thấy người này trong danh sách.",
+        "There is no such person in the register."
+    );
     internal static readonly Refusal Unchanged = new("nothing-changed", "Chưa có gì thay đổi.", "Nothing was changed.");
 }

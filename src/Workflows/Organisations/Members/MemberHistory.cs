@@ -7,7 +7,13 @@ namespace Procedures.Organisations;
 /// Rows are only ever added; a correction is a newer row over the same days.
 /// </summary>
 /// <param name="Cause">Where it comes from: an event of a case, an import, a correction.</param>
-public sealed record MemberRow(MemberRecord Record, DateOnly ValidFrom, DateOnly? ValidTo, Instant RecordedAt, string Cause)
+public sealed record MemberRow(
+    MemberRecord Record,
+    DateOnly ValidFrom,
+    DateOnly? ValidTo,
+    Instant RecordedAt,
+    string Cause
+)
 {
     public PersonId Person => Record.Id;
     public OrganisationId Cell => Record.Cell;
@@ -22,14 +28,19 @@ public static class MemberHistory
     /// What was true on a day as far as it was known at a moment; null when nothing was known of that day. Of several rows over the same day
     /// the one recorded last answers, and of two recorded in the same millisecond the one written last.
     /// </summary>
-    public static MemberRecord? AsOf(IEnumerable<MemberRow> rows, DateOnly validOn, Instant recordedAt) => RowAsOf(rows, validOn, recordedAt)?.Record;
+    public static MemberRecord? AsOf(IEnumerable<MemberRow> rows, DateOnly validOn, Instant recordedAt) =>
+        RowAsOf(rows, validOn, recordedAt)?.Record;
 
     /// <summary>As <see cref="AsOf"/>, with the row's own dates and cause.</summary>
     public static MemberRow? RowAsOf(IEnumerable<MemberRow> rows, DateOnly validOn, Instant recordedAt)
     {
         MemberRow? latest = null;
         foreach (var row in rows)
-            if (row.RecordedAt <= recordedAt && row.Covers(validOn) && (latest is null || row.RecordedAt >= latest.RecordedAt))
+            if (
+                row.RecordedAt <= recordedAt
+                && row.Covers(validOn)
+                && (latest is null || row.RecordedAt >= latest.RecordedAt)
+            )
                 latest = row;
         return latest;
     }
@@ -37,7 +48,10 @@ public static class MemberHistory
     /// <summary>The cell that counted him before the one in which he is on a day; null for who has been in no other.</summary>
     public static OrganisationId? FormerCell(IReadOnlyList<MemberRow> rows, DateOnly on, Instant at)
     {
-        var counted = Known(rows, at).Where(one => one.From <= on && one.Record.IsMember).Select(one => one.Record.Cell).ToArray();
+        var counted = Known(rows, at)
+            .Where(one => one.From <= on && one.Record.IsMember)
+            .Select(one => one.Record.Cell)
+            .ToArray();
         return counted.Select(cell => (OrganisationId?)cell).LastOrDefault(cell => cell != counted[^1]);
     }
 
@@ -45,50 +59,95 @@ public static class MemberHistory
     /// The rows that a change adds. It holds from the effect's day on; where later days already say something else (a move typed earlier than
     /// a recognition that is dated before it), each of those stretches gets its own row, so that neither change swallows the other.
     /// </summary>
-    public static ImmutableArray<MemberRow> Change(IReadOnlyList<MemberRow> rows, MemberEffect effect, Instant recordedAt, string cause)
+    public static ImmutableArray<MemberRow> Change(
+        IReadOnlyList<MemberRow> rows,
+        MemberEffect effect,
+        Instant recordedAt,
+        string cause
+    )
     {
         var from = effect.From;
         var known = rows.Where(r => r.RecordedAt <= recordedAt).ToArray();
         // Before the first known day there is nothing to change: a person first heard of today may have applied earlier.
-        var start = RowAsOf(known, from, recordedAt) is null && known.Length > 0 && known.Min(r => r.ValidFrom) is var first && first > from ? first : from;
+        var start =
+            RowAsOf(known, from, recordedAt) is null
+            && known.Length > 0
+            && known.Min(r => r.ValidFrom) is var first
+            && first > from
+                ? first
+                : from;
         var added = ImmutableArray.CreateBuilder<MemberRow>();
         MemberRecord? told = null;
         foreach (var (record, begins, ends) in Stretches(known, start, recordedAt, effect.Last))
         {
-            if (begins > effect.Last) break;
+            if (begins > effect.Last)
+                break;
             told ??= record;
             var changed = begins == start ? effect.Apply(record) : effect.CarryInto(record, told);
             // A new state may reach back before the first known day (he applied earlier); a detail of it (who helps him) does not carry the state back with it.
-            Add(added, new MemberRow(changed, begins == start && changed.State != record.State ? from : begins, ends, recordedAt, cause));
+            Add(
+                added,
+                new MemberRow(
+                    changed,
+                    begins == start && changed.State != record.State ? from : begins,
+                    ends,
+                    recordedAt,
+                    cause
+                )
+            );
         }
-        return added.Count > 0 ? added.ToImmutable() : throw new InvalidOperationException($"The register knows nothing of the person that {effect.GetType().Name} changes.");
+        return added.Count > 0
+            ? added.ToImmutable()
+            : throw new InvalidOperationException(
+                $"The register knows nothing of the person that {effect.GetType().Name} changes."
+            );
     }
 
     /// <summary>
     /// The rows that an edit adds: where a day says what was <paramref name="seen"/>, it then says what is <paramref name="wanted"/>. From a day on it became
     /// so; without one it was wrong all along. A later day that says something else by itself keeps it. Empty when nothing is to change.
     /// </summary>
-    public static ImmutableArray<MemberRow> Edit(IReadOnlyList<MemberRow> rows, MemberRecord seen, MemberRecord wanted, DateOnly? from, Instant recordedAt, string cause)
+    public static ImmutableArray<MemberRow> Edit(
+        IReadOnlyList<MemberRow> rows,
+        MemberRecord seen,
+        MemberRecord wanted,
+        DateOnly? from,
+        Instant recordedAt,
+        string cause
+    )
     {
         var fields = MemberField.Differing(seen, wanted);
         var added = ImmutableArray.CreateBuilder<MemberRow>();
-        if (rows.Count == 0 || fields.IsEmpty) return [];
+        if (rows.Count == 0 || fields.IsEmpty)
+            return [];
         foreach (var (record, begins, ends) in Stretches(rows, from ?? rows.Min(row => row.ValidFrom), recordedAt))
         {
-            var changed = fields.Where(field => Equals(field.Read(record), field.Read(seen))).Aggregate(record, (so, field) => field.Take(so, wanted));
-            if (changed != record) Add(added, new MemberRow(changed, begins, ends, recordedAt, cause));
+            var changed = fields
+                .Where(field => Equals(field.Read(record), field.Read(seen)))
+                .Aggregate(record, (so, field) => field.Take(so, wanted));
+            if (changed != record)
+                Add(added, new MemberRow(changed, begins, ends, recordedAt, cause));
         }
         return added.ToImmutable();
     }
 
     /// <summary>All that is known of a person, day after day; days of which nothing is known are left out.</summary>
-    internal static IEnumerable<(MemberRecord Record, DateOnly From, DateOnly? To)> Known(IReadOnlyList<MemberRow> rows, Instant at) => rows.Count == 0 ? [] : Stretches(rows, rows.Min(row => row.ValidFrom), at);
+    internal static IEnumerable<(MemberRecord Record, DateOnly From, DateOnly? To)> Known(
+        IReadOnlyList<MemberRow> rows,
+        Instant at
+    ) => rows.Count == 0 ? [] : Stretches(rows, rows.Min(row => row.ValidFrom), at);
 
     /// <summary>What is known of the days from one on, each stretch over which nothing changes with its record.</summary>
     /// <param name="last">another border: what begins after it is no longer concerned</param>
-    private static IEnumerable<(MemberRecord Record, DateOnly From, DateOnly? To)> Stretches(IReadOnlyCollection<MemberRow> known, DateOnly start, Instant recordedAt, DateOnly? last = null)
+    private static IEnumerable<(MemberRecord Record, DateOnly From, DateOnly? To)> Stretches(
+        IReadOnlyCollection<MemberRow> known,
+        DateOnly start,
+        Instant recordedAt,
+        DateOnly? last = null
+    )
     {
-        var borders = known.SelectMany(r => r.ValidTo is { } to ? new[] { r.ValidFrom, to.AddDays(1) } : [r.ValidFrom])
+        var borders = known
+            .SelectMany(r => r.ValidTo is { } to ? new[] { r.ValidFrom, to.AddDays(1) } : [r.ValidFrom])
             .Concat(last is { } end ? [end.AddDays(1)] : [])
             .Where(day => day > start)
             .Append(start)
@@ -103,7 +162,14 @@ public static class MemberHistory
     /// <summary>Two stretches that say the same are one row.</summary>
     private static void Add(ImmutableArray<MemberRow>.Builder added, MemberRow row)
     {
-        if (added.Count > 0 && added[^1].Record == row.Record && added[^1].ValidTo is { } end && end.AddDays(1) == row.ValidFrom) added[^1] = added[^1] with { ValidTo = row.ValidTo };
-        else added.Add(row);
+        if (
+            added.Count > 0
+            && added[^1].Record == row.Record
+            && added[^1].ValidTo is { } end
+            && end.AddDays(1) == row.ValidFrom
+        )
+            added[^1] = added[^1] with { ValidTo = row.ValidTo };
+        else
+            added.Add(row);
     }
 }

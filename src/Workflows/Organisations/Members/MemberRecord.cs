@@ -48,19 +48,24 @@ public sealed record MemberRecord(
     KnownPart BirthKnown = KnownPart.Day,
     KnownPart JoinKnown = KnownPart.Day,
     bool CommitteeSuspended = false,
-    string? Place = null)
+    string? Place = null
+)
 {
     /// <summary>The date of birth as far as it is known; printed "1961" or "4/1988".</summary>
-    [JsonIgnore] public KnownDay? Born => BirthDate is { } first ? new KnownDay(first, BirthKnown) : null;
+    [JsonIgnore]
+    public KnownDay? Born => BirthDate is { } first ? new KnownDay(first, BirthKnown) : null;
 
     /// <summary>The day of the ceremony as far as it is known.</summary>
-    [JsonIgnore] public KnownDay? Joined => JoinDate is { } first ? new KnownDay(first, JoinKnown) : null;
+    [JsonIgnore]
+    public KnownDay? Joined => JoinDate is { } first ? new KnownDay(first, JoinKnown) : null;
 
     /// <summary>What stands beside the state, by the ids of <see cref="MemberMark"/>.</summary>
-    [JsonIgnore] public ImmutableArray<string> Marks => [.. MemberMark.All.Where(mark => mark.IsOn(this)).Select(mark => mark.Id)];
+    [JsonIgnore]
+    public ImmutableArray<string> Marks => [.. MemberMark.All.Where(mark => mark.IsOn(this)).Select(mark => mark.Id)];
 
     public bool IsMember => MemberStates.IsMember(State);
 
     /// <summary>Whether the person has the right to vote on that day: official, recognised by a signed decision, not suspended.</summary>
-    public bool MayVote(DateOnly on) => State == MemberStates.Official && !Suspended && !TemporaryHere && VotingFrom is { } from && from <= on;
+    public bool MayVote(DateOnly on) =>
+        State == MemberStates.Official && !Suspended && !TemporaryHere && VotingFrom is { } from && from <= on;
 }

@@ -12,6 +12,7 @@ public static class MemberStates
 
     /// <summary>Known to the register, on no list: a former applicant taken off the list of sympathisers.</summary>
     public const string Out = "out";
+
     /// <summary>Counted by a Party organisation outside the province; he may come back.</summary>
     public const string Elsewhere = "elsewhere";
     public const string StruckOffProbationary = "struck-off-probationary";
@@ -21,7 +22,10 @@ public static class MemberStates
     public const string Expelled = "expelled";
     public const string Deceased = "deceased";
 
-    private static readonly FrozenDictionary<string, (string Vi, string En)> Names = new Dictionary<string, (string, string)>
+    private static readonly FrozenDictionary<string, (string Vi, string En)> Names = new Dictionary<
+        string,
+        (string, string)
+    >
     {
         [Sympathiser] = ("Cảm tình Đảng", "Sympathiser"),
         [Applicant] = ("Người xin vào Đảng", "Applicant"),
@@ -38,21 +42,42 @@ public static class MemberStates
     }.ToFrozenDictionary();
 
     public static IEnumerable<string> All =>
-        [Sympathiser, Applicant, Probationary, Official, Out, Elsewhere, StruckOffProbationary, AdmissionCancelled, StruckOff, Left, Expelled, Deceased];
+        [
+            Sympathiser,
+            Applicant,
+            Probationary,
+            Official,
+            Out,
+            Elsewhere,
+            StruckOffProbationary,
+            AdmissionCancelled,
+            StruckOff,
+            Left,
+            Expelled,
+            Deceased,
+        ];
 
     public static bool IsKnown(string state) => Names.ContainsKey(state);
 
-    public static string NameOf(string state, bool english = false) => Names.TryGetValue(state, out var name) ? english ? name.En : name.Vi : state;
+    public static string NameOf(string state, bool english = false) =>
+        Names.TryGetValue(state, out var name)
+            ? english
+                ? name.En
+                : name.Vi
+            : state;
 
     /// <summary>What he is for a reader: who is told of no sanction does not learn of an expulsion either, only that he is on no list any more.</summary>
-    public static string ToldAs(string state, SanctionsTold told) => state == Expelled && told == SanctionsTold.Nothing ? Out : state;
+    public static string ToldAs(string state, SanctionsTold told) =>
+        state == Expelled && told == SanctionsTold.Nothing ? Out : state;
 
     /// <summary>The name for whoever reads it, as a refusal says it.</summary>
-    internal static string OpenNameOf(string state, bool english = false) => NameOf(ToldAs(state, SanctionsTold.Nothing), english);
+    internal static string OpenNameOf(string state, bool english = false) =>
+        NameOf(ToldAs(state, SanctionsTold.Nothing), english);
 
     /// <summary>Members who are counted in their cell's headcount.</summary>
     public static bool IsMember(string state) => state is Probationary or Official;
 
     /// <summary>Membership that has ended; only a restoration or a new admission leads out of it.</summary>
-    public static bool HasEnded(string state) => state is StruckOffProbationary or AdmissionCancelled or StruckOff or Left or Expelled or Deceased;
+    public static bool HasEnded(string state) =>
+        state is StruckOffProbationary or AdmissionCancelled or StruckOff or Left or Expelled or Deceased;
 }

@@ -9,7 +9,9 @@ namespace Procedures.Organisations;
 /// </summary>
 public static class NameOrder
 {
-    private const char Breve = '\u0306', Circumflex = '\u0302', Horn = '\u031B';
+    private const char Breve = '\u0306',
+        Circumflex = '\u0302',
+        Horn = '\u031B';
     private const string Tones = "\u0300\u0309\u0303\u0301\u0323"; // huyền, hỏi, ngã, sắc, nặng
 
     // a few hundred words make up most names
@@ -20,13 +22,15 @@ public static class NameOrder
     {
         var words = name.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
         var given = Array.FindLastIndex(words, word => word.Any(char.IsLetter));
-        if (given < 0) return string.Join(' ', words);
+        if (given < 0)
+            return string.Join(' ', words);
         var first = words[given];
         Array.Copy(words, 0, words, 1, given);
         words[0] = first;
         var count = 0;
         foreach (var word in words)
-            if (Keys.Of(word) is { Length: > 0 } key) words[count++] = key;
+            if (Keys.Of(word) is { Length: > 0 } key)
+                words[count++] = key;
         return string.Join(' ', words, 0, count);
     }
 
@@ -39,12 +43,24 @@ public static class NameOrder
         {
             switch (Spelling.Of(letter))
             {
-                case 'đ' or 'Đ': key.Append("d{"); break;
-                case Breve: key.Append('{'); break;
-                case Circumflex: key.Append('|'); break;
-                case Horn: key.Append('}'); break;
-                case var mark when Tones.Contains(mark, StringComparison.Ordinal): tone = Tones.IndexOf(mark, StringComparison.Ordinal); break;
-                case var plain when char.IsLetterOrDigit(plain): key.Append(char.ToLowerInvariant(plain)); break;
+                case 'đ' or 'Đ':
+                    key.Append("d{");
+                    break;
+                case Breve:
+                    key.Append('{');
+                    break;
+                case Circumflex:
+                    key.Append('|');
+                    break;
+                case Horn:
+                    key.Append('}');
+                    break;
+                case var mark when Tones.Contains(mark, StringComparison.Ordinal):
+                    tone = Tones.IndexOf(mark, StringComparison.Ordinal);
+                    break;
+                case var plain when char.IsLetterOrDigit(plain):
+                    key.Append(char.ToLowerInvariant(plain));
+                    break;
             }
         }
         return tone < 0 ? key.ToString() : key.Append((char)('1' + tone)).ToString();

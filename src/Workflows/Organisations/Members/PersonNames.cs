@@ -12,12 +12,12 @@ public static class PersonNames
 
     /// <summary>The first letter of each part large, the others small.</summary>
     public static string Capitalised(string name) => string.Create(name.Length, name, static (result, typed) =>
-    {
-        var begins = true;
-        for (var i = 0; i < typed.Length; i++)
         {
-            result[i] = begins ? char.ToUpperInvariant(typed[i]) : char.ToLowerInvariant(typed[i]);
-            begins = !char.IsLetterOrDigit(typed[i]);
-        }
-    });
+            var begins = true;
+            for (var i = 0; i < typed.Length; i++)
+            {
+                result[i] = begins ? char.ToUpperInvariant(typed[i]) : char.ToLowerInvariant(typed[i]);
+                begins = !char.IsLetterOrDigit(typed[i]);
+            }
+        });
 }

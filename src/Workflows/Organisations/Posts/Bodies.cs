@@ -9,12 +9,14 @@ public sealed class Bodies
     public const string CellMeeting = "cell-meeting";
     public const string FullCommittee = "full-committee";
     public const string StandingCommittee = "standing-committee";
+
     /// <summary>Elected by a cell that is large enough to have one.</summary>
     public const string CellCommittee = "cell-committee";
 
     /// <summary>Thường trực và ủy viên ban thường vụ là trưởng ban: decides for grassroots cells directly under the province.</summary>
     public const string PermanentMembers = "permanent-members";
     public const string Board = "board";
+
     /// <summary>Examines and decides on discipline at a committee.</summary>
     public const string InspectionCommission = "inspection-commission";
 
@@ -51,5 +53,10 @@ public sealed class Bodies
     public bool IsCommittee(string body) => Find(body) is { Committee: true };
 
     /// <summary>The name shown; an unknown body shows as its id.</summary>
-    public string NameOf(string body, bool english = false) => Find(body) is { } kind ? english ? kind.Name.En : kind.Vi : body;
+    public string NameOf(string body, bool english = false) =>
+        Find(body) is { } kind
+            ? english
+                ? kind.Name.En
+                : kind.Vi
+            : body;
 }

@@ -13,7 +13,11 @@ namespace Procedures.Organisations;
 /// <summary>The bodies that meet and vote: an office adds its own, whose members it then gives their seats.</summary>
 internal sealed class BodiesKind : OwnKind
 {
-    private const string Vi = "vi", En = "en", At = "at", Committee = "committee", Retired = "retired";
+    private const string Vi = "vi",
+        En = "en",
+        At = "at",
+        Committee = "committee",
+        Retired = "retired";
 
     public override string Id => PostBook.BodiesOf;
     public override Text Name => new("Tập thể", "Bodies");
@@ -21,7 +25,10 @@ internal sealed class BodiesKind : OwnKind
     public override bool HasBasis => false;
 
     public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files) =>
-        Bodies.Shipped.Kinds.ToFrozenDictionary(body => body.Id, body => ImmutableArray.Create(new Stretch(null, null, PostBook.ToJson(body))));
+        Bodies.Shipped.Kinds.ToFrozenDictionary(
+            body => body.Id,
+            body => ImmutableArray.Create(new Stretch(null, null, PostBook.ToJson(body)))
+        );
 
     public override Text NameOf(string key, JsonElement content) => PostBook.Read<BodyKind>(content).Name;
 
@@ -31,33 +38,104 @@ internal sealed class BodiesKind : OwnKind
         return new(Of(body, false), Of(body, true));
     }
 
-    private static string Of(BodyKind body, bool en) => string.Join(" ", new[]
-    {
-        $"{(en ? body.Name.En : body.Name.Vi)}.", body.Retired ? en ? "Not used any more." : "Thôi dùng." : null, $"{(en ? "At" : "Có ở")}: {string.Join(", ", body.At.Select(type => OrganisationTypes.NameOf(type, en).ToLowerInvariant()))}.",
-        body.Committee ? en ? "Its members belong to the committee." : "Thành viên là cấp ủy viên." : null, body.Drawn ? en ? "Procedures may let it vote." : "Quy trình chọn được để biểu quyết." : null,
-    }.OfType<string>());
+    private static string Of(BodyKind body, bool en) =>
+        string.Join(
+            " ",
+            new[]
+            {
+                $"{(en ? body.Name.En : body.Name.Vi)}.",
+                body.Retired
+                    ? en
+                        ? "Not used any more."
+                        : "Thôi dùng."
+                    : null,
+                $"{(en ? "At" : "Có ở")}: {string.Join(", ", body.At.Select(type => OrganisationTypes.NameOf(type, en).ToLowerInvariant()))}.",
+                body.Committee
+                    ? en
+                        ? "Its members belong to the committee."
+                        : "Thành viên là cấp ủy viên."
+                    : null,
+                body.Drawn
+                    ? en
+                        ? "Procedures may let it vote."
+                        : "Quy trình chọn được để biểu quyết."
+                    : null,
+            }.OfType<string>()
+        );
 
     public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look) =>
-    [
-        new(Vi, FieldType.Text, new("Tên tập thể", "Name of the body")) { Required = true, Help = new("Ví dụ: Hội đồng thi đua", "E.g. Emulation council") }, new(En, FieldType.Text, new("Tên tiếng Anh", "English name")),
-        new(At, FieldType.MultiChoice, new("Có ở loại tổ chức nào", "Organisations that have it")) { Required = true, Options = PostsKind.Types },
-        .. Bodies.Shipped.IsKnown(key) ? (IEnumerable<Field>)[] : [new(Committee, FieldType.YesNo, new("Thành viên là cấp ủy viên", "Its members belong to the committee"))],
-        .. now is null ? (IEnumerable<Field>)[] : [new(Retired, FieldType.YesNo, new("Thôi dùng", "Retired")) { Help = new("Người đang tham gia vẫn còn trong danh sách.", "Who sits there stays on its list.") }],
-    ];
+        [
+            new(Vi, FieldType.Text, new("Tên tập thể", "Name of the body"))
+            {
+                Required = true,
+                Help = new("Ví dụ: Hội đồng thi đua", "E.g. Emulation council"),
+            },
+            new(En, FieldType.Text, new("Tên tiếng Anh", "English name")),
+            new(At, FieldType.MultiChoice, new("Có ở loại tổ chức nào", "Organisations that have it"))
+            {
+                Required = true,
+                Options = PostsKind.Types,
+            },
+            .. Bodies.Shipped.IsKnown(key)
+                ? (IEnumerable<Field>)[]
+                :
+                [
+                    new(
+                        Committee,
+                        FieldType.YesNo,
+                        new("Thành viên là cấp ủy viên", "Its members belong to the committee")
+                    ),
+                ],
+            .. now is null
+                ? (IEnumerable<Field>)[]
+                :
+                [
+                    new(Retired, FieldType.YesNo, new("Thôi dùng", "Retired"))
+                    {
+                        Help = new("Người đang tham gia vẫn còn trong danh sách.", "Who sits there stays on its list."),
+                    },
+                ],
+        ];
 
     public override JsonObject Fill(string key, JsonElement now, OwnLook look) =>
-        PostBook.Read<BodyKind>(now) is var body ? new() { [Vi] = body.Vi, [En] = body.En, [At] = new JsonArray([.. body.At.Select(type => (JsonNode)type)]), [Committee] = body.Committee, [Retired] = body.Retired } : [];
+        PostBook.Read<BodyKind>(now) is var body
+            ? new()
+            {
+                [Vi] = body.Vi,
+                [En] = body.En,
+                [At] = new JsonArray([.. body.At.Select(type => (JsonNode)type)]),
+                [Committee] = body.Committee,
+                [Retired] = body.Retired,
+            }
+            : [];
 
     public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
     {
         var form = new Typed(typed);
-        if (now is null) key = KeyOf(typed);
+        if (now is null)
+            key = KeyOf(typed);
         var name = form.Word(Vi)!;
         // a body of the office's own is there to vote
-        var body = (now is { } content ? PostBook.Read<BodyKind>(content) : new BodyKind(key, name, name, [], Drawn: true)) with { Vi = name, En = form.Word(En) ?? name, At = form.Words(At), Retired = form.Yes(Retired) };
-        if (!Bodies.Shipped.IsKnown(key)) body = body with { Committee = form.Yes(Committee) };
-        if (look.Known.Bodies.Kinds.Any(other => other.Id != key && string.Equals(other.Vi, name, StringComparison.OrdinalIgnoreCase))) return OwnContent.Wrong(Vi, "Đã có tập thể tên này.", "There is a body of this name.");
-        return PostBook.FaultOf(body) is { } fault ? OwnContent.Wrong(At, fault.Vi, fault.En) : new(PostBook.ToJson(body), []);
+        var body = (
+            now is { } content ? PostBook.Read<BodyKind>(content) : new BodyKind(key, name, name, [], Drawn: true)
+        ) with
+        {
+            Vi = name,
+            En = form.Word(En) ?? name,
+            At = form.Words(At),
+            Retired = form.Yes(Retired),
+        };
+        if (!Bodies.Shipped.IsKnown(key))
+            body = body with { Committee = form.Yes(Committee) };
+        if (
+            look.Known.Bodies.Kinds.Any(other =>
+                other.Id != key && string.Equals(other.Vi, name, StringComparison.OrdinalIgnoreCase)
+            )
+        )
+            return OwnContent.Wrong(Vi, "Đã có tập thể tên này.", "There is a body of this name.");
+        return PostBook.FaultOf(body) is { } fault
+            ? OwnContent.Wrong(At, fault.Vi, fault.En)
+            : new(PostBook.ToJson(body), []);
     }
 
     public override string KeyOf(JsonElement typed) => Slug.Of(new Typed(typed).Word(Vi) ?? "", Bodies.Shipped.All);
@@ -66,7 +144,9 @@ internal sealed class BodiesKind : OwnKind
     {
         try
         {
-            return PostBook.Read<BodyKind>(content) is var body && body.Id != key ? new("Nội dung này của một tập thể khác.", "This is of another body.") : PostBook.FaultOf(body);
+            return PostBook.Read<BodyKind>(content) is var body && body.Id != key
+                ? new("Nội dung này của một tập thể khác.", "This is of another body.")
+                : PostBook.FaultOf(body);
         }
         catch (FormatException unread)
         {
@@ -74,5 +154,10 @@ internal sealed class BodiesKind : OwnKind
         }
     }
 
-    public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) => drawing.Uses.Where(one => one.Use is KindUse { OfBody: { } body } && body == key).Select(one => one.Node.Id).Distinct().Select(node => new UsedAt(node));
+    public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) =>
+        drawing
+            .Uses.Where(one => one.Use is KindUse { OfBody: { } body } && body == key)
+            .Select(one => one.Node.Id)
+            .Distinct()
+            .Select(node => new UsedAt(node));
 }

@@ -10,11 +10,16 @@ namespace Procedures.Organisations;
 public sealed class PostBook
 {
     /// <summary>What the office's own layer calls them.</summary>
-    internal const string Posts = "post", BodiesOf = "body";
+    internal const string Posts = "post",
+        BodiesOf = "body";
 
-    private static readonly JsonSerializerOptions Json = new(RuleJson.Strict) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
+    private static readonly JsonSerializerOptions Json = new(RuleJson.Strict)
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    };
 
-    private PostBook(ImmutableArray<PostKind> posts, ImmutableArray<BodyKind> bodies) => (Roles, Bodies) = (new(posts), new(bodies));
+    private PostBook(ImmutableArray<PostKind> posts, ImmutableArray<BodyKind> bodies) =>
+        (Roles, Bodies) = (new(posts), new(bodies));
 
     /// <summary><c>posts.json</c>, which lies in the program itself: every installation has it, also one whose folder of rules is older.</summary>
     public static PostBook Shipped { get; } = Load(ReadShipped());
@@ -35,27 +40,46 @@ public sealed class PostBook
         {
             throw new FormatException($"The posts cannot be read: {wrong.Message}", wrong);
         }
-        if (file is not { FormatVersion: 1 }) throw new FormatException("The posts have a format version other than 1.");
+        if (file is not { FormatVersion: 1 })
+            throw new FormatException("The posts have a format version other than 1.");
         var book = new PostBook(file.Posts, file.Bodies);
-        var fault = file.Posts.Select(one => (one.Id, Fault: book.FaultOf(one))).Concat(file.Bodies.Select(one => (one.Id, Fault: FaultOf(one)))).FirstOrDefault(one => one.Fault is not null);
+        var fault = file
+            .Posts.Select(one => (one.Id, Fault: book.FaultOf(one)))
+            .Concat(file.Bodies.Select(one => (one.Id, Fault: FaultOf(one))))
+            .FirstOrDefault(one => one.Fault is not null);
         return fault.Fault is { } text ? throw new FormatException($"{fault.Id}: {text.En}") : book;
     }
 
     /// <summary>The same with what an office says: in the place of what has the same id, else after all others.</summary>
     public PostBook With(IReadOnlyCollection<PostKind> posts, IReadOnlyCollection<BodyKind> bodies) =>
-        posts.Count + bodies.Count == 0 ? this : new(Laid(Roles.Kinds, posts, one => one.Id), Laid(Bodies.Kinds, bodies, one => one.Id));
+        posts.Count + bodies.Count == 0
+            ? this
+            : new(Laid(Roles.Kinds, posts, one => one.Id), Laid(Bodies.Kinds, bodies, one => one.Id));
 
     /// <summary>The same with what the office entered. Posts and bodies do not change from a day to a day: the last that was said of one is what it is. One of the office's own that is taken back stays known to who holds it.</summary>
     /// <exception cref="FormatException">An entry cannot be read.</exception>
     public PostBook Over(OwnLayer layer)
     {
-        return With(Last<PostKind>(Posts, one => one with { Retired = true }, Roles.IsKnown), Last<BodyKind>(BodiesOf, one => one with { Retired = true }, Bodies.IsKnown));
+        return With(
+            Last<PostKind>(Posts, one => one with { Retired = true }, Roles.IsKnown),
+            Last<BodyKind>(BodiesOf, one => one with { Retired = true }, Bodies.IsKnown)
+        );
 
-        T[] Last<T>(string kind, Func<T, T> retired, Func<string, bool> isShipped) where T : class =>
-        [
-            .. layer.Keys(kind).Select(key => layer.Standing(kind, key)).Select(entries => entries[^1].Content is { } content ? Read<T>(content)
-                : !isShipped(entries[^1].Key) && entries.LastOrDefault(entry => entry.Content is not null) is { Content: { } before } ? retired(Read<T>(before)) : null).OfType<T>(),
-        ];
+        T[] Last<T>(string kind, Func<T, T> retired, Func<string, bool> isShipped)
+            where T : class =>
+            [
+                .. layer
+                    .Keys(kind)
+                    .Select(key => layer.Standing(kind, key))
+                    .Select(entries =>
+                        entries[^1].Content is { } content ? Read<T>(content)
+                        : !isShipped(entries[^1].Key)
+                        && entries.LastOrDefault(entry => entry.Content is not null) is { Content: { } before }
+                            ? retired(Read<T>(before))
+                        : null
+                    )
+                    .OfType<T>(),
+            ];
     }
 
     /// <summary>What the office's own layer keeps of a post or a body.</summary>
@@ -77,28 +101,49 @@ public sealed class PostBook
     /// <summary>What is wrong with a post, as it would stand here; null: nothing.</summary>
     public Text? FaultOf(PostKind post)
     {
-        if (string.IsNullOrWhiteSpace(post.Vi)) return new("Chức danh cần có tên.", "A post needs a name.");
-        if (post.At.FirstOrDefault(type => !OrganisationTypes.IsKnown(type)) is { } type) return new($"Không có loại tổ chức “{type}”.", $"There is no type of organisation “{type}”.");
-        if (post.StandIns.Contains(post.Id)) return new("Không ai tự làm thay mình.", "Nobody steps in for himself.");
-        if (post.StandIns.Concat(post.SameAs).Append(post.Above).OfType<string>().FirstOrDefault(one => !Roles.IsKnown(one)) is { } unknown) return new($"Không có chức danh “{unknown}”.", $"There is no post “{unknown}”.");
-        return post.Deputies.Any(one => !post.StandIns.Contains(one)) ? new("Cấp phó phải là một trong những người làm thay.", "A deputy is one of those who step in.") : null;
+        if (string.IsNullOrWhiteSpace(post.Vi))
+            return new("Chức danh cần có tên.", "A post needs a name.");
+        if (post.At.FirstOrDefault(type => !OrganisationTypes.IsKnown(type)) is { } type)
+            return new($"Không có loại tổ chức “{type}”.", $"There is no type of organisation “{type}”.");
+        if (post.StandIns.Contains(post.Id))
+            return new("Không ai tự làm thay mình.", "Nobody steps in for himself.");
+        if (
+            post
+                .StandIns.Concat(post.SameAs)
+                .Append(post.Above)
+                .OfType<string>()
+                .FirstOrDefault(one => !Roles.IsKnown(one)) is
+            { } unknown
+        )
+            return new($"Không có chức danh “{unknown}”.", $"There is no post “{unknown}”.");
+        return post.Deputies.Any(one => !post.StandIns.Contains(one))
+            ? new("Cấp phó phải là một trong những người làm thay.", "A deputy is one of those who step in.")
+            : null;
     }
 
     /// <summary>What is wrong with a body; null: nothing.</summary>
     public static Text? FaultOf(BodyKind body) =>
         string.IsNullOrWhiteSpace(body.Vi) ? new("Tập thể cần có tên.", "A body needs a name.")
-        : body.At.IsEmpty ? new("Đề nghị chọn loại tổ chức có tập thể này.", "Choose the organisations that have this body.")
-        : body.At.FirstOrDefault(type => !OrganisationTypes.IsKnown(type)) is { } type ? new($"Không có loại tổ chức “{type}”.", $"There is no type of organisation “{type}”.") : null;
+        : body.At.IsEmpty
+            ? new("Đề nghị chọn loại tổ chức có tập thể này.", "Choose the organisations that have this body.")
+        : body.At.FirstOrDefault(type => !OrganisationTypes.IsKnown(type)) is { } type
+            ? new($"Không có loại tổ chức “{type}”.", $"There is no type of organisation “{type}”.")
+        : null;
 
     private static ImmutableArray<T> Laid<T>(ImmutableArray<T> below, IReadOnlyCollection<T> own, Func<T, string> id)
     {
         var ofOffice = own.ToDictionary(id);
-        return [.. below.Select(one => ofOffice.GetValueOrDefault(id(one), one)), .. own.Where(one => below.All(known => id(known) != id(one)))];
+        return
+        [
+            .. below.Select(one => ofOffice.GetValueOrDefault(id(one), one)),
+            .. own.Where(one => below.All(known => id(known) != id(one))),
+        ];
     }
 
     private static string ReadShipped()
     {
-        using var stream = typeof(PostBook).Assembly.GetManifestResourceStream("posts.json") ?? throw new InvalidOperationException("The program was built without its posts.");
+        using var stream = typeof(PostBook).Assembly.GetManifestResourceStream("posts.json")
+            ?? throw new InvalidOperationException("The program was built without its posts.");
         using var reader = new StreamReader(stream);
         return reader.ReadToEnd();
     }

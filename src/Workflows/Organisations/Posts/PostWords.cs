@@ -6,19 +6,43 @@ namespace Procedures.Organisations;
 public static class PostWords
 {
     /// <summary>What every holder may read.</summary>
-    private static readonly Text Reads = new("Xem được hồ sơ của tổ chức mình và cấp dưới, trừ hồ sơ hạn chế", "Reads the cases of the organisation and below, except restricted ones");
+    private static readonly Text Reads = new(
+        "Xem được hồ sơ của tổ chức mình và cấp dưới, trừ hồ sơ hạn chế",
+        "Reads the cases of the organisation and below, except restricted ones"
+    );
 
     /// <summary>Those rights that an office may give to a post of its own; the others go with posts that the program knows.</summary>
-    public static readonly ImmutableArray<PostRight> ToGive = [PostRight.Lead, PostRight.KeepMembers, PostRight.Inspect];
+    public static readonly ImmutableArray<PostRight> ToGive =
+    [
+        PostRight.Lead,
+        PostRight.KeepMembers,
+        PostRight.Inspect,
+    ];
 
-    public static Text Of(PostRight right) => right switch
-    {
-        PostRight.Lead => new("Mỗi sáng được báo việc chậm của tổ chức mình và cấp dưới trực tiếp, nhắc được người đang giữ việc", "Is told each morning what is late in the organisation and directly below, and reminds who holds it"),
-        PostRight.KeepMembers => new("Sửa được danh sách đảng viên và chi bộ của tổ chức mình và cấp dưới", "Keeps the members and cells of the organisation and below"),
-        PostRight.KeepRegister => new("Sửa được danh sách tổ chức và đảng viên của toàn tỉnh", "Keeps the organisations and members of the whole province"),
-        PostRight.Inspect => new("Thuộc ủy ban kiểm tra: được giao hồ sơ kỷ luật, xem được kỷ luật ở cấp dưới", "Belongs to the inspection commission: gets discipline cases, reads the sanctions below"),
-        PostRight.Administer => new("Cấp tài khoản, sửa quy trình và quy định", "Gives out accounts, edits procedures and rules"),
-    };
+    public static Text Of(PostRight right) =>
+        right switch
+        {
+            PostRight.Lead => new(
+                "Mỗi sáng được báo việc chậm của tổ chức mình và cấp dưới trực tiếp, nhắc được người đang giữ việc",
+                "Is told each morning what is late in the organisation and directly below, and reminds who holds it"
+            ),
+            PostRight.KeepMembers => new(
+                "Sửa được danh sách đảng viên và chi bộ của tổ chức mình và cấp dưới",
+                "Keeps the members and cells of the organisation and below"
+            ),
+            PostRight.KeepRegister => new(
+                "Sửa được danh sách tổ chức và đảng viên của toàn tỉnh",
+                "Keeps the organisations and members of the whole province"
+            ),
+            PostRight.Inspect => new(
+                "Thuộc ủy ban kiểm tra: được giao hồ sơ kỷ luật, xem được kỷ luật ở cấp dưới",
+                "Belongs to the inspection commission: gets discipline cases, reads the sanctions below"
+            ),
+            PostRight.Administer => new(
+                "Cấp tài khoản, sửa quy trình và quy định",
+                "Gives out accounts, edits procedures and rules"
+            ),
+        };
 
     /// <summary>Where there is such a post, who steps in, what its holder does and may.</summary>
     public static Text Of(PostKind post, Roles roles) => new(Of(post, roles, false), Of(post, roles, true));
@@ -27,11 +51,28 @@ public static class PostWords
     {
         string?[] said =
         [
-            en ? post.Name.En : post.Name.Vi, post.Retired ? en ? "Not given any more" : "Thôi dùng, không giao mới" : null,
-            post.At.IsEmpty ? en ? "Named by a case" : "Do hồ sơ nêu tên" : $"{(en ? "At" : "Có ở")}: {string.Join(", ", post.At.Select(type => Small(OrganisationTypes.NameOf(type, en))))}",
-            post.Does is { } does ? en ? does.En : does.Vi : null,
-            post.StandIns.IsEmpty ? null : $"{(en ? "Steps in when nobody is there" : "Làm thay khi vắng")}: {string.Join(", ", post.StandIns.Select(one => Small(roles.NameOf(one, en))))}",
-            post.At.IsEmpty ? null : en ? Reads.En : Reads.Vi,
+            en ? post.Name.En : post.Name.Vi,
+            post.Retired
+                ? en
+                    ? "Not given any more"
+                    : "Thôi dùng, không giao mới"
+                : null,
+            post.At.IsEmpty
+                ? en
+                    ? "Named by a case"
+                    : "Do hồ sơ nêu tên"
+                : $"{(en ? "At" : "Có ở")}: {string.Join(", ", post.At.Select(type => Small(OrganisationTypes.NameOf(type, en))))}",
+            post.Does is { } does
+                ? en
+                    ? does.En
+                    : does.Vi
+                : null,
+            post.StandIns.IsEmpty
+                ? null
+                : $"{(en ? "Steps in when nobody is there" : "Làm thay khi vắng")}: {string.Join(", ", post.StandIns.Select(one => Small(roles.NameOf(one, en))))}",
+            post.At.IsEmpty ? null
+            : en ? Reads.En
+            : Reads.Vi,
             .. post.May.Select(right => en ? Of(right).En : Of(right).Vi),
         ];
         return string.Join(" ", said.OfType<string>().Select(one => one.TrimEnd('.') + "."));

@@ -14,7 +14,15 @@ namespace Procedures.Organisations;
 /// <summary>The posts: an office adds its own, and words those that it has as it calls them.</summary>
 internal sealed class PostsKind : OwnKind
 {
-    private const string Vi = "vi", En = "en", At = "at", Does = "does", StandIns = "standIns", Post = "post", Deputy = "deputy", May = "may", Retired = "retired";
+    private const string Vi = "vi",
+        En = "en",
+        At = "at",
+        Does = "does",
+        StandIns = "standIns",
+        Post = "post",
+        Deputy = "deputy",
+        May = "may",
+        Retired = "retired";
 
     public override string Id => PostBook.Posts;
     public override Text Name => new("Chức danh", "Posts");
@@ -22,29 +30,85 @@ internal sealed class PostsKind : OwnKind
     public override bool HasBasis => false;
 
     public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files) =>
-        Roles.Shipped.Kinds.ToFrozenDictionary(post => post.Id, post => ImmutableArray.Create(new Stretch(null, null, PostBook.ToJson(post))));
+        Roles.Shipped.Kinds.ToFrozenDictionary(
+            post => post.Id,
+            post => ImmutableArray.Create(new Stretch(null, null, PostBook.ToJson(post)))
+        );
 
     public override Text NameOf(string key, JsonElement content) => PostBook.Read<PostKind>(content).Name;
 
-    public override Text Words(string key, JsonElement content, OwnLook look) => PostWords.Of(PostBook.Read<PostKind>(content), look.Known.Roles);
+    public override Text Words(string key, JsonElement content, OwnLook look) =>
+        PostWords.Of(PostBook.Read<PostKind>(content), look.Known.Roles);
 
     public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look)
     {
         var post = now is { } content ? PostBook.Read<PostKind>(content) : null;
-        var others = look.Known.Roles.Kinds.Where(other => other.Id != key && !other.At.IsEmpty && !other.May.Contains(PostRight.Administer) && (!other.Retired || post?.StandIns.Contains(other.Id) == true));
+        var others = look.Known.Roles.Kinds.Where(other =>
+            other.Id != key
+            && !other.At.IsEmpty
+            && !other.May.Contains(PostRight.Administer)
+            && (!other.Retired || post?.StandIns.Contains(other.Id) == true)
+        );
         return
         [
-            new(Vi, FieldType.Text, new("Tên chức danh", "Name of the post")) { Required = true, Help = new("Ví dụ: Phó trưởng ban tuyên giáo", "E.g. Deputy head of propaganda") }, new(En, FieldType.Text, new("Tên tiếng Anh", "English name")),
+            new(Vi, FieldType.Text, new("Tên chức danh", "Name of the post"))
+            {
+                Required = true,
+                Help = new("Ví dụ: Phó trưởng ban tuyên giáo", "E.g. Deputy head of propaganda"),
+            },
+            new(En, FieldType.Text, new("Tên tiếng Anh", "English name")),
             // a person whom a case names is a post of no organisation, and stays none
-            .. post is { At.IsEmpty: true } ? (IEnumerable<Field>)[] : [new(At, FieldType.MultiChoice, new("Có ở loại tổ chức nào", "Organisations that have it")) { Required = true, Options = Types }],
+            .. post is { At.IsEmpty: true }
+                ? (IEnumerable<Field>)[]
+                :
+                [
+                    new(At, FieldType.MultiChoice, new("Có ở loại tổ chức nào", "Organisations that have it"))
+                    {
+                        Required = true,
+                        Options = Types,
+                    },
+                ],
             new(Does, FieldType.LongText, new("Làm việc gì", "What its holder does")),
             new(StandIns, FieldType.Repeat, new("Ai làm thay khi vắng, theo thứ tự", "Who steps in, in this order"))
             {
-                Help = new("Không có ai thì việc chuyển cán bộ tổ chức nhập thay.", "Without anybody the organisation officer enters the work on behalf."),
-                Fields = [new(Post, FieldType.Choice, new("Chức danh", "Post")) { Required = true, Options = [.. others.Select(other => new FieldOption(other.Id, other.Name))] }, new(Deputy, FieldType.YesNo, new("Là cấp phó, tự làm thay", "A deputy, who acts himself"))],
+                Help = new(
+                    "Không có ai thì việc chuyển cán bộ tổ chức nhập thay.",
+                    "Without anybody the organisation officer enters the work on behalf."
+                ),
+                Fields =
+                [
+                    new(Post, FieldType.Choice, new("Chức danh", "Post"))
+                    {
+                        Required = true,
+                        Options = [.. others.Select(other => new FieldOption(other.Id, other.Name))],
+                    },
+                    new(Deputy, FieldType.YesNo, new("Là cấp phó, tự làm thay", "A deputy, who acts himself")),
+                ],
             },
-            .. Roles.Shipped.IsKnown(key) ? (IEnumerable<Field>)[] : [new(May, FieldType.MultiChoice, new("Ngoài việc được giao", "Beside the work he gets")) { Options = [.. PostWords.ToGive.Select(right => new FieldOption(WordOf(right), PostWords.Of(right)))] }],
-            .. now is null || post!.May.Contains(PostRight.Administer) ? (IEnumerable<Field>)[] : [new(Retired, FieldType.YesNo, new("Thôi dùng", "Retired")) { Help = new("Người đang giữ vẫn giữ; không giao mới.", "Who holds it keeps it; nobody else gets it.") }],
+            .. Roles.Shipped.IsKnown(key)
+                ? (IEnumerable<Field>)[]
+                :
+                [
+                    new(May, FieldType.MultiChoice, new("Ngoài việc được giao", "Beside the work he gets"))
+                    {
+                        Options =
+                        [
+                            .. PostWords.ToGive.Select(right => new FieldOption(WordOf(right), PostWords.Of(right))),
+                        ],
+                    },
+                ],
+            .. now is null || post!.May.Contains(PostRight.Administer)
+                ? (IEnumerable<Field>)[]
+                :
+                [
+                    new(Retired, FieldType.YesNo, new("Thôi dùng", "Retired"))
+                    {
+                        Help = new(
+                            "Người đang giữ vẫn giữ; không giao mới.",
+                            "Who holds it keeps it; nobody else gets it."
+                        ),
+                    },
+                ],
         ];
     }
 
@@ -53,26 +117,49 @@ internal sealed class PostsKind : OwnKind
         var post = PostBook.Read<PostKind>(now);
         return new()
         {
-            [Vi] = post.Vi, [En] = post.En, [At] = Words(post.At), [Does] = post.DoesVi, [May] = Words(post.May.Select(WordOf)), [Retired] = post.Retired,
-            [StandIns] = new JsonArray([.. post.StandIns.Select(one => new JsonObject { [Post] = one, [Deputy] = post.Deputies.Contains(one) })]),
+            [Vi] = post.Vi,
+            [En] = post.En,
+            [At] = Words(post.At),
+            [Does] = post.DoesVi,
+            [May] = Words(post.May.Select(WordOf)),
+            [Retired] = post.Retired,
+            [StandIns] = new JsonArray([
+                .. post.StandIns.Select(one => new JsonObject { [Post] = one, [Deputy] = post.Deputies.Contains(one) }),
+            ]),
         };
     }
 
     public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
     {
         var form = new Typed(typed);
-        if (now is null) key = KeyOf(typed);
+        if (now is null)
+            key = KeyOf(typed);
         var before = now is { } content ? PostBook.Read<PostKind>(content) : null;
         var rows = form.Rows(StandIns);
         var name = form.Word(Vi)!;
         var post = (before ?? new PostKind(key, name, name, [], [])) with
         {
-            Vi = name, En = form.Word(En) ?? name, DoesVi = form.Word(Does), DoesEn = form.Word(Does) == before?.DoesVi ? before?.DoesEn : null, Retired = form.Yes(Retired),
-            At = before is { At.IsEmpty: true } ? [] : form.Words(At), StandIns = [.. rows.Select(row => row.Word(Post)!).Distinct()], Deputies = [.. rows.Where(row => row.Yes(Deputy)).Select(row => row.Word(Post)!).Distinct()],
-            May = Roles.Shipped.Find(key)?.May ?? [.. PostWords.ToGive.Where(right => form.Words(May).Contains(WordOf(right)))],
+            Vi = name,
+            En = form.Word(En) ?? name,
+            DoesVi = form.Word(Does),
+            DoesEn = form.Word(Does) == before?.DoesVi ? before?.DoesEn : null,
+            Retired = form.Yes(Retired),
+            At = before is { At.IsEmpty: true } ? [] : form.Words(At),
+            StandIns = [.. rows.Select(row => row.Word(Post)!).Distinct()],
+            Deputies = [.. rows.Where(row => row.Yes(Deputy)).Select(row => row.Word(Post)!).Distinct()],
+            May = Roles.Shipped.Find(key)?.May
+                ?? [.. PostWords.ToGive.Where(right => form.Words(May).Contains(WordOf(right)))],
         };
-        if (look.Known.Roles.Kinds.FirstOrDefault(other => other.Id != key && string.Equals(other.Vi, name, StringComparison.OrdinalIgnoreCase)) is not null) return OwnContent.Wrong(Vi, "Đã có chức danh tên này.", "There is a post of this name.");
-        return look.Known.FaultOf(post) is { } fault ? OwnContent.Wrong(StandIns, fault.Vi, fault.En) : new(PostBook.ToJson(post), []);
+        if (
+            look.Known.Roles.Kinds.FirstOrDefault(other =>
+                other.Id != key && string.Equals(other.Vi, name, StringComparison.OrdinalIgnoreCase)
+            )
+            is not null
+        )
+            return OwnContent.Wrong(Vi, "Đã có chức danh tên này.", "There is a post of this name.");
+        return look.Known.FaultOf(post) is { } fault
+            ? OwnContent.Wrong(StandIns, fault.Vi, fault.En)
+            : new(PostBook.ToJson(post), []);
     }
 
     public override string KeyOf(JsonElement typed) => Slug.Of(new Typed(typed).Word(Vi) ?? "", Roles.Shipped.All);
@@ -82,10 +169,17 @@ internal sealed class PostsKind : OwnKind
         try
         {
             var post = PostBook.Read<PostKind>(content);
-            if (post.Id != key) return new("Nội dung này của một chức danh khác.", "This is of another post.");
+            if (post.Id != key)
+                return new("Nội dung này của một chức danh khác.", "This is of another post.");
             // what comes with a post that the program knows nobody changes, and nobody gets more than a form could give
             var rights = Roles.Shipped.Find(key)?.May ?? PostWords.ToGive;
-            return Roles.Shipped.IsKnown(key) ? post.May.Except(rights).Any() || rights.Except(post.May).Any() ? NotToGive : look.Known.FaultOf(post) : post.May.Except(rights).Any() || post.At.IsEmpty ? NotToGive : look.Known.FaultOf(post);
+            return Roles.Shipped.IsKnown(key)
+                ? post.May.Except(rights).Any() || rights.Except(post.May).Any()
+                    ? NotToGive
+                    : look.Known.FaultOf(post)
+                : post.May.Except(rights).Any() || post.At.IsEmpty
+                    ? NotToGive
+                    : look.Known.FaultOf(post);
         }
         catch (FormatException unread)
         {
@@ -94,14 +188,33 @@ internal sealed class PostsKind : OwnKind
     }
 
     public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) =>
+        [
+            .. UnknownRoleOrPlace
+                .Named(drawing)
+                .Where(one => one.Who.Role == key)
+                .Select(one => one.Node)
+                .Concat(
+                    drawing
+                        .Uses.Where(one => one.Use is KindUse { OfPost: { } post } && post == key)
+                        .Select(one => (string?)one.Node.Id)
+                )
+                .Distinct()
+                .Select(node => new UsedAt(node)),
+            .. drawing.Papers.Where(one => one.Paper.Signs == key).Select(one => new UsedAt(one.Node, one.Paper.Name)),
+        ];
+
+    private static readonly Text NotToGive = new(
+        "Chức danh này có quyền mà không giao ở đây được.",
+        "This post has rights that are not given here."
+    );
+
+    internal static ImmutableArray<FieldOption> Types { get; } =
     [
-        .. UnknownRoleOrPlace.Named(drawing).Where(one => one.Who.Role == key).Select(one => one.Node).Concat(drawing.Uses.Where(one => one.Use is KindUse { OfPost: { } post } && post == key).Select(one => (string?)one.Node.Id)).Distinct().Select(node => new UsedAt(node)),
-        .. drawing.Papers.Where(one => one.Paper.Signs == key).Select(one => new UsedAt(one.Node, one.Paper.Name)),
+        .. OrganisationTypes.All.Select(type => new FieldOption(
+            type,
+            new(OrganisationTypes.NameOf(type), OrganisationTypes.NameOf(type, true))
+        )),
     ];
-
-    private static readonly Text NotToGive = new("Chức danh này có quyền mà không giao ở đây được.", "This post has rights that are not given here.");
-
-    internal static ImmutableArray<FieldOption> Types { get; } = [.. OrganisationTypes.All.Select(type => new FieldOption(type, new(OrganisationTypes.NameOf(type), OrganisationTypes.NameOf(type, true))))];
 
     private static string WordOf(PostRight right) => JsonSerializer.SerializeToElement(right).GetString()!;
 

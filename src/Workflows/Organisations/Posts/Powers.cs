@@ -5,16 +5,24 @@ using System.Text.Json.Serialization;
 namespace Procedures.Organisations;
 
 /// <summary>What a body may do with a grade. Who may decide it may also propose it.</summary>
-public enum Power { Propose, Decide }
+public enum Power
+{
+    Propose,
+    Decide,
+}
 
 /// <summary>What a row of the competence table lets a body do: the same with every grade, or by grade. A grade that it does not name is not on the body's ballot.</summary>
 /// <param name="WithAll">null: by grade</param>
 [JsonConverter(typeof(PowersJson))]
 public sealed record Powers(Power? WithAll, ImmutableSortedDictionary<string, Power> ByGrade)
 {
-    private static readonly ImmutableSortedDictionary<string, Power> None = ImmutableSortedDictionary.Create<string, Power>(StringComparer.Ordinal);
+    private static readonly ImmutableSortedDictionary<string, Power> None = ImmutableSortedDictionary.Create<
+        string,
+        Power
+    >(StringComparer.Ordinal);
 
-    public static readonly Powers Proposes = With(Power.Propose), Decides = With(Power.Decide);
+    public static readonly Powers Proposes = With(Power.Propose),
+        Decides = With(Power.Decide);
 
     public static Powers With(Power all) => new(all, None);
 
@@ -27,8 +35,10 @@ internal sealed class PowersJson : JsonConverter<Powers>
 {
     public override Powers Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
-        if (reader.TokenType == JsonTokenType.String) return Powers.With(Word(ref reader));
-        if (reader.TokenType != JsonTokenType.StartObject) throw new JsonException("may is propose, decide, or one of them for each grade.");
+        if (reader.TokenType == JsonTokenType.String)
+            return Powers.With(Word(ref reader));
+        if (reader.TokenType != JsonTokenType.StartObject)
+            throw new JsonException("may is propose, decide, or one of them for each grade.");
         var byGrade = ImmutableSortedDictionary.CreateBuilder<string, Power>(StringComparer.Ordinal);
         while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
         {
@@ -39,12 +49,13 @@ internal sealed class PowersJson : JsonConverter<Powers>
         return new(null, byGrade.ToImmutable());
     }
 
-    private static Power Word(ref Utf8JsonReader reader) => (reader.TokenType == JsonTokenType.String ? reader.GetString() : null) switch
-    {
-        "propose" => Power.Propose,
-        "decide" => Power.Decide,
-        var other => throw new JsonException($"A body may propose or decide, not '{other}'."),
-    };
+    private static Power Word(ref Utf8JsonReader reader) =>
+        (reader.TokenType == JsonTokenType.String ? reader.GetString() : null) switch
+        {
+            "propose" => Power.Propose,
+            "decide" => Power.Decide,
+            var other => throw new JsonException($"A body may propose or decide, not '{other}'."),
+        };
 
     public override void Write(Utf8JsonWriter writer, Powers value, JsonSerializerOptions options)
     {
@@ -54,9 +65,15 @@ internal sealed class PowersJson : JsonConverter<Powers>
             return;
         }
         writer.WriteStartObject();
-        foreach (var (grade, power) in value.ByGrade) writer.WriteString(grade, NameOf(power));
+        foreach (var (grade, power) in value.ByGrade)
+            writer.WriteString(grade, NameOf(power));
         writer.WriteEndObject();
     }
 
-    private static string NameOf(Power power) => power switch { Power.Propose => "propose", Power.Decide => "decide" };
+    private static string NameOf(Power power) =>
+        power switch
+        {
+            Power.Propose => "propose",
+            Power.Decide => "decide",
+        };
 }

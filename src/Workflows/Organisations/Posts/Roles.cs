@@ -20,10 +20,13 @@ public sealed class Roles
     public const string OrganisationOfficer = "organisation-officer";
     public const string OrganisationHead = "organisation-head";
     public const string Clerk = "clerk";
+
     /// <summary>A member of a committee above who follows a cell.</summary>
     public const string AssignedMember = "assigned-member";
+
     /// <summary>Ủy ban kiểm tra: what they ask and answer never goes to an organisation officer.</summary>
-    public const string InspectionHead = "inspection-head", InspectionOfficer = "inspection-officer";
+    public const string InspectionHead = "inspection-head",
+        InspectionOfficer = "inspection-officer";
     public const string PropagandaOfficer = "propaganda-officer";
     public const string ProvincialOrganisationOfficer = "provincial-organisation-officer";
     public const string ProvincialOrganisationHead = "provincial-organisation-head";
@@ -53,7 +56,13 @@ public sealed class Roles
 
     /// <summary>The posts that an organisation of a type has to give, the highest first.</summary>
     /// <param name="retired">also those that somebody may still hold there</param>
-    public ImmutableArray<string> At(string type, bool retired = false) => [.. Kinds.Where(kind => (retired || !kind.Retired) && kind.At.Contains(type)).OrderBy(kind => kind.Order).Select(kind => kind.Id)];
+    public ImmutableArray<string> At(string type, bool retired = false) =>
+        [
+            .. Kinds
+                .Where(kind => (retired || !kind.Retired) && kind.At.Contains(type))
+                .OrderBy(kind => kind.Order)
+                .Select(kind => kind.Id),
+        ];
 
     public PostKind? Find(string role) => known.GetValueOrDefault(role);
 
@@ -69,20 +78,31 @@ public sealed class Roles
     public bool IsInspection(string role) => May(role, PostRight.Inspect);
 
     /// <summary>The name shown; an unknown role shows as its id.</summary>
-    public string NameOf(string role, bool english = false) => Find(role) is { } kind ? english ? kind.Name.En : kind.Vi : role;
+    public string NameOf(string role, bool english = false) =>
+        Find(role) is { } kind
+            ? english
+                ? kind.Name.En
+                : kind.Vi
+            : role;
 
     /// <summary>What somebody is who has work: his post; a member, where a field of the case names him.</summary>
-    public string NameOfHolder(string role, bool english = false) => IsKnown(role) ? NameOf(role, english) : english ? "Member" : "Đảng viên";
+    public string NameOfHolder(string role, bool english = false) =>
+        IsKnown(role) ? NameOf(role, english)
+        : english ? "Member"
+        : "Đảng viên";
 
     /// <summary>Who steps in at the same organisation, in order; empty for an unknown role, whose work then goes to the organisation officer.</summary>
     public ImmutableArray<string> ChainOf(string role) => Find(role)?.StandIns ?? [];
 
     /// <summary>Who does the work on behalf, further up, when nobody at the organisation can.</summary>
     internal ImmutableArray<string> OnBehalfOf(string role) =>
-        IsInspection(role) ? [InspectionOfficer, InspectionHead, CommitteeSecretary, StandingDeputySecretary] : [OrganisationOfficer, .. ChainOf(OrganisationOfficer)];
+        IsInspection(role)
+            ? [InspectionOfficer, InspectionHead, CommitteeSecretary, StandingDeputySecretary]
+            : [OrganisationOfficer, .. ChainOf(OrganisationOfficer)];
 
     /// <summary>Whether a post heads the body in which somebody works: the inspection commission has a head of its own, for whom also those work whom a case names; all others answer to the secretary.</summary>
-    public bool Heads(string post, string works) => IsInspection(works) || !IsKnown(works) ? post == InspectionHead : post is CellSecretary or CommitteeSecretary;
+    public bool Heads(string post, string works) =>
+        IsInspection(works) || !IsKnown(works) ? post == InspectionHead : post is CellSecretary or CommitteeSecretary;
 
     /// <summary>What the post is called at the organisations above: a cell's secretary answers to the committee's.</summary>
     internal string Above(string role) => Find(role)?.Above ?? role;

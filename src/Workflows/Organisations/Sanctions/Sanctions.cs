@@ -6,33 +6,55 @@ namespace Procedures.Organisations;
 /// <summary>A sanction of the register, and what it means on a day: its days alone say until when it holds.</summary>
 public static class Sanctions
 {
-    public const string Expulsion = "expulsion", Removal = "removal", Warning = "warning", Reprimand = "reprimand", Dissolution = "dissolution";
+    public const string Expulsion = "expulsion",
+        Removal = "removal",
+        Warning = "warning",
+        Reprimand = "reprimand",
+        Dissolution = "dissolution";
 
     /// <summary>Rules: for how long after a removal nobody gives a post, and by how much each sanction puts off a badge.</summary>
-    public const string RemovalBar = "removal.bar", BadgeAfter = "badge.after.";
+    public const string RemovalBar = "removal.bar",
+        BadgeAfter = "badge.after.";
 
     private static readonly ImmutableArray<(string Id, Text Name)> Grades =
-        [(Expulsion, new("Khai trừ", "Expulsion")), (Removal, new("Cách chức", "Removal from post")), (Warning, new("Cảnh cáo", "Warning")), (Reprimand, new("Khiển trách", "Reprimand")), (Dissolution, new("Giải tán", "Dissolution"))];
+    [
+        (Expulsion, new("Khai trừ", "Expulsion")),
+        (Removal, new("Cách chức", "Removal from post")),
+        (Warning, new("Cảnh cáo", "Warning")),
+        (Reprimand, new("Khiển trách", "Reprimand")),
+        (Dissolution, new("Giải tán", "Dissolution")),
+    ];
 
     public static string GradeOf(RegisterRecord sanction) => Value.At(sanction.Data, "grade").Print();
 
     /// <summary>The name shown; an unknown grade shows as its id.</summary>
-    public static Text NameOf(string grade) => Grades.FirstOrDefault(one => one.Id == grade) is { Name: { } name } ? name : new Text(grade);
+    public static Text NameOf(string grade) =>
+        Grades.FirstOrDefault(one => one.Id == grade) is { Name: { } name } ? name : new Text(grade);
 
     /// <summary>It lapses the day after its last, without a paper and without anybody writing it down.</summary>
-    public static bool IsInForce(RegisterRecord sanction, DateOnly on) => sanction.Counts && sanction.From <= on && !(sanction.To < on);
+    public static bool IsInForce(RegisterRecord sanction, DateOnly on) =>
+        sanction.Counts && sanction.From <= on && !(sanction.To < on);
 
     /// <summary>The day of the decision, from which the bars run.</summary>
-    public static DateOnly DecidedOn(RegisterRecord sanction) => Value.At(sanction.Data, "signedOn").Day ?? sanction.From;
+    public static DateOnly DecidedOn(RegisterRecord sanction) =>
+        Value.At(sanction.Data, "signedOn").Day ?? sanction.From;
 
     /// <summary>The last day on which nobody gives the person a seat or a post; null: nothing bars it.</summary>
     /// <param name="months">the value of a rule on a day</param>
     public static DateOnly? NoPostUntil(IEnumerable<RegisterRecord> sanctions, Func<string, DateOnly, int> months) =>
-        Last(sanctions.Where(one => one.Counts && GradeOf(one) == Removal).Select(one => DecidedOn(one).AddMonths(months(RemovalBar, DecidedOn(one)))));
+        Last(
+            sanctions
+                .Where(one => one.Counts && GradeOf(one) == Removal)
+                .Select(one => DecidedOn(one).AddMonths(months(RemovalBar, DecidedOn(one))))
+        );
 
     /// <summary>The last day on which nobody awards the person a badge; null: nothing puts it off.</summary>
     public static DateOnly? NoBadgeUntil(IEnumerable<RegisterRecord> sanctions, Func<string, DateOnly, int> months) =>
-        Last(sanctions.Where(one => one.Counts && GradeOf(one) is Removal or Warning or Reprimand).Select(one => DecidedOn(one).AddMonths(months(BadgeAfter + GradeOf(one), DecidedOn(one)))));
+        Last(
+            sanctions
+                .Where(one => one.Counts && GradeOf(one) is Removal or Warning or Reprimand)
+                .Select(one => DecidedOn(one).AddMonths(months(BadgeAfter + GradeOf(one), DecidedOn(one))))
+        );
 
     private static DateOnly? Last(IEnumerable<DateOnly> days) => days.Select(day => (DateOnly?)day).Max();
 }

@@ -9,61 +9,140 @@ namespace Procedures.Rules.Forms;
 /// <summary>By what points are given, one criterion to a row. What a computed one follows from stays as it is drawn; what it is worth is typed as "0: 20; 0,5: 60; 1: 100".</summary>
 internal sealed class CriteriaForm : RuleForm<CriteriaRule>
 {
-    private const string Points = "points", Met = "met", Computed = "computed";
+    private const string Points = "points",
+        Met = "met",
+        Computed = "computed";
 
-    private static readonly (string Id, string Vi)[] Answers = [("true", "có"), ("false", "không"), ("good", "tốt"), ("fair", "khá"), ("average", "trung bình"), ("poor", "kém")];
+    private static readonly (string Id, string Vi)[] Answers =
+    [
+        ("true", "có"),
+        ("false", "không"),
+        ("good", "tốt"),
+        ("fair", "khá"),
+        ("average", "trung bình"),
+        ("poor", "kém"),
+    ];
 
     public override Text Name => new("Tiêu chí chấm điểm", "Criteria for points");
 
     protected override ImmutableArray<Field> Fields(CriteriaRule? now, RuleFormLook look) =>
-    [
-        new("criteria", FieldType.Repeat, new("Tiêu chí", "Criteria"))
-        {
-            Required = true, MinItems = 1,
-            Fields =
-            [
-                new("vi", FieldType.Text, new("Tiêu chí", "Criterion")) { Required = true }, new("group", FieldType.Text, new("Nhóm", "Group")),
-                new("max", FieldType.Number, new("Điểm tối đa", "Most points")) { Required = true, Min = 0 }, new("step", FieldType.Number, new("Chấm theo bước", "In steps of")) { Min = 0 },
-                new("by", FieldType.Choice, new("Cách chấm", "How points are given")) { Required = true, Options = Ways(now) },
-                .. Worth(now),
-                Continued.Field((now?.Criteria ?? []).Select(one => (one.Id, one.Name)), "Là tiêu chí nào trước đây", "Which criterion it was"),
-            ],
-        },
-    ];
+        [
+            new("criteria", FieldType.Repeat, new("Tiêu chí", "Criteria"))
+            {
+                Required = true,
+                MinItems = 1,
+                Fields =
+                [
+                    new("vi", FieldType.Text, new("Tiêu chí", "Criterion")) { Required = true },
+                    new("group", FieldType.Text, new("Nhóm", "Group")),
+                    new("max", FieldType.Number, new("Điểm tối đa", "Most points")) { Required = true, Min = 0 },
+                    new("step", FieldType.Number, new("Chấm theo bước", "In steps of")) { Min = 0 },
+                    new("by", FieldType.Choice, new("Cách chấm", "How points are given"))
+                    {
+                        Required = true,
+                        Options = Ways(now),
+                    },
+                    .. Worth(now),
+                    Continued.Field(
+                        (now?.Criteria ?? []).Select(one => (one.Id, one.Name)),
+                        "Là tiêu chí nào trước đây",
+                        "Which criterion it was"
+                    ),
+                ],
+            },
+        ];
 
     private static ImmutableArray<FieldOption> Ways(CriteriaRule? now)
     {
         var typed = Options((Points, new("cho điểm", "points")), (Met, new("đạt hoặc không đạt", "all or none")));
-        return now is not null && now.Criteria.Any(one => one.By == CriterionKind.Computed) ? [.. typed, new(Computed, new("hệ thống tự tính", "computed"))] : typed;
+        return now is not null && now.Criteria.Any(one => one.By == CriterionKind.Computed)
+            ? [.. typed, new(Computed, new("hệ thống tự tính", "computed"))]
+            : typed;
     }
 
-    private static ImmutableArray<Field> Worth(CriteriaRule? now) => now is null || now.Criteria.All(one => one.Worth.IsEmpty) ? [] :
-        [new("worth", FieldType.Text, new("Được bao nhiêu phần trăm điểm", "Per cent of the points")) { Help = new("Của tiêu chí tự tính, ví dụ 0: 20; 0,5: 60; 1: 100", "Of a computed one, e.g. 0: 20; 0,5: 60; 1: 100") }];
+    private static ImmutableArray<Field> Worth(CriteriaRule? now) =>
+        now is null || now.Criteria.All(one => one.Worth.IsEmpty)
+            ? []
+            :
+            [
+                new("worth", FieldType.Text, new("Được bao nhiêu phần trăm điểm", "Per cent of the points"))
+                {
+                    Help = new(
+                        "Của tiêu chí tự tính, ví dụ 0: 20; 0,5: 60; 1: 100",
+                        "Of a computed one, e.g. 0: 20; 0,5: 60; 1: 100"
+                    ),
+                },
+            ];
 
-    protected override JsonObject Fill(CriteriaRule now) => new()
-    {
-        ["criteria"] = new JsonArray([.. now.Criteria.Select(one => new JsonObject
+    protected override JsonObject Fill(CriteriaRule now) =>
+        new()
         {
-            ["vi"] = one.Vi, ["group"] = one.Group is null ? null : now.InOrder.First(group => group.Id == one.Group).Vi, ["max"] = one.Max, ["step"] = one.Step == 0 ? null : one.Step,
-            ["by"] = one.By switch { CriterionKind.Points => Points, CriterionKind.Met => Met, CriterionKind.Computed => Computed }, ["worth"] = one.Worth.IsEmpty ? null : string.Join("; ", one.Worth.Select(Print)), [Continued.Was] = one.Id,
-        })]),
-    };
+            ["criteria"] = new JsonArray([
+                .. now.Criteria.Select(one => new JsonObject
+                {
+                    ["vi"] = one.Vi,
+                    ["group"] = one.Group is null ? null : now.InOrder.First(group => group.Id == one.Group).Vi,
+                    ["max"] = one.Max,
+                    ["step"] = one.Step == 0 ? null : one.Step,
+                    ["by"] = one.By switch
+                    {
+                        CriterionKind.Points => Points,
+                        CriterionKind.Met => Met,
+                        CriterionKind.Computed => Computed,
+                    },
+                    ["worth"] = one.Worth.IsEmpty ? null : string.Join("; ", one.Worth.Select(Print)),
+                    [Continued.Was] = one.Id,
+                }),
+            ]),
+        };
 
     protected override CriteriaRule Read(Typed typed, CriteriaRule? now)
     {
         var rows = typed.Rows("criteria");
         var ids = Continued.Ids(rows);
         var groups = Groups(rows, now);
-        return new([.. rows.Select((row, at) => One(row, ids[at], now?.Criteria.FirstOrDefault(one => one.Id == ids[at]), groups))], [.. groups]);
+        return new(
+            [
+                .. rows.Select(
+                    (row, at) => One(row, ids[at], now?.Criteria.FirstOrDefault(one => one.Id == ids[at]), groups)
+                ),
+            ],
+            [.. groups]
+        );
     }
 
     private static Criterion One(Typed row, string id, Criterion? before, IReadOnlyCollection<CriteriaGroup> groups)
     {
-        if (row.Number("max") <= 0) throw row.Wrong("max", "Điểm tối đa phải lớn hơn 0.", "The most points are more than 0.");
-        var (vi, by) = (row.Word("vi")!, row.Word("by") switch { Met => CriterionKind.Met, Computed => CriterionKind.Computed, _ => CriterionKind.Points });
-        if (by == CriterionKind.Computed && before?.Of is null) throw row.Wrong("by", "Chỉ tiêu chí đã được vẽ là tự tính mới tự tính được; đề nghị chọn cách chấm khác.", "Only a criterion that was drawn so is computed; choose another way.");
+        if (row.Number("max") <= 0)
+            throw row.Wrong("max", "Điểm tối đa phải lớn hơn 0.", "The most points are more than 0.");
+        var (vi, by) = (
+            row.Word("vi")!,
+            row.Word("by") switch
+            {
+                Met => CriterionKind.Met,
+                Computed => CriterionKind.Computed,
+                _ => CriterionKind.Points,
+            }
+        );
+        if (by == CriterionKind.Computed && before?.Of is null)
+            throw row.Wrong(
+                "by",
+                "Chỉ tiêu chí đã được vẽ là tự tính mới tự tính được; đề nghị chọn cách chấm khác.",
+                "Only a criterion that was drawn so is computed; choose another way."
+            );
         var group = row.Word("group") is { } name ? groups.First(one => one.Vi == name).Id : null;
-        return new(id, vi, Continued.English(vi, before?.Vi, before?.En), row.Number("max"), row.Number("step"), group, by, by == CriterionKind.Computed ? before!.Of : null, by == CriterionKind.Computed ? Worths(row, before!) : [], before?.When);
+        return new(
+            id,
+            vi,
+            Continued.English(vi, before?.Vi, before?.En),
+            row.Number("max"),
+            row.Number("step"),
+            group,
+            by,
+            by == CriterionKind.Computed ? before!.Of : null,
+            by == CriterionKind.Computed ? Worths(row, before!) : [],
+            before?.When
+        );
     }
 
     /// <summary>The groups by the names that were typed. One that all its criteria left for a new name was renamed.</summary>
@@ -75,27 +154,75 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
         foreach (var name in names)
         {
             var same = before.FirstOrDefault(group => group.Vi == name)
-                ?? before.FirstOrDefault(group => !names.Contains(group.Vi) && groups.All(taken => taken.Id != group.Id) && rows.Any(row => row.Word("group") == name && now!.Criteria.Any(one => one.Id == row.Word(Continued.Was) && one.Group == group.Id)));
-            groups.Add(same is null ? new(Slug.Of(name, before.Concat(groups).Select(group => group.Id)), name, name) : same with { Vi = name, En = Continued.English(name, same.Vi, same.En) });
+                ?? before.FirstOrDefault(group =>
+                    !names.Contains(group.Vi)
+                    && groups.All(taken => taken.Id != group.Id)
+                    && rows.Any(row =>
+                        row.Word("group") == name
+                        && now!.Criteria.Any(one => one.Id == row.Word(Continued.Was) && one.Group == group.Id)
+                    )
+                );
+            groups.Add(
+                same is null
+                    ? new(Slug.Of(name, before.Concat(groups).Select(group => group.Id)), name, name)
+                    : same with
+                    {
+                        Vi = name,
+                        En = Continued.English(name, same.Vi, same.En),
+                    }
+            );
         }
         return groups;
     }
 
-    private static string Print(Worth worth) => string.Create(Vietnamese.Culture, $"{(worth.Of.Number is { } from ? from.ToString("0.####", Vietnamese.Culture) : AnswerOf(worth.Of))}: {worth.PerCent:0.##}");
+    private static string Print(Worth worth) =>
+        string.Create(
+            Vietnamese.Culture,
+            $"{(worth.Of.Number is { } from ? from.ToString("0.####", Vietnamese.Culture) : AnswerOf(worth.Of))}: {worth.PerCent:0.##}"
+        );
 
-    private static string AnswerOf(Value value) => value.ToJson()?.ToString() is { } id ? Answers.FirstOrDefault(answer => answer.Id == id).Vi ?? id : "";
+    private static string AnswerOf(Value value) =>
+        value.ToJson()?.ToString() is { } id ? Answers.FirstOrDefault(answer => answer.Id == id).Vi ?? id : "";
 
     private static ImmutableArray<Worth> Worths(Typed row, Criterion before)
     {
-        if (row.Word("worth") is not { } typed) return [];
-        if (typed == string.Join("; ", before.Worth.Select(Print))) return before.Worth;
-        return [.. typed.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).Select(pair =>
-        {
-            if (pair.Split(':', StringSplitOptions.TrimEntries) is not [{ Length: > 0 } of, var share] || !Number(share, out var percent) || percent is < 0 or > 100)
-                throw row.Wrong("worth", $"Không đọc được “{pair}”. Đề nghị viết như 0,5: 60.", $"“{pair}” cannot be read. Write it as 0,5: 60.");
-            return new Worth(Number(of, out var from) ? Value.Of(from) : Answers.FirstOrDefault(answer => answer.Vi == of).Id is { } id ? id is "true" or "false" ? Value.Of(id == "true") : Value.Of(id) : Value.Of(of), percent);
-        })];
+        if (row.Word("worth") is not { } typed)
+            return [];
+        if (typed == string.Join("; ", before.Worth.Select(Print)))
+            return before.Worth;
+        return
+        [
+            .. typed
+                .Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+                .Select(pair =>
+                {
+                    if (
+                        pair.Split(':', StringSplitOptions.TrimEntries) is not [{ Length: > 0 } of, var share]
+                        || !Number(share, out var percent)
+                        || percent is < 0 or > 100
+                    )
+                        throw row.Wrong(
+                            "worth",
+                            $"Không đọc được “{pair}”. Đề nghị viết như 0,5: 60.",
+                            $"“{pair}” cannot be read. Write it as 0,5: 60."
+                        );
+                    return new Worth(
+                        Number(of, out var from) ? Value.Of(from)
+                            : Answers.FirstOrDefault(answer => answer.Vi == of).Id is { } id
+                                ? id is "true" or "false" ? Value.Of(id == "true")
+                                    : Value.Of(id)
+                            : Value.Of(of),
+                        percent
+                    );
+                }),
+        ];
     }
 
-    private static bool Number(string text, out decimal number) => decimal.TryParse(text.Replace(',', '.').TrimEnd('%', ' '), NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out number);
+    private static bool Number(string text, out decimal number) =>
+        decimal.TryParse(
+            text.Replace(',', '.').TrimEnd('%', ' '),
+            NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint,
+            CultureInfo.InvariantCulture,
+            out number
+        );
 }

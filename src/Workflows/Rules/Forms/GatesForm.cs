@@ -12,76 +12,142 @@ internal sealed class GatesForm : RuleForm<GatesRule>
     public override Text Name => new("Điều kiện chặn mức", "What bars grades");
 
     protected override ImmutableArray<Field> Fields(GatesRule? now, RuleFormLook look) =>
-    [
-        new("gates", FieldType.Repeat, new("Điều kiện", "Gates"))
-        {
-            Required = true, MinItems = 1,
-            Fields =
-            [
-                new("vi", FieldType.LongText, new("Vì sao không xếp được, như người đọc sẽ thấy", "Why a grade is barred, as readers see it")) { Required = true },
-                new("blocks", FieldType.MultiChoice, new("Không được xếp", "Bars")) { Required = true, Options = Grades(now, look) },
-                new("unless", FieldType.Choice, new("Xét theo điều kiện nào", "Which condition it looks at")) { Required = true, Options = [.. Known(now, look).Select(gate => new FieldOption(gate.Id, gate.Words))] },
-                new("limit", FieldType.Number, new("Mức cần đạt", "The number that it asks for")) { Help = new("Chỉ điền khi điều kiện có một con số, ví dụ 0,3 là 30 %.", "Only where the condition has a number, e.g. 0.3 for 30 %.") },
-                Continued.Field((now?.Gates ?? []).Select(gate => (gate.Id, gate.Words)), "Là điều kiện nào trước đây", "Which gate it was"),
-            ],
-        },
-    ];
+        [
+            new("gates", FieldType.Repeat, new("Điều kiện", "Gates"))
+            {
+                Required = true,
+                MinItems = 1,
+                Fields =
+                [
+                    new(
+                        "vi",
+                        FieldType.LongText,
+                        new("Vì sao không xếp được, như người đọc sẽ thấy", "Why a grade is barred, as readers see it")
+                    )
+                    {
+                        Required = true,
+                    },
+                    new("blocks", FieldType.MultiChoice, new("Không được xếp", "Bars"))
+                    {
+                        Required = true,
+                        Options = Grades(now, look),
+                    },
+                    new("unless", FieldType.Choice, new("Xét theo điều kiện nào", "Which condition it looks at"))
+                    {
+                        Required = true,
+                        Options = [.. Known(now, look).Select(gate => new FieldOption(gate.Id, gate.Words))],
+                    },
+                    new("limit", FieldType.Number, new("Mức cần đạt", "The number that it asks for"))
+                    {
+                        Help = new(
+                            "Chỉ điền khi điều kiện có một con số, ví dụ 0,3 là 30 %.",
+                            "Only where the condition has a number, e.g. 0.3 for 30 %."
+                        ),
+                    },
+                    Continued.Field(
+                        (now?.Gates ?? []).Select(gate => (gate.Id, gate.Words)),
+                        "Là điều kiện nào trước đây",
+                        "Which gate it was"
+                    ),
+                ],
+            },
+        ];
 
     /// <summary>The gates whose conditions may be looked at: its own first.</summary>
     private static IEnumerable<Gate> Known(GatesRule? now, RuleFormLook look) =>
-        (now?.Gates ?? []).Concat(now is not null ? [] : look.Rules.All.Select(value => value.Content).OfType<GatesRule>().SelectMany(rule => rule.Gates)).DistinctBy(gate => gate.Id);
+        (now?.Gates ?? [])
+            .Concat(
+                now is not null
+                    ? []
+                    : look.Rules.All.Select(value => value.Content).OfType<GatesRule>().SelectMany(rule => rule.Gates)
+            )
+            .DistinctBy(gate => gate.Id);
 
     private static ImmutableArray<FieldOption> Grades(GatesRule? now, RuleFormLook look)
     {
         var blocked = (now?.Gates ?? []).SelectMany(gate => gate.Blocks).Distinct().ToArray();
         // the ballot or scale that has all of them
-        var scale = look.Rules.All.Where(value => value.CoversDay(look.Today)).Select(value => value.Content switch
-        {
-            GradesRule grades => grades.Grades.Select(grade => new FieldOption(grade.Id, grade.Name)).ToArray(),
-            BandsRule bands => [.. bands.Bands.Select(band => new FieldOption(band.Id, band.Name))],
-            _ => [],
-        }).Where(options => options.Length > 0 && blocked.All(id => options.Any(option => option.Id == id)));
-        return now is null ? [.. scale.SelectMany(options => options).DistinctBy(option => option.Id)] : [.. scale.FirstOrDefault() ?? [.. blocked.Select(id => new FieldOption(id, new(id)))]];
+        var scale = look
+            .Rules.All.Where(value => value.CoversDay(look.Today))
+            .Select(value =>
+                value.Content switch
+                {
+                    GradesRule grades => grades.Grades.Select(grade => new FieldOption(grade.Id, grade.Name)).ToArray(),
+                    BandsRule bands => [.. bands.Bands.Select(band => new FieldOption(band.Id, band.Name))],
+                    _ => [],
+                }
+            )
+            .Where(options => options.Length > 0 && blocked.All(id => options.Any(option => option.Id == id)));
+        return now is null
+            ? [.. scale.SelectMany(options => options).DistinctBy(option => option.Id)]
+            : [.. scale.FirstOrDefault() ?? [.. blocked.Select(id => new FieldOption(id, new(id)))]];
     }
 
-    protected override JsonObject Fill(GatesRule now) => new()
-    {
-        ["gates"] = new JsonArray([.. now.Gates.Select(gate => new JsonObject
+    protected override JsonObject Fill(GatesRule now) =>
+        new()
         {
-            ["vi"] = gate.Vi, ["blocks"] = new JsonArray([.. gate.Blocks.Select(id => JsonValue.Create(id))]), ["unless"] = gate.Id,
-            ["limit"] = Numbers(gate.Unless.ToJson()) is [var only] ? only["value"]!.DeepClone() : null, [Continued.Was] = gate.Id,
-        })]),
-    };
+            ["gates"] = new JsonArray([
+                .. now.Gates.Select(gate => new JsonObject
+                {
+                    ["vi"] = gate.Vi,
+                    ["blocks"] = new JsonArray([.. gate.Blocks.Select(id => JsonValue.Create(id))]),
+                    ["unless"] = gate.Id,
+                    ["limit"] = Numbers(gate.Unless.ToJson()) is [var only] ? only["value"]!.DeepClone() : null,
+                    [Continued.Was] = gate.Id,
+                }),
+            ]),
+        };
 
     protected override GatesRule Read(Typed typed, GatesRule? now)
     {
         var rows = typed.Rows("gates");
         var ids = Continued.Ids(rows);
-        return new([.. rows.Select((row, at) =>
-        {
-            var (before, vi) = (now?.Gates.FirstOrDefault(gate => gate.Id == ids[at]), row.Word("vi")!);
-            var looked = now?.Gates.FirstOrDefault(gate => gate.Id == row.Word("unless")) ?? throw row.Wrong("unless", "Đề nghị chọn điều kiện.", "Choose the condition.");
-            return new Gate(ids[at], row.Words("blocks"), Limited(looked.Unless, row), vi, Continued.English(vi, before?.Vi, before?.En));
-        })]);
+        return new([
+            .. rows.Select(
+                (row, at) =>
+                {
+                    var (before, vi) = (now?.Gates.FirstOrDefault(gate => gate.Id == ids[at]), row.Word("vi")!);
+                    var looked = now?.Gates.FirstOrDefault(gate => gate.Id == row.Word("unless"))
+                        ?? throw row.Wrong("unless", "Đề nghị chọn điều kiện.", "Choose the condition.");
+                    return new Gate(
+                        ids[at],
+                        row.Words("blocks"),
+                        Limited(looked.Unless, row),
+                        vi,
+                        Continued.English(vi, before?.Vi, before?.En)
+                    );
+                }
+            ),
+        ]);
     }
 
     private static Condition Limited(Condition unless, Typed row)
     {
         var json = unless.ToJson();
         var numbers = Numbers(json);
-        if (!row.Has("limit")) return unless;
-        if (numbers is not [var only]) throw row.Wrong("limit", "Điều kiện này không có con số để đổi; đề nghị để trống.", "This condition has no number to change; leave it empty.");
-        if (only["value"]!.GetValue<decimal>() == row.Number("limit")) return unless;
+        if (!row.Has("limit"))
+            return unless;
+        if (numbers is not [var only])
+            throw row.Wrong(
+                "limit",
+                "Điều kiện này không có con số để đổi; đề nghị để trống.",
+                "This condition has no number to change; leave it empty."
+            );
+        if (only["value"]!.GetValue<decimal>() == row.Number("limit"))
+            return unless;
         only["value"] = row.Number("limit");
         return Condition.Parse(JsonSerializer.SerializeToElement(json));
     }
 
     /// <summary>The comparisons with a number, wherever they stand in a condition.</summary>
-    private static JsonObject[] Numbers(JsonNode? node) => node switch
-    {
-        JsonObject row when row["op"] is not null => row["value"]?.GetValueKind() == JsonValueKind.Number ? [row] : [],
-        JsonObject group => [.. group.SelectMany(inside => Numbers(inside.Value))],
-        JsonArray list => [.. list.SelectMany(Numbers)],
-        _ => [],
-    };
+    private static JsonObject[] Numbers(JsonNode? node) =>
+        node switch
+        {
+            JsonObject row when row["op"] is not null => row["value"]?.GetValueKind() == JsonValueKind.Number
+                ? [row]
+                : [],
+            JsonObject group => [.. group.SelectMany(inside => Numbers(inside.Value))],
+            JsonArray list => [.. list.SelectMany(Numbers)],
+            _ => [],
+        };
 }

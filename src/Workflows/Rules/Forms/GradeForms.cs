@@ -10,7 +10,11 @@ internal static class Continued
     public const string Was = "was";
 
     public static Field Field(IEnumerable<(string Id, Text Name)> before, string vi, string en) =>
-        new(Was, FieldType.Choice, new(vi, en)) { Options = [.. before.Select(one => new FieldOption(one.Id, one.Name))], Help = new("Để trống nếu là dòng mới.", "Empty for a new row.") };
+        new(Was, FieldType.Choice, new(vi, en))
+        {
+            Options = [.. before.Select(one => new FieldOption(one.Id, one.Name))],
+            Help = new("Để trống nếu là dòng mới.", "Empty for a new row."),
+        };
 
     /// <summary>The ids of the rows; a new one gets one of its name.</summary>
     public static ImmutableArray<string> Ids(ImmutableArray<Typed> rows, string name = "vi")
@@ -18,56 +22,111 @@ internal static class Continued
         var ids = ImmutableArray.CreateBuilder<string>();
         foreach (var row in rows)
         {
-            if (row.Word(Was) is { } was && ids.Contains(was)) throw row.Wrong(Was, "Đã có một dòng khác nối tiếp mục này.", "Another row goes on from this already.");
-            ids.Add(row.Word(Was) ?? Slug.Of(row.Word(name)!, ids.Concat(rows.Select(other => other.Word(Was)).OfType<string>())));
+            if (row.Word(Was) is { } was && ids.Contains(was))
+                throw row.Wrong(Was, "Đã có một dòng khác nối tiếp mục này.", "Another row goes on from this already.");
+            ids.Add(
+                row.Word(Was)
+                    ?? Slug.Of(row.Word(name)!, ids.Concat(rows.Select(other => other.Word(Was)).OfType<string>()))
+            );
         }
         return ids.ToImmutable();
     }
 
     /// <summary>What a name is in English: as before where it did not change, else the Vietnamese words until somebody translates them.</summary>
-    public static string English(string vi, string? viBefore, string? enBefore) => vi == viBefore && enBefore is not null ? enBefore : vi;
+    public static string English(string vi, string? viBefore, string? enBefore) =>
+        vi == viBefore && enBefore is not null ? enBefore : vi;
 }
 
 /// <summary>What a body may give in one ballot.</summary>
 internal sealed class GradesForm : RuleForm<GradesRule>
 {
-    private static readonly ImmutableArray<Accumulates> Ways = [Accumulates.Always, Accumulates.Deciding, Accumulates.Never];
+    private static readonly ImmutableArray<Accumulates> Ways =
+    [
+        Accumulates.Always,
+        Accumulates.Deciding,
+        Accumulates.Never,
+    ];
     private static readonly ImmutableArray<FieldOption> WayOptions = Options(
-        ("always", new("cộng dồn được ở mọi cấp", "votes are added up everywhere")), ("deciding", new("chỉ cộng dồn ở cấp quyết định", "only where it is decided")), ("never", new("không; phiếu cộng vào mức kế tiếp", "never; its votes count for the next")));
+        ("always", new("cộng dồn được ở mọi cấp", "votes are added up everywhere")),
+        ("deciding", new("chỉ cộng dồn ở cấp quyết định", "only where it is decided")),
+        ("never", new("không; phiếu cộng vào mức kế tiếp", "never; its votes count for the next"))
+    );
 
     public override Text Name => new("Các mức để bỏ phiếu", "Grades of a ballot");
 
     protected override ImmutableArray<Field> Fields(GradesRule? now, RuleFormLook look) =>
-    [
-        new("grades", FieldType.Repeat, new("Các mức, mức cao nhất (nặng nhất) trước", "Grades, the best or gravest first"))
-        {
-            Required = true, MinItems = 1,
-            Fields =
-            [
-                new("vi", FieldType.Text, new("Tên mức", "Name")) { Required = true }, Continued.Field((now?.Grades ?? []).Select(grade => (grade.Id, grade.Name)), "Là mức nào trước đây", "Which grade it was"),
-                new("short", FieldType.Text, new("Viết ngắn ở đầu cột", "Short, for a column")), new("accumulates", FieldType.Choice, new("Cộng dồn phiếu", "Adding up votes")) { Required = true, Options = WayOptions },
-                new("toPropose", FieldType.Choice, new("Tỷ lệ riêng khi chỉ đề nghị", "Share of its own to propose it")) { Options = look.RulesOf<ThresholdRule>() },
-            ],
-        },
-    ];
+        [
+            new(
+                "grades",
+                FieldType.Repeat,
+                new("Các mức, mức cao nhất (nặng nhất) trước", "Grades, the best or gravest first")
+            )
+            {
+                Required = true,
+                MinItems = 1,
+                Fields =
+                [
+                    new("vi", FieldType.Text, new("Tên mức", "Name")) { Required = true },
+                    Continued.Field(
+                        (now?.Grades ?? []).Select(grade => (grade.Id, grade.Name)),
+                        "Là mức nào trước đây",
+                        "Which grade it was"
+                    ),
+                    new("short", FieldType.Text, new("Viết ngắn ở đầu cột", "Short, for a column")),
+                    new("accumulates", FieldType.Choice, new("Cộng dồn phiếu", "Adding up votes"))
+                    {
+                        Required = true,
+                        Options = WayOptions,
+                    },
+                    new(
+                        "toPropose",
+                        FieldType.Choice,
+                        new("Tỷ lệ riêng khi chỉ đề nghị", "Share of its own to propose it")
+                    )
+                    {
+                        Options = look.RulesOf<ThresholdRule>(),
+                    },
+                ],
+            },
+        ];
 
-    protected override JsonObject Fill(GradesRule now) => new()
-    {
-        ["grades"] = new JsonArray([.. now.Grades.Select(grade => new JsonObject
+    protected override JsonObject Fill(GradesRule now) =>
+        new()
         {
-            ["vi"] = grade.Vi, [Continued.Was] = grade.Id, ["short"] = grade.ShortVi, ["accumulates"] = WayOptions[Ways.IndexOf(grade.Accumulates)].Id, ["toPropose"] = grade.ToPropose,
-        })]),
-    };
+            ["grades"] = new JsonArray([
+                .. now.Grades.Select(grade => new JsonObject
+                {
+                    ["vi"] = grade.Vi,
+                    [Continued.Was] = grade.Id,
+                    ["short"] = grade.ShortVi,
+                    ["accumulates"] = WayOptions[Ways.IndexOf(grade.Accumulates)].Id,
+                    ["toPropose"] = grade.ToPropose,
+                }),
+            ]),
+        };
 
     protected override GradesRule Read(Typed typed, GradesRule? now)
     {
         var rows = typed.Rows("grades");
         var ids = Continued.Ids(rows);
-        ImmutableArray<Grade> grades = [.. rows.Select((row, at) =>
-        {
-            var (before, vi, brief) = (now?.Find(ids[at]), row.Word("vi")!, row.Word("short"));
-            return new Grade(ids[at], vi, Continued.English(vi, before?.Vi, before?.En), Ways[WayOptions.Index().First(way => way.Item.Id == row.Word("accumulates")).Index], row.Word("toPropose"), brief, brief is null ? null : Continued.English(brief, before?.ShortVi, before?.ShortEn));
-        })];
+        ImmutableArray<Grade> grades =
+        [
+            .. rows.Select(
+                (row, at) =>
+                {
+                    var (before, vi, brief) = (now?.Find(ids[at]), row.Word("vi")!, row.Word("short"));
+                    return new Grade(
+                        ids[at],
+                        vi,
+                        Continued.English(vi, before?.Vi, before?.En),
+                        Ways[WayOptions.Index().First(way => way.Item.Id == row.Word("accumulates")).Index],
+                        row.Word("toPropose"),
+                        brief,
+                        brief is null ? null : Continued.English(brief, before?.ShortVi, before?.ShortEn)
+                    );
+                }
+            ),
+        ];
         return now is null ? new(grades) : now with { Grades = grades };
     }
 }
@@ -78,22 +137,56 @@ internal sealed class BandsForm : RuleForm<BandsRule>
     public override Text Name => new("Các mức theo điểm", "Grades by points");
 
     protected override ImmutableArray<Field> Fields(BandsRule? now, RuleFormLook look) =>
-    [
-        new("bands", FieldType.Repeat, new("Các mức theo điểm", "Grades by points"))
-        {
-            Required = true, MinItems = 1,
-            Fields = [new("vi", FieldType.Text, new("Tên mức", "Name")) { Required = true }, new("from", FieldType.Number, new("Từ điểm", "From points")) { Required = true, Min = 0 }, Continued.Field((now?.Bands ?? []).Select(band => (band.Id, band.Name)), "Là mức nào trước đây", "Which grade it was")],
-        },
-    ];
+        [
+            new("bands", FieldType.Repeat, new("Các mức theo điểm", "Grades by points"))
+            {
+                Required = true,
+                MinItems = 1,
+                Fields =
+                [
+                    new("vi", FieldType.Text, new("Tên mức", "Name")) { Required = true },
+                    new("from", FieldType.Number, new("Từ điểm", "From points")) { Required = true, Min = 0 },
+                    Continued.Field(
+                        (now?.Bands ?? []).Select(band => (band.Id, band.Name)),
+                        "Là mức nào trước đây",
+                        "Which grade it was"
+                    ),
+                ],
+            },
+        ];
 
-    protected override JsonObject Fill(BandsRule now) => new() { ["bands"] = new JsonArray([.. now.Bands.Select(band => new JsonObject { ["vi"] = band.Vi, ["from"] = band.From, [Continued.Was] = band.Id })]) };
+    protected override JsonObject Fill(BandsRule now) =>
+        new()
+        {
+            ["bands"] = new JsonArray([
+                .. now.Bands.Select(band => new JsonObject
+                {
+                    ["vi"] = band.Vi,
+                    ["from"] = band.From,
+                    [Continued.Was] = band.Id,
+                }),
+            ]),
+        };
 
     protected override BandsRule Read(Typed typed, BandsRule? now)
     {
         var rows = typed.Rows("bands");
         for (var i = 0; i < rows.Length; i++)
-            if (rows[..i].Any(before => before.Number("from") == rows[i].Number("from"))) throw rows[i].Wrong("from", "Hai mức không thể bắt đầu từ cùng một điểm.", "Two grades cannot begin at the same points.");
+            if (rows[..i].Any(before => before.Number("from") == rows[i].Number("from")))
+                throw rows[i]
+                    .Wrong(
+                        "from",
+                        "Hai mức không thể bắt đầu từ cùng một điểm.",
+                        "Two grades cannot begin at the same points."
+                    );
         var ids = Continued.Ids(rows);
-        return new([.. rows.Select((row, at) => now?.Bands.FirstOrDefault(band => band.Id == ids[at]) is var before && row.Word("vi") is { } vi ? new Band(ids[at], vi, Continued.English(vi, before?.Vi, before?.En), row.Number("from")) : null!)]);
+        return new([
+            .. rows.Select(
+                (row, at) =>
+                    now?.Bands.FirstOrDefault(band => band.Id == ids[at]) is var before && row.Word("vi") is { } vi
+                        ? new Band(ids[at], vi, Continued.English(vi, before?.Vi, before?.En), row.Number("from"))
+                        : null!
+            ),
+        ]);
     }
 }

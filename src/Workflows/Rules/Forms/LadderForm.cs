@@ -10,53 +10,136 @@ namespace Procedures.Rules.Forms;
 /// <summary>Reminders before and after a deadline, one to a row.</summary>
 internal sealed class LadderForm : RuleForm<LadderRule>
 {
-    private const string Before = "before", On = "on", After = "after", Month = "month";
+    private const string Before = "before",
+        On = "on",
+        After = "after",
+        Month = "month";
 
     public override Text Name => new("Các mốc nhắc thời hạn", "Reminders around a deadline");
 
     protected override ImmutableArray<Field> Fields(LadderRule? now, RuleFormLook look) =>
-    [
-        new("rungs", FieldType.Repeat, new("Mốc nhắc", "Reminders"))
-        {
-            Required = true, MinItems = 1,
-            Fields =
-            [
-                new("when", FieldType.Choice, new("Lúc", "When"))
-                {
-                    Required = true, Options = Options((Before, new("trước hạn", "before it is due")), (On, new("đúng ngày đến hạn", "on the due day")), (After, new("sau khi quá hạn", "once it is late")), (Month, new("một ngày cố định trong tháng, sau hạn", "a day of the month, after it was due"))),
-                },
-                new("amount", FieldType.Number, new("Số ngày, hoặc ngày trong tháng", "Days, or day of the month")) { Whole = true, Min = 1, Max = 366, RequiredWhen = With("when", Before, After, Month), Help = new("Để trống khi nhắc đúng ngày đến hạn.", "Empty for the due day itself.") },
-                new("unit", FieldType.Choice, new("Tính bằng", "Counted in")) { Required = true, Options = DurationForm.Units },
-                new("to", FieldType.MultiChoice, new("Nhắc", "To")) { Required = true, Options = To(now, look) },
-                new("every", FieldType.Number, new("Sau đó nhắc lại mỗi chừng này ngày làm việc", "Then again every so many working days")) { Whole = true, Min = 1, Max = 250 },
-                new("channel", FieldType.Choice, new("Nhắc lại bằng", "Again as")) { RequiredWhen = new Definitions.Compare(new Definitions.PathTerm("every"), Definitions.Operator.IsNotEmpty, null), Options = Options(("digest", new("một dòng trong thư sáng", "a line of the morning's mail")), ("mail", new("thư riêng", "a mail of its own"))) },
-            ],
-        },
-    ];
+        [
+            new("rungs", FieldType.Repeat, new("Mốc nhắc", "Reminders"))
+            {
+                Required = true,
+                MinItems = 1,
+                Fields =
+                [
+                    new("when", FieldType.Choice, new("Lúc", "When"))
+                    {
+                        Required = true,
+                        Options = Options(
+                            (Before, new("trước hạn", "before it is due")),
+                            (On, new("đúng ngày đến hạn", "on the due day")),
+                            (After, new("sau khi quá hạn", "once it is late")),
+                            (
+                                Month,
+                                new("một ngày cố định trong tháng, sau hạn", "a day of the month, after it was due")
+                            )
+                        ),
+                    },
+                    new("amount", FieldType.Number, new("Số ngày, hoặc ngày trong tháng", "Days, or day of the month"))
+                    {
+                        Whole = true,
+                        Min = 1,
+                        Max = 366,
+                        RequiredWhen = With("when", Before, After, Month),
+                        Help = new("Để trống khi nhắc đúng ngày đến hạn.", "Empty for the due day itself."),
+                    },
+                    new("unit", FieldType.Choice, new("Tính bằng", "Counted in"))
+                    {
+                        Required = true,
+                        Options = DurationForm.Units,
+                    },
+                    new("to", FieldType.MultiChoice, new("Nhắc", "To")) { Required = true, Options = To(now, look) },
+                    new(
+                        "every",
+                        FieldType.Number,
+                        new("Sau đó nhắc lại mỗi chừng này ngày làm việc", "Then again every so many working days")
+                    )
+                    {
+                        Whole = true,
+                        Min = 1,
+                        Max = 250,
+                    },
+                    new("channel", FieldType.Choice, new("Nhắc lại bằng", "Again as"))
+                    {
+                        RequiredWhen = new Definitions.Compare(
+                            new Definitions.PathTerm("every"),
+                            Definitions.Operator.IsNotEmpty,
+                            null
+                        ),
+                        Options = Options(
+                            ("digest", new("một dòng trong thư sáng", "a line of the morning's mail")),
+                            ("mail", new("thư riêng", "a mail of its own"))
+                        ),
+                    },
+                ],
+            },
+        ];
 
     private static ImmutableArray<FieldOption> To(LadderRule? now, RuleFormLook look) =>
-    [
-        .. new[] { "handler", "head", Roles.Helper }.Select(who => new FieldOption(who, RuleWords.Who(who, look.Roles))),
-        .. RuleWords.Posts(look, now?.Ladder.Rungs.SelectMany(rung => rung.To).Where(who => who.Contains('@', StringComparison.Ordinal)) ?? []),
-    ];
+        [
+            .. new[] { "handler", "head", Roles.Helper }.Select(who => new FieldOption(
+                who,
+                RuleWords.Who(who, look.Roles)
+            )),
+            .. RuleWords.Posts(
+                look,
+                now?.Ladder.Rungs.SelectMany(rung => rung.To).Where(who => who.Contains('@', StringComparison.Ordinal))
+                    ?? []
+            ),
+        ];
 
-    protected override JsonObject Fill(LadderRule now) => new()
-    {
-        ["rungs"] = new JsonArray([.. now.Ladder.Rungs.Select(rung => new JsonObject
+    protected override JsonObject Fill(LadderRule now) =>
+        new()
         {
-            ["when"] = rung.OnDay is not null ? Month : rung.Offset switch { < 0 => Before, 0 => On, > 0 => After }, ["amount"] = rung.OnDay ?? (rung.Offset == 0 ? null : Math.Abs(rung.Offset)), ["unit"] = DurationForm.NameOf(rung.Unit),
-            ["to"] = new JsonArray([.. rung.To.Select(who => JsonValue.Create(who))]), ["every"] = rung.Again?.Every.Amount, ["channel"] = rung.Again?.Channel,
-        })]),
-    };
+            ["rungs"] = new JsonArray([
+                .. now.Ladder.Rungs.Select(rung => new JsonObject
+                {
+                    ["when"] = rung.OnDay is not null
+                        ? Month
+                        : rung.Offset switch
+                        {
+                            < 0 => Before,
+                            0 => On,
+                            > 0 => After,
+                        },
+                    ["amount"] = rung.OnDay ?? (rung.Offset == 0 ? null : Math.Abs(rung.Offset)),
+                    ["unit"] = DurationForm.NameOf(rung.Unit),
+                    ["to"] = new JsonArray([.. rung.To.Select(who => JsonValue.Create(who))]),
+                    ["every"] = rung.Again?.Every.Amount,
+                    ["channel"] = rung.Again?.Channel,
+                }),
+            ]),
+        };
 
-    protected override LadderRule Read(Typed typed, LadderRule? now) => new(new(now?.Ladder.Id ?? "", [.. typed.Rows("rungs").Select(row => Rung(row, now))]));
+    protected override LadderRule Read(Typed typed, LadderRule? now) =>
+        new(new(now?.Ladder.Id ?? "", [.. typed.Rows("rungs").Select(row => Rung(row, now))]));
 
     private static LadderRung Rung(Typed row, LadderRule? now)
     {
         var (when, amount) = (row.Word("when"), row.Whole("amount"));
-        if (when == Month && amount > 31) throw row.Wrong("amount", "Ngày trong tháng là từ 1 đến 31.", "A day of the month is 1 to 31.");
-        var offset = when switch { Before => -amount, After => amount, Month => now?.Ladder.Rungs.FirstOrDefault(rung => rung.OnDay == amount)?.Offset ?? 1, _ => 0 };
-        return new(offset, DurationForm.UnitOf(row.Word("unit")), row.Words("to"), row.Has("every") ? string.Create(CultureInfo.InvariantCulture, $"{row.Whole("every")} working-days {row.Word("channel")}") : null)
+        if (when == Month && amount > 31)
+            throw row.Wrong("amount", "Ngày trong tháng là từ 1 đến 31.", "A day of the month is 1 to 31.");
+        var offset = when switch
+        {
+            Before => -amount,
+            After => amount,
+            Month => now?.Ladder.Rungs.FirstOrDefault(rung => rung.OnDay == amount)?.Offset ?? 1,
+            _ => 0,
+        };
+        return new(
+            offset,
+            DurationForm.UnitOf(row.Word("unit")),
+            row.Words("to"),
+            row.Has("every")
+                ? string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{row.Whole("every")} working-days {row.Word("channel")}"
+                )
+                : null
+        )
         {
             OnDay = when == Month ? amount : null,
         };

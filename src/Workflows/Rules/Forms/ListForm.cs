@@ -9,22 +9,37 @@ internal sealed class ListForm : RuleForm<ListRule>
 {
     public override Text Name => new("Danh sách", "A list");
 
-    protected override ImmutableArray<Field> Fields(ListRule? now, RuleFormLook look) => now is not null && RuleWords.FamilyOf(now.Items) is { IsEmpty: false } family
-        ? [new("chosen", FieldType.MultiChoice, new("Gồm", "It has")) { Required = true, Options = family }]
-        : [new("items", FieldType.Repeat, new("Gồm", "It has")) { Required = true, MinItems = 1, Fields = [new("item", FieldType.Text, new("Mục", "Item")) { Required = true }] }];
+    protected override ImmutableArray<Field> Fields(ListRule? now, RuleFormLook look) =>
+        now is not null && RuleWords.FamilyOf(now.Items) is { IsEmpty: false } family
+            ? [new("chosen", FieldType.MultiChoice, new("Gồm", "It has")) { Required = true, Options = family }]
+            :
+            [
+                new("items", FieldType.Repeat, new("Gồm", "It has"))
+                {
+                    Required = true,
+                    MinItems = 1,
+                    Fields = [new("item", FieldType.Text, new("Mục", "Item")) { Required = true }],
+                },
+            ];
 
-    protected override JsonObject Fill(ListRule now) => RuleWords.FamilyOf(now.Items).IsEmpty
-        ? new() { ["items"] = new JsonArray([.. now.Items.Select(item => new JsonObject { ["item"] = item })]) }
-        : new() { ["chosen"] = new JsonArray([.. now.Items.Select(item => JsonValue.Create(item))]) };
+    protected override JsonObject Fill(ListRule now) =>
+        RuleWords.FamilyOf(now.Items).IsEmpty
+            ? new() { ["items"] = new JsonArray([.. now.Items.Select(item => new JsonObject { ["item"] = item })]) }
+            : new() { ["chosen"] = new JsonArray([.. now.Items.Select(item => JsonValue.Create(item))]) };
 
     protected override ListRule Read(Typed typed, ListRule? now)
     {
         // what stays keeps its place: some lists are read from the first to the last
         var chosen = typed.Words("chosen");
-        if (!chosen.IsEmpty) return new([.. (now?.Items ?? []).Where(chosen.Contains), .. chosen.Where(item => now?.Items.Contains(item) != true)]);
+        if (!chosen.IsEmpty)
+            return new([
+                .. (now?.Items ?? []).Where(chosen.Contains),
+                .. chosen.Where(item => now?.Items.Contains(item) != true),
+            ]);
         var rows = typed.Rows("items");
         for (var i = 0; i < rows.Length; i++)
-            if (rows[..i].Any(before => before.Word("item") == rows[i].Word("item"))) throw rows[i].Wrong("item", "Mục này đã có ở trên.", "This stands above already.");
+            if (rows[..i].Any(before => before.Word("item") == rows[i].Word("item")))
+                throw rows[i].Wrong("item", "Mục này đã có ở trên.", "This stands above already.");
         return new([.. rows.Select(row => row.Word("item")!)]);
     }
 }

@@ -12,31 +12,62 @@ internal sealed class DurationForm : RuleForm<DurationRule>
 
     /// <summary>How a time is asked for, here and in other forms.</summary>
     public static ImmutableArray<FieldOption> Units { get; } =
-        Options(("working-days", new("ngày làm việc", "working days")), ("days", new("ngày", "days")), ("months", new("tháng", "months")), ("years", new("năm", "years")));
+        Options(
+            ("working-days", new("ngày làm việc", "working days")),
+            ("days", new("ngày", "days")),
+            ("months", new("tháng", "months")),
+            ("years", new("năm", "years"))
+        );
 
-    private static readonly ImmutableArray<DeadlineUnit> ByOption = [DeadlineUnit.WorkingDays, DeadlineUnit.Days, DeadlineUnit.Months, DeadlineUnit.Years];
-
-    public static string NameOf(DeadlineUnit unit) => Units[ByOption.IndexOf(unit)].Id;
-    public static DeadlineUnit UnitOf(string? name) => ByOption[Math.Max(0, Units.Index().FirstOrDefault(unit => unit.Item.Id == name).Index)];
-
-    protected override ImmutableArray<Field> Fields(DurationRule? now, RuleFormLook look) =>
+    private static readonly ImmutableArray<DeadlineUnit> ByOption =
     [
-        Whole("amount", new("Số lượng", "How many"), 0), new("unit", FieldType.Choice, new("Tính bằng", "Counted in")) { Required = true, Options = Units },
-        new("before", FieldType.YesNo, new("Tính lùi về trước ngày mốc", "Counted back from its date")) { Required = true },
+        DeadlineUnit.WorkingDays,
+        DeadlineUnit.Days,
+        DeadlineUnit.Months,
+        DeadlineUnit.Years,
     ];
 
-    protected override JsonObject Fill(DurationRule now) => new() { ["amount"] = Math.Abs(now.Duration.Amount), ["unit"] = NameOf(now.Duration.Unit), ["before"] = now.Duration.Amount < 0 };
+    public static string NameOf(DeadlineUnit unit) => Units[ByOption.IndexOf(unit)].Id;
+
+    public static DeadlineUnit UnitOf(string? name) =>
+        ByOption[Math.Max(0, Units.Index().FirstOrDefault(unit => unit.Item.Id == name).Index)];
+
+    protected override ImmutableArray<Field> Fields(DurationRule? now, RuleFormLook look) =>
+        [
+            Whole("amount", new("Số lượng", "How many"), 0),
+            new("unit", FieldType.Choice, new("Tính bằng", "Counted in")) { Required = true, Options = Units },
+            new("before", FieldType.YesNo, new("Tính lùi về trước ngày mốc", "Counted back from its date"))
+            {
+                Required = true,
+            },
+        ];
+
+    protected override JsonObject Fill(DurationRule now) =>
+        new()
+        {
+            ["amount"] = Math.Abs(now.Duration.Amount),
+            ["unit"] = NameOf(now.Duration.Unit),
+            ["before"] = now.Duration.Amount < 0,
+        };
 
     protected override DurationRule Read(Typed typed, DurationRule? now) =>
-        new(new(typed.Yes("before") ? -typed.Whole("amount") : typed.Whole("amount"), UnitOf(typed.Word("unit"))), now?.CountedFrom, now?.ChosenBy);
+        new(
+            new(typed.Yes("before") ? -typed.Whole("amount") : typed.Whole("amount"), UnitOf(typed.Word("unit"))),
+            now?.CountedFrom,
+            now?.ChosenBy
+        );
 }
 
 /// <summary>"3 lần".</summary>
 internal sealed class CountForm : RuleForm<CountRule>
 {
     public override Text Name => new("Một số", "A number");
-    protected override ImmutableArray<Field> Fields(CountRule? now, RuleFormLook look) => [new("count", FieldType.Number, new("Số", "Number")) { Required = true, Whole = true }];
+
+    protected override ImmutableArray<Field> Fields(CountRule? now, RuleFormLook look) =>
+        [new("count", FieldType.Number, new("Số", "Number")) { Required = true, Whole = true }];
+
     protected override JsonObject Fill(CountRule now) => new() { ["count"] = now.Count };
+
     protected override CountRule Read(Typed typed, CountRule? now) => new(typed.Whole("count"));
 }
 
@@ -44,8 +75,12 @@ internal sealed class CountForm : RuleForm<CountRule>
 internal sealed class FlagForm : RuleForm<FlagRule>
 {
     public override Text Name => new("Có hoặc không", "Yes or no");
-    protected override ImmutableArray<Field> Fields(FlagRule? now, RuleFormLook look) => [new("on", FieldType.YesNo, new("Áp dụng", "It applies")) { Required = true }];
+
+    protected override ImmutableArray<Field> Fields(FlagRule? now, RuleFormLook look) =>
+        [new("on", FieldType.YesNo, new("Áp dụng", "It applies")) { Required = true }];
+
     protected override JsonObject Fill(FlagRule now) => new() { ["on"] = now.On };
+
     protected override FlagRule Read(Typed typed, FlagRule? now) => new(typed.Yes("on"));
 }
 
@@ -57,10 +92,21 @@ internal sealed class DateForm : RuleForm<DateRule>
     protected override ImmutableArray<Field> Fields(DateRule? now, RuleFormLook look)
     {
         var known = RuleWords.Dates;
-        return [new("date", FieldType.Choice, new("Tính từ", "Counted from")) { Required = true, Options = now is null || known.Any(one => one.Id == now.Date) ? known : [.. known, new(now.Date, new(now.Date))] }];
+        return
+        [
+            new("date", FieldType.Choice, new("Tính từ", "Counted from"))
+            {
+                Required = true,
+                Options =
+                    now is null || known.Any(one => one.Id == now.Date)
+                        ? known
+                        : [.. known, new(now.Date, new(now.Date))],
+            },
+        ];
     }
 
     protected override JsonObject Fill(DateRule now) => new() { ["date"] = now.Date };
+
     protected override DateRule Read(Typed typed, DateRule? now) => new(typed.Word("date")!);
 }
 
@@ -70,11 +116,34 @@ internal sealed class ExtensionForm : RuleForm<ExtensionRule>
     public override Text Name => new("Gia hạn", "An extension");
 
     protected override ImmutableArray<Field> Fields(ExtensionRule? now, RuleFormLook look) =>
-    [
-        Whole("amount", new("Gia hạn nhiều nhất", "Extended by at most")), new("unit", FieldType.Choice, new("Tính bằng", "Counted in")) { Required = true, Options = DurationForm.Units },
-        Whole("times", new("Số lần trong một hồ sơ", "Times in one case")), new("by", FieldType.Choice, new("Người gia hạn", "Who extends it")) { Required = true, Options = RuleWords.Posts(look, now?.By) },
-    ];
+        [
+            Whole("amount", new("Gia hạn nhiều nhất", "Extended by at most")),
+            new("unit", FieldType.Choice, new("Tính bằng", "Counted in"))
+            {
+                Required = true,
+                Options = DurationForm.Units,
+            },
+            Whole("times", new("Số lần trong một hồ sơ", "Times in one case")),
+            new("by", FieldType.Choice, new("Người gia hạn", "Who extends it"))
+            {
+                Required = true,
+                Options = RuleWords.Posts(look, now?.By),
+            },
+        ];
 
-    protected override JsonObject Fill(ExtensionRule now) => new() { ["amount"] = now.AtMost.Amount, ["unit"] = DurationForm.NameOf(now.AtMost.Unit), ["times"] = now.Times, ["by"] = now.By };
-    protected override ExtensionRule Read(Typed typed, ExtensionRule? now) => new(new(typed.Whole("amount"), DurationForm.UnitOf(typed.Word("unit"))), typed.Whole("times"), typed.Word("by")!);
+    protected override JsonObject Fill(ExtensionRule now) =>
+        new()
+        {
+            ["amount"] = now.AtMost.Amount,
+            ["unit"] = DurationForm.NameOf(now.AtMost.Unit),
+            ["times"] = now.Times,
+            ["by"] = now.By,
+        };
+
+    protected override ExtensionRule Read(Typed typed, ExtensionRule? now) =>
+        new(
+            new(typed.Whole("amount"), DurationForm.UnitOf(typed.Word("unit"))),
+            typed.Whole("times"),
+            typed.Word("by")!
+        );
 }

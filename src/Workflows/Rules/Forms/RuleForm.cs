@@ -22,18 +22,29 @@ internal abstract class RuleForm
     public abstract RuleContent Read(Typed typed, RuleContent? now);
 
     /// <summary>Shown and asked for with one choice of another field.</summary>
-    private protected static Condition With(string field, params string[] chosen) => new Compare(new PathTerm(field), Operator.In, new LiteralTerm(JsonSerializer.SerializeToElement(chosen)));
+    private protected static Condition With(string field, params string[] chosen) =>
+        new Compare(new PathTerm(field), Operator.In, new LiteralTerm(JsonSerializer.SerializeToElement(chosen)));
 
-    private protected static Field Whole(string id, Text label, int min = 1) => new(id, FieldType.Number, label) { Required = true, Whole = true, Min = min };
+    private protected static Field Whole(string id, Text label, int min = 1) =>
+        new(id, FieldType.Number, label)
+        {
+            Required = true,
+            Whole = true,
+            Min = min,
+        };
 
-    private protected static ImmutableArray<FieldOption> Options(params IEnumerable<(string Id, Text Name)> options) => [.. options.Select(option => new FieldOption(option.Id, option.Name))];
+    private protected static ImmutableArray<FieldOption> Options(params IEnumerable<(string Id, Text Name)> options) =>
+        [.. options.Select(option => new FieldOption(option.Id, option.Name))];
 }
 
 /// <summary>The same for one kind of content.</summary>
-internal abstract class RuleForm<T> : RuleForm where T : RuleContent
+internal abstract class RuleForm<T> : RuleForm
+    where T : RuleContent
 {
     public sealed override ImmutableArray<Field> Fields(RuleContent? now, RuleFormLook look) => Fields((T?)now, look);
+
     public sealed override JsonObject Fill(RuleContent now) => Fill((T)now);
+
     public sealed override RuleContent Read(Typed typed, RuleContent? now) => Read(typed, (T?)now);
 
     protected abstract ImmutableArray<Field> Fields(T? now, RuleFormLook look);
@@ -45,8 +56,14 @@ internal abstract class RuleForm<T> : RuleForm where T : RuleContent
 internal sealed record RuleFormLook(RuleBook Rules, DateOnly Today, Roles Roles)
 {
     /// <summary>The rules that hold some content today, with their sentences.</summary>
-    public ImmutableArray<FieldOption> RulesOf<T>() where T : RuleContent =>
-        [.. Rules.All.Where(value => value.Content is T && value.CoversDay(Today)).DistinctBy(value => value.Id).Select(value => new FieldOption(value.Id, new(value.Vi, value.En)) { Short = value.Short })];
+    public ImmutableArray<FieldOption> RulesOf<T>()
+        where T : RuleContent =>
+        [
+            .. Rules
+                .All.Where(value => value.Content is T && value.CoversDay(Today))
+                .DistinctBy(value => value.Id)
+                .Select(value => new FieldOption(value.Id, new(value.Vi, value.En)) { Short = value.Short }),
+        ];
 }
 
 /// <summary>What was typed does not go together; the sentence stands at its field.</summary>
@@ -61,15 +78,35 @@ internal readonly record struct Typed(JsonElement Data, string Path = "")
     private Value At(string field) => Value.At(Data, field);
 
     public bool Has(string field) => !At(field).IsEmpty;
+
     public decimal Number(string field, decimal otherwise = 0) => At(field).Number ?? otherwise;
+
     public int Whole(string field, int otherwise = 0) => (int)Number(field, otherwise);
+
     public bool Yes(string field) => At(field).IsSameAs(Value.Of(true));
-    public string? Word(string field) => Data.ValueKind == JsonValueKind.Object && Data.TryGetProperty(field, out var word) && word.ValueKind == JsonValueKind.String ? word.GetString() : null;
-    public ImmutableArray<string> Words(string field) => Data.ValueKind == JsonValueKind.Object && Data.TryGetProperty(field, out var words) && words.ValueKind == JsonValueKind.Array ? [.. words.EnumerateArray().Select(word => word.GetString()!)] : [];
+
+    public string? Word(string field) =>
+        Data.ValueKind == JsonValueKind.Object
+        && Data.TryGetProperty(field, out var word)
+        && word.ValueKind == JsonValueKind.String
+            ? word.GetString()
+            : null;
+
+    public ImmutableArray<string> Words(string field) =>
+        Data.ValueKind == JsonValueKind.Object
+        && Data.TryGetProperty(field, out var words)
+        && words.ValueKind == JsonValueKind.Array
+            ? [.. words.EnumerateArray().Select(word => word.GetString()!)]
+            : [];
 
     public ImmutableArray<Typed> Rows(string field)
     {
-        if (Data.ValueKind != JsonValueKind.Object || !Data.TryGetProperty(field, out var rows) || rows.ValueKind != JsonValueKind.Array) return [];
+        if (
+            Data.ValueKind != JsonValueKind.Object
+            || !Data.TryGetProperty(field, out var rows)
+            || rows.ValueKind != JsonValueKind.Array
+        )
+            return [];
         var under = Path;
         return [.. rows.EnumerateArray().Select((row, at) => new Typed(row, $"{under}{field}[{at}]."))];
     }

@@ -5,9 +5,30 @@ namespace Procedures.Rules.Forms;
 /// <summary>One form for each kind of content.</summary>
 internal static class RuleForms
 {
-    public static readonly RuleForm Threshold = new ThresholdForm(), Duration = new DurationForm(), Count = new CountForm(), Flag = new FlagForm(), List = new ListForm(), Date = new DateForm(),
-        Extension = new ExtensionForm(), Ladder = new LadderForm(), Cap = new CapForm(), Grades = new GradesForm(), Bands = new BandsForm(), Gates = new GatesForm(), Criteria = new CriteriaForm();
+    public static readonly RuleForm Threshold = new ThresholdForm(),
+        Duration = new DurationForm(),
+        Count = new CountForm(),
+        Flag = new FlagForm(),
+        List = new ListForm(),
+        Date = new DateForm(),
+        Extension = new ExtensionForm(),
+        Ladder = new LadderForm(),
+        Cap = new CapForm(),
+        Grades = new GradesForm(),
+        Bands = new BandsForm(),
+        Gates = new GatesForm(),
+        Criteria = new CriteriaForm();
 
     /// <summary>What a rule of the office's own may be: a procedure that it draws can name it.</summary>
-    public static readonly ImmutableArray<(string Id, RuleForm Form)> ForNew = [("duration", Duration), ("count", Count), ("threshold", Threshold), ("flag", Flag), ("list", List), ("ladder", Ladder), ("grades", Grades), ("bands", Bands)];
+    public static readonly ImmutableArray<(string Id, RuleForm Form)> ForNew =
+    [
+        ("duration", Duration),
+        ("count", Count),
+        ("threshold", Threshold),
+        ("flag", Flag),
+        ("list", List),
+        ("ladder", Ladder),
+        ("grades", Grades),
+        ("bands", Bands),
+    ];
 }

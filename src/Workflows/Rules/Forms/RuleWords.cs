@@ -10,69 +10,151 @@ internal static class RuleWords
     /// <summary>Dates of a case from which something may run.</summary>
     public static ImmutableArray<FieldOption> Dates { get; } =
     [
-        new("decisionDate", new("ngày ra quyết định", "the day of the decision")), new("probationEnd", new("ngày hết thời gian dự bị", "the end of the probation")),
-        new("ceremonyDate", new("ngày tổ chức lễ", "the day of the ceremony")), new("signedOn", new("ngày ký", "the day of signing")),
+        new("decisionDate", new("ngày ra quyết định", "the day of the decision")),
+        new("probationEnd", new("ngày hết thời gian dự bị", "the end of the probation")),
+        new("ceremonyDate", new("ngày tổ chức lễ", "the day of the ceremony")),
+        new("signedOn", new("ngày ký", "the day of signing")),
     ];
 
     /// <summary>Words of lists that belong together: who edits one of them chooses among its family.</summary>
     private static readonly ImmutableArray<ImmutableArray<FieldOption>> Families =
     [
         [
-            new("official-on-meeting-date", new("đảng viên có quyền biểu quyết vào ngày họp", "members who may vote on the day of the meeting")),
+            new(
+                "official-on-meeting-date",
+                new("đảng viên có quyền biểu quyết vào ngày họp", "members who may vote on the day of the meeting")
+            ),
             new("minus-suspended", new("không tính người đang bị đình chỉ sinh hoạt", "without who is suspended")),
-            new("minus-exempt-and-absent", new("không tính người được miễn sinh hoạt mà vắng mặt", "without who is exempt and absent")),
-            new("minus-temporary-elsewhere", new("không tính người đang sinh hoạt tạm thời nơi khác", "without who is active elsewhere for a time")),
-            new("minus-temporary-elsewhere-and-absent", new("không tính người sinh hoạt tạm thời nơi khác mà vắng mặt", "without who is active elsewhere and absent")),
-            new("minus-excused", new("không tính người vắng cả buổi có lý do được chấp nhận", "without who was excused from the whole meeting")),
+            new(
+                "minus-exempt-and-absent",
+                new("không tính người được miễn sinh hoạt mà vắng mặt", "without who is exempt and absent")
+            ),
+            new(
+                "minus-temporary-elsewhere",
+                new("không tính người đang sinh hoạt tạm thời nơi khác", "without who is active elsewhere for a time")
+            ),
+            new(
+                "minus-temporary-elsewhere-and-absent",
+                new(
+                    "không tính người sinh hoạt tạm thời nơi khác mà vắng mặt",
+                    "without who is active elsewhere and absent"
+                )
+            ),
+            new(
+                "minus-excused",
+                new(
+                    "không tính người vắng cả buổi có lý do được chấp nhận",
+                    "without who was excused from the whole meeting"
+                )
+            ),
             new("away-on-business-counts", new("tính cả người đi công tác", "with who is away on business")),
             new("with-person-concerned", new("tính cả người được xem xét", "with the person concerned")),
         ],
         [
-            new("primary", new("tiểu học", "primary school")), new("lower-secondary", new("trung học cơ sở", "lower secondary school")), new("upper-secondary", new("trung học phổ thông", "upper secondary school")),
-            new("intermediate", new("trung cấp", "vocational school")), new("college", new("cao đẳng", "college")), new("university", new("đại học", "university")), new("master", new("thạc sĩ", "master's degree")), new("doctor", new("tiến sĩ", "doctorate")),
+            new("primary", new("tiểu học", "primary school")),
+            new("lower-secondary", new("trung học cơ sở", "lower secondary school")),
+            new("upper-secondary", new("trung học phổ thông", "upper secondary school")),
+            new("intermediate", new("trung cấp", "vocational school")),
+            new("college", new("cao đẳng", "college")),
+            new("university", new("đại học", "university")),
+            new("master", new("thạc sĩ", "master's degree")),
+            new("doctor", new("tiến sĩ", "doctorate")),
         ],
         [
-            new("year:certificate", new("hằng năm: giấy khen", "each year: certificate")), new("year:diploma", new("hằng năm: bằng khen", "each year: diploma")),
-            new("five-years:certificate", new("5 năm: giấy khen", "five years: certificate")), new("five-years:diploma", new("5 năm: bằng khen", "five years: diploma")),
+            new("year:certificate", new("hằng năm: giấy khen", "each year: certificate")),
+            new("year:diploma", new("hằng năm: bằng khen", "each year: diploma")),
+            new("five-years:certificate", new("5 năm: giấy khen", "five years: certificate")),
+            new("five-years:diploma", new("5 năm: bằng khen", "five years: diploma")),
         ],
         [
-            new("left-voluntarily", new("tự xin ra khỏi Đảng", "left of his own will")), new("quit-party-life", new("tự bỏ sinh hoạt đảng", "stopped taking part")),
-            new("serious-disunity", new("gây mất đoàn kết nội bộ nghiêm trọng", "caused grave disunity")), new("corruption-conviction", new("bị kết án vì tham nhũng", "convicted of corruption")),
-            new("serious-crime-conviction", new("bị kết án về tội nghiêm trọng trở lên", "convicted of a serious crime")),
+            new("left-voluntarily", new("tự xin ra khỏi Đảng", "left of his own will")),
+            new("quit-party-life", new("tự bỏ sinh hoạt đảng", "stopped taking part")),
+            new("serious-disunity", new("gây mất đoàn kết nội bộ nghiêm trọng", "caused grave disunity")),
+            new("corruption-conviction", new("bị kết án vì tham nhũng", "convicted of corruption")),
+            new(
+                "serious-crime-conviction",
+                new("bị kết án về tội nghiêm trọng trở lên", "convicted of a serious crime")
+            ),
         ],
         [
-            new("event-day-not-counted", new("không tính ngày xảy ra việc", "the day of the event is not counted")), new("due-day-included", new("tính cả ngày đến hạn", "the due day is included")),
-            new("late-from-next-midnight", new("quá hạn từ 0 giờ ngày hôm sau", "late from the next midnight")), new("starts-on-any-day", new("bắt đầu tính từ bất kỳ ngày nào", "it may begin on any day")),
+            new("event-day-not-counted", new("không tính ngày xảy ra việc", "the day of the event is not counted")),
+            new("due-day-included", new("tính cả ngày đến hạn", "the due day is included")),
+            new("late-from-next-midnight", new("quá hạn từ 0 giờ ngày hôm sau", "late from the next midnight")),
+            new("starts-on-any-day", new("bắt đầu tính từ bất kỳ ngày nào", "it may begin on any day")),
         ],
         [
-            new("violatedUntil", new("từ ngày chấm dứt vi phạm", "from the end of the violation")), new("discoveredOn", new("từ ngày phát hiện", "from its discovery")),
-            new("minus-criminal-procedure", new("trừ thời gian tố tụng hình sự", "without the time of criminal procedure")), new("minus-deferred", new("trừ thời gian chưa xem xét", "without the time of a deferral")),
+            new("violatedUntil", new("từ ngày chấm dứt vi phạm", "from the end of the violation")),
+            new("discoveredOn", new("từ ngày phát hiện", "from its discovery")),
+            new(
+                "minus-criminal-procedure",
+                new("trừ thời gian tố tụng hình sự", "without the time of criminal procedure")
+            ),
+            new("minus-deferred", new("trừ thời gian chưa xem xét", "without the time of a deferral")),
         ],
-        [new("announcedOn", new("từ ngày công bố", "from the announcement")), new("signedOn", new("từ ngày ký", "from the signing"))],
-        [new("stage", new("tập thể trước, cùng ngày là được", "the collective first, the same day suffices")), new("final", new("quyết định của tập thể ký trước khi chi bộ bỏ phiếu", "the collective's decision is signed before the cell votes"))],
+        [
+            new("announcedOn", new("từ ngày công bố", "from the announcement")),
+            new("signedOn", new("từ ngày ký", "from the signing")),
+        ],
+        [
+            new("stage", new("tập thể trước, cùng ngày là được", "the collective first, the same day suffices")),
+            new(
+                "final",
+                new(
+                    "quyết định của tập thể ký trước khi chi bộ bỏ phiếu",
+                    "the collective's decision is signed before the cell votes"
+                )
+            ),
+        ],
     ];
 
     /// <summary>Among what a list chooses; empty: its items are free words.</summary>
-    public static ImmutableArray<FieldOption> FamilyOf(ImmutableArray<string> items) => Families.FirstOrDefault(family => items.All(item => family.Any(one => one.Id == item)), []);
+    public static ImmutableArray<FieldOption> FamilyOf(ImmutableArray<string> items) =>
+        Families.FirstOrDefault(family => items.All(item => family.Any(one => one.Id == item)), []);
 
     /// <summary>Who may be named in a rule by post and place, as the shipped and own rules do, and who is named now.</summary>
     public static ImmutableArray<FieldOption> Posts(RuleFormLook look, params IEnumerable<string?> now) =>
+        [
+            .. look
+                .Rules.All.SelectMany(value =>
+                    value.Content switch
+                    {
+                        LadderRule ladder => ladder.Ladder.Rungs.SelectMany(rung => rung.To),
+                        ExtensionRule extension => [extension.By],
+                        _ => [],
+                    }
+                )
+                .Concat(Usual)
+                .Concat(
+                    look.Roles.Kinds.Where(post => !post.Retired && !Roles.Shipped.IsKnown(post.Id))
+                        .Select(post => $"{post.Id}@{Places.Grassroots}")
+                )
+                .Where(who => who.Contains('@', StringComparison.Ordinal))
+                .Concat(now.OfType<string>())
+                .Distinct()
+                .Order(StringComparer.Ordinal)
+                .Select(who => new FieldOption(who, Who(who, look.Roles))),
+        ];
+
+    private static readonly string[] Usual =
     [
-        .. look.Rules.All.SelectMany(value => value.Content switch { LadderRule ladder => ladder.Ladder.Rungs.SelectMany(rung => rung.To), ExtensionRule extension => [extension.By], _ => [] })
-            .Concat(Usual).Concat(look.Roles.Kinds.Where(post => !post.Retired && !Roles.Shipped.IsKnown(post.Id)).Select(post => $"{post.Id}@{Places.Grassroots}")).Where(who => who.Contains('@', StringComparison.Ordinal)).Concat(now.OfType<string>()).Distinct().Order(StringComparer.Ordinal).Select(who => new FieldOption(who, Who(who, look.Roles))),
+        .. from role in new[] { Roles.CommitteeSecretary, Roles.OrganisationOfficer, Roles.OrganisationHead }
+        from place in new[] { Places.Grassroots, Places.Above, Places.Decider }
+        select $"{role}@{place}",
     ];
 
-    private static readonly string[] Usual = [.. from role in new[] { Roles.CommitteeSecretary, Roles.OrganisationOfficer, Roles.OrganisationHead } from place in new[] { Places.Grassroots, Places.Above, Places.Decider } select $"{role}@{place}"];
-
     /// <summary>"handler", "organisation-officer@above" in words.</summary>
-    public static Text Who(string who, Roles roles) => who.Split('@') switch
-    {
-        ["handler"] => new("Người đang xử lý", "Who has the work"),
-        ["head"] => new("Người đứng đầu nơi xử lý", "The head of who handles it"),
-        [var role, var place] => new($"{roles.NameOf(role)} – {Place(place).Vi}", $"{roles.NameOf(role, true)} – {Place(place).En}"),
-        [var role, ..] => new(roles.NameOf(role), roles.NameOf(role, true)),
-        [] => new(who),
-    };
+    public static Text Who(string who, Roles roles) =>
+        who.Split('@') switch
+        {
+            ["handler"] => new("Người đang xử lý", "Who has the work"),
+            ["head"] => new("Người đứng đầu nơi xử lý", "The head of who handles it"),
+            [var role, var place] => new(
+                $"{roles.NameOf(role)} – {Place(place).Vi}",
+                $"{roles.NameOf(role, true)} – {Place(place).En}"
+            ),
+            [var role, ..] => new(roles.NameOf(role), roles.NameOf(role, true)),
+            [] => new(who),
+        };
 
     private static Text Place(string place) => Places.All.FirstOrDefault(one => one.Id == place).Name ?? new(place);
 }

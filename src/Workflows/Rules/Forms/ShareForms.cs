@@ -8,35 +8,66 @@ namespace Procedures.Rules.Forms;
 /// <summary>"ít nhất 2/3 …".</summary>
 internal sealed class ThresholdForm : RuleForm<ThresholdRule>
 {
-    private const string AtLeast = "at-least", MoreThan = "more-than";
+    private const string AtLeast = "at-least",
+        MoreThan = "more-than";
 
     public override Text Name => new("Tỷ lệ cần đạt", "A share that must be reached");
 
     protected override ImmutableArray<Field> Fields(ThresholdRule? now, RuleFormLook look) =>
-    [
-        new("comparator", FieldType.Choice, new("So với tỷ lệ", "Against the share")) { Required = true, Options = Options((AtLeast, new("ít nhất", "at least")), (MoreThan, new("trên", "more than"))) },
-        Whole("part", new("Số phần", "Parts")), Whole("whole", new("Trên tổng số phần", "Of so many parts")) with { Help = new("2/3 là: 2 phần trên tổng số 3 phần.", "2/3 is 2 parts of 3.") },
-        new("base", FieldType.Choice, new("Tính trên", "Taken of")) { Required = true, Options = Bases(now, look) },
-    ];
+        [
+            new("comparator", FieldType.Choice, new("So với tỷ lệ", "Against the share"))
+            {
+                Required = true,
+                Options = Options((AtLeast, new("ít nhất", "at least")), (MoreThan, new("trên", "more than"))),
+            },
+            Whole("part", new("Số phần", "Parts")),
+            Whole("whole", new("Trên tổng số phần", "Of so many parts")) with
+            {
+                Help = new("2/3 là: 2 phần trên tổng số 3 phần.", "2/3 is 2 parts of 3."),
+            },
+            new("base", FieldType.Choice, new("Tính trên", "Taken of")) { Required = true, Options = Bases(now, look) },
+        ];
 
     private static ImmutableArray<FieldOption> Bases(ThresholdRule? now, RuleFormLook look)
     {
         ImmutableArray<FieldOption> known =
         [
-            .. Options((WhoCounts.MembersOfBody, new("tất cả thành viên của tập thể", "all members of the body")), (WhoCounts.Present, new("người có mặt", "who is present")), ("organisations-below", new("các tổ chức trực thuộc", "the organisations below"))),
-            .. look.RulesOf<ListRule>().Where(rule => rule.Id.StartsWith("vote.base.", StringComparison.Ordinal)).Select(rule => rule with { Short = null }),
+            .. Options(
+                (WhoCounts.MembersOfBody, new("tất cả thành viên của tập thể", "all members of the body")),
+                (WhoCounts.Present, new("người có mặt", "who is present")),
+                ("organisations-below", new("các tổ chức trực thuộc", "the organisations below"))
+            ),
+            .. look.RulesOf<ListRule>()
+                .Where(rule => rule.Id.StartsWith("vote.base.", StringComparison.Ordinal))
+                .Select(rule => rule with { Short = null }),
         ];
         return now is null || known.Any(one => one.Id == now.Base) ? known : [.. known, new(now.Base, new(now.Base))];
     }
 
     protected override JsonObject Fill(ThresholdRule now) =>
-        new() { ["comparator"] = now.Threshold.Strict ? MoreThan : AtLeast, ["part"] = now.Threshold.Part, ["whole"] = now.Threshold.Whole, ["base"] = now.Base };
+        new()
+        {
+            ["comparator"] = now.Threshold.Strict ? MoreThan : AtLeast,
+            ["part"] = now.Threshold.Part,
+            ["whole"] = now.Threshold.Whole,
+            ["base"] = now.Base,
+        };
 
     protected override ThresholdRule Read(Typed typed, ThresholdRule? now)
     {
         var (part, whole, strict) = (typed.Whole("part"), typed.Whole("whole"), typed.Word("comparator") == MoreThan);
-        if (part > whole) throw typed.Wrong("part", $"{part}/{whole} lớn hơn cả tổng số; đề nghị xem lại.", $"{part}/{whole} is more than all of them; look at it again.");
-        if (strict && part == whole) throw typed.Wrong("part", "Không ai đạt được trên toàn bộ; đề nghị chọn “ít nhất”.", "Nobody reaches more than all; choose “at least”.");
+        if (part > whole)
+            throw typed.Wrong(
+                "part",
+                $"{part}/{whole} lớn hơn cả tổng số; đề nghị xem lại.",
+                $"{part}/{whole} is more than all of them; look at it again."
+            );
+        if (strict && part == whole)
+            throw typed.Wrong(
+                "part",
+                "Không ai đạt được trên toàn bộ; đề nghị chọn “ít nhất”.",
+                "Nobody reaches more than all; choose “at least”."
+            );
         return new(new(part, whole, strict), typed.Word("base")!);
     }
 }
@@ -47,15 +78,48 @@ internal sealed class CapForm : RuleForm<CapRule>
     public override Text Name => new("Mức tối đa theo tỷ lệ", "A limit by share");
 
     protected override ImmutableArray<Field> Fields(CapRule? now, RuleFormLook look) =>
-    [
-        Whole("part", new("Nhiều nhất: số phần", "At most: parts")), Whole("whole", new("Trên tổng số phần", "Of so many parts")),
-        new("atLeast", FieldType.Number, new("Luôn được ít nhất", "Always allowed")) { Whole = true, Min = 0 },
-        new("others", FieldType.YesNo, new("Tính trên số còn lại, không tính chính họ", "Taken of the others, without themselves")) { Required = true },
-        new("joinBelow", FieldType.Number, new("Nhóm ít hơn chừng này người thì gộp với nhóm kế tiếp", "Groups smaller than this are joined with the next")) { Whole = true, Min = 0 },
-    ];
+        [
+            Whole("part", new("Nhiều nhất: số phần", "At most: parts")),
+            Whole("whole", new("Trên tổng số phần", "Of so many parts")),
+            new("atLeast", FieldType.Number, new("Luôn được ít nhất", "Always allowed")) { Whole = true, Min = 0 },
+            new(
+                "others",
+                FieldType.YesNo,
+                new("Tính trên số còn lại, không tính chính họ", "Taken of the others, without themselves")
+            )
+            {
+                Required = true,
+            },
+            new(
+                "joinBelow",
+                FieldType.Number,
+                new(
+                    "Nhóm ít hơn chừng này người thì gộp với nhóm kế tiếp",
+                    "Groups smaller than this are joined with the next"
+                )
+            )
+            {
+                Whole = true,
+                Min = 0,
+            },
+        ];
 
     protected override JsonObject Fill(CapRule now) =>
-        new() { ["part"] = now.Part, ["whole"] = now.Whole, ["atLeast"] = now.AtLeast == 0 ? null : now.AtLeast, ["others"] = now.Of == CapRule.Others, ["joinBelow"] = now.JoinBelow == 0 ? null : now.JoinBelow };
+        new()
+        {
+            ["part"] = now.Part,
+            ["whole"] = now.Whole,
+            ["atLeast"] = now.AtLeast == 0 ? null : now.AtLeast,
+            ["others"] = now.Of == CapRule.Others,
+            ["joinBelow"] = now.JoinBelow == 0 ? null : now.JoinBelow,
+        };
 
-    protected override CapRule Read(Typed typed, CapRule? now) => new(typed.Whole("part"), typed.Whole("whole"), typed.Whole("atLeast"), typed.Yes("others") ? CapRule.Others : null, typed.Whole("joinBelow"));
+    protected override CapRule Read(Typed typed, CapRule? now) =>
+        new(
+            typed.Whole("part"),
+            typed.Whole("whole"),
+            typed.Whole("atLeast"),
+            typed.Yes("others") ? CapRule.Others : null,
+            typed.Whole("joinBelow")
+        );
 }

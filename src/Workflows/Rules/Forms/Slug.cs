@@ -12,13 +12,26 @@ internal static class Slug
     public static string Of(string name, IEnumerable<string> taken)
     {
         var id = new StringBuilder();
-        foreach (var letter in name.Normalize(NormalizationForm.FormD).Where(letter => CharUnicodeInfo.GetUnicodeCategory(letter) != UnicodeCategory.NonSpacingMark).Select(char.ToLowerInvariant))
-            if (letter == 'đ') id.Append('d');
-            else if (char.IsAsciiLetterOrDigit(letter)) id.Append(letter);
-            else if (id.Length > 0 && id[^1] != '-') id.Append('-');
+        foreach (
+            var letter in name.Normalize(NormalizationForm.FormD)
+                .Where(letter => CharUnicodeInfo.GetUnicodeCategory(letter) != UnicodeCategory.NonSpacingMark)
+                .Select(char.ToLowerInvariant)
+        )
+            if (letter == 'đ')
+                id.Append('d');
+            else if (char.IsAsciiLetterOrDigit(letter))
+                id.Append(letter);
+            else if (id.Length > 0 && id[^1] != '-')
+                id.Append('-');
         var own = id.ToString(0, Math.Min(id.Length, Longest)).Trim('-');
-        if (own.Length == 0) own = "new";
+        if (own.Length == 0)
+            own = "new";
         var others = taken.ToHashSet();
-        return others.Contains(own) ? Enumerable.Range(2, others.Count + 1).Select(number => $"{own}-{number.ToString(CultureInfo.InvariantCulture)}").First(one => !others.Contains(one)) : own;
+        return others.Contains(own)
+            ? Enumerable
+                .Range(2, others.Count + 1)
+                .Select(number => $"{own}-{number.ToString(CultureInfo.InvariantCulture)}")
+                .First(one => !others.Contains(one))
+            : own;
     }
 }

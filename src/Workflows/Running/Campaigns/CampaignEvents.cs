@@ -12,10 +12,17 @@ namespace Procedures.Running;
 /// <param name="Data">by procedure: what its first form starts with</param>
 /// <param name="Rows">where the scope is a list of this case</param>
 public sealed record CampaignLaunched(
-    string Step, string Name, DateOnly On, ImmutableSortedDictionary<string, JsonElement> Given, ImmutableArray<JsonElement> Data, ImmutableArray<LaunchedRow> Rows) : CaseEvent
+    string Step,
+    string Name,
+    DateOnly On,
+    ImmutableSortedDictionary<string, JsonElement> Given,
+    ImmutableArray<JsonElement> Data,
+    ImmutableArray<LaunchedRow> Rows
+) : CaseEvent
 {
     /// <summary>Of which period the launching case is, and with it all that it opens.</summary>
     public Period? Period { get; init; }
+
     /// <summary>What the register notes of who gets no case.</summary>
     public ExclusionNote? Noted { get; init; }
 
@@ -25,8 +32,15 @@ public sealed record CampaignLaunched(
     /// <summary>The path of the day by which a milestone is due in the plan: the day itself, or the latest that a case may have. Null: the plan says none.</summary>
     public string? PathOf(Term? due)
     {
-        ImmutableArray<Term> terms = due switch { null => [], Least earliest => earliest.Among, _ => [due] };
-        return terms.OfType<PathTerm>().Select(term => term.Path).Where(Given.ContainsKey).ToArray() is [var only] ? only : null;
+        ImmutableArray<Term> terms = due switch
+        {
+            null => [],
+            Least earliest => earliest.Among,
+            _ => [due],
+        };
+        return terms.OfType<PathTerm>().Select(term => term.Path).Where(Given.ContainsKey).ToArray() is [var only]
+            ? only
+            : null;
     }
 }
 
@@ -46,7 +60,16 @@ public sealed record ScopeAdjusted(string Step, ImmutableArray<ScopeChange> Chan
 /// <param name="Row">a <see cref="ScopeKey"/></param>
 /// <param name="Name">as it was called on that day</param>
 /// <param name="Ground">id of one of <see cref="ScopeGrounds.All"/></param>
-public sealed record ScopeChange(long Row, OrganisationId Organisation, PersonId? Person, string Name, bool Added, string Ground, DateOnly On, string? DocumentNo)
+public sealed record ScopeChange(
+    long Row,
+    OrganisationId Organisation,
+    PersonId? Person,
+    string Name,
+    bool Added,
+    string Ground,
+    DateOnly On,
+    string? DocumentNo
+)
 {
     /// <summary>How the case ends of whoever left the scope.</summary>
     public const string OutOfScope = PeriodEnds.OutOfScope;
@@ -62,17 +85,30 @@ public sealed record AskingEnded(string Step, bool Answered) : CaseEvent
 /// <summary>No answer is taken here any more.</summary>
 public sealed record AnswersClosed(DateOnly On) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with { Parent = @case.Parent! with { AnswersClosed = On } };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            Parent = @case.Parent! with { AnswersClosed = On },
+        };
 }
 
 /// <summary>The campaign to which the case belongs counts it differently from now on.</summary>
 public sealed record ProgressChanged(SubCaseProgress Progress) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with { Parent = @case.Parent! with { Progress = Progress } };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            Parent = @case.Parent! with { Progress = Progress },
+        };
 }
 
 /// <summary>A milestone of the campaign has another day, or the campaign another name.</summary>
-public sealed record CampaignChanged(string Name, ImmutableSortedDictionary<string, JsonElement> Given, string Reason) : CaseEvent
+public sealed record CampaignChanged(string Name, ImmutableSortedDictionary<string, JsonElement> Given, string Reason)
+    : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with { Parent = @case.Parent! with { Name = Name, Given = Given } };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            Parent = @case.Parent! with { Name = Name, Given = Given },
+        };
 }

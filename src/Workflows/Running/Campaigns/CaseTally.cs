@@ -9,15 +9,33 @@ namespace Procedures.Running;
 /// <param name="Ended">how many ended with which result</param>
 /// <param name="Attended">who came to their meetings, of those who were expected: <paramref name="Expected"/></param>
 /// <param name="Score">the mean of their meetings' points, cut off after one decimal; null: none was scored</param>
-public sealed record CaseTally(int Count, ImmutableSortedDictionary<string, int> Ended, int Attended, int Expected, decimal? Score)
+public sealed record CaseTally(
+    int Count,
+    ImmutableSortedDictionary<string, int> Ended,
+    int Attended,
+    int Expected,
+    decimal? Score
+)
 {
     /// <param name="cases">how each ended (null: it is open), and what is kept of its last meeting</param>
     public static CaseTally Of(IReadOnlyCollection<(string? Result, JsonElement? Meeting)> cases)
     {
-        JsonElement[] held = [.. cases.Where(one => one.Result == Meeting.Held).Select(one => one.Meeting).OfType<JsonElement>()];
+        JsonElement[] held =
+        [
+            .. cases.Where(one => one.Result == Meeting.Held).Select(one => one.Meeting).OfType<JsonElement>(),
+        ];
         decimal[] points = [.. held.Select(sheet => Value.At(sheet, VoteSheetFields.Score).Number).OfType<decimal>()];
-        return new(cases.Count, cases.Select(one => one.Result).OfType<string>().CountBy(result => result).ToImmutableSortedDictionary(StringComparer.Ordinal),
-            Sum(VoteSheetFields.Attended), Sum(VoteSheetFields.Expected), points.Length == 0 ? null : decimal.Truncate(points.Sum() * 10 / points.Length) / 10);
+        return new(
+            cases.Count,
+            cases
+                .Select(one => one.Result)
+                .OfType<string>()
+                .CountBy(result => result)
+                .ToImmutableSortedDictionary(StringComparer.Ordinal),
+            Sum(VoteSheetFields.Attended),
+            Sum(VoteSheetFields.Expected),
+            points.Length == 0 ? null : decimal.Truncate(points.Sum() * 10 / points.Length) / 10
+        );
 
         int Sum(string field) => held.Sum(sheet => Value.At(sheet, field).Whole ?? 0);
     }

@@ -11,14 +11,25 @@ internal sealed partial class Run
     /// <summary>After every step a sub-case says how far it is.</summary>
     private void SayProgress()
     {
-        if (State?.Parent is not { } parent || CampaignOf(parent) is not { } campaign) return;
-        var completed = (events.LastOrDefault(@event => @event is WorkItemCompleted { Next: null }) as WorkItemCompleted)?.Step;
-        var progress = Measuring.Of(campaign, State, definition.SecretSteps(), parent.Given is { } given ? new GivenValues(Values(), given) : Values(), completed);
-        if (!progress.Equals(parent.Progress ?? SubCaseProgress.Begun)) Emit(new ProgressChanged(progress));
+        if (State?.Parent is not { } parent || CampaignOf(parent) is not { } campaign)
+            return;
+        var completed = (
+            events.LastOrDefault(@event => @event is WorkItemCompleted { Next: null }) as WorkItemCompleted
+        )?.Step;
+        var progress = Measuring.Of(
+            campaign,
+            State,
+            definition.SecretSteps(),
+            parent.Given is { } given ? new GivenValues(Values(), given) : Values(),
+            completed
+        );
+        if (!progress.Equals(parent.Progress ?? SubCaseProgress.Begun))
+            Emit(new ProgressChanged(progress));
     }
 
     /// <summary>The campaign as it was drawn when it opened the case.</summary>
-    internal Campaign? CampaignOf(ParentCase parent) => facts.Drawings?.Invoke(parent.Version)?.Nodes.GetValueOrDefault(parent.Step)?.Campaign;
+    internal Campaign? CampaignOf(ParentCase parent) =>
+        facts.Drawings?.Invoke(parent.Version)?.Nodes.GetValueOrDefault(parent.Step)?.Campaign;
 
     /// <summary>A step that nobody handles launches as soon as a token comes.</summary>
     internal void LaunchAtOnce(Token token, SubCases step)
@@ -30,15 +41,38 @@ internal sealed partial class Run
     /// <summary>The store has counted: the step ends when enough is done or its last day has come. Told late or twice, the state decides.</summary>
     internal Decision EndCampaign(EndCampaign counted)
     {
-        if (State.WorkItems.Values.FirstOrDefault(item => item.Step == counted.Step) is not { } item || definition[item.Step] is not SubCases step) return Accept(Nothing);
+        if (
+            State.WorkItems.Values.FirstOrDefault(item => item.Step == counted.Step) is not { } item
+            || definition[item.Step] is not SubCases step
+        )
+            return Accept(Nothing);
         var look = new Look(this, step, item);
-        if (step.End(look, counted.Counts) is not { } settled) return Accept(Nothing);
+        if (step.End(look, counted.Counts) is not { } settled)
+            return Accept(Nothing);
         if (settled.Outcome == SubCases.Incomplete && step.Extended(look, counted.Counts) is { } moved)
         {
             Emit(moved);
             return Accept(Nothing);
         }
-        Write(item, look, settled, new CompleteWorkItem(item.Id, null, settled.Outcome, CaseJson.Empty, ImmutableSortedDictionary<string, DossierTick>.Empty, null, null) { By = by }, CaseJson.Empty, "system");
+        Write(
+            item,
+            look,
+            settled,
+            new CompleteWorkItem(
+                item.Id,
+                null,
+                settled.Outcome,
+                CaseJson.Empty,
+                ImmutableSortedDictionary<string, DossierTick>.Empty,
+                null,
+                null
+            )
+            {
+                By = by,
+            },
+            CaseJson.Empty,
+            "system"
+        );
         return Accept(new Answer(settled.Outcome, settled.Words));
     }
 
@@ -46,7 +80,12 @@ internal sealed partial class Run
     /// <param name="token">of the step that is done now</param>
     private void StopAsking(Token token)
     {
-        if (token.From is { } before && definition.Nodes.GetValueOrDefault(before) is SubCases asking && asking.EndsItsCases(answered: true)) Emit(new AskingEnded(before, Answered: true));
+        if (
+            token.From is { } before
+            && definition.Nodes.GetValueOrDefault(before) is SubCases asking
+            && asking.EndsItsCases(answered: true)
+        )
+            Emit(new AskingEnded(before, Answered: true));
     }
 
     /// <summary>The case that has asked has gone on: what was answered stands, who has not answered is silent.</summary>
@@ -54,9 +93,12 @@ internal sealed partial class Run
     {
         var isBusy = !State.WorkItems.IsEmpty;
         Emit(new AnswersClosed(Today));
-        if (State.Visits.GetValueOrDefault(AnswerDrawing.Answer) is { } answer && !(end.Withdrawn && isBusy)) Finish(answer.Outcome, withdrawn: false);
-        else if (end.Withdrawn) Finish(ScopeChange.OutOfScope, withdrawn: true);
-        else Finish(AnswerDrawing.Silent, withdrawn: false);
+        if (State.Visits.GetValueOrDefault(AnswerDrawing.Answer) is { } answer && !(end.Withdrawn && isBusy))
+            Finish(answer.Outcome, withdrawn: false);
+        else if (end.Withdrawn)
+            Finish(ScopeChange.OutOfScope, withdrawn: true);
+        else
+            Finish(AnswerDrawing.Silent, withdrawn: false);
         return Accept(Nothing);
     }
 
@@ -72,7 +114,11 @@ internal sealed partial class Run
     /// <summary>The campaign has another name, or its milestones other days.</summary>
     internal Decision ChangeCampaign(ChangeCampaign change)
     {
-        if (State.Parent is not { } parent || parent.Name == change.Name && GivenValues.AreSame(parent.Given, change.Given)) return Accept(Nothing);
+        if (
+            State.Parent is not { } parent
+            || parent.Name == change.Name && GivenValues.AreSame(parent.Given, change.Given)
+        )
+            return Accept(Nothing);
         Emit(new CampaignChanged(change.Name, change.Given, change.Reason));
         SayProgress();
         FollowDays("campaign", change.Reason);

@@ -12,7 +12,12 @@ internal sealed partial class Run
 {
     internal Value OfRelated(string path)
     {
-        if (path.Split('.') is not [var id, .. var asked] || !Campaigns.Related.Answers(asked) || definition.Related.FirstOrDefault(one => one.Id == id) is not { } related) return Value.Empty;
+        if (
+            path.Split('.') is not [var id, .. var asked]
+            || !Campaigns.Related.Answers(asked)
+            || definition.Related.FirstOrDefault(one => one.Id == id) is not { } related
+        )
+            return Value.Empty;
         var cases = facts.Related(FactOf(related)).Where(one => IsMeant(related, one)).ToArray();
         return asked[0] switch
         {
@@ -20,52 +25,122 @@ internal sealed partial class Run
             Campaigns.Related.Open => Value.Of(cases.Count(one => one.IsOpen)),
             Campaigns.Related.Names => Value.Of([.. cases.Select(one => Value.Of(one.Name))]),
             Campaigns.Related.Without => Value.Of(Without(related, cases, asked[1])),
-            Campaigns.Related.On => cases.Select(one => DoneOn(one, asked[1])).ToArray() is { Length: > 0 } days && days.All(day => day is not null) ? Value.Of(days.Max()) : Value.Empty,
-            Campaigns.Related.Said => cases.Select(one => SaidIn(one, asked[1], string.Join('.', asked[2..]))).LastOrDefault(value => !value.IsEmpty) ?? Value.Empty,
+            Campaigns.Related.On => cases.Select(one => DoneOn(one, asked[1])).ToArray() is { Length: > 0 } days
+            && days.All(day => day is not null)
+                ? Value.Of(days.Max())
+                : Value.Empty,
+            Campaigns.Related.Said => cases
+                .Select(one => SaidIn(one, asked[1], string.Join('.', asked[2..])))
+                .LastOrDefault(value => !value.IsEmpty)
+                ?? Value.Empty,
             _ => Value.Of(cases.Max(one => DayOf(one, asked[1]).Due)),
         };
     }
 
-    private RelatedFact FactOf(Related related) => related.Of == Campaigns.Related.Subject
-        ? new(State.Id, null, null, State.Subject.Person, State.Organisation, related.Procedure, related.When is not null)
-        : new(State.Id, State.Parent?.Case, PlaceOf(related.Of) is { } place ? facts.Organisations.PathAt(place, Today) : null, null, null, related.Procedure, related.When is not null);
+    private RelatedFact FactOf(Related related) =>
+        related.Of == Campaigns.Related.Subject
+            ? new(
+                State.Id,
+                null,
+                null,
+                State.Subject.Person,
+                State.Organisation,
+                related.Procedure,
+                related.When is not null
+            )
+            : new(
+                State.Id,
+                State.Parent?.Case,
+                PlaceOf(related.Of) is { } place ? facts.Organisations.PathAt(place, Today) : null,
+                null,
+                null,
+                related.Procedure,
+                related.When is not null
+            );
 
     private bool IsMeant(Related related, RelatedCase one)
     {
         // who has no case yet is meant by the campaign alone
-        if (one.Case is null && CampaignOf(one) is { } campaign && campaign.Opens.ElementAtOrDefault(ScopeKey.Of(one.Row).Opens)?.Procedure != related.Procedure) return false;
-        return related.When is not { } when || one.Case is { } other && facts.Drawings?.Invoke(other.DefinitionVersion) is { } drawing && Tells(drawing, when) && when.Holds(new Run(other, drawing, facts, by, now).Values());
+        if (
+            one.Case is null
+            && CampaignOf(one) is { } campaign
+            && campaign.Opens.ElementAtOrDefault(ScopeKey.Of(one.Row).Opens)?.Procedure != related.Procedure
+        )
+            return false;
+        return related.When is not { } when
+            || one.Case is { } other
+                && facts.Drawings?.Invoke(other.DefinitionVersion) is { } drawing
+                && Tells(drawing, when)
+                && when.Holds(new Run(other, drawing, facts, by, now).Values());
     }
 
     /// <summary>What only the circle of the other case may know decides nothing here.</summary>
-    private static bool Tells(Definition drawing, Condition when) => drawing.SecretSteps() is var secret && !when.References.Any(reference => secret.Contains(reference.Name.Split('.')[0]));
+    private static bool Tells(Definition drawing, Condition when) =>
+        drawing.SecretSteps() is var secret
+        && !when.References.Any(reference => secret.Contains(reference.Name.Split('.')[0]));
 
     /// <summary>What another case has behind it; null: it has not, or only a circle may know.</summary>
-    private Visit? Behind(RelatedCase one, string step) => one.Case is { } other && other.Visits.GetValueOrDefault(step) is { Lapsed: false } visit && other.WorkItems.Values.All(item => item.Step != step)
-        && facts.Drawings?.Invoke(other.DefinitionVersion)?.SecretSteps().Contains(step) != true ? visit : null;
+    private Visit? Behind(RelatedCase one, string step) =>
+        one.Case is { } other
+        && other.Visits.GetValueOrDefault(step) is { Lapsed: false } visit
+        && other.WorkItems.Values.All(item => item.Step != step)
+        && facts.Drawings?.Invoke(other.DefinitionVersion)?.SecretSteps().Contains(step) != true
+            ? visit
+            : null;
 
     private DateOnly? DoneOn(RelatedCase one, string step) => EnteredOn(one, step) ?? Behind(one, step)?.EventDate;
 
     /// <summary>The day of a meeting whose counts only wait for their second person: what follows on the same sheet does not wait with them.</summary>
     private DateOnly? EnteredOn(RelatedCase one, string step) =>
-        one.Case is { } other && other.WorkItems.Values.FirstOrDefault(item => item.Step == step && item.Pending is not null) is { Pending: { } entered }
-        && facts.Drawings?.Invoke(other.DefinitionVersion) is { } drawing && !drawing.SecretSteps().Contains(step) && drawing.Nodes.GetValueOrDefault(step) is HumanStep { EventDate: { } day }
-            ? Value.At(JsonElement.Parse(entered.Data), day).Day : null;
+        one.Case is { } other
+        && other.WorkItems.Values.FirstOrDefault(item => item.Step == step && item.Pending is not null)
+            is { Pending: { } entered }
+        && facts.Drawings?.Invoke(other.DefinitionVersion) is { } drawing
+        && !drawing.SecretSteps().Contains(step)
+        && drawing.Nodes.GetValueOrDefault(step) is HumanStep { EventDate: { } day }
+            ? Value.At(JsonElement.Parse(entered.Data), day).Day
+            : null;
 
     /// <summary>How many have not come to a milestone. In a cell, which rates everybody at one table, whose counts are entered has.</summary>
     private int Without(Related related, RelatedCase[] cases, string milestone)
     {
-        HashSet<long> left = [.. cases.Where(one => one.State != "ended" && DayOf(one, milestone).Reached is null).Select(one => one.Row)];
-        if (left.Count == 0 || related.Of == Campaigns.Related.Subject || PlaceOf(related.Of) is not { } place || !OrganisationTypes.IsCell(facts.Organisations.TypeAt(place, Today))) return left.Count;
-        return facts.Related(FactOf(related) with { WithStates = true })
-            .Count(one => left.Contains(one.Row) && !(CampaignOf(one)?.Milestones.FirstOrDefault(drawn => drawn.Id == milestone)?.Reached ?? []).Any(step => EnteredOn(one, step.Split('.')[0]) is not null));
+        HashSet<long> left =
+        [
+            .. cases.Where(one => one.State != "ended" && DayOf(one, milestone).Reached is null).Select(one => one.Row),
+        ];
+        if (
+            left.Count == 0
+            || related.Of == Campaigns.Related.Subject
+            || PlaceOf(related.Of) is not { } place
+            || !OrganisationTypes.IsCell(facts.Organisations.TypeAt(place, Today))
+        )
+            return left.Count;
+        return facts
+            .Related(FactOf(related) with { WithStates = true })
+            .Count(one =>
+                left.Contains(one.Row)
+                && !(CampaignOf(one)?.Milestones.FirstOrDefault(drawn => drawn.Id == milestone)?.Reached ?? []).Any(
+                    step => EnteredOn(one, step.Split('.')[0]) is not null
+                )
+            );
     }
 
-    private Value SaidIn(RelatedCase one, string step, string path) => Behind(one, step) is not { } visit ? Value.Empty
-        : Value.At(visit.Data, path) is { IsEmpty: false } given ? given : visit.Found is { } found ? Value.At(found, path) : Value.Empty;
+    private Value SaidIn(RelatedCase one, string step, string path) =>
+        Behind(one, step) is not { } visit ? Value.Empty
+        : Value.At(visit.Data, path) is { IsEmpty: false } given ? given
+        : visit.Found is { } found ? Value.At(found, path)
+        : Value.Empty;
 
-    private Campaign? CampaignOf(RelatedCase one) => one is { Version: { } version, Step: { } step } ? facts.Drawings?.Invoke(version)?.Nodes.GetValueOrDefault(step)?.Campaign : null;
+    private Campaign? CampaignOf(RelatedCase one) =>
+        one is { Version: { } version, Step: { } step }
+            ? facts.Drawings?.Invoke(version)?.Nodes.GetValueOrDefault(step)?.Campaign
+            : null;
 
     private MilestoneDay DayOf(RelatedCase one, string milestone) =>
-        CampaignOf(one)?.Milestones.Select((drawn, at) => (drawn.Id, At: at)).FirstOrDefault(drawn => drawn.Id == milestone) is { Id: not null } found ? one.Milestones.ElementAtOrDefault(found.At) : default;
+        CampaignOf(one)
+            ?.Milestones.Select((drawn, at) => (drawn.Id, At: at))
+            .FirstOrDefault(drawn => drawn.Id == milestone)
+            is { Id: not null } found
+            ? one.Milestones.ElementAtOrDefault(found.At)
+            : default;
 }

@@ -11,7 +11,8 @@ public static class DailyOpening
     /// </summary>
     public static DateOnly? DayFor(Definition definition, Facts facts, Organisations.MemberRecord member, Instant now)
     {
-        if (definition.Start.Daily is not { } daily) return null;
+        if (definition.Start.Daily is not { } daily)
+            return null;
         var values = ValuesOf(definition, facts, member, now);
         return daily.Members.Holds(values) ? daily.On.Of(values).Day : null;
     }
@@ -27,7 +28,17 @@ public static class DailyOpening
     private static IValues ValuesOf(Definition definition, Facts facts, Organisations.MemberRecord member, Instant now)
     {
         var subject = new Subject(Subject.Member, member.Id, null, member.Name) { Facts = SubjectFacts.Of(member) };
-        var state = new CaseOpened(default, definition.Id, definition.VersionId, "", member.Cell, subject, definition.Class, now, []).Open();
+        var state = new CaseOpened(
+            default,
+            definition.Id,
+            definition.VersionId,
+            "",
+            member.Cell,
+            subject,
+            definition.Class,
+            now,
+            []
+        ).Open();
         return new Run(state, definition, facts, Actor.Clock, now).Values();
     }
 }

@@ -6,7 +6,15 @@ namespace Procedures.Running;
 
 /// <summary>A milestone of a running campaign has another day.</summary>
 /// <param name="Launch">what the campaign goes on with from now on</param>
-public sealed record MilestoneMoved(string Step, string Milestone, Text Label, DateOnly From, DateOnly To, string Reason, CampaignLaunched Launch) : CaseEvent
+public sealed record MilestoneMoved(
+    string Step,
+    string Milestone,
+    Text Label,
+    DateOnly From,
+    DateOnly To,
+    string Reason,
+    CampaignLaunched Launch
+) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) => @case with { Last = null };
 }

@@ -8,7 +8,8 @@ namespace Procedures.Running;
 /// <param name="Number">as the case has it</param>
 public sealed record CancelPaper(string Code, string Number, string Reason) : Command
 {
-    public override bool FitsIn(CaseState seen) => seen.Papers.Any(paper => paper.Code == Code && paper.Number == Number);
+    public override bool FitsIn(CaseState seen) =>
+        seen.Papers.Any(paper => paper.Code == Code && paper.Number == Number);
 }
 
 /// <summary>Whether an entry has changed nothing but its own case: a boolean.</summary>

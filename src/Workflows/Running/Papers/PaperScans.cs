@@ -9,9 +9,11 @@ namespace Procedures.Running;
 public readonly record struct PaperLine(string Code, string? Paper = null)
 {
     /// <summary>The step that made the paper.</summary>
-    [JsonIgnore] public string? Step => Paper?[..Math.Max(Paper.LastIndexOf('-'), 0)];
+    [JsonIgnore]
+    public string? Step => Paper?[..Math.Max(Paper.LastIndexOf('-'), 0)];
 
-    internal bool IsIn(CaseState seen) => Step is { } step ? seen.Written.ContainsKey(step) : seen.Dossier.ContainsKey(Code);
+    internal bool IsIn(CaseState seen) =>
+        Step is { } step ? seen.Written.ContainsKey(step) : seen.Dossier.ContainsKey(Code);
 }
 
 /// <summary>Photos or scans of a paper as it lies before somebody, signed and stamped, are put on its line. A case that is closed takes them too.</summary>

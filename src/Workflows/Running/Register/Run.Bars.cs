@@ -11,15 +11,29 @@ internal sealed partial class Run
     /// <summary>Whom a change may not touch now; null: nothing is in its way. A case of the circle's own kind knows what it does.</summary>
     private PersonId? BarredBy(RegisterEffect effect)
     {
-        if (State.Class.IsNeedToKnow()) return null;
+        if (State.Class.IsNeedToKnow())
+            return null;
         var person = effect.Of ?? (effect is TreeEffect or RecordEffect { Organisation: not null } ? null : Concerned);
         return effect switch
         {
             // nobody gets the letter with which he could leave
-            MovedToCell or MovedOut or Marked { Mark: "transfer-pending" or "temporary-elsewhere" } when person is { } moved && IsUnderReview(moved) => moved,
-            PostGiven given when person is { } named && (IsUnderReview(named) || MayHoldNoPost(named, given.From)) => named,
-            SeatsSet { Rows.IsDefault: false } seats => seats.Rows.Select(row => row.Member).Where(one => !HasSeat(one, seats)).Cast<PersonId?>().FirstOrDefault(one => MayHoldNoPost(one!.Value, seats.From)),
-            Recorded { Record: RecordKinds.Award or RecordKinds.Badge } honour when person is { } honoured && (IsUnderReview(honoured) || honour.Record == RecordKinds.Badge && MayHaveNoBadge(honoured, honour.From)) => honoured,
+            MovedToCell
+            or MovedOut
+            or Marked { Mark: "transfer-pending" or "temporary-elsewhere" }
+                when person is { } moved && IsUnderReview(moved) => moved,
+            PostGiven given when person is { } named && (IsUnderReview(named) || MayHoldNoPost(named, given.From)) =>
+                named,
+            SeatsSet { Rows.IsDefault: false } seats => seats
+                .Rows.Select(row => row.Member)
+                .Where(one => !HasSeat(one, seats))
+                .Cast<PersonId?>()
+                .FirstOrDefault(one => MayHoldNoPost(one!.Value, seats.From)),
+            Recorded { Record: RecordKinds.Award or RecordKinds.Badge } honour
+                when person is { } honoured
+                    && (
+                        IsUnderReview(honoured)
+                        || honour.Record == RecordKinds.Badge && MayHaveNoBadge(honoured, honour.From)
+                    ) => honoured,
             _ => null,
         };
     }
@@ -27,25 +41,39 @@ internal sealed partial class Run
     private bool IsUnderReview(PersonId person) => facts.IsUnderReview(new(person, State.Id));
 
     /// <summary>After a removal from a post nobody gets another one, or a seat, for a time.</summary>
-    internal bool MayHoldNoPost(PersonId person, DateOnly on) => on <= Sanctions.NoPostUntil(Records(RecordKinds.Sanction, person, null), Months);
+    internal bool MayHoldNoPost(PersonId person, DateOnly on) =>
+        on <= Sanctions.NoPostUntil(Records(RecordKinds.Sanction, person, null), Months);
 
-    private bool MayHaveNoBadge(PersonId person, DateOnly on) => on <= Sanctions.NoBadgeUntil(Records(RecordKinds.Sanction, person, null), Months);
+    private bool MayHaveNoBadge(PersonId person, DateOnly on) =>
+        on <= Sanctions.NoBadgeUntil(Records(RecordKinds.Sanction, person, null), Months);
 
     private int Months(string rule, DateOnly on) => facts.Rules.At(rule, on, facts.Province).Duration.Duration.Amount;
 
     private bool HasSeat(PersonId person, SeatsSet seats) =>
-        seats.Organisation is { } place && facts.Organisations.Body(place, seats.Body, seats.From.AddDays(-1)).Any(seat => seat.Person == person);
+        seats.Organisation is { } place
+        && facts.Organisations.Body(place, seats.Body, seats.From.AddDays(-1)).Any(seat => seat.Person == person);
 
     /// <summary>Somebody outside wanted to do what the case bars: who handles it is told, once a day however often it is tried.</summary>
     internal Decision HearOfAttempt()
     {
-        if (State.IsClosed || State.Deadlines.Values.Any(one => one.Reminder == AttemptBarred.Name)) return Accept(Nothing);
+        if (State.IsClosed || State.Deadlines.Values.Any(one => one.Reminder == AttemptBarred.Name))
+            return Accept(Nothing);
         Remember(Today.AddDays(1), AttemptBarred.Name, null);
         var handlers = State.WorkItems.Values.SelectMany(item => item.Assignees).DistinctBy(one => one.Person);
-        Emit(new NoticeSent(AttemptBarred.Name, [.. handlers.Select(one => new Recipient(one.Person, one.Name, "handler"))],
-            new($"Có thủ tục khác về {State.Subject.Name}", $"Something else is under way about {State.Subject.Name}"),
-            new("Có đơn vị đang làm thủ tục chuyển sinh hoạt, giao chức danh hoặc khen thưởng cho đồng chí này; thủ tục đó chưa thực hiện được và đơn vị được đề nghị trao đổi với đảng ủy cơ sở.",
-                "Somebody wants to transfer, appoint or honour this member; it was not done, and they were asked to speak with the grassroots committee.")));
+        Emit(
+            new NoticeSent(
+                AttemptBarred.Name,
+                [.. handlers.Select(one => new Recipient(one.Person, one.Name, "handler"))],
+                new(
+                    $"Có thủ tục khác về {State.Subject.Name}",
+                    $"Something else is under way about {State.Subject.Name}"
+                ),
+                new(
+                    "Có đơn vị đang làm thủ tục chuyển sinh hoạt, giao chức danh hoặc khen thưởng cho đồng chí này; thủ tục đó chưa thực hiện được và đơn vị được đề nghị trao đổi với đảng ủy cơ sở.",
+                    "Somebody wants to transfer, appoint or honour this member; it was not done, and they were asked to speak with the grassroots committee."
+                )
+            )
+        );
         return Accept(Nothing);
     }
 }

@@ -15,10 +15,17 @@ internal sealed partial class Run
     /// <param name="except">Who is concerned, if anybody is.</param>
     internal VoteBase CellBase(DateOnly on, PersonId? except)
     {
-        return VoteBase.OfCell(WhoCounts.By(Rule("vote.base.cell", on)), facts.Roll(State.Organisation, on), on, Attendance.Unknown, except);
+        return VoteBase.OfCell(
+            WhoCounts.By(Rule("vote.base.cell", on)),
+            facts.Roll(State.Organisation, on),
+            on,
+            Attendance.Unknown,
+            except
+        );
     }
 
-    internal VoteBase BaseOf(VotingBody body, DateOnly on) => body.IsCell ? CellBase(on) : VoteBase.OfCommittee(WhoCounts.Everybody, MembersOf(body, on), Concerned);
+    internal VoteBase BaseOf(VotingBody body, DateOnly on) =>
+        body.IsCell ? CellBase(on) : VoteBase.OfCommittee(WhoCounts.Everybody, MembersOf(body, on), Concerned);
 
     /// <param name="by">base of a threshold: a rule, or all members of the body</param>
     /// <param name="everybody">who is concerned counts too</param>
@@ -27,18 +34,48 @@ internal sealed partial class Run
         var (organisation, kind) = Seat(body, on);
         var who = by is WhoCounts.MembersOfBody or WhoCounts.Present ? WhoCounts.Everybody : WhoCounts.By(Rule(by, on));
         var concerned = everybody ? null : Concerned;
-        if (kind == VotingBody.CellMeeting) return VoteBase.OfCell(who, facts.Roll(organisation, on), on, Attendance.Unknown, concerned);
+        if (kind == VotingBody.CellMeeting)
+            return VoteBase.OfCell(who, facts.Roll(organisation, on), on, Attendance.Unknown, concerned);
         var members = MembersOf(body, on);
         // a seat rests while its holder is suspended, from the Party's activity or from the committee's alone
-        return VoteBase.OfCommittee(who, who.WithoutSuspended ? members.Select(one => one with { Suspended = facts.Member(one.Person, on) is { Suspended: true } or { CommitteeSuspended: true } }) : members, concerned);
+        return VoteBase.OfCommittee(
+            who,
+            who.WithoutSuspended
+                ? members.Select(one =>
+                    one with
+                    {
+                        Suspended = facts.Member(one.Person, on) is { Suspended: true } or { CommitteeSuspended: true },
+                    }
+                )
+                : members,
+            concerned
+        );
     }
 
     /// <summary>Whoever belongs to the body's meetings: of a cell those without a vote too.</summary>
     internal ImmutableArray<RollMember> MembersOf(VotingBody body, DateOnly on)
     {
         var (organisation, kind) = Seat(body, on);
-        return kind == VotingBody.CellMeeting ? facts.WhoMeets(organisation, on)
-            : [.. facts.Organisations.Body(organisation, kind, on).Select(one => new RollMember(one.Person, one.Name, MemberStates.Official, null, false, false, false, false) { HasMail = true })];
+        return kind == VotingBody.CellMeeting
+            ? facts.WhoMeets(organisation, on)
+            :
+            [
+                .. facts
+                    .Organisations.Body(organisation, kind, on)
+                    .Select(one => new RollMember(
+                        one.Person,
+                        one.Name,
+                        MemberStates.Official,
+                        null,
+                        false,
+                        false,
+                        false,
+                        false
+                    )
+                    {
+                        HasMail = true,
+                    }),
+            ];
     }
 
     internal Seat Seat(VotingBody body, DateOnly on)
@@ -49,13 +86,21 @@ internal sealed partial class Run
             return new(at, facts.Organisations.ActingBody(at, body.Kind, on));
         }
         var table = CompetenceOn(on);
-        return part == Places.Proposer ? new(table.Proposer ?? table.Decider, table.ProposerBody ?? table.DeciderBody) : new(table.Decider, table.DeciderBody);
+        return part == Places.Proposer
+            ? new(table.Proposer ?? table.Decider, table.ProposerBody ?? table.DeciderBody)
+            : new(table.Decider, table.DeciderBody);
     }
 
     internal RuleValue ThresholdOf(string rule, VotingBody body, DateOnly on)
     {
-        if (rule != VotingBody.OfCompetence) return Rule(rule, on);
+        if (rule != VotingBody.OfCompetence)
+            return Rule(rule, on);
         var (table, seat) = (CompetenceOn(on), Seat(body, on));
-        return Rule(table.RuleOf(seat.Organisation, seat.Body) ?? (body.CompetentAs == Places.Proposer ? table.ProposerRule : null) ?? table.DeciderRule, on);
+        return Rule(
+            table.RuleOf(seat.Organisation, seat.Body)
+                ?? (body.CompetentAs == Places.Proposer ? table.ProposerRule : null)
+                ?? table.DeciderRule,
+            on
+        );
     }
 }

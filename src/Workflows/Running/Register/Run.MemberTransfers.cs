@@ -7,8 +7,14 @@ namespace Procedures.Running;
 internal sealed partial class Run
 {
     /// <summary>The cell that counts the subject now, when the case lies in the one that counted him before; null: it stays where it is.</summary>
-    private OrganisationId? MovedAway() => State.Subject is { Kind: Subject.Member, Person: { } person, Facts.Cell: { } before } && before == State.Organisation
-        && facts.Member(person, Today) is { IsMember: true } record && record.Cell != before && facts.Organisations.Find(record.Cell) is not null ? record.Cell : null;
+    private OrganisationId? MovedAway() =>
+        State.Subject is { Kind: Subject.Member, Person: { } person, Facts.Cell: { } before }
+        && before == State.Organisation
+        && facts.Member(person, Today) is { IsMember: true } record
+        && record.Cell != before
+        && facts.Organisations.Find(record.Cell) is not null
+            ? record.Cell
+            : null;
 
     /// <summary>
     /// As if somebody had moved the case: by the drawn move, where that asks for nothing, else without it. False: what is drawn of moves is over by now (his cell has voted on him),
@@ -25,11 +31,26 @@ internal sealed partial class Run
             LookUpSubject();
             return false;
         }
-        if (interrupt is not null && AsksForNothing(interrupt, move)) Emit(new InterruptRaised(interrupt.Id, interrupt.Name, reason, Today, interrupt.GoTo, interrupt.Document, DataOf(move), now, default));
-        else interrupt = null;
+        if (interrupt is not null && AsksForNothing(interrupt, move))
+            Emit(
+                new InterruptRaised(
+                    interrupt.Id,
+                    interrupt.Name,
+                    reason,
+                    Today,
+                    interrupt.GoTo,
+                    interrupt.Document,
+                    DataOf(move),
+                    now,
+                    default
+                )
+            );
+        else
+            interrupt = null;
         LookUpSubject();
         Relocate(cell, reason, Today);
-        if (interrupt?.GoTo is not { } target) return true;
+        if (interrupt?.GoTo is not { } target)
+            return true;
         StartAgainAt(interrupt, target);
         Settle();
         return true;
@@ -37,7 +58,8 @@ internal sealed partial class Run
 
     private void LookUpSubject()
     {
-        if (facts.Member(State.Subject.Person!.Value, Today) is { } record) Emit(new SubjectLookedUp(record.Name, SubjectFacts.Of(record)));
+        if (facts.Member(State.Subject.Person!.Value, Today) is { } record)
+            Emit(new SubjectLookedUp(record.Name, SubjectFacts.Of(record)));
     }
 
     private bool AsksForNothing(Interrupt interrupt, MoveCase move)

@@ -15,12 +15,24 @@ internal sealed partial class Run
 {
     /// <summary>As this very step leaves them.</summary>
     internal ImmutableArray<RegisterRecord> Records(string kind, PersonId? person, OrganisationId? organisation) =>
-    [
-        .. facts.Records(kind, person, organisation).Where(row => noted.All(one => one.Replaced != row.Id)),
-        .. noted.Where(one => one.Person == person && one.Organisation == organisation && one.Record.Kind == kind && one.Record.Counts).Select(one => one.Record),
-    ];
+        [
+            .. facts.Records(kind, person, organisation).Where(row => noted.All(one => one.Replaced != row.Id)),
+            .. noted
+                .Where(one =>
+                    one.Person == person
+                    && one.Organisation == organisation
+                    && one.Record.Kind == kind
+                    && one.Record.Counts
+                )
+                .Select(one => one.Record),
+        ];
 
-    private readonly List<(PersonId? Person, OrganisationId? Organisation, long? Replaced, RegisterRecord Record)> noted = [];
+    private readonly List<(
+        PersonId? Person,
+        OrganisationId? Organisation,
+        long? Replaced,
+        RegisterRecord Record
+    )> noted = [];
 
     /// <summary><c>records.kind</c>: the rows; <c>records.kind.value</c>: of the latest.</summary>
     /// <param name="member">of whom, when not of the subject</param>
@@ -28,18 +40,35 @@ internal sealed partial class Run
     {
         var (kind, value) = rest.Split('.', 2) is [var head, var tail] ? (head, tail) : (rest, null);
         var rows = member is null ? OfSubject(kind) : Records(kind, member, null);
-        return value is null ? Value.Of([.. rows.Select(Row)]) : rows.IsEmpty ? Value.Empty : Value.At(Row(rows[^1]).Json, value);
+        return value is null ? Value.Of([.. rows.Select(Row)])
+            : rows.IsEmpty ? Value.Empty
+            : Value.At(Row(rows[^1]).Json, value);
     }
 
     /// <summary>What is noted of whom, or what, the case is about.</summary>
-    internal ImmutableArray<RegisterRecord> OfSubject(string kind) => Records(kind, State.Subject.Person, State.Subject.Person is null ? State.Subject.Organisation ?? State.Organisation : null);
+    internal ImmutableArray<RegisterRecord> OfSubject(string kind) =>
+        Records(
+            kind,
+            State.Subject.Person,
+            State.Subject.Person is null ? State.Subject.Organisation ?? State.Organisation : null
+        );
 
     /// <summary>On whose committees somebody sits, from below: rows organisation.</summary>
-    internal Value CommitteesOf(PersonId person, DateOnly on) => Value.Of(
-    [
-        .. facts.Organisations.AllSeats.Where(seat => seat.Person == person && seat.Covers(on) && seat.Body is Bodies.CellCommittee or Bodies.FullCommittee or Bodies.StandingCommittee).Select(seat => seat.Organisation).Distinct()
-            .OrderByDescending(at => facts.Organisations.AncestorsAt(at, on).Count).Select(at => (Value)new ObjectValue(JsonSerializer.SerializeToElement(new { organisation = at.Value }))),
-    ]);
+    internal Value CommitteesOf(PersonId person, DateOnly on) =>
+        Value.Of([
+            .. facts
+                .Organisations.AllSeats.Where(seat =>
+                    seat.Person == person
+                    && seat.Covers(on)
+                    && seat.Body is Bodies.CellCommittee or Bodies.FullCommittee or Bodies.StandingCommittee
+                )
+                .Select(seat => seat.Organisation)
+                .Distinct()
+                .OrderByDescending(at => facts.Organisations.AncestorsAt(at, on).Count)
+                .Select(at =>
+                    (Value)new ObjectValue(JsonSerializer.SerializeToElement(new { organisation = at.Value }))
+                ),
+        ]);
 
     /// <summary>A record as a row of conditions: its values, and the days from and to which it counts.</summary>
     private static ObjectValue Row(RegisterRecord record) => RowsOfRecords.GetValue(record, NewRow);
@@ -52,20 +81,25 @@ internal sealed partial class Run
         var row = JsonNode.Parse(record.Data.GetRawText())!.AsObject();
         row["id"] ??= record.Id;
         row["from"] ??= record.From.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-        if (record.To is { } to) row["to"] ??= to.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-        if (record.State is { } state) row["state"] ??= state;
+        if (record.To is { } to)
+            row["to"] ??= to.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        if (record.State is { } state)
+            row["state"] ??= state;
         return new ObjectValue(JsonSerializer.SerializeToElement(row));
     }
 
     /// <summary>What the cases of a procedure have come to in the case's organisation and below it.</summary>
     internal CaseTally? Tally(string procedure, DateOnly since) =>
-        facts.Organisations.Find(State.Organisation) is null ? null : facts.Tally(new(procedure, facts.Organisations.PathAt(State.Organisation, Today), since));
+        facts.Organisations.Find(State.Organisation) is null
+            ? null
+            : facts.Tally(new(procedure, facts.Organisations.PathAt(State.Organisation, Today), since));
 
     /// <param name="other">another one than the case's</param>
     internal Value OfOrganisation(string name, DateOnly on, OrganisationId? other = null)
     {
         var (directory, id) = (facts.Organisations, other ?? State.Organisation);
-        if (directory.Find(id) is not { } organisation) return Value.Empty;
+        if (directory.Find(id) is not { } organisation)
+            return Value.Empty;
         return name switch
         {
             "type" => Value.Of(directory.TypeAt(id, on)),
@@ -78,64 +112,124 @@ internal sealed partial class Run
             "hasCommittee" => Value.Of(!Committee(id, on).IsEmpty),
             "overdue" => Value.Of(facts.Overdue(new(directory.PathAt(id, Today), Today))),
             "disciplined" => Value.Of(IsDisciplined(id, on)),
-            "vacantSeats" => SeatsOf(id) is { } seats ? Value.Of(Math.Max(0, seats - Committee(id, on).Length)) : Value.Empty,
-            "meetingDay" => Latest(id, RecordKinds.Profile, name) is { IsEmpty: false } own ? own : Value.Of(Rule("meeting.day", on).Count),
+            "vacantSeats" => SeatsOf(id) is { } seats
+                ? Value.Of(Math.Max(0, seats - Committee(id, on).Length))
+                : Value.Empty,
+            "meetingDay" => Latest(id, RecordKinds.Profile, name) is { IsEmpty: false } own
+                ? own
+                : Value.Of(Rule("meeting.day", on).Count),
             // rows with who heads each, or names alone
-            "villages" => Latest(id, RecordKinds.Profile, "villages.name") is { IsEmpty: false } names ? names : Latest(id, RecordKinds.Profile, name),
-            _ when name.StartsWith(SystemPaths.Posts, StringComparison.Ordinal) => directory.PostAt(id, name[SystemPaths.Posts.Length..], on).FirstOrDefault() is { } post ? Value.Of(post.Person.Value) : Value.Empty,
-            _ => RecordKinds.All.FirstOrDefault(kind => kind.OfOrganisations && kind.Values.Any(value => value.Id == name)) is { } kind ? Latest(id, kind.Id, name) : Value.Empty,
+            "villages" => Latest(id, RecordKinds.Profile, "villages.name") is { IsEmpty: false } names
+                ? names
+                : Latest(id, RecordKinds.Profile, name),
+            _ when name.StartsWith(SystemPaths.Posts, StringComparison.Ordinal) => directory
+                .PostAt(id, name[SystemPaths.Posts.Length..], on)
+                .FirstOrDefault()
+                is { } post
+                ? Value.Of(post.Person.Value)
+                : Value.Empty,
+            _ => RecordKinds.All.FirstOrDefault(kind =>
+                kind.OfOrganisations && kind.Values.Any(value => value.Id == name)
+            )
+                is { } kind
+                ? Latest(id, kind.Id, name)
+                : Value.Empty,
         };
     }
 
-    private Value Latest(OrganisationId organisation, string kind, string value) => Records(kind, null, organisation) is [.., var latest] ? Value.At(latest.Data, value) : Value.Empty;
+    private Value Latest(OrganisationId organisation, string kind, string value) =>
+        Records(kind, null, organisation) is [.., var latest] ? Value.At(latest.Data, value) : Value.Empty;
 
     /// <summary>How many seats its congress has decided; null when nobody has said it.</summary>
-    private int? SeatsOf(OrganisationId organisation) => Latest(organisation, RecordKinds.Congress, "seats").Number is { } seats ? (int)seats : null;
+    private int? SeatsOf(OrganisationId organisation) =>
+        Latest(organisation, RecordKinds.Congress, "seats").Number is { } seats ? (int)seats : null;
 
-    private ImmutableArray<BodyMember> Committee(OrganisationId organisation, DateOnly on) => facts.Organisations.Committee(organisation, on);
+    private ImmutableArray<BodyMember> Committee(OrganisationId organisation, DateOnly on) =>
+        facts.Organisations.Committee(organisation, on);
 
     /// <summary>The cell that counted the subject before the one he is in on the day; of a case of a period, where he was when it began. Null for who has been there all the time.</summary>
-    internal OrganisationId? FormerCell(DateOnly on) => State.Subject.Person is not { } person ? null
+    internal OrganisationId? FormerCell(DateOnly on) =>
+        State.Subject.Person is not { } person ? null
         : State.Occasion?.Period is not { } period ? facts.FormerCell(person, on)
-        : facts.Member(person, period.Start) is { IsMember: true } then && then.Cell != State.Organisation ? then.Cell : null;
+        : facts.Member(person, period.Start) is { IsMember: true } then && then.Cell != State.Organisation ? then.Cell
+        : null;
 
     /// <summary>Whether somebody sits on the committee of the case's organisation.</summary>
-    internal bool IsInCommittee(PersonId person, DateOnly on) => Committee(State.Organisation, on).Any(seat => seat.Person == person);
+    internal bool IsInCommittee(PersonId person, DateOnly on) =>
+        Committee(State.Organisation, on).Any(seat => seat.Person == person);
 
     /// <summary>Whether one of its leaders, or an organisation below it, was disciplined in the case's period; without one, in the year of the day.</summary>
     private bool IsDisciplined(OrganisationId organisation, DateOnly on)
     {
-        var (first, last) = State.Occasion?.Period is { } period ? (period.Start, period.End) : (new DateOnly(on.Year, 1, 1), new DateOnly(on.Year, 12, 31));
+        var (first, last) = State.Occasion?.Period is { } period
+            ? (period.Start, period.End)
+            : (new DateOnly(on.Year, 1, 1), new DateOnly(on.Year, 12, 31));
         var directory = facts.Organisations;
-        string[] heads = [Roles.CellSecretary, Roles.CellDeputy, Roles.CommitteeSecretary, Roles.StandingDeputySecretary];
-        return Committee(organisation, on).Select(seat => seat.Person).Concat(heads.SelectMany(role => directory.PostAt(organisation, role, on)).Select(post => post.Person)).Distinct().Any(person => HasSanction(person, null))
+        string[] heads =
+        [
+            Roles.CellSecretary,
+            Roles.CellDeputy,
+            Roles.CommitteeSecretary,
+            Roles.StandingDeputySecretary,
+        ];
+        return Committee(organisation, on)
+                .Select(seat => seat.Person)
+                .Concat(heads.SelectMany(role => directory.PostAt(organisation, role, on)).Select(post => post.Person))
+                .Distinct()
+                .Any(person => HasSanction(person, null))
             || directory.WithinAt(organisation, on).Any(below => below != organisation && HasSanction(null, below));
 
-        bool HasSanction(PersonId? person, OrganisationId? at) => Records(RecordKinds.Sanction, person, at).Any(row => first <= row.From && row.From <= last);
+        bool HasSanction(PersonId? person, OrganisationId? at) =>
+            Records(RecordKinds.Sanction, person, at).Any(row => first <= row.From && row.From <= last);
     }
 
     /// <summary>Whom the cells of these organisations and below count, as this very step leaves them; cell by cell, by name.</summary>
     internal IEnumerable<MemberRecord> MembersIn(ImmutableArray<OrganisationId> organisations, DateOnly on)
     {
         var directory = facts.Organisations;
-        ImmutableArray<OrganisationId> cells = [.. organisations.Where(one => directory.Find(one) is not null).SelectMany(one => directory.WithinAt(one, on)).Distinct().Where(one => OrganisationTypes.IsCell(directory.TypeAt(one, on)))];
-        return facts.In(cells, on).Select(record => changed.GetValueOrDefault(record.Id) ?? record).Where(record => record.IsMember && cells.Contains(record.Cell)).OrderBy(record => cells.IndexOf(record.Cell)).ThenBy(record => NameOrder.Of(record.Name), StringComparer.Ordinal);
+        ImmutableArray<OrganisationId> cells =
+        [
+            .. organisations
+                .Where(one => directory.Find(one) is not null)
+                .SelectMany(one => directory.WithinAt(one, on))
+                .Distinct()
+                .Where(one => OrganisationTypes.IsCell(directory.TypeAt(one, on))),
+        ];
+        return facts
+            .In(cells, on)
+            .Select(record => changed.GetValueOrDefault(record.Id) ?? record)
+            .Where(record => record.IsMember && cells.Contains(record.Cell))
+            .OrderBy(record => cells.IndexOf(record.Cell))
+            .ThenBy(record => NameOrder.Of(record.Name), StringComparer.Ordinal);
     }
 
     /// <summary>The members of a cell; of a committee those of all cells below.</summary>
     private ImmutableArray<Votes.RollMember> MembersOf(OrganisationId organisation, DateOnly on) =>
-        [.. facts.Organisations.WithinAt(organisation, on).Where(one => OrganisationTypes.IsCell(facts.Organisations.TypeAt(one, on))).SelectMany(cell => facts.Roll(cell, on))];
+        [
+            .. facts
+                .Organisations.WithinAt(organisation, on)
+                .Where(one => OrganisationTypes.IsCell(facts.Organisations.TypeAt(one, on)))
+                .SelectMany(cell => facts.Roll(cell, on)),
+        ];
 
     /// <summary>The rows of an earlier case for which cases were opened that are not done.</summary>
     private Value Left(CaseState before, SubCases step, string? column)
     {
         var (left, missing) = (ImmutableArray.CreateBuilder<Value>(), new List<FactKey>());
         foreach (var (index, opens) in step.Opened.Opens.Index())
-            if (opens.For is RowsAt { Path: var path } && path.Split('.', 2) is [var at, var rows] && before.Visits.GetValueOrDefault(at) is { } listed)
+            if (
+                opens.For is RowsAt { Path: var path }
+                && path.Split('.', 2) is [var at, var rows]
+                && before.Visits.GetValueOrDefault(at) is { } listed
+            )
                 foreach (var (number, row) in Value.At(listed.Data, rows).Items.OfType<ObjectValue>().Index())
                     try
                     {
-                        if (facts.InScope(before.Id, step.Id, new ScopeKey(index, number + 1).Row) is { IsMeant: true, State: not "done" }) left.Add(column is null ? row : Value.At(row.Json, column));
+                        if (
+                            facts.InScope(before.Id, step.Id, new ScopeKey(index, number + 1).Row) is
+                            { IsMeant: true, State: not "done" }
+                        )
+                            left.Add(column is null ? row : Value.At(row.Json, column));
                     }
                     // all of them are asked about at once
                     catch (FactMissing one)
@@ -148,18 +242,33 @@ internal sealed partial class Run
     /// <summary>What was entered in the subject's last case of this procedure. What a step of a circle said stays with its case.</summary>
     internal Value Previous(string rest)
     {
-        if (rest.Split('.', 2) is not [var step, var field] || definition.Nodes.GetValueOrDefault(step) is HumanStep { Class: { } own } && own.IsNeedToKnow()
-            || Earlier().Select(one => facts.OtherCase(one.Id)).FirstOrDefault(Tells) is not { } before) return Value.Empty;
-        if (field.Split('.', 2) is [SubCases.Left, .. var column] && definition.Nodes.GetValueOrDefault(step) is SubCases opened) return before.Class > State.Class ? Value.Empty : Left(before, opened, column.FirstOrDefault());
-        if (before.Visits.GetValueOrDefault(step) is not { } visit || before.Class > State.Class) return Value.Empty;
+        if (
+            rest.Split('.', 2) is not [var step, var field]
+            || definition.Nodes.GetValueOrDefault(step) is HumanStep { Class: { } own } && own.IsNeedToKnow()
+            || Earlier().Select(one => facts.OtherCase(one.Id)).FirstOrDefault(Tells) is not { } before
+        )
+            return Value.Empty;
+        if (
+            field.Split('.', 2) is [SubCases.Left, .. var column]
+            && definition.Nodes.GetValueOrDefault(step) is SubCases opened
+        )
+            return before.Class > State.Class ? Value.Empty : Left(before, opened, column.FirstOrDefault());
+        if (before.Visits.GetValueOrDefault(step) is not { } visit || before.Class > State.Class)
+            return Value.Empty;
         return field switch
         {
             "outcome" => Value.Of(visit.Outcome),
             "eventDate" => Value.Of(visit.EventDate),
-            _ => Value.At(visit.Data, field) is { IsEmpty: false } typed ? typed : visit.Found is { } found ? Value.At(found, field) : Value.Empty,
+            _ => Value.At(visit.Data, field) is { IsEmpty: false } typed ? typed
+            : visit.Found is { } found ? Value.At(found, field)
+            : Value.Empty,
         };
 
         // one that has not come to the step yet says nothing of it
-        bool Tells(CaseState one) => one.IsClosed || one.Visits.ContainsKey(step) || definition.Nodes.GetValueOrDefault(step) is SubCases && one.WorkItems.Values.Any(item => item.Step == step);
+        bool Tells(CaseState one) =>
+            one.IsClosed
+            || one.Visits.ContainsKey(step)
+            || definition.Nodes.GetValueOrDefault(step) is SubCases
+                && one.WorkItems.Values.Any(item => item.Step == step);
     }
 }

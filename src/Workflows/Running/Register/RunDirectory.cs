@@ -13,67 +13,135 @@ internal sealed class RunDirectory(Run run) : IFormDirectory
     private readonly Dictionary<string, ImmutableArray<FieldOption>> listed = [];
 
     public bool IsMember(PersonId id) => run.Facts.IsOnRoll(id) || run.Facts.Member(id, run.Today) is not null;
+
     public bool IsOrganisation(OrganisationId id) => run.Facts.Organisations.Find(id) is not null;
+
     public bool IsFile(string id) => run.Facts.FileExists(id);
 
-    public ImmutableArray<FieldOption> Options(string optionsFrom) => listed.TryGetValue(optionsFrom, out var options) ? options : listed[optionsFrom] = List(optionsFrom);
+    public ImmutableArray<FieldOption> Options(string optionsFrom) =>
+        listed.TryGetValue(optionsFrom, out var options) ? options : listed[optionsFrom] = List(optionsFrom);
 
-    private ImmutableArray<FieldOption> List(string optionsFrom) => optionsFrom switch
-    {
-        "cell-officials" => Members(Roll().Where(one => one.State == MemberStates.Official)),
-        "cell-candidates" => Members(Roll().Where(one => one is { State: MemberStates.Official, VotingFrom: not null, Suspended: false })),
-        "cell-members" => Members(Roll()),
-        // a committee has no roll of its own
-        "members" => Members(Roll()) is { IsEmpty: false } roll ? roll : Sitting(run.Facts.Organisations.Committee(run.State.Organisation, run.Today)),
-        "committee-members" => CommitteeMembers(),
-        "meeting-officials" => WhoMeets(one => one.State == MemberStates.Official),
-        "meeting-members" => WhoMeets(_ => true),
-        "dossier-codes" => [.. run.Definition.Dossier.Where(line => !line.Class.IsNeedToKnow()).Select(line => new FieldOption(line.Code, new Text($"{line.Code} – {line.Name.Vi}", $"{line.Code} – {line.Name.En}")))],
-        "organisations" => Organisations(Near()),
-        FormReader.Cells => Organisations(run.Facts.Organisations.WithinAt(run.State.Organisation, run.Today).Where(id => OrganisationTypes.IsCell(run.Facts.Organisations.TypeAt(id, run.Today)))),
-        FormReader.Alike => [.. run.Alike(null).Select(other => new FieldOption(other.Number, new Text($"{other.Number} – {other.Name} ({run.Facts.Organisations.NameOf(other.Organisation)})", $"{other.Number} – {other.Name} ({run.Facts.Organisations.NameOf(other.Organisation, true)})")))],
-        _ when optionsFrom.StartsWith(FormReader.Records, StringComparison.Ordinal) => Noted(optionsFrom[FormReader.Records.Length..]),
-        _ => RuleChoices.RuleOf(optionsFrom) is { } rule ? RuleChoices.Of(run.Rule(rule, run.Today)) : [],
-    };
+    private ImmutableArray<FieldOption> List(string optionsFrom) =>
+        optionsFrom switch
+        {
+            "cell-officials" => Members(Roll().Where(one => one.State == MemberStates.Official)),
+            "cell-candidates" => Members(
+                Roll().Where(one => one is { State: MemberStates.Official, VotingFrom: not null, Suspended: false })
+            ),
+            "cell-members" => Members(Roll()),
+            // a committee has no roll of its own
+            "members" => Members(Roll()) is { IsEmpty: false } roll
+                ? roll
+                : Sitting(run.Facts.Organisations.Committee(run.State.Organisation, run.Today)),
+            "committee-members" => CommitteeMembers(),
+            "meeting-officials" => WhoMeets(one => one.State == MemberStates.Official),
+            "meeting-members" => WhoMeets(_ => true),
+            "dossier-codes" =>
+            [
+                .. run
+                    .Definition.Dossier.Where(line => !line.Class.IsNeedToKnow())
+                    .Select(line => new FieldOption(
+                        line.Code,
+                        new Text($"{line.Code} – {line.Name.Vi}", $"{line.Code} – {line.Name.En}")
+                    )),
+            ],
+            "organisations" => Organisations(Near()),
+            FormReader.Cells => Organisations(
+                run.Facts.Organisations.WithinAt(run.State.Organisation, run.Today)
+                    .Where(id => OrganisationTypes.IsCell(run.Facts.Organisations.TypeAt(id, run.Today)))
+            ),
+            FormReader.Alike =>
+            [
+                .. run.Alike(null)
+                    .Select(other => new FieldOption(
+                        other.Number,
+                        new Text(
+                            $"{other.Number} – {other.Name} ({run.Facts.Organisations.NameOf(other.Organisation)})",
+                            $"{other.Number} – {other.Name} ({run.Facts.Organisations.NameOf(other.Organisation, true)})"
+                        )
+                    )),
+            ],
+            _ when optionsFrom.StartsWith(FormReader.Records, StringComparison.Ordinal) => Noted(
+                optionsFrom[FormReader.Records.Length..]
+            ),
+            _ => RuleChoices.RuleOf(optionsFrom) is { } rule ? RuleChoices.Of(run.Rule(rule, run.Today)) : [],
+        };
 
     /// <summary>What the register notes of whom the case is about, each by the number of its row: a sanction to appeal against.</summary>
-    private ImmutableArray<FieldOption> Noted(string kind) => RecordKinds.Find(kind) is not { } known ? [] : [.. run.OfSubject(kind).Select(row => new FieldOption($"{row.Id}", WordsOf(known, row)))];
+    private ImmutableArray<FieldOption> Noted(string kind) =>
+        RecordKinds.Find(kind) is not { } known
+            ? []
+            : [.. run.OfSubject(kind).Select(row => new FieldOption($"{row.Id}", WordsOf(known, row)))];
 
     private static Text WordsOf(RecordKind kind, RegisterRecord row)
     {
         var grade = Sanctions.GradeOf(row);
-        var name = kind.Id == RecordKinds.Sanction ? Sanctions.NameOf(grade) : grade.Length > 0 ? new Text(grade) : kind.Name;
+        var name =
+            kind.Id == RecordKinds.Sanction ? Sanctions.NameOf(grade)
+            : grade.Length > 0 ? new Text(grade)
+            : kind.Name;
         var number = Value.At(row.Data, "decisionNo").Print();
-        return new($"{name.Vi}{(number.Length > 0 ? $", {number}" : "")}, từ ngày {row.From:dd/MM/yyyy}", $"{name.En}{(number.Length > 0 ? $", {number}" : "")}, from {row.From:dd/MM/yyyy}");
+        return new(
+            $"{name.Vi}{(number.Length > 0 ? $", {number}" : "")}, từ ngày {row.From:dd/MM/yyyy}",
+            $"{name.En}{(number.Length > 0 ? $", {number}" : "")}, from {row.From:dd/MM/yyyy}"
+        );
     }
 
     // While a move is looked at, the cell is the one it goes to: it appoints the new helper.
     private ImmutableArray<RollMember> Roll() => run.Facts.Roll(run.MovesTo ?? run.State.Organisation, run.Today);
 
     private ImmutableArray<FieldOption> Members(IEnumerable<RollMember> members) =>
-        [.. members.Where(one => one.Person != run.Concerned).Select(one => new FieldOption(one.Person.ToString(), new Text(one.Name)))];
+        [
+            .. members
+                .Where(one => one.Person != run.Concerned)
+                .Select(one => new FieldOption(one.Person.ToString(), new Text(one.Name))),
+        ];
 
     /// <summary>Whoever belongs to the bodies that act now, the person concerned too: of a list he stands on he sees to the other rows.</summary>
     private ImmutableArray<FieldOption> WhoMeets(Func<RollMember, bool> may) =>
-    [
-        .. run.State.WorkItems.Values.Select(item => run.SeatOf(run.Definition.Step(item.Step))).OfType<Seat>().Distinct()
-            .SelectMany(seat => seat.Body == Bodies.CellMeeting ? run.Facts.Roll(seat.Organisation, run.Today).Where(may).Select(one => (one.Person, one.Name)) : run.Facts.Organisations.Body(seat.Organisation, seat.Body, run.Today).Select(one => (one.Person, one.Name)))
-            .DistinctBy(one => one.Person).Select(one => new FieldOption(one.Person.ToString(), new Text(one.Name))),
-    ];
+        [
+            .. run
+                .State.WorkItems.Values.Select(item => run.SeatOf(run.Definition.Step(item.Step)))
+                .OfType<Seat>()
+                .Distinct()
+                .SelectMany(seat =>
+                    seat.Body == Bodies.CellMeeting
+                        ? run.Facts.Roll(seat.Organisation, run.Today).Where(may).Select(one => (one.Person, one.Name))
+                        : run
+                            .Facts.Organisations.Body(seat.Organisation, seat.Body, run.Today)
+                            .Select(one => (one.Person, one.Name))
+                )
+                .DistinctBy(one => one.Person)
+                .Select(one => new FieldOption(one.Person.ToString(), new Text(one.Name))),
+        ];
 
     /// <summary>The case's own cell, and what stands around it.</summary>
     private IEnumerable<OrganisationId> Near() =>
         [run.State.Organisation, .. run.Facts.Organisations.AncestorsAt(run.State.Organisation, run.Today)];
 
     private ImmutableArray<FieldOption> Organisations(IEnumerable<OrganisationId> ids) =>
-        [.. ids.Select(id => new FieldOption(id.ToString(), new Text(run.Facts.Organisations.NameOf(id), run.Facts.Organisations.NameOf(id, true))))];
+        [
+            .. ids.Select(id => new FieldOption(
+                id.ToString(),
+                new Text(run.Facts.Organisations.NameOf(id), run.Facts.Organisations.NameOf(id, true))
+            )),
+        ];
 
     private ImmutableArray<FieldOption> CommitteeMembers()
     {
-        var seats = run.State.WorkItems.Values.Select(item => run.SeatOf(run.Definition.Step(item.Step))).OfType<Seat>().Where(seat => seat.Body != Bodies.CellMeeting).Distinct();
+        var seats = run
+            .State.WorkItems.Values.Select(item => run.SeatOf(run.Definition.Step(item.Step)))
+            .OfType<Seat>()
+            .Where(seat => seat.Body != Bodies.CellMeeting)
+            .Distinct();
         return Sitting(seats.SelectMany(seat => run.Facts.Organisations.Body(seat.Organisation, seat.Body, run.Today)));
     }
 
     private ImmutableArray<FieldOption> Sitting(IEnumerable<BodyMember> members) =>
-        [.. members.DistinctBy(one => one.Person).Where(one => one.Person != run.Concerned).Select(one => new FieldOption(one.Person.ToString(), new Text(one.Name)))];
+        [
+            .. members
+                .DistinctBy(one => one.Person)
+                .Where(one => one.Person != run.Concerned)
+                .Select(one => new FieldOption(one.Person.ToString(), new Text(one.Name))),
+        ];
 }

@@ -10,24 +10,41 @@ namespace Procedures.Running;
 /// <param name="Organisation">where he does what he has to do with it</param>
 /// <param name="As">what that is: <see cref="Handles"/>, <see cref="Named"/>, <see cref="Asked"/>, <see cref="Inspects"/>; or <see cref="Involved"/>, and he learns nothing</param>
 /// <param name="Step">for which he knows it; null: for the whole of the case</param>
-public sealed record Knower(int Id, PersonId? Person, string Name, string Role, OrganisationId Organisation, string As, string? Step, Instant Since)
+public sealed record Knower(
+    int Id,
+    PersonId? Person,
+    string Name,
+    string Role,
+    OrganisationId Organisation,
+    string As,
+    string? Step,
+    Instant Since
+)
 {
-    public const string Handles = "handles", Named = "named", Asked = "asked", Inspects = "inspects", Involved = "involved";
+    public const string Handles = "handles",
+        Named = "named",
+        Asked = "asked",
+        Inspects = "inspects",
+        Involved = "involved";
 
     /// <summary>From then on he knows it no more; null: as long as the work is his.</summary>
     public Instant? Until { get; init; }
+
     /// <summary>The reason he gave; null: the work is reason enough.</summary>
     public string? Why { get; init; }
+
     /// <summary>Whose act brought him in.</summary>
     public string By { get; init; } = "";
 
     public bool KnowsAt(Instant at) => As != Involved && Since <= at && (Until is not { } end || end > at);
 
     /// <summary>Whether a post heads the body for which he knows it.</summary>
-    public bool IsHeadedBy(string role, OrganisationId at, Roles roles) => As is not (Asked or Involved) && at == Organisation && roles.Heads(role, Role);
+    public bool IsHeadedBy(string role, OrganisationId at, Roles roles) =>
+        As is not (Asked or Involved) && at == Organisation && roles.Heads(role, Role);
 
     /// <summary>The same person with the same work.</summary>
-    internal bool IsSameAs(Knower other) => (Person, Role, Organisation, As, Step) == (other.Person, other.Role, other.Organisation, other.As, other.Step);
+    internal bool IsSameAs(Knower other) =>
+        (Person, Role, Organisation, As, Step) == (other.Person, other.Role, other.Organisation, other.As, other.Step);
 }
 
 /// <summary>Others may know the case now.</summary>
@@ -35,12 +52,19 @@ public sealed record Knower(int Id, PersonId? Person, string Name, string Role, 
 /// <param name="Out">rows that have ended</param>
 public sealed record CircleChanged(ImmutableArray<Knower> In, ImmutableArray<int> Out) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with
-    {
-        Circle = (@case.Circle ?? NoCircle).RemoveRange(Out).SetItems(In.Select(row => KeyValuePair.Create(row.Id, row))), LastId = In.Select(row => row.Id).Append(@case.LastId).Max(),
-    };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            Circle = (@case.Circle ?? NoCircle)
+                .RemoveRange(Out)
+                .SetItems(In.Select(row => KeyValuePair.Create(row.Id, row))),
+            LastId = In.Select(row => row.Id).Append(@case.LastId).Max(),
+        };
 
-    public static readonly ImmutableSortedDictionary<int, Knower> NoCircle = ImmutableSortedDictionary<int, Knower>.Empty;
+    public static readonly ImmutableSortedDictionary<int, Knower> NoCircle = ImmutableSortedDictionary<
+        int,
+        Knower
+    >.Empty;
 }
 
 /// <summary>The case is less secret from now on: whoever sees its organisation's cases sees it, with all that was typed.</summary>

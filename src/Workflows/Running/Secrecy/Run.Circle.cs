@@ -15,13 +15,19 @@ internal sealed partial class Run
 
     private void KeepCircle()
     {
-        if (State.Circle is null) return;
+        if (State.Circle is null)
+            return;
         TakeFromInvolved();
         var then = State.Circle.Values.ToImmutableArray();
         var rows = State.IsClosed ? OnceClosed(then) : WhileOpen(then);
-        ImmutableArray<Knower> changed = [.. rows.Where(row => !then.Contains(row)).Select(row => row.Id == 0 ? row with { Id = NextId(), By = by.Name } : row)];
+        ImmutableArray<Knower> changed =
+        [
+            .. rows.Where(row => !then.Contains(row))
+                .Select(row => row.Id == 0 ? row with { Id = NextId(), By = by.Name } : row),
+        ];
         ImmutableArray<int> gone = [.. then.Where(row => rows.All(one => one.Id != row.Id)).Select(row => row.Id)];
-        if (!changed.IsEmpty || !gone.IsEmpty) Emit(new CircleChanged(changed, gone));
+        if (!changed.IsEmpty || !gone.IsEmpty)
+            Emit(new CircleChanged(changed, gone));
     }
 
     /// <summary>Who has to do with the open work, who was let in for a time, and who has just acted. New rows have no id yet.</summary>
@@ -32,34 +38,94 @@ internal sealed partial class Run
         // a case that waits for a day, or for who gets it going again, stays with those who had it last
         var needed = State.WorkItems.IsEmpty ? then.Where(row => row is { Until: null, Person: not null }) : Needed();
         foreach (var row in needed.Where(row => !never.Contains(row.Person!.Value)).Concat(never.Select(KeptOut)))
-            if (!rows.Any(row.IsSameAs)) rows.Add(then.FirstOrDefault(row.IsSameAs) is { } same ? same with { Until = null } : row);
-        rows.AddRange(then.Where(row => row is { Until: not null, Person: { } person } && row.KnowsAt(now) && !never.Contains(person) && rows.All(one => one.Id != row.Id)));
+            if (!rows.Any(row.IsSameAs))
+                rows.Add(then.FirstOrDefault(row.IsSameAs) is { } same ? same with { Until = null } : row);
+        rows.AddRange(
+            then.Where(row =>
+                row is { Until: not null, Person: { } person }
+                && row.KnowsAt(now)
+                && !never.Contains(person)
+                && rows.All(one => one.Id != row.Id)
+            )
+        );
         if (by.Person is { } actor && !never.Contains(actor) && rows.All(row => row.Person != actor))
-            rows.Add((then.FirstOrDefault(row => row.Person == actor) ?? KnowerOf(actor, by.Name, by.Role ?? "", by.Organisation ?? State.Organisation, Knower.Handles, null)) with { Until = now + HandedOn });
+            rows.Add(
+                (
+                    then.FirstOrDefault(row => row.Person == actor)
+                    ?? KnowerOf(
+                        actor,
+                        by.Name,
+                        by.Role ?? "",
+                        by.Organisation ?? State.Organisation,
+                        Knower.Handles,
+                        null
+                    )
+                ) with
+                {
+                    Until = now + HandedOn,
+                }
+            );
         return rows.ToImmutable();
     }
 
     /// <summary>Those who knew it at the end read it for a while; then the inspection commission of the body that decided does.</summary>
     private ImmutableArray<Knower> OnceClosed(ImmutableArray<Knower> then)
     {
-        if (then.Any(row => row.As == Knower.Inspects)) return then;
+        if (then.Any(row => row.As == Knower.Inspects))
+            return then;
         var never = Excluded;
         var end = definition.Circle?.AfterClose is { } rule ? EndOf(rule) : now + HandedOn;
         return
         [
             .. never.Select(KeptOut).Select(row => then.FirstOrDefault(row.IsSameAs) ?? row),
-            .. then.Where(row => row.KnowsAt(now) && !never.Contains(row.Person!.Value)).Select(row => row with { Until = row.Until is { } sooner && sooner < end ? sooner : end }),
-            new Knower(0, null, "", Roles.InspectionOfficer, CommissionOf(State.Visits.Values.Where(visit => visit.Body is not null).MaxBy(visit => visit.Number)?.Body?.Organisation ?? State.Organisation), Knower.Inspects, null, end),
+            .. then.Where(row => row.KnowsAt(now) && !never.Contains(row.Person!.Value))
+                .Select(row => row with { Until = row.Until is { } sooner && sooner < end ? sooner : end }),
+            new Knower(
+                0,
+                null,
+                "",
+                Roles.InspectionOfficer,
+                CommissionOf(
+                    State
+                        .Visits.Values.Where(visit => visit.Body is not null)
+                        .MaxBy(visit => visit.Number)
+                        ?.Body?.Organisation
+                        ?? State.Organisation
+                ),
+                Knower.Inspects,
+                null,
+                end
+            ),
         ];
     }
 
     /// <summary>The first moment after the time that a rule gives from today.</summary>
-    private Instant EndOf(string rule) => Instant.StartOf(DeadlineArithmetic.Due(Today, facts.Rules.At(rule, Today, facts.Province).Duration.Duration, Calendar).AddDays(1));
+    private Instant EndOf(string rule) =>
+        Instant.StartOf(
+            DeadlineArithmetic
+                .Due(Today, facts.Rules.At(rule, Today, facts.Province).Duration.Duration, Calendar)
+                .AddDays(1)
+        );
 
-    private Knower KnowerOf(PersonId person, string name, string role, OrganisationId organisation, string @as, string? step) => new(0, person, name, role, organisation, @as, step, now);
+    private Knower KnowerOf(
+        PersonId person,
+        string name,
+        string role,
+        OrganisationId organisation,
+        string @as,
+        string? step
+    ) => new(0, person, name, role, organisation, @as, step, now);
 
     /// <summary>Who is involved stands among them by name: a post that he may hold one day opens nothing to him.</summary>
-    private Knower KeptOut(PersonId person) => KnowerOf(person, person == Concerned ? State.Subject.Name : NameOf(person), "", State.Organisation, Knower.Involved, null);
+    private Knower KeptOut(PersonId person) =>
+        KnowerOf(
+            person,
+            person == Concerned ? State.Subject.Name : NameOf(person),
+            "",
+            State.Organisation,
+            Knower.Involved,
+            null
+        );
 
     private IEnumerable<Knower> Needed()
     {
@@ -67,17 +133,43 @@ internal sealed partial class Run
         var commission = CommissionOf(State.Organisation);
         foreach (var item in State.WorkItems.Values)
         {
-            foreach (var one in item.Assignees) yield return KnowerOf(one.Person, one.Name, one.Role, one.How == AsPerson ? commission : one.Organisation, Knower.Handles, item.Step);
+            foreach (var one in item.Assignees)
+                yield return KnowerOf(
+                    one.Person,
+                    one.Name,
+                    one.Role,
+                    one.How == AsPerson ? commission : one.Organisation,
+                    Knower.Handles,
+                    item.Step
+                );
             // lent work comes back, and a count that is disputed goes back
-            if (item.DelegatedBy is { } lender && item.Assignees is [.., var borrower]) yield return KnowerOf(lender, NameOf(lender), borrower.Role, borrower.Organisation, Knower.Handles, item.Step);
+            if (item.DelegatedBy is { } lender && item.Assignees is [.., var borrower])
+                yield return KnowerOf(
+                    lender,
+                    NameOf(lender),
+                    borrower.Role,
+                    borrower.Organisation,
+                    Knower.Handles,
+                    item.Step
+                );
             if (item.Pending is { } sheet)
             {
-                foreach (var one in sheet.First.Where(one => one.Person == sheet.EnteredBy)) yield return KnowerOf(one.Person, one.Name, one.Role, one.Organisation, Knower.Handles, item.Step);
+                foreach (var one in sheet.First.Where(one => one.Person == sheet.EnteredBy))
+                    yield return KnowerOf(one.Person, one.Name, one.Role, one.Organisation, Knower.Handles, item.Step);
                 foreach (var part in OfMeeting)
-                    if (Value.At(JsonElement.Parse(sheet.Data), part).Whole is { } leads) yield return KnowerOf(new(leads), NameOf(new(leads)), part, commission, Knower.Named, item.Step);
+                    if (Value.At(JsonElement.Parse(sheet.Data), part).Whole is { } leads)
+                        yield return KnowerOf(
+                            new(leads),
+                            NameOf(new(leads)),
+                            part,
+                            commission,
+                            Knower.Named,
+                            item.Step
+                        );
             }
             foreach (var path in definition.Circle?.Knows.GetValueOrDefault(item.Step, []) ?? [])
-                foreach (var person in PeopleAt(path)) yield return KnowerOf(person, NameOf(person), path.Split('.')[^1], commission, Knower.Named, item.Step);
+            foreach (var person in PeopleAt(path))
+                yield return KnowerOf(person, NameOf(person), path.Split('.')[^1], commission, Knower.Named, item.Step);
         }
     }
 
@@ -86,33 +178,69 @@ internal sealed partial class Run
     /// <summary>Who is named at a path: a person, or everybody in the rows of a repeat.</summary>
     private IEnumerable<PersonId> PeopleAt(string path)
     {
-        var columns = path.Split('.', 2) is [var step, var rest] && definition.Nodes.GetValueOrDefault(step) is HumanStep human && human.Field(rest) is { Type: FieldType.Repeat } rows
-            ? rows.Fields.Where(field => field.Type == FieldType.Member).Select(field => field.Id).ToArray() : [];
-        return Values().At(path).Items.SelectMany(value => value is ObjectValue row ? columns.Select(column => Value.At(row.Json, column).Whole) : [value.Whole]).OfType<int>().Select(id => new PersonId(id));
+        var columns =
+            path.Split('.', 2) is [var step, var rest]
+            && definition.Nodes.GetValueOrDefault(step) is HumanStep human
+            && human.Field(rest) is { Type: FieldType.Repeat } rows
+                ? rows.Fields.Where(field => field.Type == FieldType.Member).Select(field => field.Id).ToArray()
+                : [];
+        return Values()
+            .At(path)
+            .Items.SelectMany(value =>
+                value is ObjectValue row ? columns.Select(column => Value.At(row.Json, column).Whole) : [value.Whole]
+            )
+            .OfType<int>()
+            .Select(id => new PersonId(id));
     }
 
     /// <summary>Whether somebody may know of the case at all; anybody of a case that has no circle.</summary>
-    private bool Knows(PersonId? person) => State.Circle is not { } circle || person is not { } one
-        || !Excluded.Contains(one) && (State.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == one)) || circle.Values.Any(row => row.KnowsAt(now) && (row.Person == one || row.Person is null && Inspects(one, row.Organisation))));
+    private bool Knows(PersonId? person) =>
+        State.Circle is not { } circle
+        || person is not { } one
+        || !Excluded.Contains(one)
+            && (
+                State.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == one))
+                || circle.Values.Any(row =>
+                    row.KnowsAt(now) && (row.Person == one || row.Person is null && Inspects(one, row.Organisation))
+                )
+            );
 
     private bool Inspects(PersonId person, OrganisationId organisation) =>
-        facts.Organisations.PostsOf(person, Today).Any(post => post.Organisation == organisation && facts.Organisations.Roles.IsInspection(post.Role));
+        facts
+            .Organisations.PostsOf(person, Today)
+            .Any(post => post.Organisation == organisation && facts.Organisations.Roles.IsInspection(post.Role));
 
     /// <summary>Where the inspection commission sits that sees to an organisation: a cell has none of its own.</summary>
-    private OrganisationId CommissionOf(OrganisationId organisation) => facts.Organisations.AncestorsAt(organisation, Today).Prepend(organisation)
-        .FirstOrDefault(place => facts.Organisations.Roles.At(facts.Organisations.TypeAt(place, Today)).Contains(Roles.InspectionHead), facts.Organisations.Root);
+    private OrganisationId CommissionOf(OrganisationId organisation) =>
+        facts
+            .Organisations.AncestorsAt(organisation, Today)
+            .Prepend(organisation)
+            .FirstOrDefault(
+                place =>
+                    facts
+                        .Organisations.Roles.At(facts.Organisations.TypeAt(place, Today))
+                        .Contains(Roles.InspectionHead),
+                facts.Organisations.Root
+            );
 
     /// <summary>No mail leaves the circle: what others would hear of a deadline hears who handles the step.</summary>
-    private CaseEvent WithinCircle(CaseEvent @event) => @event switch
-    {
-        Reminded reminded => reminded with { To = Inside(reminded.To) is { IsEmpty: false } known ? known : HandlersOf(reminded.Deadline) },
-        NoticeSent notice => notice with { To = Inside(notice.To) },
-        MeetingCalled called => called with { To = Inside(called.To) },
-        _ => @event,
-    };
+    private CaseEvent WithinCircle(CaseEvent @event) =>
+        @event switch
+        {
+            Reminded reminded => reminded with
+            {
+                To = Inside(reminded.To) is { IsEmpty: false } known ? known : HandlersOf(reminded.Deadline),
+            },
+            NoticeSent notice => notice with { To = Inside(notice.To) },
+            MeetingCalled called => called with { To = Inside(called.To) },
+            _ => @event,
+        };
 
     private ImmutableArray<Recipient> Inside(ImmutableArray<Recipient> to) => [.. to.Where(one => Knows(one.Person))];
 
-    private ImmutableArray<Recipient> HandlersOf(int deadline) => State.Deadlines.GetValueOrDefault(deadline)?.WorkItem is { } item && State.WorkItems.TryGetValue(item, out var open)
-        ? [.. open.Assignees.Select(one => new Recipient(one.Person, one.Name, "handler"))] : [];
+    private ImmutableArray<Recipient> HandlersOf(int deadline) =>
+        State.Deadlines.GetValueOrDefault(deadline)?.WorkItem is { } item
+        && State.WorkItems.TryGetValue(item, out var open)
+            ? [.. open.Assignees.Select(one => new Recipient(one.Person, one.Name, "handler"))]
+            : [];
 }

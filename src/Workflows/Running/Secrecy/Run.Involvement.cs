@@ -14,26 +14,73 @@ internal sealed partial class Run
 
     internal Decision Ask(AskToKnow ask)
     {
-        var post = by.Person is { } asks && State is { Circle: not null, IsClosed: false } && !Excluded.Contains(asks) ? HeadingPost(asks) ?? PostAbove(asks) : null;
+        var post =
+            by.Person is { } asks && State is { Circle: not null, IsClosed: false } && !Excluded.Contains(asks)
+                ? HeadingPost(asks) ?? PostAbove(asks)
+                : null;
         RefuseUnless(post is not null, Refusal.NoSuchCase);
-        RefuseUnless(!string.IsNullOrWhiteSpace(ask.Reason), Refusal.At("reason", Refusal.ReasonMissing.Code, new("Đồng chí nêu lý do cần biết hồ sơ này.", "Say why you need to know.")));
-        var before = State.Circle!.Values.Where(row => row.As == Knower.Asked && row.Person == by.Person).Select(row => row.Id);
-        Emit(new CircleChanged([KnowerOf(post!.Person, post.Name, post.Role, post.Organisation, Knower.Asked, null) with { Id = NextId(), Until = EndOf(ForHead), Why = ask.Reason!.Trim(), By = by.Name }], [.. before]));
+        RefuseUnless(
+            !string.IsNullOrWhiteSpace(ask.Reason),
+            Refusal.At(
+                "reason",
+                Refusal.ReasonMissing.Code,
+                new("Đồng chí nêu lý do cần biết hồ sơ này.", "Say why you need to know.")
+            )
+        );
+        var before = State
+            .Circle!.Values.Where(row => row.As == Knower.Asked && row.Person == by.Person)
+            .Select(row => row.Id);
+        Emit(
+            new CircleChanged(
+                [
+                    KnowerOf(post!.Person, post.Name, post.Role, post.Organisation, Knower.Asked, null) with
+                    {
+                        Id = NextId(),
+                        Until = EndOf(ForHead),
+                        Why = ask.Reason!.Trim(),
+                        By = by.Name,
+                    },
+                ],
+                [.. before]
+            )
+        );
         return Accept(Nothing);
     }
 
     /// <summary>The post through which somebody heads a body that has work in the case.</summary>
     private Position? HeadingPost(PersonId person) =>
-        facts.Organisations.PostsOf(person, Today).FirstOrDefault(post => State.Circle!.Values.Any(row => row.KnowsAt(now) && row.IsHeadedBy(post.Role, post.Organisation, facts.Organisations.Roles)));
+        facts
+            .Organisations.PostsOf(person, Today)
+            .FirstOrDefault(post =>
+                State.Circle!.Values.Any(row =>
+                    row.KnowsAt(now) && row.IsHeadedBy(post.Role, post.Organisation, facts.Organisations.Roles)
+                )
+            );
 
     /// <summary>The inspection post of a body above that may take the case over, as the drawing says.</summary>
-    private Position? PostAbove(PersonId person) => NamedBy(definition.Interrupts.Where(one => one.TakesOver), person) is { } may
-        ? facts.Organisations.PostsOf(person, Today).FirstOrDefault(post => post.Role == may.Role && post.Organisation == may.Organisation && facts.Organisations.Roles.IsInspection(post.Role)) : null;
+    private Position? PostAbove(PersonId person) =>
+        NamedBy(definition.Interrupts.Where(one => one.TakesOver), person) is { } may
+            ? facts
+                .Organisations.PostsOf(person, Today)
+                .FirstOrDefault(post =>
+                    post.Role == may.Role
+                    && post.Organisation == may.Organisation
+                    && facts.Organisations.Roles.IsInspection(post.Role)
+                )
+            : null;
 
-    private Assignee? NamedBy(IEnumerable<Interrupt> interrupts, PersonId person) => interrupts.SelectMany(one => one.Who).SelectMany(who => Assignees(who, null)).FirstOrDefault(one => one.Person == person);
+    private Assignee? NamedBy(IEnumerable<Interrupt> interrupts, PersonId person) =>
+        interrupts
+            .SelectMany(one => one.Who)
+            .SelectMany(who => Assignees(who, null))
+            .FirstOrDefault(one => one.Person == person);
 
     /// <summary>Whether who gives a command may know of the case at all. What comes in between may come from outside, by a post that the drawing names.</summary>
-    internal bool Admits(Command command) => Knows(command.By.Person) || command is InterruptCommand { By.Person: { } person } && !Excluded.Contains(person) && NamedBy(definition.Interrupts, person) is not null;
+    internal bool Admits(Command command) =>
+        Knows(command.By.Person)
+        || command is InterruptCommand { By.Person: { } person }
+            && !Excluded.Contains(person)
+            && NamedBy(definition.Interrupts, person) is not null;
 
     /// <summary>Who turns out to be involved loses his open work at once: it goes to others.</summary>
     private void TakeFromInvolved()
@@ -41,15 +88,35 @@ internal sealed partial class Run
         var never = Excluded;
         foreach (var item in State.WorkItems.Values)
         {
-            if (item.Assignees.FirstOrDefault(one => never.Contains(one.Person)) is not { } involved) continue;
+            if (item.Assignees.FirstOrDefault(one => never.Contains(one.Person)) is not { } involved)
+                continue;
             var reason = Refusal.Involved(involved.Name).Sentence.Vi;
             var others = Assignees(definition.Step(item.Step), State.Tokens[item.Token]);
             if (item.Pending is { } sheet)
             {
-                Emit(new SheetDisputed(item.Id, by.Person ?? default, reason, sheet.First.All(one => never.Contains(one.Person)) ? others : [.. sheet.First.Where(one => !never.Contains(one.Person))], new Returned(item.Step, by.Name, reason, now)));
+                Emit(
+                    new SheetDisputed(
+                        item.Id,
+                        by.Person ?? default,
+                        reason,
+                        sheet.First.All(one => never.Contains(one.Person))
+                            ? others
+                            : [.. sheet.First.Where(one => !never.Contains(one.Person))],
+                        new Returned(item.Step, by.Name, reason, now)
+                    )
+                );
                 continue;
             }
-            Emit(new WorkItemAssigned(item.Id, "rerouted", others, others.Any(one => one.Person == item.ClaimedBy) ? item.ClaimedBy : null, null, reason));
+            Emit(
+                new WorkItemAssigned(
+                    item.Id,
+                    "rerouted",
+                    others,
+                    others.Any(one => one.Person == item.ClaimedBy) ? item.ClaimedBy : null,
+                    null,
+                    reason
+                )
+            );
             FollowSheet(State.WorkItems[item.Id]);
         }
     }
@@ -57,21 +124,37 @@ internal sealed partial class Run
     /// <summary>A form gives nobody work, or a look at the case, who is involved in it.</summary>
     private void CheckInvolved(HumanStep step, JsonElement data, Errors errors)
     {
-        if (State.Circle is null) return;
+        if (State.Circle is null)
+            return;
         var never = Excluded;
-        var named = definition.Nodes.Values.OfType<HumanStep>().SelectMany(one => one.Who).Select(who => who.Person).OfType<string>().Concat(definition.Circle?.Knows.Values.SelectMany(paths => paths) ?? [])
-            .Where(path => path.StartsWith($"{step.Id}.", StringComparison.Ordinal)).Select(path => path[(step.Id.Length + 1)..]).Concat(OfMeeting).Append(SecondPerson);
+        var named = definition
+            .Nodes.Values.OfType<HumanStep>()
+            .SelectMany(one => one.Who)
+            .Select(who => who.Person)
+            .OfType<string>()
+            .Concat(definition.Circle?.Knows.Values.SelectMany(paths => paths) ?? [])
+            .Where(path => path.StartsWith($"{step.Id}.", StringComparison.Ordinal))
+            .Select(path => path[(step.Id.Length + 1)..])
+            .Concat(OfMeeting)
+            .Append(SecondPerson);
         foreach (var field in named.Distinct().Select(step.Field).OfType<Field>())
         {
-            if (field.Type == FieldType.Member) Refuse(field.Id, Value.At(data, field.Id));
-            if (field.Type != FieldType.Repeat) continue;
+            if (field.Type == FieldType.Member)
+                Refuse(field.Id, Value.At(data, field.Id));
+            if (field.Type != FieldType.Repeat)
+                continue;
             foreach (var (index, row) in Value.At(data, field.Id).Items.OfType<ObjectValue>().Index())
-                foreach (var column in field.Fields.Where(column => column.Type == FieldType.Member)) Refuse(string.Create(CultureInfo.InvariantCulture, $"{field.Id}[{index}].{column.Id}"), Value.At(row.Json, column.Id));
+            foreach (var column in field.Fields.Where(column => column.Type == FieldType.Member))
+                Refuse(
+                    string.Create(CultureInfo.InvariantCulture, $"{field.Id}[{index}].{column.Id}"),
+                    Value.At(row.Json, column.Id)
+                );
         }
 
         void Refuse(string path, Value value)
         {
-            if (value.Whole is { } id && never.Contains(new PersonId(id)) && !errors.Has(path)) errors.Add(path, Refusal.Involved(NameOf(new PersonId(id))).Sentence);
+            if (value.Whole is { } id && never.Contains(new PersonId(id)) && !errors.Has(path))
+                errors.Add(path, Refusal.Involved(NameOf(new PersonId(id))).Sentence);
         }
     }
 }

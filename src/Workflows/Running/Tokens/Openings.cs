@@ -23,7 +23,15 @@ public static class Openings
     /// <param name="subject">with the facts of the register of today</param>
     /// <param name="since">the procedure's first day: periods that ended before are not its</param>
     /// <param name="had">of which periods the subject has had his case: they are not looked at again</param>
-    public static DueOccasions Due(Definition definition, Facts facts, Subject subject, OrganisationId organisation, Instant now, DateOnly since, Func<string, bool> had)
+    public static DueOccasions Due(
+        Definition definition,
+        Facts facts,
+        Subject subject,
+        OrganisationId organisation,
+        Instant now,
+        DateOnly since,
+        Func<string, bool> had
+    )
     {
         try
         {
@@ -36,7 +44,14 @@ public static class Openings
     }
 
     /// <summary>The same for what is not opened but suggested.</summary>
-    public static DueSuggestions Suggested(Definition definition, Facts facts, Subject subject, OrganisationId organisation, Instant now, DateOnly since)
+    public static DueSuggestions Suggested(
+        Definition definition,
+        Facts facts,
+        Subject subject,
+        OrganisationId organisation,
+        Instant now,
+        DateOnly since
+    )
     {
         try
         {
@@ -50,7 +65,12 @@ public static class Openings
 
     /// <summary>The periods, by their ids, of which a case can be due today or on the days around, and those of them whose day has come, whoever it is about.</summary>
     /// <returns>Open: null where that depends on whom</returns>
-    public static (ImmutableArray<string> Near, ImmutableArray<string>? Open) Periods(Definition definition, bool ofOrganisations, Facts facts, Instant now)
+    public static (ImmutableArray<string> Near, ImmutableArray<string>? Open) Periods(
+        Definition definition,
+        bool ofOrganisations,
+        Facts facts,
+        Instant now
+    )
     {
         try
         {
@@ -77,18 +97,34 @@ public static class Openings
 }
 
 /// <summary>Looks at a member or an organisation before there is a case: what the drawn openings say of him, period by period.</summary>
-internal sealed class OpeningLook(Definition definition, Facts facts, Subject subject, OrganisationId organisation, Instant now)
+internal sealed class OpeningLook(
+    Definition definition,
+    Facts facts,
+    Subject subject,
+    OrganisationId organisation,
+    Instant now
+)
 {
     /// <summary>For what is the same for everybody.</summary>
     public static OpeningLook OfNobody(Definition definition, Facts facts, Instant now) =>
-        new(definition, facts, new Subject(Subject.OrganisationKind, null, facts.Organisations.Root, ""), facts.Organisations.Root, now);
+        new(
+            definition,
+            facts,
+            new Subject(Subject.OrganisationKind, null, facts.Organisations.Root, ""),
+            facts.Organisations.Root,
+            now
+        );
 
     private DateOnly Today => now.Day;
     private OrganisationId Place => subject.Organisation ?? organisation;
-    private IEnumerable<Opening> Own => definition.Start.Openings.Where(opening => opening.OfOrganisations == (subject.Kind == Subject.OrganisationKind));
+    private IEnumerable<Opening> Own =>
+        definition.Start.Openings.Where(opening =>
+            opening.OfOrganisations == (subject.Kind == Subject.OrganisationKind)
+        );
 
     /// <summary>What is to be opened today: its day has come, and it may still be entered.</summary>
-    public IEnumerable<Occasion> Due(DateOnly since, Func<string, bool> had) => Due(Own.Where(opening => opening.Suggest is null), since, had).Select(due => due.Occasion);
+    public IEnumerable<Occasion> Due(DateOnly since, Func<string, bool> had) =>
+        Due(Own.Where(opening => opening.Suggest is null), since, had).Select(due => due.Occasion);
 
     public IEnumerable<Suggestion> Suggested(DateOnly since)
     {
@@ -96,8 +132,18 @@ internal sealed class OpeningLook(Definition definition, Facts facts, Subject su
         {
             var run = Begin(occasion);
             var values = ValuesOf(run, Today);
-            var to = opening.Suggest!.To.Where(who => who.Role is not null && who.When?.Holds(values) != false).Select(who => (who.Role, At: run.PlaceOf(who.Of ?? Places.Cell))).FirstOrDefault(who => who.At is not null);
-            if (to.At is { } at) yield return new(occasion, Merge.Fill(opening.Suggest.Words, values), to.Role!, at, Launch.ValuesOf(opening.Suggest.Data, values));
+            var to = opening
+                .Suggest!.To.Where(who => who.Role is not null && who.When?.Holds(values) != false)
+                .Select(who => (who.Role, At: run.PlaceOf(who.Of ?? Places.Cell)))
+                .FirstOrDefault(who => who.At is not null);
+            if (to.At is { } at)
+                yield return new(
+                    occasion,
+                    Merge.Fill(opening.Suggest.Words, values),
+                    to.Role!,
+                    at,
+                    Launch.ValuesOf(opening.Suggest.Data, values)
+                );
         }
     }
 
@@ -105,68 +151,127 @@ internal sealed class OpeningLook(Definition definition, Facts facts, Subject su
     public string? OpenPeriods()
     {
         Opening[] suggested = [.. definition.Start.Openings.Where(opening => opening.Suggest is not null)];
-        if (suggested.Any(DependsOnWhom)) return null;
-        var open = string.Join(' ', suggested.Index().SelectMany(one => Near(one.Item.Every).Where(period => IsOpen(one.Item, Of(one.Item, period))).Select(period => $"{one.Index}/{period?.Id}")));
-        var looksAtToday = suggested.SelectMany(opening => opening.Scope.References).Concat(definition.Terms.Values.SelectMany(term => term.References)).Any(reference => !reference.IsRule && reference.Name == "today");
+        if (suggested.Any(DependsOnWhom))
+            return null;
+        var open = string.Join(
+            ' ',
+            suggested
+                .Index()
+                .SelectMany(one =>
+                    Near(one.Item.Every)
+                        .Where(period => IsOpen(one.Item, Of(one.Item, period)))
+                        .Select(period => $"{one.Index}/{period?.Id}")
+                )
+        );
+        var looksAtToday = suggested
+            .SelectMany(opening => opening.Scope.References)
+            .Concat(definition.Terms.Values.SelectMany(term => term.References))
+            .Any(reference => !reference.IsRule && reference.Name == "today");
         return open.Length > 0 && looksAtToday ? null : open;
     }
 
     /// <summary>The periods around today, and those in which an opening's day has come and its last day has not passed; null where that depends on the subject.</summary>
     public (ImmutableArray<string> Near, ImmutableArray<string>? Open) Periods(bool ofOrganisations)
     {
-        Opening[] openings = [.. definition.Start.Openings.Where(opening => opening.Suggest is null && opening.OfOrganisations == ofOrganisations)];
-        var near = openings.SelectMany(opening => Near(opening.Every).OfType<Period>().Select(period => (Opening: opening, Period: period))).ToArray();
+        Opening[] openings =
+        [
+            .. definition.Start.Openings.Where(opening =>
+                opening.Suggest is null && opening.OfOrganisations == ofOrganisations
+            ),
+        ];
+        var near = openings
+            .SelectMany(opening =>
+                Near(opening.Every).OfType<Period>().Select(period => (Opening: opening, Period: period))
+            )
+            .ToArray();
         // whoever has working days of his own has days of his own
-        var depends = facts.Calendars.Edits.Any(edit => edit.Organisation is not null) || openings.Any(opening => opening.Every is null || !opening.Once.IsEmpty || DependsOnWhom(opening));
-        return ([.. near.Select(one => one.Period.Id).Distinct()], depends ? null : [.. near.Where(one => IsOpen(one.Opening, Of(one.Opening, one.Period))).Select(one => one.Period.Id).Distinct()]);
+        var depends =
+            facts.Calendars.Edits.Any(edit => edit.Organisation is not null)
+            || openings.Any(opening => opening.Every is null || !opening.Once.IsEmpty || DependsOnWhom(opening));
+        return (
+            [.. near.Select(one => one.Period.Id).Distinct()],
+            depends
+                ? null
+                :
+                [
+                    .. near.Where(one => IsOpen(one.Opening, Of(one.Opening, one.Period)))
+                        .Select(one => one.Period.Id)
+                        .Distinct(),
+                ]
+        );
     }
 
     private static bool DependsOnWhom(Opening opening) =>
-        new[] { opening.On, opening.Planned, opening.Closes }.OfType<Term>().SelectMany(term => term.References).Any(reference => !reference.IsRule && !IsOfPeriod(reference.Name));
+        new[] { opening.On, opening.Planned, opening.Closes }
+            .OfType<Term>()
+            .SelectMany(term => term.References)
+            .Any(reference => !reference.IsRule && !IsOfPeriod(reference.Name));
 
-    private static bool IsOfPeriod(string path) => path is "today" || path.StartsWith("period.", StringComparison.Ordinal);
+    private static bool IsOfPeriod(string path) =>
+        path is "today" || path.StartsWith("period.", StringComparison.Ordinal);
 
-    private IEnumerable<(Opening Opening, Occasion Occasion)> Due(IEnumerable<Opening> openings, DateOnly since, Func<string, bool> had)
+    private IEnumerable<(Opening Opening, Occasion Occasion)> Due(
+        IEnumerable<Opening> openings,
+        DateOnly since,
+        Func<string, bool> had
+    )
     {
         foreach (var opening in openings)
-            foreach (var period in Near(opening.Every))
-            {
-                if (period?.End < since || period is not null && opening.Once.IsEmpty && had(period.Id)) continue;
-                // a suggestion has its days in common with all others: the register is asked last
-                if (opening.Suggest is not null && !IsOpen(opening, DaysOf(opening, period)) || !IsInScope(opening, period)) continue;
-                var occasion = Of(opening, period);
-                if (IsOpen(opening, occasion)) yield return (opening, occasion);
-            }
+        foreach (var period in Near(opening.Every))
+        {
+            if (period?.End < since || period is not null && opening.Once.IsEmpty && had(period.Id))
+                continue;
+            // a suggestion has its days in common with all others: the register is asked last
+            if (opening.Suggest is not null && !IsOpen(opening, DaysOf(opening, period)) || !IsInScope(opening, period))
+                continue;
+            var occasion = Of(opening, period);
+            if (IsOpen(opening, occasion))
+                yield return (opening, occasion);
+        }
     }
 
     private bool IsOpen(Opening opening, Occasion occasion) =>
-        opening.On.Of(Values(Today, occasion)).Day is { } day && day <= Today && Today <= (occasion.Closes ?? occasion.Period?.End ?? Today);
+        opening.On.Of(Values(Today, occasion)).Day is { } day
+        && day <= Today
+        && Today <= (occasion.Closes ?? occasion.Period?.End ?? Today);
 
     /// <summary>What somebody opens by hand: the running period, or the one he names; null when it is not for this subject.</summary>
     public Occasion? ByHand(string? period)
     {
         foreach (var opening in Own)
         {
-            var named = opening.Every is not { } every ? null : period is null ? every.On(Today, Values(Today)) : every.Named(period, Values(Today));
-            if ((opening.Every is null || named is not null) && IsInScope(opening, named)) return Of(opening, named);
+            var named =
+                opening.Every is not { } every ? null
+                : period is null ? every.On(Today, Values(Today))
+                : every.Named(period, Values(Today));
+            if ((opening.Every is null || named is not null) && IsInScope(opening, named))
+                return Of(opening, named);
         }
         return null;
     }
 
     /// <summary>The running period, or the one that is named; null: there is none of that name.</summary>
-    public Occasion? In(Recurrence every, string? period) => (period is null ? every.On(Today, Values(Today)) : every.Named(period, Values(Today))) is { } found ? new Occasion(found) : null;
+    public Occasion? In(Recurrence every, string? period) =>
+        (period is null ? every.On(Today, Values(Today)) : every.Named(period, Values(Today))) is { } found
+            ? new Occasion(found)
+            : null;
 
     /// <summary>Whether any opening is for this subject and period, as far as can be known today.</summary>
-    public bool IsInScope(Period? period) => Own.Any(opening => (opening.Every is null) == (period is null) && IsInScope(opening, period));
+    public bool IsInScope(Period? period) =>
+        Own.Any(opening => (opening.Every is null) == (period is null) && IsInScope(opening, period));
 
     private bool IsInScope(Opening opening, Period? period)
     {
-        if (period is null) return Holds(opening, Today, null);
-        if (opening.OfOrganisations && facts.Organisations.Find(Place)?.Dissolved < period.End) return false;
+        if (period is null)
+            return Holds(opening, Today, null);
+        if (opening.OfOrganisations && facts.Organisations.Find(Place)?.Dissolved < period.End)
+            return false;
         // what is suggested now is about who is there now
         var last = Today < period.End || opening.Suggest is not null ? Today : period.End;
-        if (!Holds(opening, last, period)) return false;
-        if (opening.MinDays is not { } least) return true;
+        if (!Holds(opening, last, period))
+            return false;
+        if (opening.MinDays is not { } least)
+            return true;
         var since = period.End.AddDays(1 - (int)(Values(last).Rule(least).Number ?? 1));
         return since >= last || Holds(opening, since < period.Start ? period.Start : since, period);
     }
@@ -174,15 +279,27 @@ internal sealed class OpeningLook(Definition definition, Facts facts, Subject su
     private bool Holds(Opening opening, DateOnly day, Period? period)
     {
         var occasion = period is null ? null : new Occasion(period);
-        if (opening.OfOrganisations) return facts.Organisations.Find(Place) is { } one && one.Exists(day) && opening.Scope.Holds(Values(day, occasion));
-        var then = day == Today ? subject : subject.Person is { } person && facts.Member(person, day) is { } record ? subject with { Facts = SubjectFacts.Of(record) } : null;
-        return then is not null && opening.Scope.Holds(new OpeningLook(definition, facts, then, organisation, now).Values(day, occasion));
+        if (opening.OfOrganisations)
+            return facts.Organisations.Find(Place) is { } one
+                && one.Exists(day)
+                && opening.Scope.Holds(Values(day, occasion));
+        var then =
+            day == Today ? subject
+            : subject.Person is { } person && facts.Member(person, day) is { } record
+                ? subject with
+                {
+                    Facts = SubjectFacts.Of(record),
+                }
+            : null;
+        return then is not null
+            && opening.Scope.Holds(new OpeningLook(definition, facts, then, organisation, now).Values(day, occasion));
     }
 
     private Occasion Of(Opening opening, Period? period)
     {
         var occasion = DaysOf(opening, period);
-        if (opening.Once.IsEmpty) return occasion;
+        if (opening.Once.IsEmpty)
+            return occasion;
         // like the last day itself, these values do not see the last day
         var values = Values(Today, occasion with { Closes = null });
         return occasion with { Once = [.. opening.Once.Select(term => term.Of(values).Print())] };
@@ -199,10 +316,12 @@ internal sealed class OpeningLook(Definition definition, Facts facts, Subject su
     /// <summary>The periods around today: one may be entered after its end, another opens before it begins.</summary>
     private IEnumerable<Period?> Near(Recurrence? every)
     {
-        if (every is null) return [null];
+        if (every is null)
+            return [null];
         var values = Values(Today);
         var running = every.On(Today, values);
-        if (running is null) return [];
+        if (running is null)
+            return [];
         var next = every.On(running.End.AddDays(1), values);
         return [every.On(running.Start.AddDays(-1), values), running, next, every.On(next!.End.AddDays(1), values)];
     }
@@ -212,5 +331,14 @@ internal sealed class OpeningLook(Definition definition, Facts facts, Subject su
     private static CaseValues ValuesOf(Run run, DateOnly on) => new(run, null, null, on, []);
 
     private Run Begin(Occasion? occasion) =>
-        new(new CaseOpened(default, definition.Id, definition.VersionId, "", Place, subject, definition.Class, now, []) { Occasion = occasion }.Open(), definition, facts, Actor.Clock, now);
+        new(
+            new CaseOpened(default, definition.Id, definition.VersionId, "", Place, subject, definition.Class, now, [])
+            {
+                Occasion = occasion,
+            }.Open(),
+            definition,
+            facts,
+            Actor.Clock,
+            now
+        );
 }

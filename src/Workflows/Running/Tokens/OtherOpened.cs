@@ -8,7 +8,13 @@ namespace Procedures.Running;
 
 /// <summary>A case of another procedure is opened in the commit of this entry, with a number and people of its own.</summary>
 /// <param name="Step">the step or event that called for it</param>
-public sealed record OtherOpened(string Step, string Procedure, OrganisationId Organisation, Subject Subject, JsonElement Data) : CaseEvent
+public sealed record OtherOpened(
+    string Step,
+    string Procedure,
+    OrganisationId Organisation,
+    Subject Subject,
+    JsonElement Data
+) : CaseEvent
 {
     // others have it among their work by now
     public override CaseState ApplyTo(CaseState @case) => @case with { Last = null };

@@ -14,12 +14,27 @@ internal sealed partial class Run
         if (subject is { Kind: Subject.Member, Person: { } person })
         {
             var record = facts.Member(person, Today);
-            RefuseUnless(record is not null, Refusal.At("subject.id", "unknown-member", new("Không tìm thấy đảng viên này trong danh sách.", "There is no such member in the register.")));
+            RefuseUnless(
+                record is not null,
+                Refusal.At(
+                    "subject.id",
+                    "unknown-member",
+                    new("Không tìm thấy đảng viên này trong danh sách.", "There is no such member in the register.")
+                )
+            );
             return subject with { Name = record!.Name, Facts = SubjectFacts.Of(record) };
         }
-        if (subject.Kind != Subject.OrganisationKind) return subject;
+        if (subject.Kind != Subject.OrganisationKind)
+            return subject;
         var organisation = subject.Organisation ?? at;
-        RefuseUnless(facts.Organisations.Find(organisation) is not null, Refusal.At("subject.id", "unknown-organisation", new("Không tìm thấy tổ chức này trong danh sách.", "There is no such organisation in the register.")));
+        RefuseUnless(
+            facts.Organisations.Find(organisation) is not null,
+            Refusal.At(
+                "subject.id",
+                "unknown-organisation",
+                new("Không tìm thấy tổ chức này trong danh sách.", "There is no such organisation in the register.")
+            )
+        );
         return subject with { Organisation = organisation, Name = facts.Organisations.NameOf(organisation) };
     }
 
@@ -27,23 +42,49 @@ internal sealed partial class Run
     private void NameSubject()
     {
         if (State.Subject is { Kind: Subject.OrganisationKind, Name: "" } unnamed)
-            Emit(new SubjectLookedUp(facts.Organisations.NameOf(unnamed.Organisation ?? State.Organisation), unnamed.Facts));
+            Emit(
+                new SubjectLookedUp(
+                    facts.Organisations.NameOf(unnamed.Organisation ?? State.Organisation),
+                    unnamed.Facts
+                )
+            );
     }
 
     /// <summary>Takes the case's title from what was just typed. What only a circle or its own person may know names nothing.</summary>
     private void NameCase(HumanStep step)
     {
-        if (definition.Title?.Split('.', 2) is not [var named, var rest] || named != step.Id || step.Class.IsNeedToKnow() || step.Field(rest) is not { Private: false, Identity: false } field) return;
-        var words = string.Join(' ', WordsOf(field, Values().At(definition.Title)).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
-        if (words.Length > LongestTitle) words = words[..LongestTitle].TrimEnd() + "…";
-        if (words.Length > 0 && words != State.Title) Emit(new CaseNamed(words));
+        if (
+            definition.Title?.Split('.', 2) is not [var named, var rest]
+            || named != step.Id
+            || step.Class.IsNeedToKnow()
+            || step.Field(rest) is not { Private: false, Identity: false } field
+        )
+            return;
+        var words = string.Join(
+            ' ',
+            WordsOf(field, Values().At(definition.Title)).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
+        );
+        if (words.Length > LongestTitle)
+            words = words[..LongestTitle].TrimEnd() + "…";
+        if (words.Length > 0 && words != State.Title)
+            Emit(new CaseNamed(words));
     }
 
-    private string WordsOf(Field field, Value value) => field.Type switch
-    {
-        FieldType.Choice or FieldType.MultiChoice => string.Join(", ", value.Items.Select(item => field.Options.FirstOrDefault(option => option.Id == item.Print())?.Label.Vi ?? item.Print())),
-        FieldType.Member => value.Number is { } person ? facts.Member(new PersonId((int)person), Today)?.Name ?? "" : "",
-        FieldType.Organisation => value.Number is { } organisation ? facts.Organisations.NameOf(new OrganisationId((int)organisation)) : "",
-        _ => value.Print(),
-    };
+    private string WordsOf(Field field, Value value) =>
+        field.Type switch
+        {
+            FieldType.Choice or FieldType.MultiChoice => string.Join(
+                ", ",
+                value.Items.Select(item =>
+                    field.Options.FirstOrDefault(option => option.Id == item.Print())?.Label.Vi ?? item.Print()
+                )
+            ),
+            FieldType.Member => value.Number is { } person
+                ? facts.Member(new PersonId((int)person), Today)?.Name ?? ""
+                : "",
+            FieldType.Organisation => value.Number is { } organisation
+                ? facts.Organisations.NameOf(new OrganisationId((int)organisation))
+                : "",
+            _ => value.Print(),
+        };
 }

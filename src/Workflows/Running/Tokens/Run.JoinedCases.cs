@@ -11,18 +11,30 @@ internal sealed partial class Run
 {
     /// <summary>Other open cases of this procedure about the same subject of which whoever asks may know.</summary>
     internal IEnumerable<CaseState> Beside() =>
-        Others(null).Where(one => one.Outcome is null).Select(one => facts.OtherCase(one.Id)).Where(other => !other.IsClosed && new Run(other, definition, facts, by, now).Knows(by.Person));
+        Others(null)
+            .Where(one => one.Outcome is null)
+            .Select(one => facts.OtherCase(one.Id))
+            .Where(other => !other.IsClosed && new Run(other, definition, facts, by, now).Knows(by.Person));
 
     /// <summary>Other cases of this procedure that wait at a step with whoever asks.</summary>
     /// <param name="step">null: where this one waits</param>
-    internal ImmutableArray<WaitingCase> Alike(string? step) => by.Person is not { } person ? []
-        : [.. (step is null ? State.WorkItems.Values.Select(item => item.Step).Distinct() : [step]).SelectMany(at => facts.Waiting(new(State.Procedure, at, person, State.Id)))];
+    internal ImmutableArray<WaitingCase> Alike(string? step) =>
+        by.Person is not { } person
+            ? []
+            :
+            [
+                .. (step is null ? State.WorkItems.Values.Select(item => item.Step).Distinct() : [step]).SelectMany(
+                    at => facts.Waiting(new(State.Procedure, at, person, State.Id))
+                ),
+            ];
 
     /// <summary>The open case whose number stands in a field; null: whoever asks has no such choice.</summary>
     private CaseId? JoinedAt(HumanStep step, string field, JsonElement data)
     {
         var number = Value.At(data, field).Print();
-        var others = IsAlike(step, field) ? Alike(step.Id).Select(other => (other.Id, other.Number)) : Beside().Select(other => (other.Id, other.Number));
+        var others = IsAlike(step, field)
+            ? Alike(step.Id).Select(other => (other.Id, other.Number))
+            : Beside().Select(other => (other.Id, other.Number));
         return others.Where(other => other.Number == number).Select(other => (CaseId?)other.Id).FirstOrDefault();
     }
 
@@ -32,15 +44,36 @@ internal sealed partial class Run
     private void HandOver(HumanStep step, string field, JsonElement data)
     {
         if (JoinedAt(step, field, data) is { } other)
-            Emit(new PapersHandedOver(other, Value.At(data, field).Print(), IsAlike(step, field) ? $"{facts.Organisations.NameOf(State.Organisation)}: {State.Name}" : Told()));
+            Emit(
+                new PapersHandedOver(
+                    other,
+                    Value.At(data, field).Print(),
+                    IsAlike(step, field) ? $"{facts.Organisations.NameOf(State.Organisation)}: {State.Name}" : Told()
+                )
+            );
     }
 
     /// <summary>What was typed, field by field; rows and files stay where they are.</summary>
-    private string Told() => string.Join("; ", State.Visits.OrderBy(visit => visit.Value.Number).SelectMany(visit => definition.Nodes.GetValueOrDefault(visit.Key) is HumanStep step ? Told(step, visit.Value.Data) : []));
+    private string Told() =>
+        string.Join(
+            "; ",
+            State
+                .Visits.OrderBy(visit => visit.Value.Number)
+                .SelectMany(visit =>
+                    definition.Nodes.GetValueOrDefault(visit.Key) is HumanStep step ? Told(step, visit.Value.Data) : []
+                )
+        );
 
     private IEnumerable<string> Told(HumanStep step, JsonElement data) =>
         from field in step.Fields
-        where field is { Private: false, Identity: false, Type: not (FieldType.Repeat or FieldType.File or FieldType.Scores) } && step.Outcomes.All(outcome => outcome.Joins != field.Id)
+        where
+            field
+                is {
+                    Private: false,
+                    Identity: false,
+                    Type: not (FieldType.Repeat or FieldType.File or FieldType.Scores)
+                }
+            && step.Outcomes.All(outcome => outcome.Joins != field.Id)
         let words = WordsOf(field, Value.At(data, field.Id))
         where words.Length > 0
         select $"{field.Label.Vi}: {words}";
@@ -48,21 +81,54 @@ internal sealed partial class Run
     internal Decision TakeOver(TakeOverPapers papers)
     {
         Emit(new CommentAdded($"Gộp hồ sơ {papers.From} vào hồ sơ này. {papers.Words}".TrimEnd()));
-        foreach (var (code, line) in papers.Lines.Where(line => line.Value.State != DossierState.None && State.Dossier.GetValueOrDefault(line.Key)?.State == DossierState.None))
-            Emit(new DossierTicked(code, line with { Scan = line.Scan is { } scan && facts.FileExists(scan) ? scan : null }));
-        if (papers.Joined is { } joined && State.Joined?.Contains(joined) != true) Emit(new CaseJoined(joined));
+        foreach (
+            var (code, line) in papers.Lines.Where(line =>
+                line.Value.State != DossierState.None
+                && State.Dossier.GetValueOrDefault(line.Key)?.State == DossierState.None
+            )
+        )
+            Emit(
+                new DossierTicked(
+                    code,
+                    line with
+                    {
+                        Scan = line.Scan is { } scan && facts.FileExists(scan) ? scan : null,
+                    }
+                )
+            );
+        if (papers.Joined is { } joined && State.Joined?.Contains(joined) != true)
+            Emit(new CaseJoined(joined));
         return Accept(Nothing);
     }
 
     /// <summary>Where it no longer waits at that step it was answered by itself meanwhile.</summary>
     internal Decision FollowAnswer(AnswerAlike alike)
     {
-        if (State.WorkItems.Values.FirstOrDefault(item => item.Step == alike.Step && item.Pending is null) is not { } item) return Accept(Nothing);
+        if (
+            State.WorkItems.Values.FirstOrDefault(item => item.Step == alike.Step && item.Pending is null)
+            is not { } item
+        )
+            return Accept(Nothing);
         var (step, data) = (definition.Step(alike.Step), JsonNode.Parse(alike.Data.GetRawText())!.AsObject());
         // a file belongs to its case
-        foreach (var file in step.Fields.Where(field => field.Type == FieldType.File)) data.Remove(file.Id);
+        foreach (var file in step.Fields.Where(field => field.Type == FieldType.File))
+            data.Remove(file.Id);
         // it may have come before the other one, and be late by itself
-        if (step.Deadline?.BreachReason is { } late && data[late] is null && LateDeadline(item, step) is not null) data[late] = $"Trả lời cùng hồ sơ {alike.With}.";
-        return Complete(new CompleteWorkItem(item.Id, null, alike.Outcome, JsonSerializer.SerializeToElement(data), ImmutableSortedDictionary<string, DossierTick>.Empty, alike.Comment, null) { By = by });
+        if (step.Deadline?.BreachReason is { } late && data[late] is null && LateDeadline(item, step) is not null)
+            data[late] = $"Trả lời cùng hồ sơ {alike.With}.";
+        return Complete(
+            new CompleteWorkItem(
+                item.Id,
+                null,
+                alike.Outcome,
+                JsonSerializer.SerializeToElement(data),
+                ImmutableSortedDictionary<string, DossierTick>.Empty,
+                alike.Comment,
+                null
+            )
+            {
+                By = by,
+            }
+        );
     }
 }

@@ -9,30 +9,48 @@ internal sealed partial class Run
     /// <summary>Lets one join go on if one can. The tokens it gathers become one; a join that ends the scope leaves it in the scope around.</summary>
     private bool Join()
     {
-        foreach (var gathered in State.Tokens.Values.Where(token => definition[token.Node] is FlowJoin && token.Fault is null).GroupBy(token => (token.Node, Scope: GatheringScope(token), token.Host)))
+        foreach (
+            var gathered in State
+                .Tokens.Values.Where(token => definition[token.Node] is FlowJoin && token.Fault is null)
+                .GroupBy(token => (token.Node, Scope: GatheringScope(token), token.Host))
+        )
         {
             var (node, scope, host) = gathered.Key;
             var join = (FlowJoin)definition[node];
             var here = gathered.ToArray();
-            var others = State.Tokens.Values.Where(token => token.Host == host && !here.Contains(token) && IsWithin(token.Scope, scope)).ToArray();
+            var others = State
+                .Tokens.Values.Where(token =>
+                    token.Host == host && !here.Contains(token) && IsWithin(token.Scope, scope)
+                )
+                .ToArray();
             var coming = others.Where(token => token.Node == node || CanComeTo(node, token.Node, scope)).ToArray();
             var full = join.Mode switch
             {
                 JoinMode.WaitAllActive => coming.Length == 0,
                 // A token that came back alone into a closed scope finds no branches to wait for.
-                JoinMode.WaitAll => here.Select(token => token.Via).Distinct().Count() >= definition.Map.Incoming(node) || (!Gathers(scope, node) && coming.Length == 0),
+                JoinMode.WaitAll => here.Select(token => token.Via).Distinct().Count() >= definition.Map.Incoming(node)
+                    || (!Gathers(scope, node) && coming.Length == 0),
                 JoinMode.WaitAny => true,
             };
             var starves = !full && coming.Length == 0;
-            if (!full && !starves) continue;
+            if (!full && !starves)
+                continue;
             if (join.Mode == JoinMode.WaitAny)
-                foreach (var other in Ends(scope, node) ? others : Gathers(scope, node) ? coming : [])
-                    if (State.Tokens.ContainsKey(other.Id)) Close(other, $"Nhánh khác đã đến “{join.Label.Vi}” trước.");
-            foreach (var token in here.Skip(1)) Emit(new TokenConsumed(token.Id));
+                foreach (
+                    var other in Ends(scope, node) ? others
+                    : Gathers(scope, node) ? coming
+                    : []
+                )
+                    if (State.Tokens.ContainsKey(other.Id))
+                        Close(other, $"Nhánh khác đã đến “{join.Label.Vi}” trước.");
+            foreach (var token in here.Skip(1))
+                Emit(new TokenConsumed(token.Id));
             var onward = here[0] with { Scope = Ends(scope, node) ? State.Scopes[scope].Parent : scope };
             Emit(new TokenPlaced(onward));
-            if (full) Leave(onward, "Done", onward.From);
-            else Park(onward, $"“{join.Label.Vi}” chờ đủ mọi nhánh, nhưng có nhánh không còn đi tới được.");
+            if (full)
+                Leave(onward, "Done", onward.From);
+            else
+                Park(onward, $"“{join.Label.Vi}” chờ đủ mọi nhánh, nhưng có nhánh không còn đi tới được.");
             return true;
         }
         return false;
@@ -43,7 +61,8 @@ internal sealed partial class Run
     {
         var gathering = token.Scope;
         for (var scope = token.Scope; scope != 0; scope = State.Scopes[scope].Parent)
-            if (Gathers(scope, token.Node)) gathering = scope;
+            if (Gathers(scope, token.Node))
+                gathering = scope;
         return gathering;
     }
 
@@ -54,13 +73,15 @@ internal sealed partial class Run
     private bool Ends(int scope, string join) => scope != 0 && definition.Forks.Ends(ForkOf(scope), join);
 
     /// <summary>Whether a token of the scope can come to the join, by lines and returns, without leaving the scope on the way.</summary>
-    private bool CanComeTo(string join, string from, int scope) => scope == 0 ? definition.Map.CanReach(from, join) : definition.Forks.CanComeTo(ForkOf(scope), from, join);
+    private bool CanComeTo(string join, string from, int scope) =>
+        scope == 0 ? definition.Map.CanReach(from, join) : definition.Forks.CanComeTo(ForkOf(scope), from, join);
 
     /// <summary>Whether a scope is the other one or lies in it. Everything lies in scope 0.</summary>
     private bool IsWithin(int scope, int outer)
     {
         for (; scope != outer; scope = State.Scopes[scope].Parent)
-            if (scope == 0) return false;
+            if (scope == 0)
+                return false;
         return true;
     }
 
@@ -76,17 +97,32 @@ internal sealed partial class Run
             CloseAllBut(token, scope, target);
             scope = State.Scopes[scope].Parent;
         }
-        foreach (var open in State.Scopes.Keys.Where(open => open != scope && IsWithin(open, scope) && !IsWithin(token.Scope, open) && IsBefore(target, open, scope)).ToArray())
+        foreach (
+            var open in State
+                .Scopes.Keys.Where(open =>
+                    open != scope
+                    && IsWithin(open, scope)
+                    && !IsWithin(token.Scope, open)
+                    && IsBefore(target, open, scope)
+                )
+                .ToArray()
+        )
             CloseAllBut(token, open, target);
         Emit(new TokenPlaced(token with { Node = target, Scope = scope, From = from, Via = token.Node, Fault = null }));
         arrivals.Enqueue((token.Id, returned));
     }
 
-    private bool IsBefore(string target, int scope, int around = 0) => definition.Forks.IsBefore(target, ForkOf(scope), around == 0 ? null : ForkOf(around));
+    private bool IsBefore(string target, int scope, int around = 0) =>
+        definition.Forks.IsBefore(target, ForkOf(scope), around == 0 ? null : ForkOf(around));
 
     private void CloseAllBut(Token token, int scope, string target)
     {
-        foreach (var sibling in State.Tokens.Values.Where(other => other.Id != token.Id && IsWithin(other.Scope, scope)).ToArray())
-            if (State.Tokens.ContainsKey(sibling.Id)) Close(sibling, $"Hồ sơ trở lại bước “{definition[target].Label.Vi}”.");
+        foreach (
+            var sibling in State
+                .Tokens.Values.Where(other => other.Id != token.Id && IsWithin(other.Scope, scope))
+                .ToArray()
+        )
+            if (State.Tokens.ContainsKey(sibling.Id))
+                Close(sibling, $"Hồ sơ trở lại bước “{definition[target].Label.Vi}”.");
     }
 }

@@ -12,15 +12,36 @@ internal sealed partial class Run
     private void OpenOthers(string step, ImmutableArray<Sequel> drawn, IValues values)
     {
         foreach (var sequel in drawn)
-            foreach (var row in sequel.Each is { } path ? values.At(path).Items.Select(item => values.InRow(Condition.Row(item))) : [values])
-                if (sequel.When?.Holds(row) != false && AboutWhom(sequel, row) is (var subject, var at)) Emit(new OtherOpened(step, sequel.Procedure, at, subject, Launch.ValuesOf(sequel.Data, row)));
+        foreach (
+            var row in sequel.Each is { } path
+                ? values.At(path).Items.Select(item => values.InRow(Condition.Row(item)))
+                : [values]
+        )
+            if (sequel.When?.Holds(row) != false && AboutWhom(sequel, row) is (var subject, var at))
+                Emit(new OtherOpened(step, sequel.Procedure, at, subject, Launch.ValuesOf(sequel.Data, row)));
     }
 
     private (Subject Subject, OrganisationId At)? AboutWhom(Sequel sequel, IValues values)
     {
-        if (sequel.Of is not { } of) return (State.Subject, State.Organisation);
-        if (of.Of(values).Whole is not { } id) return null;
-        if (IsOrganisation(of, sequel.Each)) return (new Subject(Subject.OrganisationKind, null, new OrganisationId(id), facts.Organisations.NameOf(new OrganisationId(id))), new OrganisationId(id));
-        return facts.Member(new PersonId(id), Today) is { } record ? (new Subject(Subject.Member, record.Id, null, record.Name) { Facts = SubjectFacts.Of(record) }, record.Cell) : null;
+        if (sequel.Of is not { } of)
+            return (State.Subject, State.Organisation);
+        if (of.Of(values).Whole is not { } id)
+            return null;
+        if (IsOrganisation(of, sequel.Each))
+            return (
+                new Subject(
+                    Subject.OrganisationKind,
+                    null,
+                    new OrganisationId(id),
+                    facts.Organisations.NameOf(new OrganisationId(id))
+                ),
+                new OrganisationId(id)
+            );
+        return facts.Member(new PersonId(id), Today) is { } record
+            ? (
+                new Subject(Subject.Member, record.Id, null, record.Name) { Facts = SubjectFacts.Of(record) },
+                record.Cell
+            )
+            : null;
     }
 }

@@ -20,13 +20,21 @@ internal sealed partial class Run
         do
         {
             while (!State.IsClosed && arrivals.TryDequeue(out var arrival))
-                if (State.Tokens.TryGetValue(arrival.Token, out var token)) ArriveOrPark(token, arrival.Returned);
-        }
-        while (!State.IsClosed && Join());
-        if (!State.IsClosed && State.Tokens.IsEmpty) Finish("ended", withdrawn: false);
+                if (State.Tokens.TryGetValue(arrival.Token, out var token))
+                    ArriveOrPark(token, arrival.Returned);
+        } while (!State.IsClosed && Join());
+        if (!State.IsClosed && State.Tokens.IsEmpty)
+            Finish("ended", withdrawn: false);
     }
 
-    private Token Place(string node, int scope, string? from, string? via = null, int? host = null, Returned? returned = null)
+    private Token Place(
+        string node,
+        int scope,
+        string? from,
+        string? via = null,
+        int? host = null,
+        Returned? returned = null
+    )
     {
         var token = new Token(NextId(), node, scope, from, via, host);
         Emit(new TokenPlaced(token));
@@ -43,17 +51,22 @@ internal sealed partial class Run
     /// <summary>Leaves a node by a port: one line moves the token, several open a scope, none parks it.</summary>
     internal void Leave(Token token, string port, string? from, Returned? returned = null)
     {
-        if (RunsInCircles(token)) return;
+        if (RunsInCircles(token))
+            return;
         var lines = definition.Map.From(token.Node, port);
-        if (lines.IsEmpty) Park(token, $"Kết quả “{port}” của bước “{definition[token.Node].Label.Vi}” chưa được nối tới bước nào.");
-        else if (lines.Length == 1) Move(token, lines[0].To, from, returned);
-        else Branch(token, [port], from);
+        if (lines.IsEmpty)
+            Park(token, $"Kết quả “{port}” của bước “{definition[token.Node].Label.Vi}” chưa được nối tới bước nào.");
+        else if (lines.Length == 1)
+            Move(token, lines[0].To, from, returned);
+        else
+            Branch(token, [port], from);
     }
 
     /// <summary>One token for every line of the ports, in a new scope. A port without a line parks the token: a branch that was drawn is never dropped.</summary>
     internal void Branch(Token token, ImmutableArray<string> ports, string? from)
     {
-        if (RunsInCircles(token)) return;
+        if (RunsInCircles(token))
+            return;
         var loose = ports.FirstOrDefault(port => definition.Map.From(token.Node, port).IsEmpty);
         if (loose is not null || ports.IsEmpty)
         {
@@ -62,13 +75,15 @@ internal sealed partial class Run
         }
         var scope = new Scope(NextId(), token.Scope, token.Node);
         Emit(new ScopeOpened(scope));
-        foreach (var line in ports.SelectMany(port => definition.Map.From(token.Node, port))) Place(line.To, scope.Id, from, via: token.Node, host: token.Host);
+        foreach (var line in ports.SelectMany(port => definition.Map.From(token.Node, port)))
+            Place(line.To, scope.Id, from, via: token.Node, host: token.Host);
         Emit(new TokenConsumed(token.Id));
     }
 
     private bool RunsInCircles(Token token)
     {
-        if (++moves <= MostMoves) return false;
+        if (++moves <= MostMoves)
+            return false;
         Park(token, "Quy trình chạy vòng mà không dừng ở bước nào có người xử lý.");
         return true;
     }
@@ -89,7 +104,8 @@ internal sealed partial class Run
             events.Count = count;
             var others = arrivals.Take(waiting).ToArray();
             arrivals.Clear();
-            foreach (var other in others) arrivals.Enqueue(other);
+            foreach (var other in others)
+                arrivals.Enqueue(other);
             Park(token, fault.Sentence.Vi);
         }
     }
@@ -108,22 +124,29 @@ internal sealed partial class Run
     /// <summary>Answers a question of the drawing: by one port, or by several at once.</summary>
     internal void Take(Token token, ImmutableArray<string> ports)
     {
-        foreach (var port in ports) Emit(new RouteTaken(token.Node, port));
-        if (ports is [var only]) Leave(token, only, token.From);
-        else Branch(token, ports, token.From);
+        foreach (var port in ports)
+            Emit(new RouteTaken(token.Node, port));
+        if (ports is [var only])
+            Leave(token, only, token.From);
+        else
+            Branch(token, ports, token.From);
     }
 
     /// <summary>Takes a token away with all that hangs on it: its work item, its deadlines, the side roads its step opened.</summary>
     private void Close(Token token, string reason)
     {
-        foreach (var item in State.WorkItems.Values.Where(item => item.Token == token.Id)) CloseItem(item, reason);
-        foreach (var deadline in State.Deadlines.Values.Where(deadline => deadline.Token == token.Id)) Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
-        if (State.Tokens.ContainsKey(token.Id)) Emit(new TokenConsumed(token.Id));
+        foreach (var item in State.WorkItems.Values.Where(item => item.Token == token.Id))
+            CloseItem(item, reason);
+        foreach (var deadline in State.Deadlines.Values.Where(deadline => deadline.Token == token.Id))
+            Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
+        if (State.Tokens.ContainsKey(token.Id))
+            Emit(new TokenConsumed(token.Id));
     }
 
     private void CloseItem(WorkItem item, string reason)
     {
-        if (definition.Nodes.GetValueOrDefault(item.Step) is SubCases asking && asking.EndsItsCases(answered: false)) Emit(new AskingEnded(item.Step, Answered: false));
+        if (definition.Nodes.GetValueOrDefault(item.Step) is SubCases asking && asking.EndsItsCases(answered: false))
+            Emit(new AskingEnded(item.Step, Answered: false));
         EndReminders(item);
         EndDeadlineOf(item, null, null);
         Emit(new WorkItemClosed(item.Id, item.Step, reason));
@@ -132,15 +155,18 @@ internal sealed partial class Run
 
     private void CloseSideRoads(int host, string reason)
     {
-        foreach (var side in State.Tokens.Values.Where(token => token.Host == host)) Close(side, reason);
+        foreach (var side in State.Tokens.Values.Where(token => token.Host == host))
+            Close(side, reason);
     }
 
     internal void Finish(string outcome, bool withdrawn)
     {
         var reason = withdrawn ? "Hồ sơ đã rút." : "Hồ sơ đã kết thúc.";
         foreach (var item in State.WorkItems.Values)
-            if (State.WorkItems.ContainsKey(item.Id)) CloseItem(item, reason);
-        foreach (var deadline in State.Deadlines.Values.Where(deadline => !Outlives(deadline))) Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
+            if (State.WorkItems.ContainsKey(item.Id))
+                CloseItem(item, reason);
+        foreach (var deadline in State.Deadlines.Values.Where(deadline => !Outlives(deadline)))
+            Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
         ReleaseSanctions();
         Emit(new CaseFinished(outcome, withdrawn, now));
         TellOfMissed(outcome);
@@ -149,5 +175,9 @@ internal sealed partial class Run
 
     /// <summary>Visited steps that the target leads to: they count as not done when the case goes back to it.</summary>
     private IEnumerable<string> VisitedFrom(string target) =>
-        State.Visits.Where(visit => !visit.Value.Lapsed && (visit.Key == target || definition.Map.Leads(target, visit.Key))).Select(visit => visit.Key);
+        State
+            .Visits.Where(visit =>
+                !visit.Value.Lapsed && (visit.Key == target || definition.Map.Leads(target, visit.Key))
+            )
+            .Select(visit => visit.Key);
 }

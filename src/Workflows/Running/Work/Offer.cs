@@ -14,25 +14,39 @@ namespace Procedures.Running;
 /// <param name="Examples">A value for every field that passes the checks, as far as the drawn examples say.</param>
 /// <param name="Options">Choices of fields whose options come from the register or an earlier form, by field path.</param>
 /// <param name="Late">The statutory deadline that is already past: its reason is asked for.</param>
-public sealed record Offer(ImmutableArray<OfferedOutcome> Outcomes, JsonElement Prefill, JsonElement Examples, ImmutableSortedDictionary<string, ImmutableArray<FieldOption>> Options, Deadline? Late)
+public sealed record Offer(
+    ImmutableArray<OfferedOutcome> Outcomes,
+    JsonElement Prefill,
+    JsonElement Examples,
+    ImmutableSortedDictionary<string, ImmutableArray<FieldOption>> Options,
+    Deadline? Late
+)
 {
     /// <summary>The step as it asks now, with the fields of the part that is due; null when nothing could be looked at.</summary>
     public HumanStep? Step { get; init; }
+
     /// <summary>The part of the step that is due; null: it is done in one go.</summary>
     public Part? Part { get; init; }
+
     /// <summary>What stands beside the form; null: nothing.</summary>
     public OfferedSheet? Sheet { get; init; }
+
     /// <summary>Its fields of points, by their ids.</summary>
-    public ImmutableSortedDictionary<string, OfferedScores> Scores { get; init; } = ImmutableSortedDictionary<string, OfferedScores>.Empty;
+    public ImmutableSortedDictionary<string, OfferedScores> Scores { get; init; } =
+        ImmutableSortedDictionary<string, OfferedScores>.Empty;
+
     /// <summary>By what a vote is measured; null for what is none, and while the rules cannot answer.</summary>
     public OfferedVote? Vote => Sheet?.Vote;
+
     /// <summary>It may be sent without an outcome: the step finds one, or a part of it is finished.</summary>
     public bool FindsOutcome { get; init; }
 
     /// <summary>Fields that the form as it is filled does not ask for (their <c>shownWhen</c> does not hold). What follows from the outcome alone is not among them: it is not chosen yet.</summary>
     public ImmutableSortedSet<string> NotAsked { get; init; } = [];
+
     /// <summary>Fields that may stay empty in other forms and not in this one (their <c>requiredWhen</c> holds).</summary>
     public ImmutableSortedSet<string> Demanded { get; init; } = [];
+
     /// <summary>What the rules cannot answer for the form as it is filled (a meeting before the oldest value that we know); null when they can.</summary>
     public Text? Trouble { get; init; }
 
@@ -59,7 +73,17 @@ public sealed record Offer(ImmutableArray<OfferedOutcome> Outcomes, JsonElement 
 public sealed record OfferedOutcome(Outcome Outcome, ImmutableArray<string> ReturnsTo, ImmutableArray<string> Next);
 
 /// <summary>The vote as it stands for a meeting on that day.</summary>
-public sealed record OfferedVote(OrganisationId Organisation, string Body, DateOnly On, VoteBase Base, int QuorumNeeded, int Needed, RuleValue Threshold, RuleValue Quorum, bool Committee);
+public sealed record OfferedVote(
+    OrganisationId Organisation,
+    string Body,
+    DateOnly On,
+    VoteBase Base,
+    int QuorumNeeded,
+    int Needed,
+    RuleValue Threshold,
+    RuleValue Quorum,
+    bool Committee
+);
 
 /// <summary>What <see cref="OfferWork.Look"/> gives: the offer, or the facts it still needs.</summary>
 public abstract record OfferResult
@@ -68,10 +92,14 @@ public abstract record OfferResult
 }
 
 public sealed record Offered(Offer Offer) : OfferResult;
+
 public sealed record OfferNeeds(ImmutableArray<FactKey> Keys) : OfferResult;
 
 /// <summary>What a withdrawal, a move or an event would be: the drawn interrupt that fits now (null: none) with the fields that it demands now, and what may be chosen in them.</summary>
-public sealed record OfferedInterrupt(Interrupt? Interrupt, ImmutableSortedDictionary<string, ImmutableArray<FieldOption>> Options) : OfferResult;
+public sealed record OfferedInterrupt(
+    Interrupt? Interrupt,
+    ImmutableSortedDictionary<string, ImmutableArray<FieldOption>> Options
+) : OfferResult;
 
 /// <param name="Row">null: none fits</param>
 public sealed record OfferedCompetence(Competence? Row) : OfferResult;
@@ -81,11 +109,22 @@ public static class OfferWork
 {
     /// <param name="typed">What stands in the form now (a draft): conditions and the vote's day follow it.</param>
     /// <param name="isLike">It is one of many rows that are asked the same: examples, and choices of what is typed once for all, are left to another.</param>
-    public static OfferResult Look(CaseState @case, Definition definition, Facts facts, int workItem, Actor by, Instant now, JsonElement? typed = null, bool isLike = false)
+    public static OfferResult Look(
+        CaseState @case,
+        Definition definition,
+        Facts facts,
+        int workItem,
+        Actor by,
+        Instant now,
+        JsonElement? typed = null,
+        bool isLike = false
+    )
     {
         try
         {
-            return new Offered(new Run(@case, definition, facts, by, now).Offer(@case.WorkItems[workItem], typed, isLike));
+            return new Offered(
+                new Run(@case, definition, facts, by, now).Offer(@case.WorkItems[workItem], typed, isLike)
+            );
         }
         catch (FactMissing missing)
         {
@@ -97,17 +136,36 @@ public static class OfferWork
         }
     }
 
-    private static Offer Nothing { get; } = new([], CaseJson.Empty, CaseJson.Empty, ImmutableSortedDictionary<string, ImmutableArray<FieldOption>>.Empty, null);
+    private static Offer Nothing { get; } =
+        new(
+            [],
+            CaseJson.Empty,
+            CaseJson.Empty,
+            ImmutableSortedDictionary<string, ImmutableArray<FieldOption>>.Empty,
+            null
+        );
 
     /// <summary>The interrupts that may be raised now (withdraw, move, events).</summary>
-    public static ImmutableArray<Interrupt> Interrupts(CaseState @case, Definition definition, Facts facts, Actor by, Instant now)
+    public static ImmutableArray<Interrupt> Interrupts(
+        CaseState @case,
+        Definition definition,
+        Facts facts,
+        Actor by,
+        Instant now
+    )
     {
         var run = new Run(@case, definition, facts, by, now);
         return [.. definition.Interrupts.Where(run.Fits)];
     }
 
     /// <summary>Looks at a withdrawal, a move or an event before it is raised. Of a move the fields speak of the cell it goes to.</summary>
-    public static OfferResult LookAtInterrupt(CaseState @case, Definition definition, Facts facts, InterruptCommand command, Instant now)
+    public static OfferResult LookAtInterrupt(
+        CaseState @case,
+        Definition definition,
+        Facts facts,
+        InterruptCommand command,
+        Instant now
+    )
     {
         try
         {
@@ -120,7 +178,13 @@ public static class OfferWork
     }
 
     /// <summary>The row of the competence table on which a paper of that day stands.</summary>
-    public static OfferResult LookAtCompetence(CaseState @case, Definition definition, Facts facts, DateOnly on, Instant now)
+    public static OfferResult LookAtCompetence(
+        CaseState @case,
+        Definition definition,
+        Facts facts,
+        DateOnly on,
+        Instant now
+    )
     {
         try
         {
@@ -133,13 +197,33 @@ public static class OfferWork
     }
 
     /// <summary>An example of the first form of a procedure, before there is a case.</summary>
-    public static OfferResult LookAtStart(Definition definition, Facts facts, OrganisationId organisation, Subject subject, Actor by, Instant now)
+    public static OfferResult LookAtStart(
+        Definition definition,
+        Facts facts,
+        OrganisationId organisation,
+        Subject subject,
+        Actor by,
+        Instant now
+    )
     {
         var id = new CaseId(Guid.Empty);
         facts.Add(new CaseNumberFact(definition.Prefix, now.Day.Year), 0);
-        return Engine.Decide(null, definition, facts, new OpenCase(id, organisation, subject, CaseJson.Empty) { By = Actor.Clock }, now) switch
+        return Engine.Decide(
+            null,
+            definition,
+            facts,
+            new OpenCase(id, organisation, subject, CaseJson.Empty) { By = Actor.Clock },
+            now
+        ) switch
         {
-            Accepted opened when opened.State.WorkItems.Values.FirstOrDefault() is { } item => Look(opened.State, definition, facts, item.Id, by, now),
+            Accepted opened when opened.State.WorkItems.Values.FirstOrDefault() is { } item => Look(
+                opened.State,
+                definition,
+                facts,
+                item.Id,
+                by,
+                now
+            ),
             Needs needs => new OfferNeeds(needs.Keys),
             _ => new Offered(Nothing),
         };

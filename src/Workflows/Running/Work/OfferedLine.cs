@@ -21,12 +21,25 @@ public sealed record OfferedLine(JsonElement Values, ImmutableArray<string> Mark
 public static class RowWork
 {
     /// <param name="typed">what stands in its form; null: what it starts with</param>
-    public static OfferResult Look(CaseState @case, Definition definition, Facts facts, int workItem, Actor by, Instant now, JsonElement? typed = null) =>
-        Try(() => new Run(@case, definition, facts, by, now).OfferRow(@case.WorkItems[workItem], typed));
+    public static OfferResult Look(
+        CaseState @case,
+        Definition definition,
+        Facts facts,
+        int workItem,
+        Actor by,
+        Instant now,
+        JsonElement? typed = null
+    ) => Try(() => new Run(@case, definition, facts, by, now).OfferRow(@case.WorkItems[workItem], typed));
 
     /// <summary>A row that has the step behind it, with the grade that was decided there.</summary>
-    public static OfferResult LookAtDecided(CaseState @case, Definition definition, Facts facts, string step, Actor by, Instant now) =>
-        Try(() => new Run(@case, definition, facts, by, now).OfferDecided(definition.Step(step)));
+    public static OfferResult LookAtDecided(
+        CaseState @case,
+        Definition definition,
+        Facts facts,
+        string step,
+        Actor by,
+        Instant now
+    ) => Try(() => new Run(@case, definition, facts, by, now).OfferDecided(definition.Step(step)));
 
     private static OfferResult Try(Func<OfferedLine> look)
     {

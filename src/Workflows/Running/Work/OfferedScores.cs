@@ -14,10 +14,19 @@ namespace Procedures.Running;
 /// <param name="Before">what others gave</param>
 /// <param name="Sum">so far; null while something is missing</param>
 /// <param name="Ceiling">the best grade that is open with them</param>
-public sealed record OfferedScores(string By, Text Column, ImmutableArray<ScoreLine> Lines, ImmutableArray<OfferedColumn> Before, ImmutableArray<OfferedBand> Bands, decimal? Sum, string? Ceiling)
+public sealed record OfferedScores(
+    string By,
+    Text Column,
+    ImmutableArray<ScoreLine> Lines,
+    ImmutableArray<OfferedColumn> Before,
+    ImmutableArray<OfferedBand> Bands,
+    decimal? Sum,
+    string? Ceiling
+)
 {
     /// <summary>Field of the grade that may not go beyond the ceiling.</summary>
     public string? Chosen { get; init; }
+
     /// <summary>Field of the reason for another grade than in the column before.</summary>
     public string? Reason { get; init; }
 }

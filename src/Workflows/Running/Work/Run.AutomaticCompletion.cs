@@ -14,14 +14,31 @@ internal sealed partial class Run
         var outcome = step.Outcomes.FirstOrDefault(one => one.ByItself?.Of(untouched).Day <= Today)?.Id;
         // what somebody has begun to write, where it may go out; else what the form starts with
         foreach (var form in new[] { facts.Draft(item.Id), Offer(item, null).Prefill })
-            if (form is { } data && MayStand(item, step, outcome, data)) return;
+            if (form is { } data && MayStand(item, step, outcome, data))
+                return;
     }
 
     private bool MayStand(WorkItem item, HumanStep step, string? outcome, JsonElement data)
     {
         try
         {
-            Enter(item, step, new CompleteWorkItem(item.Id, item.Version, outcome, data, ImmutableSortedDictionary<string, DossierTick>.Empty, null, null) { By = by }, Deadline.ByItself);
+            Enter(
+                item,
+                step,
+                new CompleteWorkItem(
+                    item.Id,
+                    item.Version,
+                    outcome,
+                    data,
+                    ImmutableSortedDictionary<string, DossierTick>.Empty,
+                    null,
+                    null
+                )
+                {
+                    By = by,
+                },
+                Deadline.ByItself
+            );
             return true;
         }
         catch (RefusedException)

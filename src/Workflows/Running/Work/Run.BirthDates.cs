@@ -10,25 +10,42 @@ namespace Procedures.Running;
 /// </summary>
 internal sealed partial class Run
 {
-    private const string Youngest = "age.open-min", Oldest = "age.open-max";
+    private const string Youngest = "age.open-min",
+        Oldest = "age.open-max";
 
     /// <summary>Why nobody who was born on that day is an applicant today; null when somebody may be.</summary>
     private Text? WrongBirth(DateOnly born)
     {
-        if (born > Today) return new($"Ngày sinh {born:dd/MM/yyyy} ở sau hôm nay ({Today:dd/MM/yyyy}).", $"The date of birth {born:dd/MM/yyyy} is after today ({Today:dd/MM/yyyy}).");
+        if (born > Today)
+            return new(
+                $"Ngày sinh {born:dd/MM/yyyy} ở sau hôm nay ({Today:dd/MM/yyyy}).",
+                $"The date of birth {born:dd/MM/yyyy} is after today ({Today:dd/MM/yyyy})."
+            );
         var months = DeadlineArithmetic.CompletedMonths(born, Today);
         if (facts.Rules.TryAt(Youngest, Today, out var least, facts.Province) && months < least.Count)
-            return new($"Ngày sinh {born:dd/MM/yyyy}: đến hôm nay mới {months / 12} tuổi, lập hồ sơ từ đủ {least.Short!.Vi}.", $"Born on {born:dd/MM/yyyy}: {months / 12} years old today; a case is opened from {least.Short.En}.");
+            return new(
+                $"Ngày sinh {born:dd/MM/yyyy}: đến hôm nay mới {months / 12} tuổi, lập hồ sơ từ đủ {least.Short!.Vi}.",
+                $"Born on {born:dd/MM/yyyy}: {months / 12} years old today; a case is opened from {least.Short.En}."
+            );
         if (facts.Rules.TryAt(Oldest, Today, out var most, facts.Province) && months > most.Count)
-            return new($"Ngày sinh {born:dd/MM/yyyy}: đến hôm nay đã {months / 12} tuổi. Đề nghị kiểm tra lại năm sinh.", $"Born on {born:dd/MM/yyyy}: {months / 12} years old today. Check the year.");
+            return new(
+                $"Ngày sinh {born:dd/MM/yyyy}: đến hôm nay đã {months / 12} tuổi. Đề nghị kiểm tra lại năm sinh.",
+                $"Born on {born:dd/MM/yyyy}: {months / 12} years old today. Check the year."
+            );
         return null;
     }
 
     /// <summary>The fields of a form that take over the applicant's date of birth are held to the same.</summary>
     private void CheckBirths(HumanStep step, System.Text.Json.JsonElement data, Errors errors)
     {
-        if (State.Subject.Kind != Subject.Applicant) return;
-        foreach (var field in step.Fields.Where(field => field is { Type: FieldType.Date, ReadOnly: false, Prefill: PathTerm { Path: "subject.birthDate" } }))
-            if (!errors.Has(field.Id) && Value.At(data, field.Id).Day is { } born && WrongBirth(born) is { } wrong) errors.Add(field.Id, wrong);
+        if (State.Subject.Kind != Subject.Applicant)
+            return;
+        foreach (
+            var field in step.Fields.Where(field =>
+                field is { Type: FieldType.Date, ReadOnly: false, Prefill: PathTerm { Path: "subject.birthDate" } }
+            )
+        )
+            if (!errors.Has(field.Id) && Value.At(data, field.Id).Day is { } born && WrongBirth(born) is { } wrong)
+                errors.Add(field.Id, wrong);
     }
 }

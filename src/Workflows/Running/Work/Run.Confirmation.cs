@@ -12,42 +12,108 @@ internal sealed partial class Run
 
     private PersonId? CheckSecondPerson(HumanStep step, JsonElement data, Errors errors)
     {
-        if (Value.At(data, SecondPerson).Whole is not { } id) return null;
+        if (Value.At(data, SecondPerson).Whole is not { } id)
+            return null;
         var person = new PersonId(id);
         // it has a code of its own, so it is said alone, once nothing else is wrong
-        RefuseUnless(person != by.Person || !errors.IsEmpty, Refusal.At(SecondPerson, "second-person",
-            new("Người kiểm phiếu thứ hai phải là người khác với người nhập số phiếu.", "The second person must be somebody else than the one who enters the counts.")));
-        if (person == Concerned && !step.ListsEverybody) errors.Add(SecondPerson, new("Người có liên quan không kiểm phiếu trong hồ sơ của mình.", "The person concerned does not count votes in his own case."));
+        RefuseUnless(
+            person != by.Person || !errors.IsEmpty,
+            Refusal.At(
+                SecondPerson,
+                "second-person",
+                new(
+                    "Người kiểm phiếu thứ hai phải là người khác với người nhập số phiếu.",
+                    "The second person must be somebody else than the one who enters the counts."
+                )
+            )
+        );
+        if (person == Concerned && !step.ListsEverybody)
+            errors.Add(
+                SecondPerson,
+                new(
+                    "Người có liên quan không kiểm phiếu trong hồ sơ của mình.",
+                    "The person concerned does not count votes in his own case."
+                )
+            );
         return person;
     }
 
     private Accepted AskToConfirm(WorkItem item, CompleteWorkItem done, PersonId second, Settled settled)
     {
         var name = facts.Member(second, Today)?.Name ?? "";
-        Emit(new SheetEntered(item.Id, new PendingSheet(by.Person ?? default, by.Name, second, done.Data.GetRawText(), Blank(done.Comment), item.Assignees) { Outcome = done.Outcome },
-            [new Assignee(second, name, Roles.Teller, State.Organisation, AsPerson)]));
-        foreach (var (code, tick) in done.Dossier) TickLine(code, tick);
+        Emit(
+            new SheetEntered(
+                item.Id,
+                new PendingSheet(
+                    by.Person ?? default,
+                    by.Name,
+                    second,
+                    done.Data.GetRawText(),
+                    Blank(done.Comment),
+                    item.Assignees
+                )
+                {
+                    Outcome = done.Outcome,
+                },
+                [new Assignee(second, name, Roles.Teller, State.Organisation, AsPerson)]
+            )
+        );
+        foreach (var (code, tick) in done.Dossier)
+            TickLine(code, tick);
         return Accept(new Answer(null, settled.Words, item.Id));
     }
 
     private Decision Confirm(WorkItem item, HumanStep step, PendingSheet pending, CompleteWorkItem done, string how)
     {
-        RefuseUnless(by.Person != pending.EnteredBy, Refusal.At(SecondPerson, "second-person",
-            new("Người kiểm phiếu thứ hai phải là người khác với người đã nhập số phiếu.", "The second person must be somebody else than the one who entered the counts.")));
+        RefuseUnless(
+            by.Person != pending.EnteredBy,
+            Refusal.At(
+                SecondPerson,
+                "second-person",
+                new(
+                    "Người kiểm phiếu thứ hai phải là người khác với người đã nhập số phiếu.",
+                    "The second person must be somebody else than the one who entered the counts."
+                )
+            )
+        );
         switch (done.Outcome)
         {
             case "dispute":
                 RequireReason(done.Comment);
-                Emit(new SheetDisputed(item.Id, by.Person ?? default, done.Comment!, pending.First, new Returned(step.Id, by.Name, done.Comment!, now)));
+                Emit(
+                    new SheetDisputed(
+                        item.Id,
+                        by.Person ?? default,
+                        done.Comment!,
+                        pending.First,
+                        new Returned(step.Id, by.Name, done.Comment!, now)
+                    )
+                );
                 return Accept(new Answer("dispute", null));
             case "confirm":
                 var data = JsonElement.Parse(pending.Data);
-                var look = new Look(this, step, item) { Typed = data, Chosen = step.Outcomes.FirstOrDefault(outcome => outcome.Id == pending.Outcome) };
+                var look = new Look(this, step, item)
+                {
+                    Typed = data,
+                    Chosen = step.Outcomes.FirstOrDefault(outcome => outcome.Id == pending.Outcome),
+                };
                 var errors = new Errors([]);
                 var settled = step.Settle(look, data, errors);
                 RefuseOn(errors);
                 (data, settled) = Measured(look.Step, data, settled!);
-                Write(item, look, settled, done with { Outcome = pending.Outcome, Comment = pending.Comment ?? done.Comment, Data = data }, data, how);
+                Write(
+                    item,
+                    look,
+                    settled,
+                    done with
+                    {
+                        Outcome = pending.Outcome,
+                        Comment = pending.Comment ?? done.Comment,
+                        Data = data,
+                    },
+                    data,
+                    how
+                );
                 return Accept(new Answer(OutcomeOf(look, settled).Id, settled.Words));
             default:
                 return Decision.Refuse(Refusal.UnknownOutcome);

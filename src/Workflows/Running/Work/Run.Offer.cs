@@ -13,7 +13,11 @@ internal sealed partial class Run
 {
     internal Offer Offer(WorkItem item, JsonElement? typed, bool isLike = false)
     {
-        var (step, directory, confirms) = (definition.Step(item.Step), new RunDirectory(this), item.Pending is not null);
+        var (step, directory, confirms) = (
+            definition.Step(item.Step),
+            new RunDirectory(this),
+            item.Pending is not null
+        );
         var look = new Look(this, step, item);
         look = look with { Typed = JsonSerializer.SerializeToElement(Drawn(look.Step)) };
         var meeting = confirms ? null : MeetingOf(look);
@@ -24,64 +28,141 @@ internal sealed partial class Run
         var sheet = step.Offer(look);
         var scores = Look.Try(() => OfferScores(asked, look.Typed), out var unscored);
         var (foreseen, trouble) = asked.Foresees is { } later && !isLike ? Foresee(later, values) : ([], null);
-        var outcomes = confirms ? [Confirmation("confirm", "Xác nhận", "Confirm"), Confirmation("dispute", "Không xác nhận, trả lại", "Dispute")] : Outcomes(asked, look.Typed);
-        return new Offer(outcomes, prefill, isLike ? CaseJson.Empty : Example(look, asked, outcomes.FirstOrDefault()?.Outcome.Id, directory), Options(asked, values, directory, isLike ? step.Together?.Header ?? [] : []), LateDeadline(item, step))
+        var outcomes = confirms
+            ?
+            [
+                Confirmation("confirm", "Xác nhận", "Confirm"),
+                Confirmation("dispute", "Không xác nhận, trả lại", "Dispute"),
+            ]
+            : Outcomes(asked, look.Typed);
+        return new Offer(
+            outcomes,
+            prefill,
+            isLike ? CaseJson.Empty : Example(look, asked, outcomes.FirstOrDefault()?.Outcome.Id, directory),
+            Options(asked, values, directory, isLike ? step.Together?.Header ?? [] : []),
+            LateDeadline(item, step)
+        )
         {
             BasisOn = step.Basis is { } basis ? DayOf(basis) : null,
-            Scores = scores ?? ImmutableSortedDictionary<string, OfferedScores>.Empty, Step = asked, Part = look.Part, Sheet = sheet, Trouble = sheet?.Trouble ?? unscored, Meeting = meeting,
+            Scores = scores ?? ImmutableSortedDictionary<string, OfferedScores>.Empty,
+            Step = asked,
+            Part = look.Part,
+            Sheet = sheet,
+            Trouble = sheet?.Trouble ?? unscored,
+            Meeting = meeting,
             FindsOutcome = !confirms && (step.Outcomes.Any(outcome => outcome.Computed) || !step.Parts.IsEmpty),
-            Foreseen = foreseen, Warnings = confirms ? [] : [.. Warnings(asked, look.Typed, values), .. trouble is null ? [] : new[] { trouble }], Same = [.. (step.Together?.Same ?? []).Select(same => same.Of(values))], Marks = Marks(step, values),
-            NotAsked = [.. asked.Fields.Where(field => field.ShownWhen is { } shown && !shown.Holds(values) && !HumanStep.IsOfOutcome(shown)).Select(field => field.Id)], Demanded = [.. asked.Fields.Where(field => field.RequiredWhen?.Holds(values) == true).Select(field => field.Id)],
+            Foreseen = foreseen,
+            Warnings = confirms
+                ? []
+                : [.. Warnings(asked, look.Typed, values), .. trouble is null ? [] : new[] { trouble }],
+            Same = [.. (step.Together?.Same ?? []).Select(same => same.Of(values))],
+            Marks = Marks(step, values),
+            NotAsked =
+            [
+                .. asked
+                    .Fields.Where(field =>
+                        field.ShownWhen is { } shown && !shown.Holds(values) && !HumanStep.IsOfOutcome(shown)
+                    )
+                    .Select(field => field.Id),
+            ],
+            Demanded =
+            [
+                .. asked.Fields.Where(field => field.RequiredWhen?.Holds(values) == true).Select(field => field.Id),
+            ],
         };
     }
 
     private static ImmutableArray<Text> Warnings(HumanStep step, JsonElement form, IValues values) =>
-        [.. step.Checks.Where(check => check.Warns && !Value.At(form, check.Path.Split('[')[0]).IsEmpty && !check.That.Holds(values)).Select(check => Merge.Fill(check.Sentence, check.That.WhereItFails(values)))];
+        [
+            .. step
+                .Checks.Where(check =>
+                    check.Warns && !Value.At(form, check.Path.Split('[')[0]).IsEmpty && !check.That.Holds(values)
+                )
+                .Select(check => Merge.Fill(check.Sentence, check.That.WhereItFails(values))),
+        ];
 
     private ImmutableArray<OfferedOutcome> Outcomes(HumanStep step, JsonElement form) =>
-    [
-        .. step.Outcomes.Where(outcome => !outcome.Computed && outcome.When?.Holds(Values(step, form, outcome.Id)) != false)
-            .Select(outcome => new OfferedOutcome(outcome, [.. outcome.ReturnsTo.Where(target => State.Visits.ContainsKey(target) || target == step.Id)], [.. definition.Map.From(step.Id, outcome.Id).Select(line => line.To)]))
-            .Where(offered => offered.Outcome.ReturnsTo.IsEmpty || !offered.ReturnsTo.IsEmpty || !offered.Next.IsEmpty),
-    ];
+        [
+            .. step
+                .Outcomes.Where(outcome =>
+                    !outcome.Computed && outcome.When?.Holds(Values(step, form, outcome.Id)) != false
+                )
+                .Select(outcome => new OfferedOutcome(
+                    outcome,
+                    [.. outcome.ReturnsTo.Where(target => State.Visits.ContainsKey(target) || target == step.Id)],
+                    [.. definition.Map.From(step.Id, outcome.Id).Select(line => line.To)]
+                ))
+                .Where(offered =>
+                    offered.Outcome.ReturnsTo.IsEmpty || !offered.ReturnsTo.IsEmpty || !offered.Next.IsEmpty
+                ),
+        ];
 
     /// <summary>An example of each field, with what the kind knows of the whole.</summary>
     private JsonElement Example(Look look, HumanStep asked, string? outcome, RunDirectory directory)
     {
         var usual = FormReader.Example(asked, outcome, Values(asked, CaseJson.Empty), Today, directory);
         var own = definition.Step(asked.Id).Example(look);
-        if (own.Count == 0 && asked.Fields.All(field => field.Scores is null)) return usual;
+        if (own.Count == 0 && asked.Fields.All(field => field.Scores is null))
+            return usual;
         var data = JsonNode.Parse(usual.GetRawText())!.AsObject();
         Look.Try(() => ScoreExample(asked, data), out _);
         foreach (var (field, value) in own)
-            if (value is null) data.Remove(field);
-            else data[field] = value.DeepClone();
+            if (value is null)
+                data.Remove(field);
+            else
+                data[field] = value.DeepClone();
         return JsonSerializer.SerializeToElement(data);
     }
 
     internal OfferedInterrupt OfferInterrupt(InterruptCommand command)
     {
         MovesTo = command is MoveCase { Organisation: var to } && facts.Organisations.Find(to) is not null ? to : null;
-        if (Fitting(command) is not { } interrupt) return new OfferedInterrupt(null, ImmutableSortedDictionary<string, ImmutableArray<FieldOption>>.Empty);
+        if (Fitting(command) is not { } interrupt)
+            return new OfferedInterrupt(null, ImmutableSortedDictionary<string, ImmutableArray<FieldOption>>.Empty);
         var values = new CaseValues(this, interrupt.Id, DataOf(command), command.On, []);
-        var asked = interrupt with { Fields = [.. interrupt.Fields.Select(field => field with { Required = field.Required || field.RequiredWhen?.Holds(values) == true })] };
-        return new OfferedInterrupt(asked, Options(new TaskStep(interrupt.Id, interrupt.Name) { Fields = interrupt.Fields }, values, new RunDirectory(this), []));
+        var asked = interrupt with
+        {
+            Fields =
+            [
+                .. interrupt.Fields.Select(field =>
+                    field with
+                    {
+                        Required = field.Required || field.RequiredWhen?.Holds(values) == true,
+                    }
+                ),
+            ],
+        };
+        return new OfferedInterrupt(
+            asked,
+            Options(
+                new TaskStep(interrupt.Id, interrupt.Name) { Fields = interrupt.Fields },
+                values,
+                new RunDirectory(this),
+                []
+            )
+        );
     }
 
-    private static OfferedOutcome Confirmation(string id, string vi, string en) => new(new Outcome(id, new Text(vi, en)) { CommentRequired = id == "dispute", Final = id == "confirm" }, [], []);
+    private static OfferedOutcome Confirmation(string id, string vi, string en) =>
+        new(new Outcome(id, new Text(vi, en)) { CommentRequired = id == "dispute", Final = id == "confirm" }, [], []);
 
     /// <param name="row">it is one of a long list</param>
     private JsonElement Prefill(Look look, SharedMeeting? meeting, bool row = false)
     {
         var (step, item) = (look.Step, look.Item!);
-        if (item.Pending is { } pending) return JsonElement.Parse(pending.Data);
+        if (item.Pending is { } pending)
+            return JsonElement.Parse(pending.Data);
         var data = JsonNode.Parse(look.Typed.GetRawText())!.AsObject();
         var own = definition.Step(step.Id);
-        foreach (var (field, value) in row ? own.PrefillOfRow(look) : own.Prefill(look)) data[field] = value?.DeepClone();
-        if (meeting is not null) step.TakeOver(data, meeting.Sheet);
+        foreach (var (field, value) in row ? own.PrefillOfRow(look) : own.Prefill(look))
+            data[field] = value?.DeepClone();
+        if (meeting is not null)
+            step.TakeOver(data, meeting.Sheet);
         // A new meeting has its own counts, a new paper its own number; any other form starts with what was last written in it.
-        if (!step.StandsAlone && State.Visits.TryGetValue(step.Id, out var visit)) Lay(data, visit.Data, step, item.Returned is null ? step.EventDate : null);
-        if (item.Prefill is { } given) Lay(data, given, step);
+        if (!step.StandsAlone && State.Visits.TryGetValue(step.Id, out var visit))
+            Lay(data, visit.Data, step, item.Returned is null ? step.EventDate : null);
+        if (item.Prefill is { } given)
+            Lay(data, given, step);
         return JsonSerializer.SerializeToElement(data);
     }
 
@@ -91,50 +172,84 @@ internal sealed partial class Run
         var values = new CaseValues(this, step.Id, null, State.EventDate, []);
         var data = new JsonObject();
         foreach (var field in step.Fields)
-            if (field.Prefill?.Of(values) is { IsEmpty: false } value) data[field.Id] = value.ToJson();
+            if (field.Prefill?.Of(values) is { IsEmpty: false } value)
+                data[field.Id] = value.ToJson();
         return data;
     }
 
     /// <summary>What a meeting that already decided another case on the same day has typed once. Who would stand in two places of this sheet is left out.</summary>
     private SharedMeeting? MeetingOf(Look look)
     {
-        if (!look.Step.SharesMeeting || look.Step.Seat(look) is not (var organisation, var body) || facts.Meeting(organisation, body, look.On) is not { Sheet.ValueKind: JsonValueKind.Object } meeting) return null;
-        var fields = meeting.Sheet.EnumerateObject().Where(field => (VoteSheetFields.OfMeeting.Contains(field.Name) || field.Name == MeetingFields.Roll) && !IsPerson(field, Concerned) && !(field.Name == VoteSheetFields.SecondPerson && IsPerson(field, by.Person)));
-        return meeting with { Sheet = JsonSerializer.SerializeToElement(fields.ToDictionary(field => field.Name, field => field.Value)) };
+        if (
+            !look.Step.SharesMeeting
+            || look.Step.Seat(look) is not (var organisation, var body)
+            || facts.Meeting(organisation, body, look.On) is not { Sheet.ValueKind: JsonValueKind.Object } meeting
+        )
+            return null;
+        var fields = meeting
+            .Sheet.EnumerateObject()
+            .Where(field =>
+                (VoteSheetFields.OfMeeting.Contains(field.Name) || field.Name == MeetingFields.Roll)
+                && !IsPerson(field, Concerned)
+                && !(field.Name == VoteSheetFields.SecondPerson && IsPerson(field, by.Person))
+            );
+        return meeting with
+        {
+            Sheet = JsonSerializer.SerializeToElement(fields.ToDictionary(field => field.Name, field => field.Value)),
+        };
 
         static bool IsPerson(JsonProperty field, PersonId? person) =>
-            person is { } one && field.Name is (VoteSheetFields.Chair or VoteSheetFields.MinutesTaker or VoteSheetFields.SecondPerson) && Value.From(field.Value).Number is { } id && id == one.Value;
+            person is { } one
+            && field.Name is (VoteSheetFields.Chair or VoteSheetFields.MinutesTaker or VoteSheetFields.SecondPerson)
+            && Value.From(field.Value).Number is { } id
+            && id == one.Value;
     }
 
     /// <param name="except">The event date of an earlier visit: a new visit has its own.</param>
     private static void Lay(JsonObject data, JsonElement given, HumanStep step, string? except = null)
     {
-        if (given.ValueKind != JsonValueKind.Object) return;
+        if (given.ValueKind != JsonValueKind.Object)
+            return;
         foreach (var property in given.EnumerateObject())
-            if (property.Name != except && step.Field(property.Name) is { ReadOnly: false }) data[property.Name] = JsonNode.Parse(property.Value.GetRawText());
+            if (property.Name != except && step.Field(property.Name) is { ReadOnly: false })
+                data[property.Name] = JsonNode.Parse(property.Value.GetRawText());
     }
 
-    private static ImmutableSortedDictionary<string, ImmutableArray<FieldOption>> Options(HumanStep step, IValues values, RunDirectory directory, ImmutableArray<string> without)
+    private static ImmutableSortedDictionary<string, ImmutableArray<FieldOption>> Options(
+        HumanStep step,
+        IValues values,
+        RunDirectory directory,
+        ImmutableArray<string> without
+    )
     {
         var options = ImmutableSortedDictionary.CreateBuilder<string, ImmutableArray<FieldOption>>();
         foreach (var field in step.Fields.Where(field => !without.Contains(field.Id)))
         {
-            if (field.OptionsFrom is not null) options[field.Id] = Listed(field);
-            foreach (var inner in field.Fields.Where(inner => inner.OptionsFrom is not null)) options[$"{field.Id}.{inner.Id}"] = Listed(inner);
+            if (field.OptionsFrom is not null)
+                options[field.Id] = Listed(field);
+            foreach (var inner in field.Fields.Where(inner => inner.OptionsFrom is not null))
+                options[$"{field.Id}.{inner.Id}"] = Listed(inner);
         }
         return options.ToImmutable();
 
         ImmutableArray<FieldOption> Listed(Field field)
         {
             var found = FormReader.Options(field, values, directory);
-            return field.Type == FieldType.Member ? [.. found.OrderBy(one => NameOrder.Of(one.Label.Vi), StringComparer.Ordinal)] : found;
+            return field.Type == FieldType.Member
+                ? [.. found.OrderBy(one => NameOrder.Of(one.Label.Vi), StringComparer.Ordinal)]
+                : found;
         }
     }
 
     private Deadline? LateDeadline(WorkItem item, HumanStep step)
     {
         var own = item.Deadline is { } id ? State.Deadlines.GetValueOrDefault(id) : null;
-        var spans = definition.Spans.Where(span => span.Until.Contains(step.Id) && !span.Watch).Select(span => State.Deadlines.Values.FirstOrDefault(one => one.IsSpan && one.Of == span.Id));
-        return spans.Prepend(own).OfType<Deadline>().FirstOrDefault(one => one.Statutory && one.RestingWith is null && Today > one.Due);
+        var spans = definition
+            .Spans.Where(span => span.Until.Contains(step.Id) && !span.Watch)
+            .Select(span => State.Deadlines.Values.FirstOrDefault(one => one.IsSpan && one.Of == span.Id));
+        return spans
+            .Prepend(own)
+            .OfType<Deadline>()
+            .FirstOrDefault(one => one.Statutory && one.RestingWith is null && Today > one.Due);
     }
 }

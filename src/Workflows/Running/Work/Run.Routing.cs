@@ -10,33 +10,59 @@ internal sealed partial class Run
 {
     private ImmutableArray<Assignee> Assignees(HumanStep step, Token token)
     {
-        if (step.IsUnattended) return [];
+        if (step.IsUnattended)
+            return [];
         var (acting, before) = (ActingBody(token), HandlerBefore(token));
-        ImmutableArray<Assignee> found = [.. step.Who.SelectMany(who => Assignees(who, acting, before)).DistinctBy(one => one.Person)];
-        return found.IsEmpty ? Holders(State.Circle is null ? Roles.OrganisationOfficer : Roles.InspectionHead, facts.Organisations.Place("grassroots", State.Organisation, Today)!.Value) : found;
+        ImmutableArray<Assignee> found =
+        [
+            .. step.Who.SelectMany(who => Assignees(who, acting, before)).DistinctBy(one => one.Person),
+        ];
+        return found.IsEmpty
+            ? Holders(
+                State.Circle is null ? Roles.OrganisationOfficer : Roles.InspectionHead,
+                facts.Organisations.Place("grassroots", State.Organisation, Today)!.Value
+            )
+            : found;
     }
 
     /// <param name="acting">from which "above" is counted</param>
     /// <param name="before">who handled the step before</param>
     private ImmutableArray<Assignee> Assignees(Who who, OrganisationId? acting, OrganisationId? before = null)
     {
-        if (who.When is { } when && !when.Holds(Values())) return [];
-        if (who.Person is { } path) return CasePerson(path, who.Own) is { } person ? person : who.OrElse is { } other ? Assignees(other, acting, before) : [];
-        return who.Role is not null && PlaceOf(who.Of ?? "cell", acting, before) is { } place ? Holders(who.Role!, place, who.Own) : [];
+        if (who.When is { } when && !when.Holds(Values()))
+            return [];
+        if (who.Person is { } path)
+            return CasePerson(path, who.Own) is { } person ? person
+                : who.OrElse is { } other ? Assignees(other, acting, before)
+                : [];
+        return who.Role is not null && PlaceOf(who.Of ?? "cell", acting, before) is { } place
+            ? Holders(who.Role!, place, who.Own)
+            : [];
     }
 
     /// <param name="own">the person concerned may be among them</param>
     private ImmutableArray<Assignee> Holders(string role, OrganisationId place, bool own = false) =>
-        [.. (State.Circle is null ? facts.Organisations.Holders(role, place, Today, own ? [] : Excluded) : facts.Organisations.HoldersWithin(role, place, Today, Excluded)).Select(holder => new Assignee(holder.Person, holder.Name, holder.Role, holder.Organisation, holder.How))];
+        [
+            .. (
+                State.Circle is null
+                    ? facts.Organisations.Holders(role, place, Today, own ? [] : Excluded)
+                    : facts.Organisations.HoldersWithin(role, place, Today, Excluded)
+            ).Select(holder => new Assignee(holder.Person, holder.Name, holder.Role, holder.Organisation, holder.How)),
+        ];
 
     /// <summary>Whether a command is about a step that the person concerned may handle in his own case.</summary>
-    internal bool IsOwnStep(Command command) => command switch
-    {
-        WorkItemCommand work => State.WorkItems.GetValueOrDefault(work.WorkItem) is { } item && definition.Step(item.Step).IsForConcerned,
-        TakeBack _ => State.Last is { } last && definition.Nodes.GetValueOrDefault(last.Step) is HumanStep { IsForConcerned: true },
-        RaiseInterrupt raise => definition.Interrupts.FirstOrDefault(one => one.Id == raise.Interrupt)?.Who.Any(who => who.Own) == true,
-        _ => false,
-    };
+    internal bool IsOwnStep(Command command) =>
+        command switch
+        {
+            WorkItemCommand work => State.WorkItems.GetValueOrDefault(work.WorkItem) is { } item
+                && definition.Step(item.Step).IsForConcerned,
+            TakeBack _ => State.Last is { } last
+                && definition.Nodes.GetValueOrDefault(last.Step) is HumanStep { IsForConcerned: true },
+            RaiseInterrupt raise => definition
+                .Interrupts.FirstOrDefault(one => one.Id == raise.Interrupt)
+                ?.Who.Any(who => who.Own) == true,
+            _ => false,
+        };
 
     /// <summary>How a person whom the case names gets its work.</summary>
     private const string AsPerson = "person";
@@ -44,30 +70,50 @@ internal sealed partial class Run
     /// <summary>A person named in a field of the case, when he can sign in himself and is not the person concerned; his substitute while he is away.</summary>
     private ImmutableArray<Assignee>? CasePerson(string path, bool own = false)
     {
-        if (Values().At(path).Number is not { } id) return null;
+        if (Values().At(path).Number is not { } id)
+            return null;
         var person = new PersonId((int)id);
-        if ((State.Circle is null ? person == Concerned && !own : Excluded.Contains(person)) || !facts.HasAccount(person)) return null;
+        if (
+            (State.Circle is null ? person == Concerned && !own : Excluded.Contains(person))
+            || !facts.HasAccount(person)
+        )
+            return null;
         var role = path.Split('.')[^1];
-        if (!facts.Organisations.IsAbsent(person, Today)) return [new Assignee(person, facts.Member(person, Today)?.Name ?? "", role, State.Organisation, AsPerson)];
+        if (!facts.Organisations.IsAbsent(person, Today))
+            return [new Assignee(person, facts.Member(person, Today)?.Name ?? "", role, State.Organisation, AsPerson)];
         return facts.Organisations.SubstituteOf(person, Today, Excluded) is { } substitute
-            ? [new Assignee(substitute, facts.Organisations.NameOf(substitute) ?? facts.Member(substitute, Today)?.Name ?? "", role, State.Organisation, Holder.AsSubstitute)]
+            ?
+            [
+                new Assignee(
+                    substitute,
+                    facts.Organisations.NameOf(substitute) ?? facts.Member(substitute, Today)?.Name ?? "",
+                    role,
+                    State.Organisation,
+                    Holder.AsSubstitute
+                ),
+            ]
             : null;
     }
 
     /// <summary>The organisation a place word means for this case today; null where there is none (no sectional committee).</summary>
     /// <param name="before">who handled the step before</param>
-    internal OrganisationId? PlaceOf(string of, OrganisationId? acting = null, OrganisationId? before = null) => of switch
-    {
-        Places.Handler => before ?? State.Organisation,
-        _ when Places.IsPath(of) => Values().At(of).Whole is { } named && facts.Organisations.Find(new OrganisationId(named)) is { } organisation ? organisation.Id : null,
-        "decider" => DeciderToday(),
-        "proposer" => CompetenceOn(State.EventDate).Proposer,
-        Places.Former => FormerCell(State.EventDate),
-        _ => facts.Organisations.Place(of, State.Organisation, Today, acting),
-    };
+    internal OrganisationId? PlaceOf(string of, OrganisationId? acting = null, OrganisationId? before = null) =>
+        of switch
+        {
+            Places.Handler => before ?? State.Organisation,
+            _ when Places.IsPath(of) => Values().At(of).Whole is { } named
+            && facts.Organisations.Find(new OrganisationId(named)) is { } organisation
+                ? organisation.Id
+                : null,
+            "decider" => DeciderToday(),
+            "proposer" => CompetenceOn(State.EventDate).Proposer,
+            Places.Former => FormerCell(State.EventDate),
+            _ => facts.Organisations.Place(of, State.Organisation, Today, acting),
+        };
 
     /// <summary>The next committee above an organisation; null at the province.</summary>
-    internal OrganisationId? AboveOf(OrganisationId organisation) => organisation == facts.Organisations.Root ? null : facts.Organisations.Place(Places.Above, organisation, Today);
+    internal OrganisationId? AboveOf(OrganisationId organisation) =>
+        organisation == facts.Organisations.Root ? null : facts.Organisations.Place(Places.Above, organisation, Today);
 
     /// <summary>The body competent on the case's latest event date: papers decide, not the day of typing.</summary>
     private OrganisationId DeciderToday() => CompetenceOn(State.EventDate).Decider;
@@ -76,11 +122,22 @@ internal sealed partial class Run
     private OrganisationId? ActingBody(Token token)
     {
         var step = token.Host is { } host && State.WorkItems.TryGetValue(host, out var item) ? item.Step : token.From;
-        if (step is null || !definition.Nodes.TryGetValue(step, out var node) || node is not HumanStep human) return null;
+        if (step is null || !definition.Nodes.TryGetValue(step, out var node) || node is not HumanStep human)
+            return null;
         // the body that has acted, whoever is competent after it
-        if (token.Host is null && human.CompetentAs is not null && State.Visits.GetValueOrDefault(step)?.Body is { } acted) return acted.Organisation;
-        if (SeatOf(human) is { } seat) return seat.Organisation;
-        return human.Who.FirstOrDefault(who => who.Of is not null && who.When?.Holds(Values()) != false) is { Of: { } of } && of != "above" ? PlaceOf(of) : null;
+        if (
+            token.Host is null
+            && human.CompetentAs is not null
+            && State.Visits.GetValueOrDefault(step)?.Body is { } acted
+        )
+            return acted.Organisation;
+        if (SeatOf(human) is { } seat)
+            return seat.Organisation;
+        return
+            human.Who.FirstOrDefault(who => who.Of is not null && who.When?.Holds(Values()) != false) is { Of: { } of }
+            && of != "above"
+            ? PlaceOf(of)
+            : null;
     }
 
     /// <summary>The body that acts at a step, as of the case's latest event date; null: persons do.</summary>
@@ -92,7 +149,15 @@ internal sealed partial class Run
     private CompetentBodies BodiesOn(DateOnly on)
     {
         var table = CompetenceOn(on);
-        return new(table.Case, table.Proposer, table.ProposerBody, table.Decider, table.DeciderBody, table.DeciderRule, table.ProposerRule);
+        return new(
+            table.Case,
+            table.Proposer,
+            table.ProposerBody,
+            table.Decider,
+            table.DeciderBody,
+            table.DeciderRule,
+            table.ProposerRule
+        );
     }
 
     /// <summary>
@@ -101,19 +166,30 @@ internal sealed partial class Run
     /// </summary>
     private Accepted? Reroute(WorkItem item, HumanStep step, DateOnly on)
     {
-        if (step.CompetentAs is not { } part || on > Today) return null;
+        if (step.CompetentAs is not { } part || on > Today)
+            return null;
         var table = CompetenceOn(on);
         var then = item.Bodies ?? BodiesOn(State.EventDate);
-        var (was, @is) = part == Places.Proposer
-            ? ((then.Proposer, then.ProposerBody), (table.Proposer, table.ProposerBody))
-            : ((then.Decider, then.DeciderBody), ((OrganisationId?)table.Decider, table.DeciderBody));
-        if (was == @is) return null;
+        var (was, @is) =
+            part == Places.Proposer
+                ? ((then.Proposer, then.ProposerBody), (table.Proposer, table.ProposerBody))
+                : ((then.Decider, then.DeciderBody), ((OrganisationId?)table.Decider, table.DeciderBody));
+        if (was == @is)
+            return null;
         var competent = table.InWords(on, facts.Organisations);
-        var reason = new Text($"{competent.Vi} Kết quả vừa nhập không được ghi nhận; hồ sơ đã chuyển đến đúng cấp.", $"{competent.En} What was entered does not count; the case has gone to the right body.");
+        var reason = new Text(
+            $"{competent.Vi} Kết quả vừa nhập không được ghi nhận; hồ sơ đã chuyển đến đúng cấp.",
+            $"{competent.En} What was entered does not count; the case has gone to the right body."
+        );
         var to = step.Reroute ?? step.Id;
         Emit(new Rerouted(item.Id, step.Id, to, on, reason));
         CloseItem(item, reason.Vi);
-        GoBack(State.Tokens[item.Token], to, State.Tokens[item.Token].From, new Returned(step.Id, by.Name, reason.Vi, now));
+        GoBack(
+            State.Tokens[item.Token],
+            to,
+            State.Tokens[item.Token].From,
+            new Returned(step.Id, by.Name, reason.Vi, now)
+        );
         Settle();
         return Accept(new Answer(Answer.Rerouted, reason));
     }
@@ -135,6 +211,11 @@ internal sealed partial class Run
 
     /// <summary>The organisation officer of the grassroots organisation may enter any step of a cell on behalf of people without an account.</summary>
     private bool IsOnBehalf(HumanStep step) =>
-        State.Circle is null && by.Person is { } person && step.Who.Any(who => who.Of == "cell" || who.Person is not null)
-        && PlaceOf("grassroots") is { } grassroots && facts.Organisations.Holders(Roles.OrganisationOfficer, grassroots, Today, Excluded).Any(holder => holder.Person == person);
+        State.Circle is null
+        && by.Person is { } person
+        && step.Who.Any(who => who.Of == "cell" || who.Person is not null)
+        && PlaceOf("grassroots") is { } grassroots
+        && facts
+            .Organisations.Holders(Roles.OrganisationOfficer, grassroots, Today, Excluded)
+            .Any(holder => holder.Person == person);
 }

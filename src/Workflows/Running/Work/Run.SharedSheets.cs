@@ -9,16 +9,23 @@ internal sealed partial class Run
     /// <param name="before">where it stood; what was put off stays so</param>
     private SheetRow? RowOf(HumanStep step, Token token, SheetRow? before = null)
     {
-        if (step.Together is not { } sheet) return null;
+        if (step.Together is not { } sheet)
+            return null;
         var values = Values();
-        if (sheet.When?.Holds(values) == false) return null;
+        if (sheet.When?.Holds(values) == false)
+            return null;
         var acting = ActingBody(token);
         // who enters it for a cell without an account does so on the cell's sheet
-        var place = step.Who.Where(who => who.Of is not null && who.When?.Holds(values) != false).Select(who => PlaceOf(who.Of!, acting, HandlerBefore(token))).FirstOrDefault(at => at is not null);
+        var place = step
+            .Who.Where(who => who.Of is not null && who.When?.Holds(values) != false)
+            .Select(who => PlaceOf(who.Of!, acting, HandlerBefore(token)))
+            .FirstOrDefault(at => at is not null);
         return new SheetRow(sheet.Sheet, place ?? State.Organisation)
         {
-            Group = sheet.Group?.Of(values) is { IsEmpty: false } group ? group.Print() : null, Order = sheet.Order is { } order ? SheetRow.OrderOf(order.Of(values)) : null,
-            Campaign = State.Parent?.Case, PutOff = before?.PutOff,
+            Group = sheet.Group?.Of(values) is { IsEmpty: false } group ? group.Print() : null,
+            Order = sheet.Order is { } order ? SheetRow.OrderOf(order.Of(values)) : null,
+            Campaign = State.Parent?.Case,
+            PutOff = before?.PutOff,
         };
     }
 
@@ -26,7 +33,8 @@ internal sealed partial class Run
     private void FollowSheet(WorkItem item)
     {
         var row = RowOf(definition.Step(item.Step), State.Tokens[item.Token], item.Together);
-        if (row is not null && row != item.Together) Emit(new SheetRowMoved(item.Id, item.Step, row));
+        if (row is not null && row != item.Together)
+            Emit(new SheetRowMoved(item.Id, item.Step, row));
     }
 
     /// <summary>One row waits for another day. Its work stays open, and nobody's time is paused.</summary>
@@ -37,18 +45,40 @@ internal sealed partial class Run
         RightTo(item!, definition.Step(item!.Step));
         RefuseUnless(item.Together is not null, NotOnASheet);
         var errors = new Errors([]);
-        if (string.IsNullOrWhiteSpace(put.Reason)) errors.Add("reason", new("Đồng chí ghi lý do hoãn.", "Give the reason."));
-        if (put.NewDate == default) errors.Add("newDate", new("Đồng chí ghi ngày họp mới, ví dụ 05/02/2026.", "Give the new day, e.g. 05/02/2026."));
-        else if (put.NewDate < Today) errors.Add("newDate", new($"Ngày họp {put.NewDate:dd/MM/yyyy} đã qua.", $"{put.NewDate:dd/MM/yyyy} is past."));
+        if (string.IsNullOrWhiteSpace(put.Reason))
+            errors.Add("reason", new("Đồng chí ghi lý do hoãn.", "Give the reason."));
+        if (put.NewDate == default)
+            errors.Add(
+                "newDate",
+                new("Đồng chí ghi ngày họp mới, ví dụ 05/02/2026.", "Give the new day, e.g. 05/02/2026.")
+            );
+        else if (put.NewDate < Today)
+            errors.Add(
+                "newDate",
+                new($"Ngày họp {put.NewDate:dd/MM/yyyy} đã qua.", $"{put.NewDate:dd/MM/yyyy} is past.")
+            );
         else if (LastDayOf(item) is { } last && put.NewDate > last)
-            errors.Add("newDate", new($"Ngày họp {put.NewDate:dd/MM/yyyy} sau hạn của đợt là {last:dd/MM/yyyy}; đồng chí chọn ngày sớm hơn.", $"{put.NewDate:dd/MM/yyyy} is after the campaign's limit of {last:dd/MM/yyyy}; choose an earlier day."));
+            errors.Add(
+                "newDate",
+                new(
+                    $"Ngày họp {put.NewDate:dd/MM/yyyy} sau hạn của đợt là {last:dd/MM/yyyy}; đồng chí chọn ngày sớm hơn.",
+                    $"{put.NewDate:dd/MM/yyyy} is after the campaign's limit of {last:dd/MM/yyyy}; choose an earlier day."
+                )
+            );
         RefuseOn(errors);
         Emit(new SheetRowMoved(item.Id, item.Step, item.Together! with { PutOff = put.NewDate }, put.Reason.Trim()));
         return Accept(Nothing);
     }
 
     /// <summary>The fixed day by which the step is due: of a case in a campaign its milestone. A time that is counted from the opening ties no meeting.</summary>
-    private DateOnly? LastDayOf(WorkItem item) => item.Deadline is { } id && State.Deadlines.GetValueOrDefault(id) is { Length: null } deadline ? deadline.Due : null;
+    private DateOnly? LastDayOf(WorkItem item) =>
+        item.Deadline is { } id && State.Deadlines.GetValueOrDefault(id) is { Length: null } deadline
+            ? deadline.Due
+            : null;
 
-    private static readonly Refusal NotOnASheet = new("not-on-a-sheet", "Việc này không nằm trên phiếu chung nên không hoãn riêng được.", "This work is on no shared sheet and cannot be put off by itself.");
+    private static readonly Refusal NotOnASheet = new(
+        "not-on-a-sheet",
+        "Việc này không nằm trên phiếu chung nên không hoãn riêng được.",
+        "This work is on no shared sheet and cannot be put off by itself."
+    );
 }

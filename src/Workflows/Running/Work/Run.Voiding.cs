@@ -12,7 +12,14 @@ internal sealed partial class Run
         RightTo(item, step);
         RequireReason(@void.Reason);
         var part = State.PartsOf(step.Id).FirstOrDefault(part => part.Number == @void.Entry && part.Voided is null);
-        RefuseUnless(part is not null && step.Part(part.Part)?.Stands != true, new Refusal("no-such-part", "Phần này không còn để hủy. Đề nghị mở lại việc để xem phần hiện tại.", "There is no such part to void any more. Open the work again to see where it stands."));
+        RefuseUnless(
+            part is not null && step.Part(part.Part)?.Stands != true,
+            new Refusal(
+                "no-such-part",
+                "Phần này không còn để hủy. Đề nghị mở lại việc để xem phần hiện tại.",
+                "There is no such part to void any more. Open the work again to see where it stands."
+            )
+        );
         var token = State.Tokens[item.Token];
         EndReminders(item);
         KeepDeadline(item);

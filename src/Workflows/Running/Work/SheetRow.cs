@@ -12,22 +12,27 @@ public sealed record SheetRow(string Sheet, OrganisationId Organisation)
 {
     /// <summary>Rows with the same words here are one line; null: it stands alone.</summary>
     public string? Group { get; init; }
+
     /// <summary>Its place among the others: text that is compared letter by letter.</summary>
     public string? Order { get; init; }
+
     /// <summary>The case whose campaign opened the row's; null: none did. What belongs to different campaigns is done on different sheets.</summary>
     public CaseId? Campaign { get; init; }
+
     /// <summary>The day to which somebody has put it off; the others of its sheet do not wait for it.</summary>
     public DateOnly? PutOff { get; init; }
 
     /// <summary>The sheet on which it stands. What was put off has one of its own for each new day.</summary>
-    [JsonIgnore] public SheetKey Key => new(Sheet, Organisation, PutOff) { Campaign = Campaign };
+    [JsonIgnore]
+    public SheetKey Key => new(Sheet, Organisation, PutOff) { Campaign = Campaign };
 
     /// <summary>Days and numbers in their order, words as names are.</summary>
     internal static string? OrderOf(Value value) =>
         value.IsEmpty ? null
         : value.Day is { } day ? day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)
         // from the smallest number there may be upwards, so that none has a sign
-        : value.Number is { } number ? (number + 1_000_000_000_000m).ToString("0000000000000.######", CultureInfo.InvariantCulture)
+        : value.Number is { } number
+            ? (number + 1_000_000_000_000m).ToString("0000000000000.######", CultureInfo.InvariantCulture)
         : value.YesNo is { } yes ? (yes ? "1" : "0")
         : NameOrder.Of(value.Print());
 }
@@ -40,17 +45,36 @@ public readonly record struct SheetKey(string Sheet, OrganisationId Organisation
     public CaseId? Campaign { get; init; }
 
     /// <summary>"cell-sitting.1203", "cell-sitting.1203.2026-11-29", with the campaign's id after the organisation; a name of a sheet has no point.</summary>
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Sheet}.{Organisation}{(Campaign is { } campaign ? $".{campaign}" : "")}{(On is { } day ? $".{day:yyyy-MM-dd}" : "")}");
+    public override string ToString() =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{Sheet}.{Organisation}{(Campaign is { } campaign ? $".{campaign}" : "")}{(On is { } day ? $".{day:yyyy-MM-dd}" : "")}"
+        );
 
     public static SheetKey? Read(string? text)
     {
-        if (text?.Split('.') is not [{ Length: > 0 } sheet, var at, .. var rest] || !int.TryParse(at, CultureInfo.InvariantCulture, out var organisation)) return null;
+        if (
+            text?.Split('.') is not [{ Length: > 0 } sheet, var at, .. var rest]
+            || !int.TryParse(at, CultureInfo.InvariantCulture, out var organisation)
+        )
+            return null;
         var key = new SheetKey(sheet, new(organisation), null);
-        if (rest is [var id, ..] && Guid.TryParseExact(id, "N", out var campaign)) (key, rest) = (key with { Campaign = new(campaign) }, rest[1..]);
+        if (rest is [var id, ..] && Guid.TryParseExact(id, "N", out var campaign))
+            (key, rest) = (key with { Campaign = new(campaign) }, rest[1..]);
         return rest switch
         {
             [] => key,
-            [var day] when DateOnly.TryParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var on) => key with { On = on },
+            [var day]
+                when DateOnly.TryParseExact(
+                    day,
+                    "yyyy-MM-dd",
+                    CultureInfo.InvariantCulture,
+                    DateTimeStyles.None,
+                    out var on
+                ) => key with
+            {
+                On = on,
+            },
             _ => null,
         };
     }
@@ -60,5 +84,16 @@ public readonly record struct SheetKey(string Sheet, OrganisationId Organisation
 /// <param name="Reason">why it was put off; null: it followed its case</param>
 public sealed record SheetRowMoved(int WorkItem, string Step, SheetRow Row, string? Reason = null) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) => @case with { WorkItems = @case.WorkItems.SetItem(WorkItem, @case.WorkItems[WorkItem] with { Together = Row, Version = @case.WorkItems[WorkItem].Version + 1 }) };
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            WorkItems = @case.WorkItems.SetItem(
+                WorkItem,
+                @case.WorkItems[WorkItem] with
+                {
+                    Together = Row,
+                    Version = @case.WorkItems[WorkItem].Version + 1,
+                }
+            ),
+        };
 }

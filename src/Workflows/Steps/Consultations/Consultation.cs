@@ -11,16 +11,21 @@ namespace Procedures.Steps;
 /// <summary>Asks others for an answer and waits for enough of them. The small procedure of an answer is drawn in the step itself; see <see cref="AnswerDrawing"/>.</summary>
 public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
 {
-    public const string Agree = "agree", Changes = "changes", Disagree = "disagree";
+    public const string Agree = "agree",
+        Changes = "changes",
+        Disagree = "disagree";
 
     public override string Kind => "consultation";
+
     /// <summary>How long there is to answer, by how much that is extended once when too few have, and how many are enough; the last two may be missing.</summary>
     public required string AnswerWithin { get; init; }
     public string? Extension { get; init; }
     public string? Minimum { get; init; }
     public required AskedAnswer Asked { get; init; }
+
     /// <summary>The form of an answer, as it is drawn.</summary>
     public ImmutableArray<Field> Form { get; init; } = [];
+
     /// <summary>What may be answered.</summary>
     public ImmutableArray<Outcome> Answers { get; init; } = [];
     internal bool HasReceipts => Asked.Receipts is not null;
@@ -28,7 +33,13 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     internal override HumanStep Within(ProcedureHead procedure)
     {
         var drawn = AnswerDrawing.Read(Asked, procedure.Of(Id));
-        return this with { Opened = Opened with { Opens = [.. Opened.Opens.Select(opens => opens with { Procedure = drawn.Id, Drawn = drawn })] } };
+        return this with
+        {
+            Opened = Opened with
+            {
+                Opens = [.. Opened.Opens.Select(opens => opens with { Procedure = drawn.Id, Drawn = drawn })],
+            },
+        };
     }
 
     internal override CampaignLaunched Launched(CaseState @case, Facts facts, IValues values, DateOnly today)
@@ -38,7 +49,9 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         return launched with
         {
             Period = null,
-            Given = launched.Given.SetItem(AnswerDrawing.Until, JsonSerializer.SerializeToElement(After(today, values))).SetItem(AnswerDrawing.Number, JsonSerializer.SerializeToElement(@case.Number)),
+            Given = launched
+                .Given.SetItem(AnswerDrawing.Until, JsonSerializer.SerializeToElement(After(today, values)))
+                .SetItem(AnswerDrawing.Number, JsonSerializer.SerializeToElement(@case.Number)),
         };
     }
 
@@ -46,66 +59,161 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     {
         var isOver = LastDay(look) is { } last && last < look.Today;
         var isEnough = counts.Done >= Needed(look, counts);
-        if (counts.Open > 0 && !isOver) return null;
+        if (counts.Open > 0 && !isOver)
+            return null;
         var silent = Math.Max(0, counts.Scope - counts.Done);
         var record = JsonSerializer.SerializeToNode(counts, CaseJson.Options)!.AsObject();
         record["answered"] = counts.Done;
         record[AnswerDrawing.Silent] = silent;
-        return new(counts.Open == 0 || isEnough ? Complete : Incomplete, Words(counts, silent)) { Record = JsonSerializer.SerializeToElement(record) };
+        return new(counts.Open == 0 || isEnough ? Complete : Incomplete, Words(counts, silent))
+        {
+            Record = JsonSerializer.SerializeToElement(record),
+        };
     }
 
     internal override MilestoneMoved? Extended(Look look, CampaignCounts counts)
     {
-        if (Extension is null || look.Facts.Launched(look.Case.Id, Id) is not { } launch || LastDay(look) is not { } last || last > look.After(launch.On, AnswerWithin)) return null;
+        if (
+            Extension is null
+            || look.Facts.Launched(look.Case.Id, Id) is not { } launch
+            || LastDay(look) is not { } last
+            || last > look.After(launch.On, AnswerWithin)
+        )
+            return null;
         var to = look.After(last, Extension);
         var reason = $"Mới có {counts.Done}/{counts.Scope} trả lời, cần {Needed(look, counts)}.";
-        return to <= last ? null : new(Id, AnswerDrawing.Answered, Opened.Milestones[0].Label, last, to, reason, launch with { Given = launch.Given.SetItem(AnswerDrawing.Until, JsonSerializer.SerializeToElement(to)) });
+        return to <= last
+            ? null
+            : new(
+                Id,
+                AnswerDrawing.Answered,
+                Opened.Milestones[0].Label,
+                last,
+                to,
+                reason,
+                launch with
+                {
+                    Given = launch.Given.SetItem(AnswerDrawing.Until, JsonSerializer.SerializeToElement(to)),
+                }
+            );
     }
 
     // who was reached half stays on the list of names, whatever the asking case does
     internal override bool EndsItsCases(bool answered) => !answered || !HasReceipts;
 
-    private int Needed(Look look, CampaignCounts counts) => Minimum is null ? counts.Scope : look.Rule(Minimum).Threshold.Threshold.VotesNeeded(Math.Max(1, counts.Scope));
+    private int Needed(Look look, CampaignCounts counts) =>
+        Minimum is null ? counts.Scope : look.Rule(Minimum).Threshold.Threshold.VotesNeeded(Math.Max(1, counts.Scope));
 
-    private DateOnly? LastDay(Look look) => look.Facts.Launched(look.Case.Id, Id) is { } launch && launch.Given.TryGetValue(AnswerDrawing.Until, out var until) ? Value.From(until).Day : null;
+    private DateOnly? LastDay(Look look) =>
+        look.Facts.Launched(look.Case.Id, Id) is { } launch
+        && launch.Given.TryGetValue(AnswerDrawing.Until, out var until)
+            ? Value.From(until).Day
+            : null;
 
-    private DateOnly After(DateOnly from, IValues values) => values.AddWorkingDays(from, values.Rule(AnswerWithin).Whole ?? 0);
+    private DateOnly After(DateOnly from, IValues values) =>
+        values.AddWorkingDays(from, values.Rule(AnswerWithin).Whole ?? 0);
 
     /// <summary>"12/30", never "12 + 11": who is silent agrees with nothing.</summary>
     private Text Words(CampaignCounts counts, int silent)
     {
-        var said = Answers.Where(answer => counts.Count.ContainsKey(answer.Id)).Select(answer => (answer.Label, Of: $"{counts.Count[answer.Id]}/{counts.Scope}")).ToArray();
-        return new($"Trả lời {counts.Done}/{counts.Scope}, đạt {counts.Share}{string.Concat(said.Select(one => $"; {one.Label.Vi.ToLowerInvariant()} {one.Of}"))}; im lặng {silent}/{counts.Scope}",
-            $"{counts.Done} of {counts.Scope} answered, {counts.Share}{string.Concat(said.Select(one => $"; {one.Label.En.ToLowerInvariant()} {one.Of}"))}; silent {silent}/{counts.Scope}");
+        var said = Answers
+            .Where(answer => counts.Count.ContainsKey(answer.Id))
+            .Select(answer => (answer.Label, Of: $"{counts.Count[answer.Id]}/{counts.Scope}"))
+            .ToArray();
+        return new(
+            $"Trả lời {counts.Done}/{counts.Scope}, đạt {counts.Share}{string.Concat(said.Select(one => $"; {one.Label.Vi.ToLowerInvariant()} {one.Of}"))}; im lặng {silent}/{counts.Scope}",
+            $"{counts.Done} of {counts.Scope} answered, {counts.Share}{string.Concat(said.Select(one => $"; {one.Label.En.ToLowerInvariant()} {one.Of}"))}; silent {silent}/{counts.Scope}"
+        );
     }
 
     public override IEnumerable<Use> Uses =>
-    [
-        .. Use.Rule<DurationRule>("deadline", AnswerWithin), .. Use.Rule<DurationRule>("extension", Extension), .. Use.Rule<ThresholdRule>("minimum", Minimum), .. Use.Rule<LadderRule>("ladder", Asked.Ladder),
-        .. Opened.Opens.SelectMany(opens => Use.Place("under", opens.Under).Concat(Use.Value("for.rows", (opens.For as RowsAt)?.Path))),
-    ];
+        [
+            .. Use.Rule<DurationRule>("deadline", AnswerWithin),
+            .. Use.Rule<DurationRule>("extension", Extension),
+            .. Use.Rule<ThresholdRule>("minimum", Minimum),
+            .. Use.Rule<LadderRule>("ladder", Asked.Ladder),
+            .. Opened.Opens.SelectMany(opens =>
+                Use.Place("under", opens.Under).Concat(Use.Value("for.rows", (opens.For as RowsAt)?.Path))
+            ),
+        ];
 
     public override IEnumerable<(string Path, Text? Words)> Texts =>
-        [.. Form.Select(asked => ($"fields[{asked.Id}].vi", (Text?)asked.Label)), .. Answers.Select(answer => ($"answers[{answer.Id}].vi", (Text?)answer.Label))];
+        [
+            .. Form.Select(asked => ($"fields[{asked.Id}].vi", (Text?)asked.Label)),
+            .. Answers.Select(answer => ($"answers[{answer.Id}].vi", (Text?)answer.Label)),
+        ];
 
     public override ImmutableArray<RecordPath> Paths =>
-    [
-        .. Found.Where(path => path.Path != "areas"), .. OfAnswers, .. Answers.Select(answer => OfResults.Of(answer.Id, answer.Label)),
-        .. Form.Where(asked => asked is { Type: FieldType.Number, ReadOnly: false }).Select(asked => new RecordPath($"sum.{asked.Id}", RecordPath.Number, asked.Label)),
-        .. HasReceipts ? [new RecordPath($"sum.{AnswerDrawing.Reached}", RecordPath.Number, new("Đảng viên đã được phổ biến", "Members reached")), new($"sum.{AnswerDrawing.Expected}", RecordPath.Number, new("Đảng viên phải được phổ biến", "Members to be reached"))] : Array.Empty<RecordPath>(),
-        new("answers", RecordPath.Rows, new("Từng ý kiến", "Each answer"))
-        {
-            Columns = [new(GivenAnswer.By, RecordPath.Text, new("Ai trả lời", "Who answered")), new(GivenAnswer.AtOrganisation, RecordPath.Organisation, new("Đơn vị trả lời", "Unit that answered")), new(GivenAnswer.ByMember, RecordPath.Member, new("Đồng chí được hỏi riêng", "Member who was asked alone")), new(GivenAnswer.Answer, RecordPath.Text, new("Trả lời", "Answer")), .. Form.SelectMany(asked => asked.Fields.Select(inner => new RecordPath($"{asked.Id}.{inner.Id}", FormReading.NameOf(inner.Type), inner.Label)).Prepend(new(asked.Id, FormReading.NameOf(asked.Type), asked.Label)))],
-        },
-    ];
+        [
+            .. Found.Where(path => path.Path != "areas"),
+            .. OfAnswers,
+            .. Answers.Select(answer => OfResults.Of(answer.Id, answer.Label)),
+            .. Form.Where(asked => asked is { Type: FieldType.Number, ReadOnly: false })
+                .Select(asked => new RecordPath($"sum.{asked.Id}", RecordPath.Number, asked.Label)),
+            .. HasReceipts
+                ?
+                [
+                    new RecordPath(
+                        $"sum.{AnswerDrawing.Reached}",
+                        RecordPath.Number,
+                        new("Đảng viên đã được phổ biến", "Members reached")
+                    ),
+                    new(
+                        $"sum.{AnswerDrawing.Expected}",
+                        RecordPath.Number,
+                        new("Đảng viên phải được phổ biến", "Members to be reached")
+                    ),
+                ]
+                : Array.Empty<RecordPath>(),
+            new("answers", RecordPath.Rows, new("Từng ý kiến", "Each answer"))
+            {
+                Columns =
+                [
+                    new(GivenAnswer.By, RecordPath.Text, new("Ai trả lời", "Who answered")),
+                    new(
+                        GivenAnswer.AtOrganisation,
+                        RecordPath.Organisation,
+                        new("Đơn vị trả lời", "Unit that answered")
+                    ),
+                    new(
+                        GivenAnswer.ByMember,
+                        RecordPath.Member,
+                        new("Đồng chí được hỏi riêng", "Member who was asked alone")
+                    ),
+                    new(GivenAnswer.Answer, RecordPath.Text, new("Trả lời", "Answer")),
+                    .. Form.SelectMany(asked =>
+                        asked
+                            .Fields.Select(inner => new RecordPath(
+                                $"{asked.Id}.{inner.Id}",
+                                FormReading.NameOf(inner.Type),
+                                inner.Label
+                            ))
+                            .Prepend(new(asked.Id, FormReading.NameOf(asked.Type), asked.Label))
+                    ),
+                ],
+            },
+        ];
 
-    internal static readonly ImmutableArray<RecordPath> OfAnswers = [new("answered", RecordPath.Number, new("Đã trả lời", "Answered")), new(AnswerDrawing.Silent, RecordPath.Number, new("Im lặng", "Silent"))];
+    internal static readonly ImmutableArray<RecordPath> OfAnswers =
+    [
+        new("answered", RecordPath.Number, new("Đã trả lời", "Answered")),
+        new(AnswerDrawing.Silent, RecordPath.Number, new("Im lặng", "Silent")),
+    ];
 
     // without a word everybody has answered alike
     internal override Command? Automatic(WorkItem item, JsonObject? told)
     {
-        if (!AtOnce && item.Part != Adjusting) return null;
-        var counts = told is null ? new CampaignCounts { Scope = 1, ScopeAtLaunch = 1, Done = 1, Count = ImmutableSortedDictionary<string, int>.Empty.Add(Answers.IsEmpty ? Agree : Answers[0].Id, 1) } : told.Deserialize<CampaignCounts>(CaseJson.Options)!;
+        if (!AtOnce && item.Part != Adjusting)
+            return null;
+        var counts = told is null
+            ? new CampaignCounts
+            {
+                Scope = 1,
+                ScopeAtLaunch = 1,
+                Done = 1,
+                Count = ImmutableSortedDictionary<string, int>.Empty.Add(Answers.IsEmpty ? Agree : Answers[0].Id, 1),
+            }
+            : told.Deserialize<CampaignCounts>(CaseJson.Options)!;
         return new EndCampaign(Id, counts) { By = Actor.Clock };
     }
 }
@@ -113,42 +221,172 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
 internal static class ConsultationKind
 {
     /// <summary>They belong to the answer, and not to who asks for it.</summary>
-    private static readonly string[] OfAnswer = ["fields", "deadline", "together", "instructions", "checks", "eventDate", "dossier", "reminders"];
+    private static readonly string[] OfAnswer =
+    [
+        "fields",
+        "deadline",
+        "together",
+        "instructions",
+        "checks",
+        "eventDate",
+        "dossier",
+        "reminders",
+    ];
 
     private static readonly JsonArray Usual =
     [
-        Answer(Consultation.Agree, "Đồng ý", "Agree"), Answer(Consultation.Changes, "Đồng ý, có sửa đổi", "Agree with changes"), Answer(Consultation.Disagree, "Không đồng ý", "Disagree"),
+        Answer(Consultation.Agree, "Đồng ý", "Agree"),
+        Answer(Consultation.Changes, "Đồng ý, có sửa đổi", "Agree with changes"),
+        Answer(Consultation.Disagree, "Không đồng ý", "Disagree"),
     ];
 
-    private static JsonObject Answer(string id, string vi, string en) => new JsonObject { ["id"] = id, ["vi"] = vi, ["en"] = en };
+    private static JsonObject Answer(string id, string vi, string en) =>
+        new JsonObject
+        {
+            ["id"] = id,
+            ["vi"] = vi,
+            ["en"] = en,
+        };
 
-    public static readonly StepKind Kind = new("Procedures.Consultation", new("Lấy ý kiến", "Consultation"),
-        new("Hỏi từng đơn vị hoặc đảng viên, nhắc người chưa trả lời và tổng hợp khi đủ ý kiến hoặc hết hạn.", "Asks each unit or member, reminds who has not answered, and sums up once enough have or the time is over."), Read)
+    public static readonly StepKind Kind = new(
+        "Procedures.Consultation",
+        new("Lấy ý kiến", "Consultation"),
+        new(
+            "Hỏi từng đơn vị hoặc đảng viên, nhắc người chưa trả lời và tổng hợp khi đủ ý kiến hoặc hết hạn.",
+            "Asks each unit or member, reminds who has not answered, and sums up once enough have or the time is over."
+        ),
+        Read
+    )
     {
         Icon = "message-square",
         ToldAs = "counts",
         IsHuman = true,
-        Unattended = new("Tự hỏi ngay khi hồ sơ đến bước này, không ai xem trước danh sách", "Asks by itself as soon as the case comes here; nobody looks at the list before"),
-        Outcomes = [new(SubCases.Complete, new("Đủ ý kiến", "Enough answers")) { Computed = true }, new(SubCases.Incomplete, new("Chưa đủ ý kiến", "Too few answers")) { Computed = true }],
+        Unattended = new(
+            "Tự hỏi ngay khi hồ sơ đến bước này, không ai xem trước danh sách",
+            "Asks by itself as soon as the case comes here; nobody looks at the list before"
+        ),
+        Outcomes =
+        [
+            new(SubCases.Complete, new("Đủ ý kiến", "Enough answers")) { Computed = true },
+            new(SubCases.Incomplete, new("Chưa đủ ý kiến", "Too few answers")) { Computed = true },
+        ],
         Ports = StepKind.Overdue,
-        Paths = [.. SubCases.Found.Where(path => path.Path != "areas"), .. Consultation.OfAnswers, SubCases.OfResults with { EachOf = "answers" }],
-        Asks = new Dictionary<string, Asked> { ["for.organisations"] = Asked.EachInScope, ["for.members"] = Asked.EachInScope }.ToImmutableDictionary(),
+        Paths =
+        [
+            .. SubCases.Found.Where(path => path.Path != "areas"),
+            .. Consultation.OfAnswers,
+            SubCases.OfResults with
+            {
+                EachOf = "answers",
+            },
+        ],
+        Asks = new Dictionary<string, Asked>
+        {
+            ["for.organisations"] = Asked.EachInScope,
+            ["for.members"] = Asked.EachInScope,
+        }.ToImmutableDictionary(),
         Inputs =
         [
-            StepInput.Object("For", "Hỏi ai", "Who is asked", "Chọn đúng một cách", "Choose exactly one",
-                StepInput.Json("Organisations", InputEditor.Condition, "Các tổ chức", "Organisations", "Điều kiện của từng tổ chức", "A condition over each organisation"),
-                StepInput.Json("Members", InputEditor.Condition, "Các đảng viên", "Members", "Điều kiện của từng đảng viên", "A condition over each member"),
-                StepInput.Text("Rows", InputEditor.Path, "Danh sách của hồ sơ này", "Rows of this case", "Mục lặp có đảng viên hoặc tổ chức", "A repeat that names members or organisations")),
-            StepInput.Text("Under", InputEditor.Place, "Trong", "Below", "Để trống: tổ chức của hồ sơ này và cấp dưới", "Empty: this case's organisation and below"),
-            StepInput.Json("AnswerBy", InputEditor.Who, "Ai trả lời", "Who answers", "Để trống: đồng chí được hỏi, hoặc bí thư của đơn vị", "Empty: the member who is asked, or who leads the unit"),
-            StepInput.NamedList("Answers", "Các câu trả lời", "Answers", "Để trống: đồng ý, đồng ý có sửa đổi, không đồng ý", "Empty: agree, agree with changes, disagree"),
-            StepInput.Text("Deadline", InputEditor.Rule, "Trả lời trong", "To be answered within", "Mã quy định về số ngày làm việc", "A rule with working days"),
-            StepInput.Text("Extension", InputEditor.Rule, "Gia hạn một lần", "Extended once by", "Khi chưa đủ ý kiến; để trống: không gia hạn", "While too few have answered; empty: never"),
-            StepInput.Text("Minimum", InputEditor.Rule, "Đủ khi có", "Enough when", "Mã quy định về tỷ lệ; để trống: mọi người trả lời", "A rule with a share; empty: when all have answered"),
-            StepInput.Text("Ladder", InputEditor.Rule, "Mốc nhắc người chưa trả lời", "When to remind", "Mã quy định", "A rule id"),
-            StepInput.List("Receipts", "Đến từng đảng viên", "A receipt for every member", "Các cách phổ biến cho người vắng mặt; để trống: đơn vị trả lời là đủ", "How absent members may be reached; empty: the unit's answer is enough",
-                StepInput.Text("Id", InputEditor.Text, "Mã", "Id", "", ""), StepInput.Text("Vi", InputEditor.Text, "Cách phổ biến", "In Vietnamese", "", ""), StepInput.Text("En", InputEditor.Text, "Bằng tiếng Anh", "In English", "", "")),
-            .. StepKind.Human.Where(input => input.Name is "Who" or "Instructions" or "Fields" or "Together" or "Class" or "Neutral" or "Effects"), StepKind.DrawnOutcomes,
+            StepInput.Object(
+                "For",
+                "Hỏi ai",
+                "Who is asked",
+                "Chọn đúng một cách",
+                "Choose exactly one",
+                StepInput.Json(
+                    "Organisations",
+                    InputEditor.Condition,
+                    "Các tổ chức",
+                    "Organisations",
+                    "Điều kiện của từng tổ chức",
+                    "A condition over each organisation"
+                ),
+                StepInput.Json(
+                    "Members",
+                    InputEditor.Condition,
+                    "Các đảng viên",
+                    "Members",
+                    "Điều kiện của từng đảng viên",
+                    "A condition over each member"
+                ),
+                StepInput.Text(
+                    "Rows",
+                    InputEditor.Path,
+                    "Danh sách của hồ sơ này",
+                    "Rows of this case",
+                    "Mục lặp có đảng viên hoặc tổ chức",
+                    "A repeat that names members or organisations"
+                )
+            ),
+            StepInput.Text(
+                "Under",
+                InputEditor.Place,
+                "Trong",
+                "Below",
+                "Để trống: tổ chức của hồ sơ này và cấp dưới",
+                "Empty: this case's organisation and below"
+            ),
+            StepInput.Json(
+                "AnswerBy",
+                InputEditor.Who,
+                "Ai trả lời",
+                "Who answers",
+                "Để trống: đồng chí được hỏi, hoặc bí thư của đơn vị",
+                "Empty: the member who is asked, or who leads the unit"
+            ),
+            StepInput.NamedList(
+                "Answers",
+                "Các câu trả lời",
+                "Answers",
+                "Để trống: đồng ý, đồng ý có sửa đổi, không đồng ý",
+                "Empty: agree, agree with changes, disagree"
+            ),
+            StepInput.Text(
+                "Deadline",
+                InputEditor.Rule,
+                "Trả lời trong",
+                "To be answered within",
+                "Mã quy định về số ngày làm việc",
+                "A rule with working days"
+            ),
+            StepInput.Text(
+                "Extension",
+                InputEditor.Rule,
+                "Gia hạn một lần",
+                "Extended once by",
+                "Khi chưa đủ ý kiến; để trống: không gia hạn",
+                "While too few have answered; empty: never"
+            ),
+            StepInput.Text(
+                "Minimum",
+                InputEditor.Rule,
+                "Đủ khi có",
+                "Enough when",
+                "Mã quy định về tỷ lệ; để trống: mọi người trả lời",
+                "A rule with a share; empty: when all have answered"
+            ),
+            StepInput.Text(
+                "Ladder",
+                InputEditor.Rule,
+                "Mốc nhắc người chưa trả lời",
+                "When to remind",
+                "Mã quy định",
+                "A rule id"
+            ),
+            StepInput.List(
+                "Receipts",
+                "Đến từng đảng viên",
+                "A receipt for every member",
+                "Các cách phổ biến cho người vắng mặt; để trống: đơn vị trả lời là đủ",
+                "How absent members may be reached; empty: the unit's answer is enough",
+                StepInput.Text("Id", InputEditor.Text, "Mã", "Id", "", ""),
+                StepInput.Text("Vi", InputEditor.Text, "Cách phổ biến", "In Vietnamese", "", ""),
+                StepInput.Text("En", InputEditor.Text, "Bằng tiếng Anh", "In English", "", "")
+            ),
+            .. StepKind.Human.Where(input =>
+                input.Name is "Who" or "Instructions" or "Fields" or "Together" or "Class" or "Neutral" or "Effects"
+            ),
+            StepKind.DrawnOutcomes,
         ],
     };
 
@@ -157,19 +395,70 @@ internal static class ConsultationKind
         var answers = Items(activity["answers"].Input);
         var form = FormReading.Fields(activity["fields"].Input);
         var scope = CampaignReader.Scope(activity["for"].Input);
-        var asked = new AskedAnswer(label, Node(activity["answerBy"].Input), Items(activity["fields"].Input), answers.Count == 0 ? (JsonArray)Usual.DeepClone() : answers, Node(activity["together"].Input), activity["ladder"].Input.Text,
-            activity["instructions"].Input.Words(activity["en"]["instructions"].Text), Items(activity["receipts"].Input) is { Count: > 0 } ways ? ways : null);
+        var asked = new AskedAnswer(
+            label,
+            Node(activity["answerBy"].Input),
+            Items(activity["fields"].Input),
+            answers.Count == 0 ? (JsonArray)Usual.DeepClone() : answers,
+            Node(activity["together"].Input),
+            activity["ladder"].Input.Text,
+            activity["instructions"].Input.Words(activity["en"]["instructions"].Text),
+            Items(activity["receipts"].Input) is { Count: > 0 } ways ? ways : null
+        );
         var step = new Consultation(id, label)
         {
-            AnswerWithin = activity["deadline"].Input.RequiredText("deadline"), Extension = activity["extension"].Input.Text, Minimum = activity["minimum"].Input.Text, Asked = asked, Form = form,
-            Answers = asked.Receipts is null ? [.. asked.Answers.OfType<JsonObject>().Select(answer => new Outcome(answer["id"]!.ToString(), new(answer["vi"]?.ToString() ?? answer["id"]!.ToString(), answer["en"]?.ToString())))] : [],
+            AnswerWithin = activity["deadline"].Input.RequiredText("deadline"),
+            Extension = activity["extension"].Input.Text,
+            Minimum = activity["minimum"].Input.Text,
+            Asked = asked,
+            Form = form,
+            Answers = asked.Receipts is null
+                ?
+                [
+                    .. asked
+                        .Answers.OfType<JsonObject>()
+                        .Select(answer => new Outcome(
+                            answer["id"]!.ToString(),
+                            new(answer["vi"]?.ToString() ?? answer["id"]!.ToString(), answer["en"]?.ToString())
+                        )),
+                ]
+                : [],
             AtOnce = activity["who"].Input.IsNothing,
             Opened = new Campaign
             {
-                Opens = scope is null ? [] : [new Opens("", scope, activity["under"].Input.Text, ImmutableSortedDictionary<string, Term>.Empty)],
-                Milestones = [new(AnswerDrawing.Answered, new("Trả lời", "Answered"), new("Chưa trả lời", "Not answered"), new PathTerm(AnswerDrawing.Until), [AnswerDrawing.Answer], [], null)],
-                Done = asked.Receipts is null ? Condition.Parse(JsonElement.Parse($$"""{ "field": "visits.{{AnswerDrawing.Answer}}", "op": "at-least", "value": 1 }"""), "done") : null,
-                Until = new PathTerm(AnswerDrawing.Until), Told = [.. Told(form, asked)],
+                Opens = scope is null
+                    ? []
+                    :
+                    [
+                        new Opens(
+                            "",
+                            scope,
+                            activity["under"].Input.Text,
+                            ImmutableSortedDictionary<string, Term>.Empty
+                        ),
+                    ],
+                Milestones =
+                [
+                    new(
+                        AnswerDrawing.Answered,
+                        new("Trả lời", "Answered"),
+                        new("Chưa trả lời", "Not answered"),
+                        new PathTerm(AnswerDrawing.Until),
+                        [AnswerDrawing.Answer],
+                        [],
+                        null
+                    ),
+                ],
+                Done = asked.Receipts is null
+                    ? Condition.Parse(
+                        JsonElement.Parse(
+                            $$"""{ "field": "visits.{{AnswerDrawing.Answer}}", "op": "at-least", "value": 1 }"""
+                        ),
+                        "done"
+                    )
+                    : null,
+                Until = new PathTerm(AnswerDrawing.Until),
+                Told = [.. Told(form, asked)],
                 Read = [Reference.Path(AnswerDrawing.Number), .. form.SelectMany(Looks)],
             },
         };
@@ -178,19 +467,29 @@ internal static class ConsultationKind
 
     private static IEnumerable<UnitColumn> Told(ImmutableArray<Field> form, AskedAnswer asked)
     {
-        if (asked.Receipts is null) yield return Column(GivenAnswer.Answer, new("Trả lời", "Answer"), $"{AnswerDrawing.Answer}.outcome");
+        if (asked.Receipts is null)
+            yield return Column(GivenAnswer.Answer, new("Trả lời", "Answer"), $"{AnswerDrawing.Answer}.outcome");
         else
-            foreach (var term in new[] { AnswerDrawing.Reached, AnswerDrawing.Expected }) yield return Column(term, new(term), $"terms.{term}");
-        foreach (var field in form.Where(field => field is { ReadOnly: false, Private: false, Type: not FieldType.File })) yield return Column(field.Id, field.Label, $"{AnswerDrawing.Answer}.{field.Id}");
+            foreach (var term in new[] { AnswerDrawing.Reached, AnswerDrawing.Expected })
+                yield return Column(term, new(term), $"terms.{term}");
+        foreach (
+            var field in form.Where(field => field is { ReadOnly: false, Private: false, Type: not FieldType.File })
+        )
+            yield return Column(field.Id, field.Label, $"{AnswerDrawing.Answer}.{field.Id}");
     }
 
     private static UnitColumn Column(string id, Text label, string of) => new(id, label, of, of);
 
     private static IEnumerable<Reference> Looks(Field field) =>
-    [
-        .. field.Prefill?.References ?? [], .. field.ShownWhen?.References ?? [], .. field.RequiredWhen?.References ?? [], .. field.NotBefore.Concat(field.NotAfter).SelectMany(term => term.References), .. field.Fields.SelectMany(Looks),
-    ];
+        [
+            .. field.Prefill?.References ?? [],
+            .. field.ShownWhen?.References ?? [],
+            .. field.RequiredWhen?.References ?? [],
+            .. field.NotBefore.Concat(field.NotAfter).SelectMany(term => term.References),
+            .. field.Fields.SelectMany(Looks),
+        ];
 
     private static JsonNode? Node(Source source) => source.IsNothing ? null : JsonNode.Parse(source.Json.GetRawText());
+
     private static JsonArray Items(Source source) => [.. source.Items.Select(Node)];
 }

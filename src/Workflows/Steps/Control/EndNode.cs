@@ -8,13 +8,21 @@ public sealed record EndNode(string Id, Text Label) : Node(Id, Label)
 {
     public override string Kind => "end";
     public override ImmutableArray<string> Ports => [];
+
     internal override void Arrive(Run run, Token token, Returned? returned) => run.Emit(new TokenConsumed(token.Id));
 }
 
 internal static class EndKind
 {
-    public static readonly StepKind Kind = new("Elsa.End", new("Hết nhánh", "End of branch"), new("Nhánh dừng ở đây; hồ sơ đi tiếp bằng các nhánh khác. (Elsa dừng cả sơ đồ ở đây; muốn vậy hãy dùng Kết thúc.)", "This branch stops; the case goes on with the others. (Elsa's own End stops the whole flowchart: use Finish for that.)"),
-        (_, id, label) => new EndNode(id, label))
+    public static readonly StepKind Kind = new(
+        "Elsa.End",
+        new("Hết nhánh", "End of branch"),
+        new(
+            "Nhánh dừng ở đây; hồ sơ đi tiếp bằng các nhánh khác. (Elsa dừng cả sơ đồ ở đây; muốn vậy hãy dùng Kết thúc.)",
+            "This branch stops; the case goes on with the others. (Elsa's own End stops the whole flowchart: use Finish for that.)"
+        ),
+        (_, id, label) => new EndNode(id, label)
+    )
     {
         Icon = "circle-stop",
         Category = StepKind.FlowCategory,

@@ -11,18 +11,34 @@ public sealed record FinishNode(string Id, Text Label, string Result) : Node(Id,
 
     public override string Kind => "finish";
     public override ImmutableArray<string> Ports => [];
+
     // a withdrawal of which others are told ends here
-    internal override void Arrive(Run run, Token token, Returned? returned) => run.Finish(Result, withdrawn: Result == Withdrawn);
+    internal override void Arrive(Run run, Token token, Returned? returned) =>
+        run.Finish(Result, withdrawn: Result == Withdrawn);
 }
 
 internal static class FinishKind
 {
-    public static readonly StepKind Kind = new("Elsa.Finish", new("Kết thúc", "Finish"), new("Đóng hồ sơ với một kết quả.", "Closes the case with a result."),
-        (activity, id, label) => new FinishNode(id, label, activity["result"].Input.Text ?? id))
+    public static readonly StepKind Kind = new(
+        "Elsa.Finish",
+        new("Kết thúc", "Finish"),
+        new("Đóng hồ sơ với một kết quả.", "Closes the case with a result."),
+        (activity, id, label) => new FinishNode(id, label, activity["result"].Input.Text ?? id)
+    )
     {
         Icon = "flag",
         Category = StepKind.FlowCategory,
         IsTerminal = true,
-        Inputs = [StepInput.Text("Result", InputEditor.Text, "Kết quả hồ sơ", "Result", "Mã kết quả; để trống: mã bước", "Id of the result; empty: the step's id")],
+        Inputs =
+        [
+            StepInput.Text(
+                "Result",
+                InputEditor.Text,
+                "Kết quả hồ sơ",
+                "Result",
+                "Mã kết quả; để trống: mã bước",
+                "Id of the result; empty: the step's id"
+            ),
+        ],
     };
 }

@@ -10,17 +10,37 @@ public sealed record FlowDecision(string Id, Text Label, Condition Condition) : 
     public override string Kind => "decision";
     public override ImmutableArray<string> Ports => ["True", "False"];
     public override IEnumerable<Use> Uses => Use.Condition("condition", Condition);
-    internal override void Arrive(Run run, Token token, Returned? returned) => run.Take(token, [Condition.Holds(run.Values()) ? "True" : "False"]);
+
+    internal override void Arrive(Run run, Token token, Returned? returned) =>
+        run.Take(token, [Condition.Holds(run.Values()) ? "True" : "False"]);
 }
 
 internal static class FlowDecisionKind
 {
-    public static readonly StepKind Kind = new("Elsa.FlowDecision", new("Rẽ nhánh", "Decision"), new("Một câu hỏi: có hay không.", "A question: yes or no."),
-        (activity, id, label) => new FlowDecision(id, label, StepReader.RequiredCondition(activity["condition"].Input)))
+    public static readonly StepKind Kind = new(
+        "Elsa.FlowDecision",
+        new("Rẽ nhánh", "Decision"),
+        new("Một câu hỏi: có hay không.", "A question: yes or no."),
+        (activity, id, label) => new FlowDecision(id, label, StepReader.RequiredCondition(activity["condition"].Input))
+    )
     {
         Icon = "split",
         Category = StepKind.FlowCategory,
         Ports = [new("True", new("Đúng", "Yes")), new("False", new("Không", "No"))],
-        Inputs = [new("Condition", "Boolean", new("Điều kiện", "Condition"), new("Các dòng: trường, so sánh, giá trị", "Rows: field, comparison, value"), "json-editor", true) { Syntax = "Condition", Editor = InputEditor.Condition }],
+        Inputs =
+        [
+            new(
+                "Condition",
+                "Boolean",
+                new("Điều kiện", "Condition"),
+                new("Các dòng: trường, so sánh, giá trị", "Rows: field, comparison, value"),
+                "json-editor",
+                true
+            )
+            {
+                Syntax = "Condition",
+                Editor = InputEditor.Condition,
+            },
+        ],
     };
 }

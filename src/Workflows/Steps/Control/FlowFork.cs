@@ -9,16 +9,35 @@ public sealed record FlowFork(string Id, Text Label, ImmutableArray<string> Bran
     public override string Kind => "fork";
     public override ImmutableArray<string> Ports => Branches;
     internal override IEnumerable<ImmutableArray<string>> Ways => [Branches];
+
     internal override void Arrive(Run run, Token token, Returned? returned) => run.Branch(token, Branches, token.From);
 }
 
 internal static class FlowForkKind
 {
-    public static readonly StepKind Kind = new("Elsa.FlowFork", new("Tách nhánh song song", "Fork"), new("Mở các nhánh đi song song.", "Opens branches that run side by side."),
-        (activity, id, label) => new FlowFork(id, label, activity["branches"].Input.Texts))
+    public static readonly StepKind Kind = new(
+        "Elsa.FlowFork",
+        new("Tách nhánh song song", "Fork"),
+        new("Mở các nhánh đi song song.", "Opens branches that run side by side."),
+        (activity, id, label) => new FlowFork(id, label, activity["branches"].Input.Texts)
+    )
     {
         Icon = "git-fork",
         Category = StepKind.FlowCategory,
-        Inputs = [new("Branches", "Object", new("Các nhánh", "Branches"), new("Mỗi nhánh một cổng", "A port for each branch"), "dynamic-outcomes", true) { Syntax = "Object", Editor = InputEditor.Branches }],
+        Inputs =
+        [
+            new(
+                "Branches",
+                "Object",
+                new("Các nhánh", "Branches"),
+                new("Mỗi nhánh một cổng", "A port for each branch"),
+                "dynamic-outcomes",
+                true
+            )
+            {
+                Syntax = "Object",
+                Editor = InputEditor.Branches,
+            },
+        ],
     };
 }

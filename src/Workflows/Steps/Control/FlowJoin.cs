@@ -7,25 +7,51 @@ namespace Procedures.Steps;
 public sealed record FlowJoin(string Id, Text Label, JoinMode Mode) : Node(Id, Label)
 {
     public override string Kind => "join";
+
     /// <summary>The token stays until the branches that are waited for have come.</summary>
     internal override void Arrive(Run run, Token token, Returned? returned) { }
 }
 
-public enum JoinMode { WaitAllActive, WaitAll, WaitAny }
+public enum JoinMode
+{
+    WaitAllActive,
+    WaitAll,
+    WaitAny,
+}
 
 internal static class FlowJoinKind
 {
-    public static readonly StepKind Kind = new("Elsa.FlowJoin", new("Gộp nhánh", "Join"), new("Chờ các nhánh song song.", "Waits for the branches."),
-        (activity, id, label) => new FlowJoin(id, label, Enum.Parse<JoinMode>(StepReader.Mode(activity["mode"].Input, [.. Enum.GetNames<JoinMode>()]))))
+    public static readonly StepKind Kind = new(
+        "Elsa.FlowJoin",
+        new("Gộp nhánh", "Join"),
+        new("Chờ các nhánh song song.", "Waits for the branches."),
+        (activity, id, label) =>
+            new FlowJoin(
+                id,
+                label,
+                Enum.Parse<JoinMode>(StepReader.Mode(activity["mode"].Input, [.. Enum.GetNames<JoinMode>()]))
+            )
+    )
     {
         Icon = "merge",
         Category = StepKind.FlowCategory,
         Ports = StepKind.Done,
         Inputs =
         [
-            StepInput.Choice("Mode", "Cách chờ", "Mode", "Chờ nhánh nào", "Which branches it waits for",
-                (nameof(JoinMode.WaitAllActive), new("1. Mọi nhánh còn chạy", "1. All that still run")), (nameof(JoinMode.WaitAll), new("2. Mọi nhánh", "2. All")), (nameof(JoinMode.WaitAny), new("3. Nhánh đầu tiên", "3. The first")))
-                with { IsWrapped = true, DefaultValue = nameof(JoinMode.WaitAllActive) },
+            StepInput.Choice(
+                "Mode",
+                "Cách chờ",
+                "Mode",
+                "Chờ nhánh nào",
+                "Which branches it waits for",
+                (nameof(JoinMode.WaitAllActive), new("1. Mọi nhánh còn chạy", "1. All that still run")),
+                (nameof(JoinMode.WaitAll), new("2. Mọi nhánh", "2. All")),
+                (nameof(JoinMode.WaitAny), new("3. Nhánh đầu tiên", "3. The first"))
+            ) with
+            {
+                IsWrapped = true,
+                DefaultValue = nameof(JoinMode.WaitAllActive),
+            },
         ],
     };
 }

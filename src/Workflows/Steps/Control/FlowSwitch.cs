@@ -5,7 +5,8 @@ using Procedures.Running;
 namespace Procedures.Steps;
 
 /// <summary>Takes the port of the case that holds, or of every case that holds; <see cref="Default"/> when none does.</summary>
-public sealed record FlowSwitch(string Id, Text Label, ImmutableArray<SwitchCase> Cases, bool MatchAny) : Node(Id, Label)
+public sealed record FlowSwitch(string Id, Text Label, ImmutableArray<SwitchCase> Cases, bool MatchAny)
+    : Node(Id, Label)
 {
     public override string Kind => "switch";
     public const string Default = "Default";
@@ -14,21 +15,36 @@ public sealed record FlowSwitch(string Id, Text Label, ImmutableArray<SwitchCase
     private const int MostTogether = 4;
 
     public override ImmutableArray<string> Ports => [.. Cases.Select(each => each.Port), Default];
-    public override IEnumerable<Use> Uses => Cases.SelectMany(each => Use.Condition($"cases[{each.Port}].condition", each.Condition));
+    public override IEnumerable<Use> Uses =>
+        Cases.SelectMany(each => Use.Condition($"cases[{each.Port}].condition", each.Condition));
 
     /// <summary>Of many cases that may hold together each alone and all at once.</summary>
-    internal override IEnumerable<ImmutableArray<string>> Ways => !MatchAny || Cases.Length < 2 ? base.Ways
-        : Cases.Length <= MostTogether ? [[Default], .. Some([.. Cases.Select(each => each.Port)])]
+    internal override IEnumerable<ImmutableArray<string>> Ways =>
+        !MatchAny || Cases.Length < 2 ? base.Ways
+        : Cases.Length <= MostTogether
+            ?
+            [
+                [Default],
+                .. Some([.. Cases.Select(each => each.Port)]),
+            ]
         : [.. base.Ways, [.. Cases.Select(each => each.Port)]];
 
     /// <summary>Every choice of one port or more.</summary>
-    private static IEnumerable<ImmutableArray<string>> Some(ImmutableArray<string> ports) => Enumerable.Range(1, (1 << ports.Length) - 1).Select(bits => ports.Where((_, at) => (bits >> at & 1) != 0).ToImmutableArray());
+    private static IEnumerable<ImmutableArray<string>> Some(ImmutableArray<string> ports) =>
+        Enumerable
+            .Range(1, (1 << ports.Length) - 1)
+            .Select(bits => ports.Where((_, at) => (bits >> at & 1) != 0).ToImmutableArray());
 
     internal override void Arrive(Run run, Token token, Returned? returned)
     {
         var values = run.Values();
         ImmutableArray<string> hits = [.. Cases.Where(one => one.Condition.Holds(values)).Select(one => one.Port)];
-        run.Take(token, hits.IsEmpty ? [Default] : MatchAny ? hits : [hits[0]]);
+        run.Take(
+            token,
+            hits.IsEmpty ? [Default]
+                : MatchAny ? hits
+                : [hits[0]]
+        );
     }
 }
 
@@ -36,18 +52,55 @@ public sealed record SwitchCase(string Port, Condition Condition);
 
 internal static class FlowSwitchKind
 {
-    public static readonly StepKind Kind = new("Elsa.FlowSwitch", new("Chọn nhánh", "Switch"), new("Nhiều trường hợp, mỗi trường hợp một cổng; không có trường hợp nào đúng thì ra Default.", "Several cases, a port each; Default when none holds."),
-        (activity, id, label) => new FlowSwitch(id, label, [.. activity["cases"].Input.Items.Select(Case)], StepReader.Mode(activity["mode"].Input, "MatchFirst", "MatchAny") == "MatchAny"))
+    public static readonly StepKind Kind = new(
+        "Elsa.FlowSwitch",
+        new("Chọn nhánh", "Switch"),
+        new(
+            "Nhiều trường hợp, mỗi trường hợp một cổng; không có trường hợp nào đúng thì ra Default.",
+            "Several cases, a port each; Default when none holds."
+        ),
+        (activity, id, label) =>
+            new FlowSwitch(
+                id,
+                label,
+                [.. activity["cases"].Input.Items.Select(Case)],
+                StepReader.Mode(activity["mode"].Input, "MatchFirst", "MatchAny") == "MatchAny"
+            )
+    )
     {
         Icon = "shuffle",
         Category = StepKind.FlowCategory,
         Ports = [new(FlowSwitch.Default, new("Còn lại", "Otherwise"))],
         Inputs =
         [
-            new("Cases", "Object", new("Các trường hợp", "Cases"), new("Mỗi trường hợp một cổng", "A port for each case"), "flow-switch-editor", false) { Syntax = "Condition", Editor = InputEditor.Cases },
-            StepInput.Choice("Mode", "Cách chọn", "Mode", "Trường hợp đúng đầu tiên, hoặc mọi trường hợp đúng", "The first case that holds, or all", ("MatchFirst", new("1. Đúng đầu tiên", "1. The first")), ("MatchAny", new("2. Mọi trường hợp đúng", "2. All that hold"))) with { IsWrapped = true, DefaultValue = "MatchFirst" },
+            new(
+                "Cases",
+                "Object",
+                new("Các trường hợp", "Cases"),
+                new("Mỗi trường hợp một cổng", "A port for each case"),
+                "flow-switch-editor",
+                false
+            )
+            {
+                Syntax = "Condition",
+                Editor = InputEditor.Cases,
+            },
+            StepInput.Choice(
+                "Mode",
+                "Cách chọn",
+                "Mode",
+                "Trường hợp đúng đầu tiên, hoặc mọi trường hợp đúng",
+                "The first case that holds, or all",
+                ("MatchFirst", new("1. Đúng đầu tiên", "1. The first")),
+                ("MatchAny", new("2. Mọi trường hợp đúng", "2. All that hold"))
+            ) with
+            {
+                IsWrapped = true,
+                DefaultValue = "MatchFirst",
+            },
         ],
     };
 
-    private static SwitchCase Case(Source source) => new(source["label"].RequiredText("label"), StepReader.RequiredCondition(source["condition"].Input));
+    private static SwitchCase Case(Source source) =>
+        new(source["label"].RequiredText("label"), StepReader.RequiredCondition(source["condition"].Input));
 }

@@ -12,19 +12,28 @@ namespace Procedures.Steps;
 /// <summary>Opens cases for others and waits for them: one proposal, ten tasks, or a campaign over a whole province.</summary>
 public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
 {
-    public const string Complete = "complete", Incomplete = "incomplete";
+    public const string Complete = "complete",
+        Incomplete = "incomplete";
+
     /// <summary>Somebody looks at the scope and launches; then it is adjusted as often as needed, until the system ends the step.</summary>
-    public const string Launching = "launch", Adjusting = "adjust";
+    public const string Launching = "launch",
+        Adjusting = "adjust";
+
     /// <summary>Of an earlier case: the rows whose cases are not done.</summary>
     internal const string Left = "left";
-    private const string Rows = "rows", Change = "change", Add = "add", Remove = "remove";
+    private const string Rows = "rows",
+        Change = "change",
+        Add = "add",
+        Remove = "remove";
 
     public override string Kind => "sub-cases";
     public required Campaign Opened { get; init; }
     public override Campaign Campaign => Opened;
+
     /// <summary>Launched as soon as the case comes here.</summary>
     public override bool IsUnattended => AtOnce;
     public bool AtOnce { get; init; }
+
     // launching asks for nothing
     public override Text? Act => Fields.IsEmpty ? new("Phát động", "Launch") : new("Ghi thay đổi", "Write it down");
 
@@ -34,39 +43,73 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>Who comes back after the last day goes on where he was: the scope is laid down once.</summary>
     internal override Part? First(Look look) => look.Case.Visits.ContainsKey(Id) ? Part(Adjusting) : base.First(look);
 
-    internal override ImmutableArray<Part> OwnParts => AtOnce ? [] :
-    [
-        new(Launching, new("Phát động", "Launch")) { Stands = true },
-        new(Adjusting, new("Điều chỉnh phạm vi", "Adjust the scope"))
-        {
-            Stands = true,
-            Fields =
+    internal override ImmutableArray<Part> OwnParts =>
+        AtOnce
+            ? []
+            :
             [
-                new(Rows, FieldType.Repeat, new("Thêm, bớt", "Added and removed"))
+                new(Launching, new("Phát động", "Launch")) { Stands = true },
+                new(Adjusting, new("Điều chỉnh phạm vi", "Adjust the scope"))
                 {
-                    Required = true, MinItems = 1,
+                    Stands = true,
                     Fields =
                     [
-                        .. OfMembers ? [new Field("member", FieldType.Member, new("Đảng viên", "Member")) { Required = !OfBoth }] : Array.Empty<Field>(),
-                        .. !OfMembers || OfBoth ? [new Field("organisation", FieldType.Organisation, new("Đơn vị", "Organisation")) { Required = !OfBoth }] : Array.Empty<Field>(),
-                        new(Change, FieldType.Choice, new("Thêm hay bớt", "Add or remove")) { Required = true, Options = [new(Add, new("Thêm", "Add")), new(Remove, new("Bớt", "Remove"))] },
-                        new("ground", FieldType.Choice, new("Lý do", "Ground")) { Required = true, Options = [.. ScopeGrounds.All.Select(ground => new FieldOption(ground.Id, ground.Name))] },
-                        new("on", FieldType.Date, new("Từ ngày", "Since")) { Required = true },
-                        new("documentNo", FieldType.Text, new("Số văn bản", "Document number")),
+                        new(Rows, FieldType.Repeat, new("Thêm, bớt", "Added and removed"))
+                        {
+                            Required = true,
+                            MinItems = 1,
+                            Fields =
+                            [
+                                .. OfMembers
+                                    ?
+                                    [
+                                        new Field("member", FieldType.Member, new("Đảng viên", "Member"))
+                                        {
+                                            Required = !OfBoth,
+                                        },
+                                    ]
+                                    : Array.Empty<Field>(),
+                                .. !OfMembers || OfBoth
+                                    ?
+                                    [
+                                        new Field("organisation", FieldType.Organisation, new("Đơn vị", "Organisation"))
+                                        {
+                                            Required = !OfBoth,
+                                        },
+                                    ]
+                                    : Array.Empty<Field>(),
+                                new(Change, FieldType.Choice, new("Thêm hay bớt", "Add or remove"))
+                                {
+                                    Required = true,
+                                    Options = [new(Add, new("Thêm", "Add")), new(Remove, new("Bớt", "Remove"))],
+                                },
+                                new("ground", FieldType.Choice, new("Lý do", "Ground"))
+                                {
+                                    Required = true,
+                                    Options =
+                                    [
+                                        .. ScopeGrounds.All.Select(ground => new FieldOption(ground.Id, ground.Name)),
+                                    ],
+                                },
+                                new("on", FieldType.Date, new("Từ ngày", "Since")) { Required = true },
+                                new("documentNo", FieldType.Text, new("Số văn bản", "Document number")),
+                            ],
+                        },
                     ],
                 },
-            ],
-        },
-    ];
+            ];
 
     internal override void Arrive(Run run, Token token, Returned? returned)
     {
-        if (AtOnce) run.LaunchAtOnce(token, this);
-        else base.Arrive(run, token, returned);
+        if (AtOnce)
+            run.LaunchAtOnce(token, this);
+        else
+            base.Arrive(run, token, returned);
     }
 
     /// <summary>What is launched from here now.</summary>
-    internal virtual CampaignLaunched Launched(CaseState @case, Facts facts, IValues values, DateOnly today) => Launch.Of(Id, Label, Opened, @case, facts, values, today);
+    internal virtual CampaignLaunched Launched(CaseState @case, Facts facts, IValues values, DateOnly today) =>
+        Launch.Of(Id, Label, Opened, @case, facts, values, today);
 
     /// <summary>What it comes to now that its cases were counted; null: it goes on.</summary>
     internal virtual Settled? End(Look look, CampaignCounts counts)
@@ -79,7 +122,18 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             var rule => counts.Done >= look.Rule(rule).Threshold.Threshold.VotesNeeded(Math.Max(1, counts.Scope)),
         };
         var over = Opened.Until?.Of(look.Standing).Day is { } until && until <= look.Today;
-        return !enough && !over ? null : new(enough ? Complete : Incomplete, new Text($"Hoàn thành {counts.Done}/{counts.Scope}, đạt {counts.Share}", $"{counts.Done} of {counts.Scope} done, {counts.Share}")) { Record = Settled.Recorded(counts) };
+        return !enough && !over
+            ? null
+            : new(
+                enough ? Complete : Incomplete,
+                new Text(
+                    $"Hoàn thành {counts.Done}/{counts.Scope}, đạt {counts.Share}",
+                    $"{counts.Done} of {counts.Scope} done, {counts.Share}"
+                )
+            )
+            {
+                Record = Settled.Recorded(counts),
+            };
     }
 
     /// <summary>Its last day has come, and it has not enough yet: it gets another one. Null: it does not.</summary>
@@ -89,14 +143,30 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     /// <param name="answered">the next step is done; else the case that opened them has ended meanwhile</param>
     internal virtual bool EndsItsCases(bool answered) => false;
 
-    internal override Settled? Settle(Look look, JsonElement data, Errors errors) => look.Part?.Id == Adjusting ? Adjust(look, data, errors) : LaunchNow(look, errors);
+    internal override Settled? Settle(Look look, JsonElement data, Errors errors) =>
+        look.Part?.Id == Adjusting ? Adjust(look, data, errors) : LaunchNow(look, errors);
 
     private Settled? LaunchNow(Look look, Errors errors)
     {
         var launched = Launched(look.Case, look.Facts, look.Values, look.Today);
-        if (look.Case.Visits.TryGetValue(Id, out var before)) throw new RefusedException(CampaignRefusals.LaunchedTwice(launched.Name, before.OpenedOn ?? before.EventDate));
-        if (Launch.Disorder([.. Launch.Days(Opened, look.Facts, look.Values)]) is { } wrong) throw new RefusedException(wrong);
-        return errors.IsEmpty ? Settled.Then(Adjusting, new($"Đã phát động “{launched.Name}”, phạm vi theo danh sách ngày {launched.On:dd/MM/yyyy}.", $"“{launched.Name}” is launched; its scope is that of the register on {launched.On:dd/MM/yyyy}.")) with { Brings = [launched] } : null;
+        if (look.Case.Visits.TryGetValue(Id, out var before))
+            throw new RefusedException(
+                CampaignRefusals.LaunchedTwice(launched.Name, before.OpenedOn ?? before.EventDate)
+            );
+        if (Launch.Disorder([.. Launch.Days(Opened, look.Facts, look.Values)]) is { } wrong)
+            throw new RefusedException(wrong);
+        return errors.IsEmpty
+            ? Settled.Then(
+                Adjusting,
+                new(
+                    $"Đã phát động “{launched.Name}”, phạm vi theo danh sách ngày {launched.On:dd/MM/yyyy}.",
+                    $"“{launched.Name}” is launched; its scope is that of the register on {launched.On:dd/MM/yyyy}."
+                )
+            ) with
+            {
+                Brings = [launched],
+            }
+            : null;
     }
 
     private Settled? Adjust(Look look, JsonElement data, Errors errors)
@@ -108,74 +178,186 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             var field = isPerson ? "member" : "organisation";
             if (Value.At(row.Json, field).Number is not { } number)
             {
-                if (OfBoth) errors.Add($"{Rows}[{index}].member", new("Đồng chí chọn đảng viên hoặc đơn vị.", "Choose a member or an organisation."));
+                if (OfBoth)
+                    errors.Add(
+                        $"{Rows}[{index}].member",
+                        new("Đồng chí chọn đảng viên hoặc đơn vị.", "Choose a member or an organisation.")
+                    );
                 continue;
             }
             var person = isPerson ? new PersonId((int)number) : (PersonId?)null;
             var record = person is { } one ? look.Facts.Member(one, look.Today) : null;
             var organisation = record?.Cell ?? new OrganisationId((int)number);
             var name = record?.Name ?? look.Facts.Organisations.NameOf(organisation);
-            var key = new ScopeKey(Math.Max(0, Opened.Opens.IndexOf(Opened.Opens.FirstOrDefault(opens => opens.For is MembersIn == isPerson)!)), (int)number).Row;
+            var key = new ScopeKey(
+                Math.Max(
+                    0,
+                    Opened.Opens.IndexOf(Opened.Opens.FirstOrDefault(opens => opens.For is MembersIn == isPerson)!)
+                ),
+                (int)number
+            ).Row;
             var added = Value.At(row.Json, Change).Print() == Add;
-            if (WhyNot(look.Facts.InScope(look.Case.Id, Id, key), name, added) is { } sentence) errors.Add($"{Rows}[{index}].{field}", sentence);
-            else changes.Add(new(key, organisation, person, name, added, Value.At(row.Json, "ground").Print(), Value.At(row.Json, "on").Day ?? look.Today, Value.At(row.Json, "documentNo").Print() is { Length: > 0 } document ? document : null));
+            if (WhyNot(look.Facts.InScope(look.Case.Id, Id, key), name, added) is { } sentence)
+                errors.Add($"{Rows}[{index}].{field}", sentence);
+            else
+                changes.Add(
+                    new(
+                        key,
+                        organisation,
+                        person,
+                        name,
+                        added,
+                        Value.At(row.Json, "ground").Print(),
+                        Value.At(row.Json, "on").Day ?? look.Today,
+                        Value.At(row.Json, "documentNo").Print() is { Length: > 0 } document ? document : null
+                    )
+                );
         }
-        if (!errors.IsEmpty) return null;
+        if (!errors.IsEmpty)
+            return null;
         var (more, fewer) = (changes.Count(change => change.Added), changes.Count(change => !change.Added));
-        return Settled.Then(Adjusting, new($"Phạm vi: thêm {more}, bớt {fewer}.", $"Scope: {more} added, {fewer} removed.")) with { Brings = [new ScopeAdjusted(Id, changes.ToImmutable())] };
+        return Settled.Then(
+            Adjusting,
+            new($"Phạm vi: thêm {more}, bớt {fewer}.", $"Scope: {more} added, {fewer} removed.")
+        ) with
+        {
+            Brings = [new ScopeAdjusted(Id, changes.ToImmutable())],
+        };
     }
 
-    private static Text? WhyNot(ScopeStanding? standing, string name, bool added) => (standing, added) switch
-    {
-        ({ IsMeant: true, Number: { } number }, true) => CampaignRefusals.OpenAlready(name, number).Sentence,
-        ({ IsMeant: true }, true) => CampaignRefusals.InScope(name),
-        (null or { IsMeant: false }, false) => CampaignRefusals.NotInScope(name),
-        ({ State: "done", DoneOn: { } on }, false) => CampaignRefusals.Done(name, on),
-        _ => null,
-    };
+    private static Text? WhyNot(ScopeStanding? standing, string name, bool added) =>
+        (standing, added) switch
+        {
+            ({ IsMeant: true, Number: { } number }, true) => CampaignRefusals.OpenAlready(name, number).Sentence,
+            ({ IsMeant: true }, true) => CampaignRefusals.InScope(name),
+            (null or { IsMeant: false }, false) => CampaignRefusals.NotInScope(name),
+            ({ State: "done", DoneOn: { } on }, false) => CampaignRefusals.Done(name, on),
+            _ => null,
+        };
 
     // without what has become of its cases all are done
-    internal override Command? Automatic(WorkItem item, JsonObject? told) => !AtOnce && item.Part != Adjusting ? null
-        : new EndCampaign(Id, told is null ? new CampaignCounts { Scope = 1, ScopeAtLaunch = 1, Done = 1 } : told.Deserialize<CampaignCounts>(CaseJson.Options)!) { By = Actor.Clock };
+    internal override Command? Automatic(WorkItem item, JsonObject? told) =>
+        !AtOnce && item.Part != Adjusting
+            ? null
+            : new EndCampaign(
+                Id,
+                told is null
+                    ? new CampaignCounts
+                    {
+                        Scope = 1,
+                        ScopeAtLaunch = 1,
+                        Done = 1,
+                    }
+                    : told.Deserialize<CampaignCounts>(CaseJson.Options)!
+            )
+            {
+                By = Actor.Clock,
+            };
 
     public override IEnumerable<Use> Uses =>
-    [
-        .. Opened.Opens.Index().SelectMany(opens => Use.Place($"opens[#{opens.Index}].under", opens.Item.Under).Concat(Use.Value($"opens[#{opens.Index}].for.rows", (opens.Item.For as RowsAt)?.Path))
-            .Concat(opens.Item.For is RowsAt ? [] : opens.Item.Data.SelectMany(given => Use.Term($"opens[#{opens.Index}].data.{given.Key}", given.Value)))),
-        .. Use.Term("on", Opened.On), .. Use.Term("until", Opened.Until),
-        .. Opened.Waits is Campaign.All or Campaign.None ? [] : Use.Rule<ThresholdRule>("waits", Opened.Waits),
-        .. Opened.Milestones.SelectMany(milestone => Use.Rule<LadderRule>($"milestones[{milestone.Id}].ladder", milestone.Ladder)),
-        .. Opened.Results.SelectMany(result => Use.Rule<CapRule>($"results[{result.Id}].most.rule", result.Most?.Rule)), .. Use.Rule<ListRule>("groups", Opened.Groups),
-        .. Opened.Noted is { } noted ? noted.Values.SelectMany(value => Use.Term($"noted.values.{value.Key}", value.Value)) : [],
-    ];
+        [
+            .. Opened
+                .Opens.Index()
+                .SelectMany(opens =>
+                    Use.Place($"opens[#{opens.Index}].under", opens.Item.Under)
+                        .Concat(Use.Value($"opens[#{opens.Index}].for.rows", (opens.Item.For as RowsAt)?.Path))
+                        .Concat(
+                            opens.Item.For is RowsAt
+                                ? []
+                                : opens.Item.Data.SelectMany(given =>
+                                    Use.Term($"opens[#{opens.Index}].data.{given.Key}", given.Value)
+                                )
+                        )
+                ),
+            .. Use.Term("on", Opened.On),
+            .. Use.Term("until", Opened.Until),
+            .. Opened.Waits is Campaign.All or Campaign.None ? [] : Use.Rule<ThresholdRule>("waits", Opened.Waits),
+            .. Opened.Milestones.SelectMany(milestone =>
+                Use.Rule<LadderRule>($"milestones[{milestone.Id}].ladder", milestone.Ladder)
+            ),
+            .. Opened.Results.SelectMany(result =>
+                Use.Rule<CapRule>($"results[{result.Id}].most.rule", result.Most?.Rule)
+            ),
+            .. Use.Rule<ListRule>("groups", Opened.Groups),
+            .. Opened.Noted is { } noted
+                ? noted.Values.SelectMany(value => Use.Term($"noted.values.{value.Key}", value.Value))
+                : [],
+        ];
 
-    public override ImmutableArray<RecordPath> Paths => [.. Found, .. Opened.Results.Select(result => OfResults.Of(result.Id, result.Label))];
+    public override ImmutableArray<RecordPath> Paths =>
+        [.. Found, .. Opened.Results.Select(result => OfResults.Of(result.Id, result.Label))];
 
     /// <summary>A result beside the other figures of the campaign: of whom it is, where several procedures have one of its name.</summary>
-    internal override IEnumerable<RecordPath> PaperWords => [.. Found, .. Opened.Results.Select(result => OfResults.Of(result.Id, Opened.Opens.FirstOrDefault(opens => opens.Procedure == result.Of)?.For.Subjects is { } whose
-        ? new($"Xếp “{result.Label.Vi}”, {whose.Vi}", $"“{result.Label.En}”, {whose.En}") : new($"Kết quả “{result.Label.Vi}”", $"Result “{result.Label.En}”")))];
+    internal override IEnumerable<RecordPath> PaperWords =>
+        [
+            .. Found,
+            .. Opened.Results.Select(result =>
+                OfResults.Of(
+                    result.Id,
+                    Opened.Opens.FirstOrDefault(opens => opens.Procedure == result.Of)?.For.Subjects is { } whose
+                        ? new($"Xếp “{result.Label.Vi}”, {whose.Vi}", $"“{result.Label.En}”, {whose.En}")
+                        : new($"Kết quả “{result.Label.Vi}”", $"Result “{result.Label.En}”")
+                )
+            ),
+        ];
 
     internal static readonly ImmutableArray<RecordPath> Found =
     [
-        new("scope", "number", new("Phạm vi", "Scope")), new("scopeAtLaunch", "number", new("Phạm vi lúc phát động", "Scope at the launch")),
-        new("added", "number", new("Thêm", "Added")), new("removed", "number", new("Bớt", "Removed")), new("excluded", "number", new("Không mở hồ sơ", "Without a case")),
-        new("done", "number", new("Hoàn thành", "Done")), new("open", "number", new("Chưa xong", "Open")), new("late", "number", new("Chậm", "Late")), new("share", "text", new("Tỷ lệ", "Share")),
-        new("areas", "rows", new("Từng đơn vị", "By unit")) { Columns = [new("name", "text", new("Đơn vị", "Unit")), new("scope", "number", new("Phạm vi", "Scope")), new("done", "number", new("Hoàn thành", "Done")), new("share", "text", new("Tỷ lệ", "Share"))] },
+        new("scope", "number", new("Phạm vi", "Scope")),
+        new("scopeAtLaunch", "number", new("Phạm vi lúc phát động", "Scope at the launch")),
+        new("added", "number", new("Thêm", "Added")),
+        new("removed", "number", new("Bớt", "Removed")),
+        new("excluded", "number", new("Không mở hồ sơ", "Without a case")),
+        new("done", "number", new("Hoàn thành", "Done")),
+        new("open", "number", new("Chưa xong", "Open")),
+        new("late", "number", new("Chậm", "Late")),
+        new("share", "text", new("Tỷ lệ", "Share")),
+        new("areas", "rows", new("Từng đơn vị", "By unit"))
+        {
+            Columns =
+            [
+                new("name", "text", new("Đơn vị", "Unit")),
+                new("scope", "number", new("Phạm vi", "Scope")),
+                new("done", "number", new("Hoàn thành", "Done")),
+                new("share", "text", new("Tỷ lệ", "Share")),
+            ],
+        },
     ];
 
-    internal static readonly RecordPath OfResults = new("count.{id}", "number", new("{name}", "{name}")) { EachOf = "results" };
+    internal static readonly RecordPath OfResults = new("count.{id}", "number", new("{name}", "{name}"))
+    {
+        EachOf = "results",
+    };
 }
 
 internal static class SubCasesKind
 {
-    public static readonly StepKind Kind = new("Procedures.SubCases", new("Triển khai cấp dưới", "Sub-cases"),
-        new("Mở hồ sơ cho từng đơn vị hoặc đảng viên trong phạm vi, theo dõi các mốc và chờ kết quả.", "Opens a case for each unit or member in its scope, follows their milestones and waits for them."),
-        (activity, id, label) => StepReader.Human(activity, new SubCases(id, label) { Opened = CampaignReader.Read(activity), AtOnce = activity["who"].Input.IsNothing }, Kind!))
+    public static readonly StepKind Kind = new(
+        "Procedures.SubCases",
+        new("Triển khai cấp dưới", "Sub-cases"),
+        new(
+            "Mở hồ sơ cho từng đơn vị hoặc đảng viên trong phạm vi, theo dõi các mốc và chờ kết quả.",
+            "Opens a case for each unit or member in its scope, follows their milestones and waits for them."
+        ),
+        (activity, id, label) =>
+            StepReader.Human(
+                activity,
+                new SubCases(id, label)
+                {
+                    Opened = CampaignReader.Read(activity),
+                    AtOnce = activity["who"].Input.IsNothing,
+                },
+                Kind!
+            )
+    )
     {
         Icon = "network",
         ToldAs = "counts",
         IsHuman = true,
-        Unattended = new("Tự mở ngay khi hồ sơ đến bước này, không ai xem trước và phát động", "Opens them by itself as soon as the case comes here; nobody previews and launches"),
+        Unattended = new(
+            "Tự mở ngay khi hồ sơ đến bước này, không ai xem trước và phát động",
+            "Opens them by itself as soon as the case comes here; nobody previews and launches"
+        ),
         Outcomes =
         [
             new(SubCases.Complete, new("Hoàn thành", "Complete")) { Computed = true },
@@ -185,54 +367,345 @@ internal static class SubCasesKind
         Paths = [.. SubCases.Found, SubCases.OfResults],
         Asks = new Dictionary<string, Asked>
         {
-            ["opens.for.organisations"] = Asked.EachInScope, ["opens.for.members"] = Asked.EachInScope, ["excluded.when"] = Asked.EachInScope,
-            ["milestones.due"] = Asked.SubCase, ["milestones.reached"] = Asked.SubCase, ["milestones.when"] = Asked.SubCase, ["milestones.unless"] = Asked.SubCase, ["done"] = Asked.SubCase, ["results.when"] = Asked.SubCase, ["group"] = Asked.SubCase, ["structure.when"] = Asked.SubCase, ["structure.people"] = Asked.SubCase,
+            ["opens.for.organisations"] = Asked.EachInScope,
+            ["opens.for.members"] = Asked.EachInScope,
+            ["excluded.when"] = Asked.EachInScope,
+            ["milestones.due"] = Asked.SubCase,
+            ["milestones.reached"] = Asked.SubCase,
+            ["milestones.when"] = Asked.SubCase,
+            ["milestones.unless"] = Asked.SubCase,
+            ["done"] = Asked.SubCase,
+            ["results.when"] = Asked.SubCase,
+            ["group"] = Asked.SubCase,
+            ["structure.when"] = Asked.SubCase,
+            ["structure.people"] = Asked.SubCase,
         }.ToImmutableDictionary(),
         Inputs =
         [
-            StepInput.List("Opens", "Mở hồ sơ gì, cho ai", "What is opened, for whom", "Mỗi dòng một quy trình", "A procedure in each row",
-                StepInput.Text("Procedure", InputEditor.Procedure, "Quy trình", "Procedure", "Chỉ quy trình đã công bố", "A published one"),
-                StepInput.Object("For", "Cho ai", "For whom", "Chọn đúng một cách", "Choose exactly one",
-                    StepInput.Json("Organisations", InputEditor.Condition, "Các tổ chức", "Organisations", "Điều kiện của từng tổ chức", "A condition over each organisation"),
-                    StepInput.Json("Members", InputEditor.Condition, "Các đảng viên", "Members", "Điều kiện của từng đảng viên", "A condition over each member"),
-                    StepInput.Text("Rows", InputEditor.Path, "Danh sách của hồ sơ này", "Rows of this case", "Mục lặp có đảng viên hoặc tổ chức", "A repeat that names members or organisations")),
-                StepInput.Text("Under", InputEditor.Place, "Trong", "Below", "Để trống: tổ chức của hồ sơ này và cấp dưới", "Empty: this case's organisation and below"),
-                StepInput.Json("Data", InputEditor.Given, "Điền sẵn", "Filled in", "Trường của biểu mẫu đầu tiên lấy giá trị từ hồ sơ này", "Fields of the first form, with values of this case")),
-            StepInput.NamedList("Excluded", "Không mở cho ai", "Who gets no case", "Điều kiện đầu tiên đúng là lý do", "The first that holds is the reason", StepInput.Json("When", InputEditor.Condition, "Khi", "When", "", "")),
-            StepInput.Object("Noted", "Ghi vào danh sách người không mở", "What the register notes of them", "Để năm đó không thành năm thiếu", "So that their year is no gap",
-                StepInput.Text("Record", InputEditor.Text, "Loại ghi nhận", "Kind of record", "Ví dụ: rating", "For example: rating"),
-                StepInput.Json("Values", InputEditor.Json, "Giá trị", "Values", "{\"giá trị\": <đường dẫn>}", "{\"value\": <path>}"),
-                StepInput.Text("Reason", InputEditor.Text, "Lý do ghi ở", "The reason goes to", "Tên một giá trị", "The name of a value")),
-            StepInput.Json("On", InputEditor.Term, "Theo danh sách ngày", "Counting day", "Để trống: ngày phát động", "Empty: the day of the launch"),
-            StepInput.NamedList("Milestones", "Các mốc", "Milestones", "Theo thứ tự phải đạt", "In the order in which they are reached",
-                StepInput.Json("Late", InputEditor.Words, "Khi chậm gọi là", "When missed", "Ví dụ: Chưa có lịch", "For example: Not scheduled"),
-                StepInput.Json("Due", InputEditor.Term, "Hạn", "Due", "Của hồ sơ này hoặc của từng hồ sơ con; để trống: chỉ đếm", "Of this case or of each sub-case; empty: only counted"),
-                StepInput.Text("Reached", InputEditor.Step, "Đạt khi xong bước", "Reached by", "Bước của hồ sơ con, hoặc một kết quả của bước đó", "A step of the sub-case, or one of its outcomes"),
-                StepInput.Text("Of", InputEditor.Procedure, "Chỉ của quy trình", "Only of", "Khi mở nhiều quy trình; để trống: mọi quy trình", "Where several procedures are opened; empty: all"),
-                StepInput.Json("When", InputEditor.Condition, "Chỉ khi", "Only when", "Theo hồ sơ con; để trống: mọi hồ sơ", "By the sub-case; empty: all"),
-                StepInput.Json("Unless", InputEditor.Condition, "Không chờ nữa khi", "Not waited for while", "Theo hồ sơ con", "By the sub-case"),
-                StepInput.Json("Who", InputEditor.Who, "Nhắc ai", "Who is reminded", "Để trống: người phụ trách đơn vị", "Empty: who answers for the unit"),
-                StepInput.Text("Ladder", InputEditor.Rule, "Mốc nhắc", "Ladder", "Mã quy định", "A rule id")),
-            StepInput.Json("Done", InputEditor.Condition, "Thế nào là hoàn thành", "When a case is done", "Để trống: khi hồ sơ con kết thúc", "Empty: when it is finished"),
-            StepInput.NamedList("Results", "Cột kết quả", "Columns of results", "Để trống: theo kết quả khi kết thúc", "Empty: by how cases have ended", StepInput.Json("When", InputEditor.Condition, "Khi", "When", "", ""),
-                StepInput.Text("Of", InputEditor.Procedure, "Chỉ của quy trình", "Only of", "Để trống: mọi quy trình", "Empty: all"),
-                StepInput.Object("Most", "Tối đa", "At most", "Để trống: không giới hạn", "Empty: no bound",
+            StepInput.List(
+                "Opens",
+                "Mở hồ sơ gì, cho ai",
+                "What is opened, for whom",
+                "Mỗi dòng một quy trình",
+                "A procedure in each row",
+                StepInput.Text(
+                    "Procedure",
+                    InputEditor.Procedure,
+                    "Quy trình",
+                    "Procedure",
+                    "Chỉ quy trình đã công bố",
+                    "A published one"
+                ),
+                StepInput.Object(
+                    "For",
+                    "Cho ai",
+                    "For whom",
+                    "Chọn đúng một cách",
+                    "Choose exactly one",
+                    StepInput.Json(
+                        "Organisations",
+                        InputEditor.Condition,
+                        "Các tổ chức",
+                        "Organisations",
+                        "Điều kiện của từng tổ chức",
+                        "A condition over each organisation"
+                    ),
+                    StepInput.Json(
+                        "Members",
+                        InputEditor.Condition,
+                        "Các đảng viên",
+                        "Members",
+                        "Điều kiện của từng đảng viên",
+                        "A condition over each member"
+                    ),
+                    StepInput.Text(
+                        "Rows",
+                        InputEditor.Path,
+                        "Danh sách của hồ sơ này",
+                        "Rows of this case",
+                        "Mục lặp có đảng viên hoặc tổ chức",
+                        "A repeat that names members or organisations"
+                    )
+                ),
+                StepInput.Text(
+                    "Under",
+                    InputEditor.Place,
+                    "Trong",
+                    "Below",
+                    "Để trống: tổ chức của hồ sơ này và cấp dưới",
+                    "Empty: this case's organisation and below"
+                ),
+                StepInput.Json(
+                    "Data",
+                    InputEditor.Given,
+                    "Điền sẵn",
+                    "Filled in",
+                    "Trường của biểu mẫu đầu tiên lấy giá trị từ hồ sơ này",
+                    "Fields of the first form, with values of this case"
+                )
+            ),
+            StepInput.NamedList(
+                "Excluded",
+                "Không mở cho ai",
+                "Who gets no case",
+                "Điều kiện đầu tiên đúng là lý do",
+                "The first that holds is the reason",
+                StepInput.Json("When", InputEditor.Condition, "Khi", "When", "", "")
+            ),
+            StepInput.Object(
+                "Noted",
+                "Ghi vào danh sách người không mở",
+                "What the register notes of them",
+                "Để năm đó không thành năm thiếu",
+                "So that their year is no gap",
+                StepInput.Text(
+                    "Record",
+                    InputEditor.Text,
+                    "Loại ghi nhận",
+                    "Kind of record",
+                    "Ví dụ: rating",
+                    "For example: rating"
+                ),
+                StepInput.Json(
+                    "Values",
+                    InputEditor.Json,
+                    "Giá trị",
+                    "Values",
+                    "{\"giá trị\": <đường dẫn>}",
+                    "{\"value\": <path>}"
+                ),
+                StepInput.Text(
+                    "Reason",
+                    InputEditor.Text,
+                    "Lý do ghi ở",
+                    "The reason goes to",
+                    "Tên một giá trị",
+                    "The name of a value"
+                )
+            ),
+            StepInput.Json(
+                "On",
+                InputEditor.Term,
+                "Theo danh sách ngày",
+                "Counting day",
+                "Để trống: ngày phát động",
+                "Empty: the day of the launch"
+            ),
+            StepInput.NamedList(
+                "Milestones",
+                "Các mốc",
+                "Milestones",
+                "Theo thứ tự phải đạt",
+                "In the order in which they are reached",
+                StepInput.Json(
+                    "Late",
+                    InputEditor.Words,
+                    "Khi chậm gọi là",
+                    "When missed",
+                    "Ví dụ: Chưa có lịch",
+                    "For example: Not scheduled"
+                ),
+                StepInput.Json(
+                    "Due",
+                    InputEditor.Term,
+                    "Hạn",
+                    "Due",
+                    "Của hồ sơ này hoặc của từng hồ sơ con; để trống: chỉ đếm",
+                    "Of this case or of each sub-case; empty: only counted"
+                ),
+                StepInput.Text(
+                    "Reached",
+                    InputEditor.Step,
+                    "Đạt khi xong bước",
+                    "Reached by",
+                    "Bước của hồ sơ con, hoặc một kết quả của bước đó",
+                    "A step of the sub-case, or one of its outcomes"
+                ),
+                StepInput.Text(
+                    "Of",
+                    InputEditor.Procedure,
+                    "Chỉ của quy trình",
+                    "Only of",
+                    "Khi mở nhiều quy trình; để trống: mọi quy trình",
+                    "Where several procedures are opened; empty: all"
+                ),
+                StepInput.Json(
+                    "When",
+                    InputEditor.Condition,
+                    "Chỉ khi",
+                    "Only when",
+                    "Theo hồ sơ con; để trống: mọi hồ sơ",
+                    "By the sub-case; empty: all"
+                ),
+                StepInput.Json(
+                    "Unless",
+                    InputEditor.Condition,
+                    "Không chờ nữa khi",
+                    "Not waited for while",
+                    "Theo hồ sơ con",
+                    "By the sub-case"
+                ),
+                StepInput.Json(
+                    "Who",
+                    InputEditor.Who,
+                    "Nhắc ai",
+                    "Who is reminded",
+                    "Để trống: người phụ trách đơn vị",
+                    "Empty: who answers for the unit"
+                ),
+                StepInput.Text("Ladder", InputEditor.Rule, "Mốc nhắc", "Ladder", "Mã quy định", "A rule id")
+            ),
+            StepInput.Json(
+                "Done",
+                InputEditor.Condition,
+                "Thế nào là hoàn thành",
+                "When a case is done",
+                "Để trống: khi hồ sơ con kết thúc",
+                "Empty: when it is finished"
+            ),
+            StepInput.NamedList(
+                "Results",
+                "Cột kết quả",
+                "Columns of results",
+                "Để trống: theo kết quả khi kết thúc",
+                "Empty: by how cases have ended",
+                StepInput.Json("When", InputEditor.Condition, "Khi", "When", "", ""),
+                StepInput.Text(
+                    "Of",
+                    InputEditor.Procedure,
+                    "Chỉ của quy trình",
+                    "Only of",
+                    "Để trống: mọi quy trình",
+                    "Empty: all"
+                ),
+                StepInput.Object(
+                    "Most",
+                    "Tối đa",
+                    "At most",
+                    "Để trống: không giới hạn",
+                    "Empty: no bound",
                     StepInput.Text("Rule", InputEditor.Rule, "Quy định", "Rule", "Tỷ lệ tối đa", "A cap"),
-                    StepInput.Text("Among", InputEditor.Text, "Tính trên các cột", "Of the columns", "Mã các cột kết quả", "Ids of results"))),
-            StepInput.Json("Group", InputEditor.Term, "Tính tối đa theo nhóm", "Bounds by group", "Theo hồ sơ con", "By the sub-case"),
-            StepInput.Text("Groups", InputEditor.Rule, "Thứ tự các nhóm", "Order of the groups", "Mã quy định", "A rule id"),
-            StepInput.Json("Counted", InputEditor.Words, "Câu tổng hợp", "What is counted", "Ví dụ: chi bộ hoàn thành đại hội", "For example: cells have held their congress"),
-            StepInput.Text("Waits", InputEditor.Rule, "Chờ đến khi", "Waits for", "all: tất cả; none: không chờ; hoặc mã quy định về tỷ lệ", "all, none, or the id of a rule with a share")
-                with { Options = [new(Campaign.All, new("Tất cả xong", "All are done")), new(Campaign.None, new("Không chờ", "Nothing"))] },
-            StepInput.Json("Until", InputEditor.Term, "Kết thúc ngày", "Until", "Kết thúc dù còn hồ sơ chưa xong", "It ends then whatever is open"),
-            .. StepKind.Human, StepKind.DrawnOutcomes,
-            StepInput.NamedList("Structure", "Cơ cấu", "Structure", "Đếm trong số đã hoàn thành, mỗi điều kiện một cột", "Counted of the done ones, a column for each condition", StepInput.Json("When", InputEditor.Condition, "Khi", "When", "Theo hồ sơ con", "By the sub-case"),
-                StepInput.Json("People", InputEditor.Term, "Đếm số người", "Counts people", "Mỗi hồ sơ con có bao nhiêu người; để trống: đếm hồ sơ", "How many people there are in a sub-case; empty: cases are counted")),
-            StepInput.Object("Table", "Bảng của từng đơn vị", "Table of a unit", "Đơn vị thấy các hồ sơ của mình với những cột này", "A unit sees its own sub-cases with these columns",
-                StepInput.Json("Save", InputEditor.Words, "Nút lưu", "Button", "Ví dụ: Lưu lịch", "For example: Save the schedule"),
-                StepInput.NamedList("Columns", "Các cột", "Columns", "", "", StepInput.Text("Of", InputEditor.Text, "Lấy từ", "Taken from", "organisation.…, hoặc bước.trường của hồ sơ con", "organisation.…, or step.field of the sub-case"),
-                    StepInput.Text("Typed", InputEditor.Text, "Ghi vào", "Typed into", "Trường được ghi ngay trong bảng khi bước đang chờ; để trống: như trên", "The field that is typed in the table while its step waits; empty: the same"))),
-            StepInput.Text("Plan", InputEditor.Text, "So với lịch theo mốc", "Compared with", "Mã một mốc có ngày riêng của từng hồ sơ; để trống: không so", "Id of a milestone with a day of each sub-case; empty: not compared"),
+                    StepInput.Text(
+                        "Among",
+                        InputEditor.Text,
+                        "Tính trên các cột",
+                        "Of the columns",
+                        "Mã các cột kết quả",
+                        "Ids of results"
+                    )
+                )
+            ),
+            StepInput.Json(
+                "Group",
+                InputEditor.Term,
+                "Tính tối đa theo nhóm",
+                "Bounds by group",
+                "Theo hồ sơ con",
+                "By the sub-case"
+            ),
+            StepInput.Text(
+                "Groups",
+                InputEditor.Rule,
+                "Thứ tự các nhóm",
+                "Order of the groups",
+                "Mã quy định",
+                "A rule id"
+            ),
+            StepInput.Json(
+                "Counted",
+                InputEditor.Words,
+                "Câu tổng hợp",
+                "What is counted",
+                "Ví dụ: chi bộ hoàn thành đại hội",
+                "For example: cells have held their congress"
+            ),
+            StepInput.Text(
+                "Waits",
+                InputEditor.Rule,
+                "Chờ đến khi",
+                "Waits for",
+                "all: tất cả; none: không chờ; hoặc mã quy định về tỷ lệ",
+                "all, none, or the id of a rule with a share"
+            ) with
+            {
+                Options =
+                [
+                    new(Campaign.All, new("Tất cả xong", "All are done")),
+                    new(Campaign.None, new("Không chờ", "Nothing")),
+                ],
+            },
+            StepInput.Json(
+                "Until",
+                InputEditor.Term,
+                "Kết thúc ngày",
+                "Until",
+                "Kết thúc dù còn hồ sơ chưa xong",
+                "It ends then whatever is open"
+            ),
+            .. StepKind.Human,
+            StepKind.DrawnOutcomes,
+            StepInput.NamedList(
+                "Structure",
+                "Cơ cấu",
+                "Structure",
+                "Đếm trong số đã hoàn thành, mỗi điều kiện một cột",
+                "Counted of the done ones, a column for each condition",
+                StepInput.Json("When", InputEditor.Condition, "Khi", "When", "Theo hồ sơ con", "By the sub-case"),
+                StepInput.Json(
+                    "People",
+                    InputEditor.Term,
+                    "Đếm số người",
+                    "Counts people",
+                    "Mỗi hồ sơ con có bao nhiêu người; để trống: đếm hồ sơ",
+                    "How many people there are in a sub-case; empty: cases are counted"
+                )
+            ),
+            StepInput.Object(
+                "Table",
+                "Bảng của từng đơn vị",
+                "Table of a unit",
+                "Đơn vị thấy các hồ sơ của mình với những cột này",
+                "A unit sees its own sub-cases with these columns",
+                StepInput.Json(
+                    "Save",
+                    InputEditor.Words,
+                    "Nút lưu",
+                    "Button",
+                    "Ví dụ: Lưu lịch",
+                    "For example: Save the schedule"
+                ),
+                StepInput.NamedList(
+                    "Columns",
+                    "Các cột",
+                    "Columns",
+                    "",
+                    "",
+                    StepInput.Text(
+                        "Of",
+                        InputEditor.Text,
+                        "Lấy từ",
+                        "Taken from",
+                        "organisation.…, hoặc bước.trường của hồ sơ con",
+                        "organisation.…, or step.field of the sub-case"
+                    ),
+                    StepInput.Text(
+                        "Typed",
+                        InputEditor.Text,
+                        "Ghi vào",
+                        "Typed into",
+                        "Trường được ghi ngay trong bảng khi bước đang chờ; để trống: như trên",
+                        "The field that is typed in the table while its step waits; empty: the same"
+                    )
+                )
+            ),
+            StepInput.Text(
+                "Plan",
+                InputEditor.Text,
+                "So với lịch theo mốc",
+                "Compared with",
+                "Mã một mốc có ngày riêng của từng hồ sơ; để trống: không so",
+                "Id of a milestone with a day of each sub-case; empty: not compared"
+            ),
         ],
     };
 }

@@ -13,16 +13,31 @@ public sealed record WaitStep(string Id, Text Label, Term Until) : Node(Id, Labe
     public override ImmutableArray<string> Ports => [Due];
     public override bool Holds => true;
     public override IEnumerable<Use> Uses => Use.Term("until", Until);
+
     internal override void Arrive(Run run, Token token, Returned? returned) => run.Await(token, this);
 }
 
 internal static class WaitKind
 {
-    public static readonly StepKind Kind = new("Procedures.Wait", new("Chờ", "Wait"), new("Chờ tới một ngày tính từ hồ sơ, ví dụ 12 tháng sau ngày kết nạp.", "Until a day computed from the case."),
-        (activity, id, label) => new WaitStep(id, label, StepReader.RequiredTerm(activity["until"].Input)))
+    public static readonly StepKind Kind = new(
+        "Procedures.Wait",
+        new("Chờ", "Wait"),
+        new("Chờ tới một ngày tính từ hồ sơ, ví dụ 12 tháng sau ngày kết nạp.", "Until a day computed from the case."),
+        (activity, id, label) => new WaitStep(id, label, StepReader.RequiredTerm(activity["until"].Input))
+    )
     {
         Icon = "hourglass",
         Ports = [new(WaitStep.Due, new("Đến hạn", "Due"))],
-        Inputs = [StepInput.Json("Until", InputEditor.Term, "Chờ tới ngày", "Until", "Đường dẫn tới một ngày, hoặc phép tính: {\"addMonths\": [\"ceremony.heldOn\", 12]}", "A path to a date, or a calculation")],
+        Inputs =
+        [
+            StepInput.Json(
+                "Until",
+                InputEditor.Term,
+                "Chờ tới ngày",
+                "Until",
+                "Đường dẫn tới một ngày, hoặc phép tính: {\"addMonths\": [\"ceremony.heldOn\", 12]}",
+                "A path to a date, or a calculation"
+            ),
+        ],
     };
 }

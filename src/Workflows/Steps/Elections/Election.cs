@@ -15,32 +15,43 @@ namespace Procedures.Steps;
 /// </summary>
 public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
 {
-    public const string Complete = "complete", Incomplete = "incomplete", NoMeeting = Steps.Outcome.NoMeeting;
-    public const string List = "list", Ballot = "ballot";
+    public const string Complete = "complete",
+        Incomplete = "incomplete",
+        NoMeeting = Steps.Outcome.NoMeeting;
+    public const string List = "list",
+        Ballot = "ballot";
 
     public override string Kind => "election";
+
     /// <summary>The meeting whose day, roll and quorum hold.</summary>
     public required string Meeting { get; init; }
+
     /// <summary>What is elected: the seats of a body, or the one who holds a post.</summary>
     public string? Body { get; init; }
     public string? Role { get; init; }
     public Term? Seats { get; init; }
     public string? SeatsMin { get; init; }
     public string? SeatsMax { get; init; }
+
     /// <summary>Path to the names that the committee puts forward.</summary>
     public string? Proposed { get; init; }
+
     /// <summary>Path to those who alone may stand; nobody there: whoever may stand at all.</summary>
     public string? Among { get; init; }
     public string? SurplusRequired { get; init; }
     public string? SurplusPrepared { get; init; }
     public string? SurplusMax { get; init; }
+
     /// <summary>Rule: how many of those present have to agree to a name from the floor.</summary>
     public string? Support { get; init; }
+
     /// <summary>Rule: whether the convening committee is bound to its own list.</summary>
     public string? Bound { get; init; }
     public required string Threshold { get; init; }
+
     /// <summary>Rule: whether the most votes decide between equals.</summary>
     public string? Tie { get; init; }
+
     /// <summary>Rule: after how many rounds it ends; none, or a rule of 0: the meeting decides.</summary>
     public string? Rounds { get; init; }
 
@@ -52,13 +63,25 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
     public override ImmutableArray<RecordPath> Paths => [.. ElectionRecord.Paths, .. ElectionRecord.OnPaper];
 
     public override IEnumerable<Use> Uses =>
-    [
-        .. Use.Known("elects.body", body: Body), .. Use.Known("elects.role", role: Role),
-        .. Use.Step("meeting", Meeting, "meeting"), .. Use.Term("seats", Seats), .. Use.Value("proposed", Proposed), .. Use.Value("among", Among), .. Use.Step("among", Among?.Split('.')[0], "election"),
-        .. Use.Rule<CountRule>("seatsMin", SeatsMin), .. Use.Rule<CountRule>("seatsMax", SeatsMax),
-        .. Use.Rule<FlagRule>("surplus.required", SurplusRequired), .. Use.Rule<CapRule>("surplus.prepared", SurplusPrepared), .. Use.Rule<CapRule>("surplus.max", SurplusMax),
-        .. Use.Rule<ThresholdRule>("support", Support), .. Use.Rule<FlagRule>("bound", Bound), .. Use.Rule<ThresholdRule>("threshold", Threshold), .. Use.Rule<FlagRule>("tie", Tie), .. Use.Rule<CountRule>("rounds", Rounds),
-    ];
+        [
+            .. Use.Known("elects.body", body: Body),
+            .. Use.Known("elects.role", role: Role),
+            .. Use.Step("meeting", Meeting, "meeting"),
+            .. Use.Term("seats", Seats),
+            .. Use.Value("proposed", Proposed),
+            .. Use.Value("among", Among),
+            .. Use.Step("among", Among?.Split('.')[0], "election"),
+            .. Use.Rule<CountRule>("seatsMin", SeatsMin),
+            .. Use.Rule<CountRule>("seatsMax", SeatsMax),
+            .. Use.Rule<FlagRule>("surplus.required", SurplusRequired),
+            .. Use.Rule<CapRule>("surplus.prepared", SurplusPrepared),
+            .. Use.Rule<CapRule>("surplus.max", SurplusMax),
+            .. Use.Rule<ThresholdRule>("support", Support),
+            .. Use.Rule<FlagRule>("bound", Bound),
+            .. Use.Rule<ThresholdRule>("threshold", Threshold),
+            .. Use.Rule<FlagRule>("tie", Tie),
+            .. Use.Rule<CountRule>("rounds", Rounds),
+        ];
 
     internal override ImmutableArray<Field> Sheet(Look look) => Work(look).Sheet(look.Step.Fields);
 
@@ -66,25 +89,33 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
 
     internal override JsonObject Example(Look look) => Work(look).Example();
 
-    internal override OfferedSheet? Offer(Look look) => Look.Try(() => Work(look).Offer(), out var trouble) ?? new OfferedSheet { Trouble = trouble };
+    internal override OfferedSheet? Offer(Look look) =>
+        Look.Try(() => Work(look).Offer(), out var trouble) ?? new OfferedSheet { Trouble = trouble };
 
-    internal override Settled? Settle(Look look, JsonElement data, Errors errors) => Work(look with { Typed = data }).Settle(errors);
+    internal override Settled? Settle(Look look, JsonElement data, Errors errors) =>
+        Work(look with { Typed = data }).Settle(errors);
 
-    private IElectionWork Work(Look look) => look.Part!.Id == List ? new ElectionListWork(this, look) : new ElectionBallotWork(this, look);
+    private IElectionWork Work(Look look) =>
+        look.Part!.Id == List ? new ElectionListWork(this, look) : new ElectionBallotWork(this, look);
 
     /// <summary><c>{"of": 17, "votes": [16, 14, 11, 8]}</c>: ballots given out, all valid unless said otherwise, and the votes of the names in the order of the list.</summary>
     internal override void Lay(JsonObject example, JsonObject told)
     {
         foreach (var (name, value) in told)
-            if (name is not ("of" or "votes")) example[name] = value?.DeepClone();
+            if (name is not ("of" or "votes"))
+                example[name] = value?.DeepClone();
         if (told["of"] is { } ballots)
             foreach (var count in (string[])["issued", "collected", "valid"])
-                if (told[count] is null) example[count] = ballots.DeepClone();
-        if (told["votes"] is not JsonArray votes || example["counts"] is not JsonArray rows) return;
+                if (told[count] is null)
+                    example[count] = ballots.DeepClone();
+        if (told["votes"] is not JsonArray votes || example["counts"] is not JsonArray rows)
+            return;
         for (var i = 0; i < Math.Min(votes.Count, rows.Count); i++)
             if (votes[i] is JsonObject both)
-                foreach (var (box, count) in both) rows[i]![box] = count?.DeepClone();
-            else rows[i]!["for"] = votes[i]?.DeepClone();
+                foreach (var (box, count) in both)
+                    rows[i]![box] = count?.DeepClone();
+            else
+                rows[i]!["for"] = votes[i]?.DeepClone();
     }
 }
 
@@ -101,14 +132,25 @@ internal interface IElectionWork
 
 internal static class ElectionKind
 {
-    public static readonly StepKind Kind = new("Procedures.Election", new("Bầu cử", "Election"),
-        new("Đại hội bầu một chức danh: lập danh sách, bỏ phiếu, bầu lại khi còn thiếu hoặc bằng phiếu; kết quả do hệ thống tính.", "A congress elects one office: a list, a ballot, further rounds when seats are left or votes are equal; the result is computed."), Read)
+    public static readonly StepKind Kind = new(
+        "Procedures.Election",
+        new("Bầu cử", "Election"),
+        new(
+            "Đại hội bầu một chức danh: lập danh sách, bỏ phiếu, bầu lại khi còn thiếu hoặc bằng phiếu; kết quả do hệ thống tính.",
+            "A congress elects one office: a list, a ballot, further rounds when seats are left or votes are equal; the result is computed."
+        ),
+        Read
+    )
     {
         IsHuman = true,
         Icon = "user-check",
         ToldAs = "ballots",
         Fresh = """{"elects":{"body":"cell-committee"},"threshold":"vote.election"}""",
-        Paths = [new(ElectionFields.MeetingDate, RecordPath.Date, new("Ngày bầu", "Day of the election")), .. ElectionRecord.Paths],
+        Paths =
+        [
+            new(ElectionFields.MeetingDate, RecordPath.Date, new("Ngày bầu", "Day of the election")),
+            .. ElectionRecord.Paths,
+        ],
         Outcomes =
         [
             new(Election.Complete, new("Đủ", "Complete")) { Computed = true },
@@ -118,25 +160,121 @@ internal static class ElectionKind
         Ports = StepKind.Overdue,
         Inputs =
         [
-            StepInput.Text("Meeting", InputEditor.Step, "Đại hội, hội nghị", "Meeting", "Bước họp có danh sách điểm danh", "The meeting whose roll holds"),
-            StepInput.Object("Elects", "Bầu chức danh", "Elects", "Ủy viên một tập thể, hoặc một chức danh", "The seats of a body, or a post",
-                StepInput.Choice("Body", "Tập thể", "Body", "Để trống khi bầu một chức danh", "Empty when a post is filled", [.. Bodies.Shipped.Kinds.Select(body => (body.Id, body.Name))]) with { Known = StepInput.Bodies },
-                StepInput.Choice("Role", "Chức danh", "Post", "Để trống khi bầu một tập thể", "Empty when a body is elected", [.. Roles.Shipped.Kinds.Select(role => (role.Id, role.Name))]) with { Known = StepInput.Posts }),
+            StepInput.Text(
+                "Meeting",
+                InputEditor.Step,
+                "Đại hội, hội nghị",
+                "Meeting",
+                "Bước họp có danh sách điểm danh",
+                "The meeting whose roll holds"
+            ),
+            StepInput.Object(
+                "Elects",
+                "Bầu chức danh",
+                "Elects",
+                "Ủy viên một tập thể, hoặc một chức danh",
+                "The seats of a body, or a post",
+                StepInput.Choice(
+                    "Body",
+                    "Tập thể",
+                    "Body",
+                    "Để trống khi bầu một chức danh",
+                    "Empty when a post is filled",
+                    [.. Bodies.Shipped.Kinds.Select(body => (body.Id, body.Name))]
+                ) with
+                {
+                    Known = StepInput.Bodies,
+                },
+                StepInput.Choice(
+                    "Role",
+                    "Chức danh",
+                    "Post",
+                    "Để trống khi bầu một tập thể",
+                    "Empty when a body is elected",
+                    [.. Roles.Shipped.Kinds.Select(role => (role.Id, role.Name))]
+                ) with
+                {
+                    Known = StepInput.Posts,
+                }
+            ),
             StepInput.Json("Seats", InputEditor.Term, "Số người cần bầu", "Seats", "Để trống: một người", "Empty: one"),
             StepInput.Text("SeatsMin", InputEditor.Rule, "Ít nhất", "At least", "Mã quy định", "A rule id"),
             StepInput.Text("SeatsMax", InputEditor.Rule, "Nhiều nhất", "At most", "Mã quy định", "A rule id"),
-            StepInput.Text("Proposed", InputEditor.Path, "Người được chuẩn bị", "Proposed", "Danh sách của cấp ủy ghi ở một bước trước", "The committee's names, as an earlier step has them"),
-            StepInput.Text("Among", InputEditor.Path, "Chỉ bầu trong số", "Only among", "Ví dụ người trúng cử của lần bầu trước; để trống: mọi người đủ điều kiện", "For example who was elected before; empty: whoever may stand"),
-            StepInput.Object("Surplus", "Số dư", "Surplus", "Để trống: danh sách bằng số người cần bầu là được", "Empty: as many names as seats will do",
-                StepInput.Text("Required", InputEditor.Rule, "Phải có số dư", "Required", "Mã quy định có hoặc không", "A rule id, yes or no"),
+            StepInput.Text(
+                "Proposed",
+                InputEditor.Path,
+                "Người được chuẩn bị",
+                "Proposed",
+                "Danh sách của cấp ủy ghi ở một bước trước",
+                "The committee's names, as an earlier step has them"
+            ),
+            StepInput.Text(
+                "Among",
+                InputEditor.Path,
+                "Chỉ bầu trong số",
+                "Only among",
+                "Ví dụ người trúng cử của lần bầu trước; để trống: mọi người đủ điều kiện",
+                "For example who was elected before; empty: whoever may stand"
+            ),
+            StepInput.Object(
+                "Surplus",
+                "Số dư",
+                "Surplus",
+                "Để trống: danh sách bằng số người cần bầu là được",
+                "Empty: as many names as seats will do",
+                StepInput.Text(
+                    "Required",
+                    InputEditor.Rule,
+                    "Phải có số dư",
+                    "Required",
+                    "Mã quy định có hoặc không",
+                    "A rule id, yes or no"
+                ),
                 StepInput.Text("Prepared", InputEditor.Rule, "Số dư chuẩn bị", "Prepared", "Mã quy định", "A rule id"),
-                StepInput.Text("Max", InputEditor.Rule, "Số dư nhiều nhất", "At most", "Mã quy định", "A rule id")),
-            StepInput.Text("Support", InputEditor.Rule, "Đồng ý giới thiệu", "Support from the floor", "Mã quy định; để trống: không hỏi", "A rule id; empty: not asked"),
-            StepInput.Text("Bound", InputEditor.Rule, "Ràng buộc cấp ủy triệu tập", "Binds the convening committee", "Mã quy định có hoặc không", "A rule id, yes or no"),
-            StepInput.Text("Threshold", InputEditor.Rule, "Số phiếu trúng cử", "Votes needed", "Mã quy định", "A rule id"),
-            StepInput.Text("Tie", InputEditor.Rule, "Bầu lại khi bằng phiếu", "Tie round", "Mã quy định: nhiều phiếu hơn là đủ", "A rule id: whether the most votes are enough"),
-            StepInput.Text("Rounds", InputEditor.Rule, "Số lần bầu nhiều nhất", "Most rounds", "Mã quy định; để trống: đại hội quyết định", "A rule id; empty: the meeting decides"),
-            .. StepKind.Human, StepKind.DrawnOutcomes,
+                StepInput.Text("Max", InputEditor.Rule, "Số dư nhiều nhất", "At most", "Mã quy định", "A rule id")
+            ),
+            StepInput.Text(
+                "Support",
+                InputEditor.Rule,
+                "Đồng ý giới thiệu",
+                "Support from the floor",
+                "Mã quy định; để trống: không hỏi",
+                "A rule id; empty: not asked"
+            ),
+            StepInput.Text(
+                "Bound",
+                InputEditor.Rule,
+                "Ràng buộc cấp ủy triệu tập",
+                "Binds the convening committee",
+                "Mã quy định có hoặc không",
+                "A rule id, yes or no"
+            ),
+            StepInput.Text(
+                "Threshold",
+                InputEditor.Rule,
+                "Số phiếu trúng cử",
+                "Votes needed",
+                "Mã quy định",
+                "A rule id"
+            ),
+            StepInput.Text(
+                "Tie",
+                InputEditor.Rule,
+                "Bầu lại khi bằng phiếu",
+                "Tie round",
+                "Mã quy định: nhiều phiếu hơn là đủ",
+                "A rule id: whether the most votes are enough"
+            ),
+            StepInput.Text(
+                "Rounds",
+                InputEditor.Rule,
+                "Số lần bầu nhiều nhất",
+                "Most rounds",
+                "Mã quy định; để trống: đại hội quyết định",
+                "A rule id; empty: the meeting decides"
+            ),
+            .. StepKind.Human,
+            StepKind.DrawnOutcomes,
         ],
     };
 
@@ -144,16 +282,35 @@ internal static class ElectionKind
     {
         var (elects, surplus) = (activity["elects"].Input, activity["surplus"].Input);
         var (body, role) = (elects["body"].Text, elects["role"].Text);
-        if (body is null == role is null) elects.Error("Bầu chức danh: chọn một tập thể, hoặc một chức danh.", "Elects: choose a body, or a post.");
-        if (!surplus["required"].IsNothing && surplus["max"].IsNothing) surplus.Error("Bắt buộc có số dư thì cần đặt cả số dư nhiều nhất.", "Where a surplus is required, its largest size is needed too.");
-        return StepReader.Human(activity, new Election(id, label)
-        {
-            Meeting = activity["meeting"].Input.RequiredText("meeting"), Body = body, Role = role,
-            Seats = activity["seats"].Input.Term, SeatsMin = activity["seatsMin"].Input.Text, SeatsMax = activity["seatsMax"].Input.Text,
-            Proposed = activity["proposed"].Input.Text, Among = activity["among"].Input.Text,
-            SurplusRequired = surplus["required"].Text, SurplusPrepared = surplus["prepared"].Text, SurplusMax = surplus["max"].Text,
-            Support = activity["support"].Input.Text, Bound = activity["bound"].Input.Text,
-            Threshold = activity["threshold"].Input.RequiredText("threshold"), Tie = activity["tie"].Input.Text, Rounds = activity["rounds"].Input.Text,
-        }, Kind);
+        if (body is null == role is null)
+            elects.Error("Bầu chức danh: chọn một tập thể, hoặc một chức danh.", "Elects: choose a body, or a post.");
+        if (!surplus["required"].IsNothing && surplus["max"].IsNothing)
+            surplus.Error(
+                "Bắt buộc có số dư thì cần đặt cả số dư nhiều nhất.",
+                "Where a surplus is required, its largest size is needed too."
+            );
+        return StepReader.Human(
+            activity,
+            new Election(id, label)
+            {
+                Meeting = activity["meeting"].Input.RequiredText("meeting"),
+                Body = body,
+                Role = role,
+                Seats = activity["seats"].Input.Term,
+                SeatsMin = activity["seatsMin"].Input.Text,
+                SeatsMax = activity["seatsMax"].Input.Text,
+                Proposed = activity["proposed"].Input.Text,
+                Among = activity["among"].Input.Text,
+                SurplusRequired = surplus["required"].Text,
+                SurplusPrepared = surplus["prepared"].Text,
+                SurplusMax = surplus["max"].Text,
+                Support = activity["support"].Input.Text,
+                Bound = activity["bound"].Input.Text,
+                Threshold = activity["threshold"].Input.RequiredText("threshold"),
+                Tie = activity["tie"].Input.Text,
+                Rounds = activity["rounds"].Input.Text,
+            },
+            Kind
+        );
     }
 }

@@ -42,34 +42,66 @@ internal sealed class ElectionBallotWork : IElectionWork
         var left = Counted(look.Typed) is { Stage: ElectionStage.Asks } after ? after.Next : null;
         return
         [
-            .. day.Asked(drawn).Where(IsAsked).Select(field => field.Id switch
-            {
-                ElectionFields.Valid => field with { Required = !IsVoid },
-                ElectionFields.Counts => field with { Fields = Ahead.HasSurplus ? [.. field.Fields.Where(column => column.Id != "against")] : [.. field.Fields.Select(column => column.Id == "for" ? column with { Label = new("Đồng ý", "For") } : column)] },
-                ElectionFields.Next => field with { Required = true },
-                ElectionFields.VoidReason => field with { Required = true, ShownWhen = null },
-                ElectionFields.SecondPerson => field with { OptionsFrom = null, Options = [.. day.Members.Where(member => Board.Contains(member.Person)).Select(member => new FieldOption($"{member.Person}", new Text(member.Name)))] },
-                _ => field,
-            }),
+            .. day.Asked(drawn)
+                .Where(IsAsked)
+                .Select(field =>
+                    field.Id switch
+                    {
+                        ElectionFields.Valid => field with { Required = !IsVoid },
+                        ElectionFields.Counts => field with
+                        {
+                            Fields = Ahead.HasSurplus
+                                ? [.. field.Fields.Where(column => column.Id != "against")]
+                                :
+                                [
+                                    .. field.Fields.Select(column =>
+                                        column.Id == "for" ? column with { Label = new("Đồng ý", "For") } : column
+                                    ),
+                                ],
+                        },
+                        ElectionFields.Next => field with { Required = true },
+                        ElectionFields.VoidReason => field with { Required = true, ShownWhen = null },
+                        ElectionFields.SecondPerson => field with
+                        {
+                            OptionsFrom = null,
+                            Options =
+                            [
+                                .. day
+                                    .Members.Where(member => Board.Contains(member.Person))
+                                    .Select(member => new FieldOption($"{member.Person}", new Text(member.Name))),
+                            ],
+                        },
+                        _ => field,
+                    }
+                ),
         ];
 
-        bool IsAsked(Field field) => field.Id switch
-        {
-            ElectionFields.MeetingDate or ElectionFields.RollChanges or ElectionFields.Complaints => true,
-            ElectionFields.Counts => !tooFew && !IsVoid,
-            ElectionFields.Next => !tooFew && !IsVoid && left is not null,
-            // between equals nobody new stands
-            ElectionFields.ReopenList => !tooFew && !IsVoid && left is { Kind: not RoundKind.Tie },
-            ElectionFields.VoidReason => !tooFew && IsVoid,
-            _ => !tooFew,
-        };
+        bool IsAsked(Field field) =>
+            field.Id switch
+            {
+                ElectionFields.MeetingDate or ElectionFields.RollChanges or ElectionFields.Complaints => true,
+                ElectionFields.Counts => !tooFew && !IsVoid,
+                ElectionFields.Next => !tooFew && !IsVoid && left is not null,
+                // between equals nobody new stands
+                ElectionFields.ReopenList => !tooFew && !IsVoid && left is { Kind: not RoundKind.Tie },
+                ElectionFields.VoidReason => !tooFew && IsVoid,
+                _ => !tooFew,
+            };
     }
 
     public JsonObject Prefill()
     {
-        var data = new JsonObject { [ElectionFields.Issued] = present, [ElectionFields.Collected] = present, [ElectionFields.Valid] = present };
-        data[ElectionFields.Counts] = new JsonArray([.. Ahead.Names.Select(name => new JsonObject { ["member"] = name.Member.Value })]);
-        if (Board.Where(one => one != look.By.Person).Select(one => (PersonId?)one).FirstOrDefault() is { } second) data[ElectionFields.SecondPerson] = second.Value;
+        var data = new JsonObject
+        {
+            [ElectionFields.Issued] = present,
+            [ElectionFields.Collected] = present,
+            [ElectionFields.Valid] = present,
+        };
+        data[ElectionFields.Counts] = new JsonArray([
+            .. Ahead.Names.Select(name => new JsonObject { ["member"] = name.Member.Value }),
+        ]);
+        if (Board.Where(one => one != look.By.Person).Select(one => (PersonId?)one).FirstOrDefault() is { } second)
+            data[ElectionFields.SecondPerson] = second.Value;
         return data;
     }
 
@@ -79,7 +111,11 @@ internal sealed class ElectionBallotWork : IElectionWork
         var data = Prefill();
         data[ElectionFields.RollChanges] = null;
         data[ElectionFields.Void] = null;
-        data[ElectionFields.Counts] = new JsonArray([.. Ahead.Names.Select((name, i) => new JsonObject { ["member"] = name.Member.Value, ["for"] = i < Ahead.Seats ? present : 0 })]);
+        data[ElectionFields.Counts] = new JsonArray([
+            .. Ahead.Names.Select(
+                (name, i) => new JsonObject { ["member"] = name.Member.Value, ["for"] = i < Ahead.Seats ? present : 0 }
+            ),
+        ]);
         return data;
     }
 
@@ -87,20 +123,46 @@ internal sealed class ElectionBallotWork : IElectionWork
 
     public OfferedSheet Offer()
     {
-        if (@base.Size == 0) return new() { Trouble = day.TooFew() };
+        if (@base.Size == 0)
+            return new() { Trouble = day.TooFew() };
         var needed = threshold.Threshold.Threshold.VotesNeeded(@base.Size);
         var after = Counted(look.Typed);
         return new()
         {
             Numbers =
             [
-                new("round", new("Lần bầu", "Round"), Ahead.Number), new("seats", new("Cần bầu", "Seats"), Ahead.Seats), new("base", new("Được tính", "Base"), @base.Size),
-                new("present", new("Có mặt", "Present"), present), .. IsTie ? ImmutableArray<OfferedNumber>.Empty : [new("needed", new("Số phiếu cần", "Votes needed"), needed)],
+                new("round", new("Lần bầu", "Round"), Ahead.Number),
+                new("seats", new("Cần bầu", "Seats"), Ahead.Seats),
+                new("base", new("Được tính", "Base"), @base.Size),
+                new("present", new("Có mặt", "Present"), present),
+                .. IsTie
+                    ? ImmutableArray<OfferedNumber>.Empty
+                    : [new("needed", new("Số phiếu cần", "Votes needed"), needed)],
             ],
             Rows =
             [
-                new("names", RoundWords, [.. Ahead.Names.Select(name => new OfferedRow(name.Name, Note(name.Member, after, needed), name.Member))]),
-                new("notCounted", new("Không được tính", "Not counted"), [.. @base.Excluded.Select(one => new OfferedRow(one.Name, new(ExclusionReasons.Vi(one.Reason), ExclusionReasons.En(one.Reason)), one.Member))]),
+                new(
+                    "names",
+                    RoundWords,
+                    [
+                        .. Ahead.Names.Select(name => new OfferedRow(
+                            name.Name,
+                            Note(name.Member, after, needed),
+                            name.Member
+                        )),
+                    ]
+                ),
+                new(
+                    "notCounted",
+                    new("Không được tính", "Not counted"),
+                    [
+                        .. @base.Excluded.Select(one => new OfferedRow(
+                            one.Name,
+                            new(ExclusionReasons.Vi(one.Reason), ExclusionReasons.En(one.Reason)),
+                            one.Member
+                        )),
+                    ]
+                ),
             ],
             Result = after is null ? null : ElectionWords.Of(after, threshold),
             Trouble = day.TooFew(),
@@ -109,12 +171,22 @@ internal sealed class ElectionBallotWork : IElectionWork
 
     private Text? Note(PersonId member, ElectionCourse? after, int needed)
     {
-        if (Counts(look.Typed)?.FirstOrDefault(one => one.Member == member) is not { } count) return null;
-        if (after is null) return count.For < needed && !IsTie ? new($"thiếu {needed - count.For} phiếu", $"{needed - count.For} short") : null;
+        if (Counts(look.Typed)?.FirstOrDefault(one => one.Member == member) is not { } count)
+            return null;
+        if (after is null)
+            return count.For < needed && !IsTie
+                ? new($"thiếu {needed - count.For} phiếu", $"{needed - count.For} short")
+                : null;
         var result = after.Rounds[^1].Result!;
-        if (result.Elected.Any(one => one.Member == member)) return new("Trúng cử", "Elected");
-        if (result.Tied.Contains(member)) return after.Stage == ElectionStage.Ballot ? new("bằng phiếu, bầu lại", "equal votes, another ballot") : new("bằng phiếu", "equal votes");
-        return count.For < result.Needed ? new($"thiếu {result.Needed - count.For} phiếu", $"{result.Needed - count.For} short") : new("ít phiếu hơn", "fewer votes");
+        if (result.Elected.Any(one => one.Member == member))
+            return new("Trúng cử", "Elected");
+        if (result.Tied.Contains(member))
+            return after.Stage == ElectionStage.Ballot
+                ? new("bằng phiếu, bầu lại", "equal votes, another ballot")
+                : new("bằng phiếu", "equal votes");
+        return count.For < result.Needed
+            ? new($"thiếu {result.Needed - count.For} phiếu", $"{result.Needed - count.For} short")
+            : new("ít phiếu hơn", "fewer votes");
     }
 
     private bool IsTie => Ahead.Kind == RoundKind.Tie && MostDecides;
@@ -123,31 +195,69 @@ internal sealed class ElectionBallotWork : IElectionWork
 
     public Settled? Settle(Errors errors)
     {
-        if (day.TooFew() is { } few) return new(Election.NoMeeting, few) { TookPlace = false, Record = Settled.Recorded(before with { Changes = changes }) };
+        if (day.TooFew() is { } few)
+            return new(Election.NoMeeting, few)
+            {
+                TookPlace = false,
+                Record = Settled.Recorded(before with { Changes = changes }),
+            };
         if (ElectionForm.Person(look.Typed, ElectionFields.SecondPerson) is { } second && !Board.Contains(second))
-            errors.Add(ElectionFields.SecondPerson, new("Người kiểm phiếu thứ hai là một người trong ban kiểm phiếu.", "The second teller is one of the counting board."));
+            errors.Add(
+                ElectionFields.SecondPerson,
+                new(
+                    "Người kiểm phiếu thứ hai là một người trong ban kiểm phiếu.",
+                    "The second teller is one of the counting board."
+                )
+            );
         if (IsVoid)
         {
-            if (!errors.IsEmpty) return null;
+            if (!errors.IsEmpty)
+                return null;
             var reason = Value.At(look.Typed, ElectionFields.VoidReason).Print();
             var voided = before.Course.Voided(Count([]), @base.Size, reason);
-            return Settled.Then(Election.Ballot, new($"Hủy lần bầu {Ahead.Number}: {reason}", $"Round {Ahead.Number} is void: {reason}")) with { Record = Settled.Recorded(Record(voided, null)) };
+            return Settled.Then(
+                Election.Ballot,
+                new($"Hủy lần bầu {Ahead.Number}: {reason}", $"Round {Ahead.Number} is void: {reason}")
+            ) with
+            {
+                Record = Settled.Recorded(Record(voided, null)),
+            };
         }
         if (Counts(look.Typed) is not { } counts)
         {
-            errors.Add(ElectionFields.Counts, new("Đồng chí nhập số phiếu của từng người trong danh sách.", "Enter the votes of every name on the list."));
+            errors.Add(
+                ElectionFields.Counts,
+                new(
+                    "Đồng chí nhập số phiếu của từng người trong danh sách.",
+                    "Enter the votes of every name on the list."
+                )
+            );
             return null;
         }
-        foreach (var problem in Ahead.Check(Count(counts))) errors.Add(problem.Path, new(problem.Vi, problem.En));
-        if (!errors.IsEmpty) return null;
+        foreach (var problem in Ahead.Check(Count(counts)))
+            errors.Add(problem.Path, new(problem.Vi, problem.En));
+        if (!errors.IsEmpty)
+            return null;
 
         var course = Counted(look.Typed)!;
         if (course.Stage == ElectionStage.Asks)
             switch (Value.At(look.Typed, ElectionFields.Next).Print())
             {
-                case ElectionFields.Again: course = course.Again(ElectionForm.Yes(look.Typed, ElectionFields.ReopenList)); break;
-                case ElectionFields.Stop: course = course.Stopped(); break;
-                default: errors.Add(ElectionFields.Next, new($"Còn {course.Open} người chưa bầu được; đồng chí chọn bầu tiếp hay dừng.", $"{course.Open} seats are left; choose to vote again or to stop.")); return null;
+                case ElectionFields.Again:
+                    course = course.Again(ElectionForm.Yes(look.Typed, ElectionFields.ReopenList));
+                    break;
+                case ElectionFields.Stop:
+                    course = course.Stopped();
+                    break;
+                default:
+                    errors.Add(
+                        ElectionFields.Next,
+                        new(
+                            $"Còn {course.Open} người chưa bầu được; đồng chí chọn bầu tiếp hay dừng.",
+                            $"{course.Open} seats are left; choose to vote again or to stop."
+                        )
+                    );
+                    return null;
             }
         var words = ElectionWords.Of(course, threshold);
         var settled = course.Stage switch
@@ -162,51 +272,141 @@ internal sealed class ElectionBallotWork : IElectionWork
 
     /// <summary>What the round comes to as far as it is typed; null while counts are missing or do not add up.</summary>
     private ElectionCourse? Counted(JsonElement data) =>
-        !IsVoid && day.TooFew() is null && Counts(data) is { } counts && Count(counts) is var count && Ahead.Check(count).IsEmpty
-            ? before.Course.Counted(count, @base.Size, threshold.Threshold.Threshold, MostDecides, step.Rounds is { } rounds ? day.Rule(rounds).Count : 0) : null;
+        !IsVoid
+        && day.TooFew() is null
+        && Counts(data) is { } counts
+        && Count(counts) is var count
+        && Ahead.Check(count).IsEmpty
+            ? before.Course.Counted(
+                count,
+                @base.Size,
+                threshold.Threshold.Threshold,
+                MostDecides,
+                step.Rounds is { } rounds ? day.Rule(rounds).Count : 0
+            )
+            : null;
 
     private bool MostDecides => step.Tie is { } tie && day.Rule(tie).On;
 
     private RoundCount Count(ImmutableArray<NameCount> names) =>
-        new(present, Number(ElectionFields.Issued), Number(ElectionFields.Collected), Number(ElectionFields.Valid), names);
+        new(
+            present,
+            Number(ElectionFields.Issued),
+            Number(ElectionFields.Collected),
+            Number(ElectionFields.Valid),
+            names
+        );
 
     private int Number(string field) => ElectionForm.Count(look.Typed, field) ?? 0;
 
     /// <summary>One row for each name, in the order of the form; null while one is missing.</summary>
     private ImmutableArray<NameCount>? Counts(JsonElement data)
     {
-        var counts = ElectionForm.Rows(data, ElectionFields.Counts).Select(row => (Who: ElectionForm.Person(row, "member"), For: ElectionForm.Count(row, "for"), Against: ElectionForm.Count(row, "against")))
-            .Where(row => row is { Who: not null, For: not null }).Select(row => new NameCount(row.Who!.Value, row.For!.Value, Ahead.HasSurplus ? null : row.Against)).ToImmutableArray();
-        return counts.Length == Ahead.Names.Length && Ahead.Names.All(name => counts.Any(count => count.Member == name.Member)) ? counts : null;
+        var counts = ElectionForm
+            .Rows(data, ElectionFields.Counts)
+            .Select(row =>
+                (
+                    Who: ElectionForm.Person(row, "member"),
+                    For: ElectionForm.Count(row, "for"),
+                    Against: ElectionForm.Count(row, "against")
+                )
+            )
+            .Where(row => row is { Who: not null, For: not null })
+            .Select(row => new NameCount(row.Who!.Value, row.For!.Value, Ahead.HasSurplus ? null : row.Against))
+            .ToImmutableArray();
+        return
+            counts.Length == Ahead.Names.Length
+            && Ahead.Names.All(name => counts.Any(count => count.Member == name.Member))
+            ? counts
+            : null;
     }
 
     private ElectionRecord Record(ElectionCourse course, Text? words)
     {
         var held = course.Rounds[^1];
-        return (before with
-        {
-            Elected = [.. course.Elected.Select(ElectedRow)], Open = course.Open, Rounds = course.Held, Course = course, Changes = changes,
-            Words = words?.Vi, Round = held.Round.Number, RoundKind = RoundWords.Vi, Base = @base.Size, Present = present, ToElect = held.Round.Seats,
-            Needed = held.Result is { Needed: > 0 } result ? result.Needed : null, Invalid = held.Count.Collected - held.Count.Valid, Threshold = threshold.Cited.Vi,
-            Voided = held.Void, Complaint = Value.TextAt(look.Typed, ElectionFields.Complaints), HadBoxes = !held.Round.HasSurplus, Held = [.. course.Rounds.Select(round => new HeldRow(round.Round.Number, ElectionWords.Of(round.Round.Kind).Vi, ElectionWords.Of(round)))],
-            Decided = course.Stage switch
+        return (
+            before with
             {
-                _ when Value.At(look.Typed, ElectionFields.Next).IsEmpty => null,
-                ElectionStage.List => "bầu tiếp, lập lại danh sách", ElectionStage.Ballot => "bầu tiếp", _ => "dừng bầu",
-            },
-            Counted = [.. held.Count.Names.OrderByDescending(name => name.For).Select((name, i) => new CountedRow(i + 1, name.Member, held.Round.Names.First(one => one.Member == name.Member).Name, name.For, name.Against,
-                Share(name.For), Note(name.Member, course, 0)?.Vi ?? ""))],
-        }).Printing(course);
+                Elected = [.. course.Elected.Select(ElectedRow)],
+                Open = course.Open,
+                Rounds = course.Held,
+                Course = course,
+                Changes = changes,
+                Words = words?.Vi,
+                Round = held.Round.Number,
+                RoundKind = RoundWords.Vi,
+                Base = @base.Size,
+                Present = present,
+                ToElect = held.Round.Seats,
+                Needed = held.Result is { Needed: > 0 } result ? result.Needed : null,
+                Invalid = held.Count.Collected - held.Count.Valid,
+                Threshold = threshold.Cited.Vi,
+                Voided = held.Void,
+                Complaint = Value.TextAt(look.Typed, ElectionFields.Complaints),
+                HadBoxes = !held.Round.HasSurplus,
+                Held =
+                [
+                    .. course.Rounds.Select(round => new HeldRow(
+                        round.Round.Number,
+                        ElectionWords.Of(round.Round.Kind).Vi,
+                        ElectionWords.Of(round)
+                    )),
+                ],
+                Decided = course.Stage switch
+                {
+                    _ when Value.At(look.Typed, ElectionFields.Next).IsEmpty => null,
+                    ElectionStage.List => "bầu tiếp, lập lại danh sách",
+                    ElectionStage.Ballot => "bầu tiếp",
+                    _ => "dừng bầu",
+                },
+                Counted =
+                [
+                    .. held
+                        .Count.Names.OrderByDescending(name => name.For)
+                        .Select(
+                            (name, i) =>
+                                new CountedRow(
+                                    i + 1,
+                                    name.Member,
+                                    held.Round.Names.First(one => one.Member == name.Member).Name,
+                                    name.For,
+                                    name.Against,
+                                    Share(name.For),
+                                    Note(name.Member, course, 0)?.Vi ?? ""
+                                )
+                        ),
+                ],
+            }
+        ).Printing(course);
     }
 
     /// <summary>Who was elected with what the level above asks of him.</summary>
     private ElectedRow ElectedRow(ElectedMember one)
     {
         var record = look.Facts.Member(one.Member, day.On);
-        return new(one.Member, one.Name, one.Votes, one.Round, one.Rank, record?.BirthDate?.Year.ToString(CultureInfo.InvariantCulture), record?.Sex switch { "male" => "Nam", "female" => "Nữ", _ => null },
-            record is null ? null : Ethnicities.NameOf(record.Ethnicity), record?.Joined?.ToString(), day.Sat(step, one.Member) ? "tái cử" : null);
+        return new(
+            one.Member,
+            one.Name,
+            one.Votes,
+            one.Round,
+            one.Rank,
+            record?.BirthDate?.Year.ToString(CultureInfo.InvariantCulture),
+            record?.Sex switch
+            {
+                "male" => "Nam",
+                "female" => "Nữ",
+                _ => null,
+            },
+            record is null ? null : Ethnicities.NameOf(record.Ethnicity),
+            record?.Joined?.ToString(),
+            day.Sat(step, one.Member) ? "tái cử" : null
+        );
     }
 
     /// <summary>Of the base, cut off after two decimals.</summary>
-    private string Share(int votes) => string.Create(CultureInfo.InvariantCulture, $"{votes * 10_000L / @base.Size / 100},{votes * 10_000L / @base.Size % 100:00}\u00A0%");
+    private string Share(int votes) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{votes * 10_000L / @base.Size / 100},{votes * 10_000L / @base.Size % 100:00}\u00A0%"
+        );
 }

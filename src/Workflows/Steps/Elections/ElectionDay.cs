@@ -19,6 +19,7 @@ internal sealed class ElectionDay
     private readonly MeetingRoll roll;
     private readonly ImmutableHashSet<PersonId> came;
     private readonly string threshold;
+
     /// <summary>Null: whoever comes makes the meeting.</summary>
     private readonly string? quorum;
     private readonly Meeting? meeting;
@@ -34,22 +35,50 @@ internal sealed class ElectionDay
         Organisation = look.Case.Organisation;
         meeting = look.Definition.Nodes.GetValueOrDefault(step.Meeting) as Meeting;
         quorum = meeting?.Quorum;
-        var states = (visit is null ? Value.Empty : Value.At(visit.Data, "roll")).Items.OfType<ObjectValue>().Select(row => (Who: ElectionForm.Person(row.Json, "member"), State: Value.At(row.Json, "state").Print()))
-            .Where(row => row.Who is not null).GroupBy(row => row.Who!.Value).ToDictionary(rows => rows.Key, rows => rows.Last().State);
+        var states = (visit is null ? Value.Empty : Value.At(visit.Data, "roll"))
+            .Items.OfType<ObjectValue>()
+            .Select(row => (Who: ElectionForm.Person(row.Json, "member"), State: Value.At(row.Json, "state").Print()))
+            .Where(row => row.Who is not null)
+            .GroupBy(row => row.Who!.Value)
+            .ToDictionary(rows => rows.Key, rows => rows.Last().State);
         // a committee knows its seats; who may stand and vote is said by the register
-        ImmutableArray<RollMember> members = IsOfCell ? look.Facts.Roll(Organisation, On) : [.. MeetingForm.Members(meeting!, look).Select(member => look.Facts.Member(member.Person, On) is { } record ? RollMember.Of(record) : member)];
-        roll = new([.. members.Select(member => new RollRow(member, states.GetValueOrDefault(member.Person) ?? RollStates.KnownOf(member) ?? RollStates.Absent))]);
+        ImmutableArray<RollMember> members = IsOfCell
+            ? look.Facts.Roll(Organisation, On)
+            :
+            [
+                .. MeetingForm
+                    .Members(meeting!, look)
+                    .Select(member =>
+                        look.Facts.Member(member.Person, On) is { } record ? RollMember.Of(record) : member
+                    ),
+            ];
+        roll = new([
+            .. members.Select(member => new RollRow(
+                member,
+                states.GetValueOrDefault(member.Person) ?? RollStates.KnownOf(member) ?? RollStates.Absent
+            )),
+        ]);
 
-        Before = [.. look.Definition.Nodes.Values.OfType<Election>().Where(other => other.Meeting == step.Meeting && other.Id != step.Id)
-            .Select(other => (Step: other, Visit: look.Visit(other.Id))).Where(other => other.Visit is { Lapsed: false } && other.Visit.Number > visit?.Number)
-            .OrderBy(other => other.Visit!.Number).Select(other => (other.Step, ElectionRecord.Read(other.Visit!.Record) ?? new()))];
+        Before =
+        [
+            .. look
+                .Definition.Nodes.Values.OfType<Election>()
+                .Where(other => other.Meeting == step.Meeting && other.Id != step.Id)
+                .Select(other => (Step: other, Visit: look.Visit(other.Id)))
+                .Where(other => other.Visit is { Lapsed: false } && other.Visit.Number > visit?.Number)
+                .OrderBy(other => other.Visit!.Number)
+                .Select(other => (other.Step, ElectionRecord.Read(other.Visit!.Record) ?? new())),
+        ];
         var here = roll.Attendance.Came.ToBuilder();
         var ever = here.ToImmutable().ToBuilder();
         foreach (var change in Before.SelectMany(other => other.Record.Changes).Concat(now))
         {
-            if (change.Came) ever.Add(change.Member);
-            if (change.Came) here.Add(change.Member);
-            else here.Remove(change.Member);
+            if (change.Came)
+                ever.Add(change.Member);
+            if (change.Came)
+                here.Add(change.Member);
+            else
+                here.Remove(change.Member);
         }
         (came, Here) = (ever.ToImmutable(), here.ToImmutable());
         threshold = step.Threshold;
@@ -58,6 +87,7 @@ internal sealed class ElectionDay
     public DateOnly On { get; }
     public OrganisationId Organisation { get; }
     public ImmutableHashSet<PersonId> Here { get; }
+
     /// <summary>The elections that this meeting held before.</summary>
     public ImmutableArray<(Election Step, ElectionRecord Record)> Before { get; }
     public ImmutableArray<RollMember> Members => [.. roll.Rows.Select(row => row.Member)];
@@ -68,36 +98,72 @@ internal sealed class ElectionDay
     public ImmutableArray<RollMember> Everybody => IsOfCell ? look.Facts.WhoMeets(Organisation, On) : Members;
 
     /// <summary>The sheets ask for people of the cell. Another meeting counts by its own people, and may put forward anybody of its organisation.</summary>
-    public ImmutableArray<Field> Asked(IEnumerable<Field> fields) => [.. fields.Select(field => IsOfCell ? field : Asked(field, null))];
+    public ImmutableArray<Field> Asked(IEnumerable<Field> fields) =>
+        [.. fields.Select(field => IsOfCell ? field : Asked(field, null))];
 
-    private Field Asked(Field field, string? repeat) => field with
-    {
-        OptionsFrom = null,
-        Options = field.OptionsFrom is not null && (field.OptionsFrom == "cell-officials" || repeat == ElectionFields.RollChanges) ? Choices : field.Options,
-        Fields = [.. field.Fields.Select(column => Asked(column, field.Id))],
-    };
+    private Field Asked(Field field, string? repeat) =>
+        field with
+        {
+            OptionsFrom = null,
+            Options =
+                field.OptionsFrom is not null
+                && (field.OptionsFrom == "cell-officials" || repeat == ElectionFields.RollChanges)
+                    ? Choices
+                    : field.Options,
+            Fields = [.. field.Fields.Select(column => Asked(column, field.Id))],
+        };
 
-    public ImmutableArray<FieldOption> Choices => [.. Everybody.OrderBy(member => NameOrder.Of(member.Name), StringComparer.Ordinal).Select(member => new FieldOption($"{member.Person}", new Text(member.Name)))];
+    public ImmutableArray<FieldOption> Choices =>
+        [
+            .. Everybody
+                .OrderBy(member => NameOrder.Of(member.Name), StringComparer.Ordinal)
+                .Select(member => new FieldOption($"{member.Person}", new Text(member.Name))),
+        ];
 
     /// <summary>Who may be on a list: of a congress of delegates also those of its organisation who are no delegates.</summary>
-    public ImmutableArray<RollMember> Electable(IEnumerable<PersonId> named) => IsOfCell ? Members :
-    [
-        .. Members, .. named.Distinct().Where(person => Members.All(member => member.Person != person)).Select(person => look.Facts.Member(person, On)).OfType<MemberRecord>()
-            .Where(record => look.Facts.Organisations.Find(record.Cell) is not null && look.Facts.Organisations.IsWithin(record.Cell, Organisation, On)).Select(RollMember.Of),
-    ];
+    public ImmutableArray<RollMember> Electable(IEnumerable<PersonId> named) =>
+        IsOfCell
+            ? Members
+            :
+            [
+                .. Members,
+                .. named
+                    .Distinct()
+                    .Where(person => Members.All(member => member.Person != person))
+                    .Select(person => look.Facts.Member(person, On))
+                    .OfType<MemberRecord>()
+                    .Where(record =>
+                        look.Facts.Organisations.Find(record.Cell) is not null
+                        && look.Facts.Organisations.IsWithin(record.Cell, Organisation, On)
+                    )
+                    .Select(RollMember.Of),
+            ];
 
     /// <summary>Of whom a share is taken: whoever came at any time is not absent from the whole meeting.</summary>
-    public VoteBase Base(RuleValue threshold) => Base(threshold, new Attendance(came, roll.Attendance.Excused.Except(came)));
+    public VoteBase Base(RuleValue threshold) =>
+        Base(threshold, new Attendance(came, roll.Attendance.Excused.Except(came)));
 
     private VoteBase Base(RuleValue threshold, Attendance attendance) =>
-        VoteBase.OfCell(threshold.Threshold.Base == WhoCounts.MembersOfBody ? WhoCounts.Everybody : WhoCounts.By(look.Rule(threshold.Threshold.Base)), Members, On, attendance, look.Concerned);
+        VoteBase.OfCell(
+            threshold.Threshold.Base == WhoCounts.MembersOfBody
+                ? WhoCounts.Everybody
+                : WhoCounts.By(look.Rule(threshold.Threshold.Base)),
+            Members,
+            On,
+            attendance,
+            look.Concerned
+        );
 
     /// <summary>Votes needed by how many who count: from the fewest with whom the meeting goes on to everybody.</summary>
     public ImmutableArray<NeededRow> Shares(RuleValue threshold)
     {
         var all = new Attendance([.. Members.Select(member => member.Person)], []);
         var (most, summoned) = (Base(threshold, all).Size, quorum is null ? 0 : Base(Rule(quorum), all).Size);
-        return NeededRow.Of(threshold.Threshold.Threshold, summoned == 0 ? 1 : Rule(quorum!).Threshold.Threshold.VotesNeeded(summoned), most);
+        return NeededRow.Of(
+            threshold.Threshold.Threshold,
+            summoned == 0 ? 1 : Rule(quorum!).Threshold.Threshold.VotesNeeded(summoned),
+            most
+        );
     }
 
     /// <summary>Those of a base who are there now.</summary>
@@ -108,40 +174,82 @@ internal sealed class ElectionDay
     {
         var rule = Rule(quorum ?? threshold);
         var summoned = Base(rule);
-        if (summoned.Size == 0) return new("Không có ai được tính để bầu vào ngày này. Đề nghị kiểm tra lại danh sách điểm danh.", "Nobody may vote on this day. Check the roll of the meeting.");
-        var (present, needed) = (Present(summoned), quorum is null ? 1 : rule.Threshold.Threshold.VotesNeeded(summoned.Size));
-        return present >= needed ? null : new($"Lúc bỏ phiếu còn {present} người, cần {needed}; đồng chí dừng và hẹn ngày khác.", $"{present} are left at the ballot, {needed} are needed; stop and name another day.");
+        if (summoned.Size == 0)
+            return new(
+                "Không có ai được tính để bầu vào ngày này. Đề nghị kiểm tra lại danh sách điểm danh.",
+                "Nobody may vote on this day. Check the roll of the meeting."
+            );
+        var (present, needed) = (
+            Present(summoned),
+            quorum is null ? 1 : rule.Threshold.Threshold.VotesNeeded(summoned.Size)
+        );
+        return present >= needed
+            ? null
+            : new(
+                $"Lúc bỏ phiếu còn {present} người, cần {needed}; đồng chí dừng và hẹn ngày khác.",
+                $"{present} are left at the ballot, {needed} are needed; stop and name another day."
+            );
     }
 
     /// <summary>Who sat in the body, or held the post, until the day before.</summary>
-    public bool Sat(Election step, PersonId person) => step.Role is { } role
-        ? look.Facts.Organisations.PostsOf(person, On.AddDays(-1)).Any(post => post.Role == role && post.Organisation == Organisation)
-        : Committee(step).Contains(person);
+    public bool Sat(Election step, PersonId person) =>
+        step.Role is { } role
+            ? look
+                .Facts.Organisations.PostsOf(person, On.AddDays(-1))
+                .Any(post => post.Role == role && post.Organisation == Organisation)
+            : Committee(step).Contains(person);
 
     /// <summary>The committee that convened the meeting.</summary>
-    public ImmutableHashSet<PersonId> Committee(Election step) => [.. look.Facts.Organisations.Body(Organisation, step.Body ?? Bodies.CellCommittee, On.AddDays(-1)).Select(one => one.Person)];
+    public ImmutableHashSet<PersonId> Committee(Election step) =>
+        [
+            .. look
+                .Facts.Organisations.Body(Organisation, step.Body ?? Bodies.CellCommittee, On.AddDays(-1))
+                .Select(one => one.Person),
+        ];
 
     public string OrganisationName => look.Facts.Organisations.NameOf(Organisation);
 
-    public string? NameOf(PersonId person) => look.Facts.Organisations.NameOf(person) ?? look.Facts.Member(person, On)?.Name;
+    public string? NameOf(PersonId person) =>
+        look.Facts.Organisations.NameOf(person) ?? look.Facts.Member(person, On)?.Name;
 }
 
 /// <summary>Reads what was typed: text of a draft and numbers alike.</summary>
 internal static class ElectionForm
 {
-    public static PersonId? Person(JsonElement row, string field) => Value.At(row, field).Number is { } id ? new PersonId((int)id) : null;
+    public static PersonId? Person(JsonElement row, string field) =>
+        Value.At(row, field).Number is { } id ? new PersonId((int)id) : null;
 
-    public static int? Count(JsonElement data, string field) => Value.At(data, field).Number is { } number ? (int)number : null;
+    public static int? Count(JsonElement data, string field) =>
+        Value.At(data, field).Number is { } number ? (int)number : null;
 
-    public static bool Yes(JsonElement data, string field) => Value.At(data, field) is var value && (value.YesNo ?? value.Print() == "true");
+    public static bool Yes(JsonElement data, string field) =>
+        Value.At(data, field) is var value && (value.YesNo ?? value.Print() == "true");
 
     public static IEnumerable<JsonElement> Rows(JsonElement data, string field) =>
-        data.ValueKind == JsonValueKind.Object && data.TryGetProperty(field, out var rows) && rows.ValueKind == JsonValueKind.Array ? rows.EnumerateArray() : [];
+        data.ValueKind == JsonValueKind.Object
+        && data.TryGetProperty(field, out var rows)
+        && rows.ValueKind == JsonValueKind.Array
+            ? rows.EnumerateArray()
+            : [];
 
     /// <summary>People at a path: one of them, several, or rows that name one each.</summary>
     public static ImmutableArray<PersonId> People(Value value) =>
-        [.. value.Items.Select(item => item is ObjectValue row ? Person(row.Json, "member") : item.Number is { } id ? new PersonId((int)id) : (PersonId?)null).OfType<PersonId>().Distinct()];
+        [
+            .. value
+                .Items.Select(item =>
+                    item is ObjectValue row ? Person(row.Json, "member")
+                    : item.Number is { } id ? new PersonId((int)id)
+                    : (PersonId?)null
+                )
+                .OfType<PersonId>()
+                .Distinct(),
+        ];
 
     public static ImmutableArray<RollChange> Changes(JsonElement data) =>
-        [.. Rows(data, ElectionFields.RollChanges).Select(row => (Who: Person(row, "member"), Now: Value.At(row, "now").Print())).Where(row => row.Who is not null && row.Now.Length > 0).Select(row => new RollChange(row.Who!.Value, row.Now == ElectionFields.Came))];
+        [
+            .. Rows(data, ElectionFields.RollChanges)
+                .Select(row => (Who: Person(row, "member"), Now: Value.At(row, "now").Print()))
+                .Where(row => row.Who is not null && row.Now.Length > 0)
+                .Select(row => new RollChange(row.Who!.Value, row.Now == ElectionFields.Came)),
+        ];
 }

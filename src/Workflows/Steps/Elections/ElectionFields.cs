@@ -7,45 +7,123 @@ namespace Procedures.Steps;
 /// <summary>What the two sheets of an election ask for. The day and the counts of those present come from the meeting's roll.</summary>
 public static class ElectionFields
 {
-    public const string MeetingDate = "meetingDate", Seats = "seats", Floor = "floor", Withdrawn = "withdrawn", Keep = "keep", ListFor = "listFor", ListAgainst = "listAgainst", Board = "board",
-        RollChanges = "rollChanges", Issued = "issued", Collected = "collected", Valid = "valid", Counts = "counts", Next = "next", ReopenList = "reopenList", Void = "void", VoidReason = "voidReason",
-        Complaints = "complaints", SecondPerson = "secondPerson";
+    public const string MeetingDate = "meetingDate",
+        Seats = "seats",
+        Floor = "floor",
+        Withdrawn = "withdrawn",
+        Keep = "keep",
+        ListFor = "listFor",
+        ListAgainst = "listAgainst",
+        Board = "board",
+        RollChanges = "rollChanges",
+        Issued = "issued",
+        Collected = "collected",
+        Valid = "valid",
+        Counts = "counts",
+        Next = "next",
+        ReopenList = "reopenList",
+        Void = "void",
+        VoidReason = "voidReason",
+        Complaints = "complaints",
+        SecondPerson = "secondPerson";
 
-    public const string Nominated = "nominated", Self = "self", Came = "came", Left = "left", Again = "again", Stop = "stop";
+    public const string Nominated = "nominated",
+        Self = "self",
+        Came = "came",
+        Left = "left",
+        Again = "again",
+        Stop = "stop";
 
     public static ImmutableArray<Part> Parts(Election step) =>
-    [
-        new(Election.List, new("Danh sách bầu cử", "List of candidates")) { EventDate = MeetingDate, Fields = [Day(step), .. OfList], Act = new("Chốt danh sách", "Close the list") },
-        new(Election.Ballot, new("Kiểm phiếu", "Counting")) { EventDate = MeetingDate, Fields = [Day(step), .. OfBallot], Act = new("Ghi kết quả", "Record the result") },
-    ];
+        [
+            new(Election.List, new("Danh sách bầu cử", "List of candidates"))
+            {
+                EventDate = MeetingDate,
+                Fields = [Day(step), .. OfList],
+                Act = new("Chốt danh sách", "Close the list"),
+            },
+            new(Election.Ballot, new("Kiểm phiếu", "Counting"))
+            {
+                EventDate = MeetingDate,
+                Fields = [Day(step), .. OfBallot],
+                Act = new("Ghi kết quả", "Record the result"),
+            },
+        ];
 
-    private static Field Day(Election step) => new(MeetingDate, FieldType.Date, new("Ngày bầu", "Day of the election")) { ReadOnly = true, Prefill = new PathTerm($"{step.Meeting}.meetingDate") };
+    private static Field Day(Election step) =>
+        new(MeetingDate, FieldType.Date, new("Ngày bầu", "Day of the election"))
+        {
+            ReadOnly = true,
+            Prefill = new PathTerm($"{step.Meeting}.meetingDate"),
+        };
 
     private static readonly ImmutableArray<Field> OfList =
     [
-        Number(Seats, "Số người cần bầu", "Seats") with { Min = 1 },
+        Number(Seats, "Số người cần bầu", "Seats") with
+        {
+            Min = 1,
+        },
         new(Floor, FieldType.Repeat, new("Người được giới thiệu tại đại hội", "Names from the floor"))
         {
             Fields =
             [
-                Member("member", "Họ và tên", "Name", "cell-members") with { Required = true },
-                new("how", FieldType.Choice, new("Cách giới thiệu", "How")) { Required = true, Options = [new(Nominated, new("Được đề cử", "Nominated")), new(Self, new("Tự ứng cử", "Stands himself"))] },
-                Member("by", "Ai giới thiệu", "Nominated by", "cell-members") with { ShownWhen = Is("how", Nominated) },
+                Member("member", "Họ và tên", "Name", "cell-members") with
+                {
+                    Required = true,
+                },
+                new("how", FieldType.Choice, new("Cách giới thiệu", "How"))
+                {
+                    Required = true,
+                    Options =
+                    [
+                        new(Nominated, new("Được đề cử", "Nominated")),
+                        new(Self, new("Tự ứng cử", "Stands himself")),
+                    ],
+                },
+                Member("by", "Ai giới thiệu", "Nominated by", "cell-members") with
+                {
+                    ShownWhen = Is("how", Nominated),
+                },
                 new("agreed", FieldType.YesNo, new("Nhận đề cử", "Accepts")) { Required = true },
-                Number("supporters", "Số người đồng ý", "Supporters") with { Required = false },
+                Number("supporters", "Số người đồng ý", "Supporters") with
+                {
+                    Required = false,
+                },
             ],
         },
         new(Withdrawn, FieldType.Repeat, new("Xin rút khỏi danh sách", "Asks to withdraw"))
         {
-            Fields = [Member("member", "Họ và tên", "Name", "cell-members") with { Required = true }, new("allowed", FieldType.YesNo, new("Đại hội đồng ý", "The meeting agrees")) { Required = true }],
+            Fields =
+            [
+                Member("member", "Họ và tên", "Name", "cell-members") with
+                {
+                    Required = true,
+                },
+                new("allowed", FieldType.YesNo, new("Đại hội đồng ý", "The meeting agrees")) { Required = true },
+            ],
         },
-        new(Keep, FieldType.MultiChoice, new("Danh sách quá dài: giữ lại những người", "The list is too long: who stays")) { OptionsFrom = "cell-officials" },
+        new(
+            Keep,
+            FieldType.MultiChoice,
+            new("Danh sách quá dài: giữ lại những người", "The list is too long: who stays")
+        )
+        {
+            OptionsFrom = "cell-officials",
+        },
         Number(ListFor, "Đồng ý danh sách", "Agree to the list"),
         Number(ListAgainst, "Không đồng ý danh sách", "Against the list"),
         new(Board, FieldType.Repeat, new("Ban kiểm phiếu", "Counting board"))
         {
-            Required = true, MinItems = 1,
-            Fields = [Member("member", "Họ và tên", "Name", "cell-officials") with { Required = true }, new("head", FieldType.YesNo, new("Trưởng ban", "Head"))],
+            Required = true,
+            MinItems = 1,
+            Fields =
+            [
+                Member("member", "Họ và tên", "Name", "cell-officials") with
+                {
+                    Required = true,
+                },
+                new("head", FieldType.YesNo, new("Trưởng ban", "Head")),
+            ],
         },
     ];
 
@@ -55,8 +133,15 @@ public static class ElectionFields
         {
             Fields =
             [
-                Member("member", "Họ và tên", "Name", "cell-members") with { Required = true },
-                new("now", FieldType.Choice, new("Lúc này", "Now")) { Required = true, Options = [new(Came, new("Đến", "Came")), new(Left, new("Về", "Left"))] },
+                Member("member", "Họ và tên", "Name", "cell-members") with
+                {
+                    Required = true,
+                },
+                new("now", FieldType.Choice, new("Lúc này", "Now"))
+                {
+                    Required = true,
+                    Options = [new(Came, new("Đến", "Came")), new(Left, new("Về", "Left"))],
+                },
             ],
         },
         new(Void, FieldType.YesNo, new("Hủy lần bầu này", "This round is void")),
@@ -67,17 +152,45 @@ public static class ElectionFields
         new(Counts, FieldType.Repeat, new("Phiếu của từng người", "Votes of each name"))
         {
             Required = true,
-            Fields = [Member("member", "Họ và tên", "Name", "cell-members") with { Required = true }, Number("for", "Phiếu bầu", "Votes"), Number("against", "Không đồng ý", "Against") with { Required = false }],
+            Fields =
+            [
+                Member("member", "Họ và tên", "Name", "cell-members") with
+                {
+                    Required = true,
+                },
+                Number("for", "Phiếu bầu", "Votes"),
+                Number("against", "Không đồng ý", "Against") with
+                {
+                    Required = false,
+                },
+            ],
         },
-        new(Next, FieldType.Choice, new("Còn thiếu người, đại hội quyết định", "Seats are left; the meeting decides")) { Options = [new(Again, new("Bầu tiếp", "Vote again")), new(Stop, new("Dừng bầu", "Stop"))] },
-        new(ReopenList, FieldType.YesNo, new("Lập lại danh sách trước khi bầu tiếp", "Make a new list first")) { ShownWhen = Is(Next, Again) },
+        new(Next, FieldType.Choice, new("Còn thiếu người, đại hội quyết định", "Seats are left; the meeting decides"))
+        {
+            Options = [new(Again, new("Bầu tiếp", "Vote again")), new(Stop, new("Dừng bầu", "Stop"))],
+        },
+        new(ReopenList, FieldType.YesNo, new("Lập lại danh sách trước khi bầu tiếp", "Make a new list first"))
+        {
+            ShownWhen = Is(Next, Again),
+        },
         new(Complaints, FieldType.LongText, new("Khiếu nại, ý kiến", "Complaints")),
-        Member(SecondPerson, "Người kiểm phiếu thứ hai", "Second teller", "cell-officials") with { Required = true },
+        Member(SecondPerson, "Người kiểm phiếu thứ hai", "Second teller", "cell-officials") with
+        {
+            Required = true,
+        },
     ];
 
-    private static Compare Is<T>(string field, T value) => new(new PathTerm(field), Operator.Is, new LiteralTerm(JsonSerializer.SerializeToElement(value)));
+    private static Compare Is<T>(string field, T value) =>
+        new(new PathTerm(field), Operator.Is, new LiteralTerm(JsonSerializer.SerializeToElement(value)));
 
-    private static Field Number(string id, string vi, string en) => new(id, FieldType.Number, new(vi, en)) { Required = true, Min = 0, Whole = true };
+    private static Field Number(string id, string vi, string en) =>
+        new(id, FieldType.Number, new(vi, en))
+        {
+            Required = true,
+            Min = 0,
+            Whole = true,
+        };
 
-    private static Field Member(string id, string vi, string en, string from) => new(id, FieldType.Member, new(vi, en)) { OptionsFrom = from };
+    private static Field Member(string id, string vi, string en, string from) =>
+        new(id, FieldType.Member, new(vi, en)) { OptionsFrom = from };
 }

@@ -26,12 +26,27 @@ internal sealed class ElectionListWork : IElectionWork
         var threshold = day.Rule(step.Threshold);
         @base = day.Base(threshold);
         var among = ElectionForm.People(step.Among is null ? Value.Empty : look.Values.At(step.Among));
-        electorate = new(day.OrganisationName, day.On, day.Electable(Proposed.Concat(Floor(look.Typed).Select(name => name.Member))), day.Present(@base), @base.Size)
+        electorate = new(
+            day.OrganisationName,
+            day.On,
+            day.Electable(Proposed.Concat(Floor(look.Typed).Select(name => name.Member))),
+            day.Present(@base),
+            @base.Size
+        )
         {
-            Committee = step.Bound is { } bound && day.Rule(bound).On ? day.Committee(step) : ImmutableHashSet<PersonId>.Empty,
+            Committee =
+                step.Bound is { } bound && day.Rule(bound).On ? day.Committee(step) : ImmutableHashSet<PersonId>.Empty,
             Among = among.IsEmpty ? null : among.ToImmutableHashSet(),
-            Posts = day.Before.Where(other => step.Role is null ? other.Step.Body == step.Body : other.Step.Role is not null).SelectMany(other => other.Record.Elected).Select(one => one.Member).ToImmutableHashSet(),
-            NameElsewhere = day.NameOf, Barred = Proposed.Concat(Floor(look.Typed).Select(name => name.Member)).Where(look.MayHoldNoPost).ToImmutableHashSet(),
+            Posts = day
+                .Before.Where(other => step.Role is null ? other.Step.Body == step.Body : other.Step.Role is not null)
+                .SelectMany(other => other.Record.Elected)
+                .Select(one => one.Member)
+                .ToImmutableHashSet(),
+            NameElsewhere = day.NameOf,
+            Barred = Proposed
+                .Concat(Floor(look.Typed).Select(name => name.Member))
+                .Where(look.MayHoldNoPost)
+                .ToImmutableHashSet(),
         };
         rules = new(threshold.Threshold.Threshold)
         {
@@ -45,10 +60,18 @@ internal sealed class ElectionListWork : IElectionWork
     }
 
     /// <summary>What the parts before came to; of a meeting that broke off, what it had elected by then.</summary>
-    public static ElectionRecord SoFar(Election step, Look look) => ElectionRecord.Read(look.Finished.LastOrDefault()?.Record)
-        ?? (look.Visit(step.Id) is { Lapsed: false, Outcome: Election.NoMeeting } broken && ElectionRecord.Read(broken.Record) is { Elected.IsEmpty: false } held
-            ? held with { Changes = [], Course = held.Course with { Stage = ElectionStage.List } }
-            : new());
+    public static ElectionRecord SoFar(Election step, Look look) =>
+        ElectionRecord.Read(look.Finished.LastOrDefault()?.Record)
+        ?? (
+            look.Visit(step.Id) is { Lapsed: false, Outcome: Election.NoMeeting } broken
+            && ElectionRecord.Read(broken.Record) is { Elected.IsEmpty: false } held
+                ? held with
+                {
+                    Changes = [],
+                    Course = held.Course with { Stage = ElectionStage.List },
+                }
+                : new()
+        );
 
     /// <summary>A post has one seat, and a list made anew is for the seats that are left.</summary>
     private bool AsksSeats => step.Body is not null && before.Course.Rounds.IsEmpty;
@@ -60,30 +83,73 @@ internal sealed class ElectionListWork : IElectionWork
         var list = List(look.Typed);
         return
         [
-            .. day.Asked(drawn).Where(field => field.Id switch { ElectionFields.Seats => AsksSeats, ElectionFields.Keep => list.IsTooLong, _ => true }).Select(field => field.Id switch
-            {
-                ElectionFields.Keep => field with
-                {
-                    OptionsFrom = null,
-                    Options = [.. list.Accepted.Select(who => new FieldOption($"{who.Member}", new Text(who.Name)))],
-                    Help = new($"Nhiều nhất {list.Most} người: những người được nhiều người đồng ý nhất; bằng nhau thì đại hội chọn.", $"At most {list.Most}: those with most supporters; between equals the meeting chooses."),
-                },
-                // without enough names of the committee some have to come from the floor, put forward by official, probationary and temporary members alike
-                ElectionFields.Floor => field with { Required = Proposed.Length < Seats(look.Typed), Fields = [.. field.Fields.Where(column => column.Id != "supporters" || step.Support is not null).Select(column => column.Id == "by" ? column with { OptionsFrom = null, Options = day.Choices } : column)] },
-                _ => field,
-            }),
+            .. day.Asked(drawn)
+                .Where(field =>
+                    field.Id switch
+                    {
+                        ElectionFields.Seats => AsksSeats,
+                        ElectionFields.Keep => list.IsTooLong,
+                        _ => true,
+                    }
+                )
+                .Select(field =>
+                    field.Id switch
+                    {
+                        ElectionFields.Keep => field with
+                        {
+                            OptionsFrom = null,
+                            Options =
+                            [
+                                .. list.Accepted.Select(who => new FieldOption($"{who.Member}", new Text(who.Name))),
+                            ],
+                            Help = new(
+                                $"Nhiều nhất {list.Most} người: những người được nhiều người đồng ý nhất; bằng nhau thì đại hội chọn.",
+                                $"At most {list.Most}: those with most supporters; between equals the meeting chooses."
+                            ),
+                        },
+                        // without enough names of the committee some have to come from the floor, put forward by official, probationary and temporary members alike
+                        ElectionFields.Floor => field with
+                        {
+                            Required = Proposed.Length < Seats(look.Typed),
+                            Fields =
+                            [
+                                .. field
+                                    .Fields.Where(column => column.Id != "supporters" || step.Support is not null)
+                                    .Select(column =>
+                                        column.Id == "by"
+                                            ? column with
+                                            {
+                                                OptionsFrom = null,
+                                                Options = day.Choices,
+                                            }
+                                            : column
+                                    ),
+                            ],
+                        },
+                        _ => field,
+                    }
+                ),
         ];
     }
 
     public JsonObject Prefill()
     {
         var data = new JsonObject { [ElectionFields.ListFor] = electorate.Present, [ElectionFields.ListAgainst] = 0 };
-        if (AsksSeats && step.Seats?.Of(look.Values).Number is { } seats) data[ElectionFields.Seats] = seats;
+        if (AsksSeats && step.Seats?.Of(look.Values).Number is { } seats)
+            data[ElectionFields.Seats] = seats;
         // whoever counted at the list before, but for those who stand now
         var earlier = day.Before.Reverse().Select(other => other.Step.Id);
-        var board = (IsAnew ? earlier.Prepend(step.Id) : earlier).Select(other => look.Values.At($"{other}.{ElectionFields.Board}").Items.OfType<ObjectValue>().Where(row => ElectionForm.Person(row.Json, "member") is { } teller && !Proposed.Contains(teller)).ToArray())
+        var board = (IsAnew ? earlier.Prepend(step.Id) : earlier)
+            .Select(other =>
+                look.Values.At($"{other}.{ElectionFields.Board}")
+                    .Items.OfType<ObjectValue>()
+                    .Where(row => ElectionForm.Person(row.Json, "member") is { } teller && !Proposed.Contains(teller))
+                    .ToArray()
+            )
             .FirstOrDefault(rows => rows.Length > 0);
-        data[ElectionFields.Board] = board is null ? new JsonArray(new JsonObject { ["head"] = true }) : new JsonArray([.. board.Select(row => row.ToJson())]);
+        data[ElectionFields.Board] = board is null
+            ? new JsonArray(new JsonObject { ["head"] = true })
+            : new JsonArray([.. board.Select(row => row.ToJson())]);
         return data;
     }
 
@@ -91,34 +157,83 @@ internal sealed class ElectionListWork : IElectionWork
     public JsonObject Example()
     {
         var data = Prefill();
-        var seats = AsksSeats ? Math.Max((int?)(data[ElectionFields.Seats]?.GetValue<decimal>()) ?? 1, rules.SeatsMin ?? 1) : Seats(look.Typed);
-        if (AsksSeats) data[ElectionFields.Seats] = seats;
+        var seats = AsksSeats
+            ? Math.Max((int?)(data[ElectionFields.Seats]?.GetValue<decimal>()) ?? 1, rules.SeatsMin ?? 1)
+            : Seats(look.Typed);
+        if (AsksSeats)
+            data[ElectionFields.Seats] = seats;
         var names = List(JsonSerializer.SerializeToElement(new JsonObject { [ElectionFields.Seats] = seats })).Accepted;
-        var free = day.Members.Where(member => names.All(name => name.Member != member.Person) && day.Here.Contains(member.Person) && Standing.ReasonsAgainst(member.Person, member, day.On).IsEmpty).Select(member => member.Person).ToArray();
-        var added = free.Where(person => electorate.ReasonsAgainst(person).IsEmpty && !electorate.Committee.Contains(person)).Take(Math.Max(0, seats + (rules.SurplusRequired ? 1 : 0) - names.Length)).ToArray();
-        data[ElectionFields.Floor] = new JsonArray([.. added.Select(person => new JsonObject { ["member"] = person.Value, ["how"] = ElectionFields.Nominated, ["agreed"] = true, ["supporters"] = electorate.Present })]);
-        data[ElectionFields.Board] = new JsonArray([.. free.Except(added).Reverse().Take(2).Select((person, i) => new JsonObject { ["member"] = person.Value, ["head"] = i == 0 })]);
+        var free = day
+            .Members.Where(member =>
+                names.All(name => name.Member != member.Person)
+                && day.Here.Contains(member.Person)
+                && Standing.ReasonsAgainst(member.Person, member, day.On).IsEmpty
+            )
+            .Select(member => member.Person)
+            .ToArray();
+        var added = free.Where(person =>
+                electorate.ReasonsAgainst(person).IsEmpty && !electorate.Committee.Contains(person)
+            )
+            .Take(Math.Max(0, seats + (rules.SurplusRequired ? 1 : 0) - names.Length))
+            .ToArray();
+        data[ElectionFields.Floor] = new JsonArray([
+            .. added.Select(person => new JsonObject
+            {
+                ["member"] = person.Value,
+                ["how"] = ElectionFields.Nominated,
+                ["agreed"] = true,
+                ["supporters"] = electorate.Present,
+            }),
+        ]);
+        data[ElectionFields.Board] = new JsonArray([
+            .. free.Except(added)
+                .Reverse()
+                .Take(2)
+                .Select((person, i) => new JsonObject { ["member"] = person.Value, ["head"] = i == 0 }),
+        ]);
         (data[ElectionFields.Withdrawn], data[ElectionFields.Keep]) = (null, null);
         return data;
     }
 
     public OfferedSheet Offer()
     {
-        if (@base.Size == 0) return new() { Trouble = day.TooFew() };
+        if (@base.Size == 0)
+            return new() { Trouble = day.TooFew() };
         var list = List(look.Typed);
         return new()
         {
             Numbers =
             [
-                new("seats", new("Cần bầu", "Seats"), list.Seats), new("names", new("Danh sách", "Names"), list.Names.Length), new("surplus", new("Số dư", "Surplus"), list.Surplus),
-                .. list.SurplusMost is { } most ? [new OfferedNumber("surplusMost", new("Số dư nhiều nhất", "Largest surplus"), most)] : ImmutableArray<OfferedNumber>.Empty,
+                new("seats", new("Cần bầu", "Seats"), list.Seats),
+                new("names", new("Danh sách", "Names"), list.Names.Length),
+                new("surplus", new("Số dư", "Surplus"), list.Surplus),
+                .. list.SurplusMost is { } most
+                    ? [new OfferedNumber("surplusMost", new("Số dư nhiều nhất", "Largest surplus"), most)]
+                    : ImmutableArray<OfferedNumber>.Empty,
                 new("present", new("Có mặt, có quyền bầu", "Present who vote"), electorate.Present),
-                .. rules.Support is { } support && electorate.Present > 0 ? [new OfferedNumber("support", new("Cần người đồng ý giới thiệu", "Supporters needed"), support.VotesNeeded(electorate.Present))] : ImmutableArray<OfferedNumber>.Empty,
+                .. rules.Support is { } support && electorate.Present > 0
+                    ?
+                    [
+                        new OfferedNumber(
+                            "support",
+                            new("Cần người đồng ý giới thiệu", "Supporters needed"),
+                            support.VotesNeeded(electorate.Present)
+                        ),
+                    ]
+                    : ImmutableArray<OfferedNumber>.Empty,
             ],
             Rows =
             [
-                new("names", new("Danh sách bầu cử", "Candidates"), [.. list.Names.Select(who => new OfferedRow(who.Name, How(who.Member), who.Member))]),
-                new("away", new("Không vào danh sách", "Not on the list"), [.. list.Away.Select(who => new OfferedRow(who.Name, new Text(who.Vi, who.En), who.Member))]),
+                new(
+                    "names",
+                    new("Danh sách bầu cử", "Candidates"),
+                    [.. list.Names.Select(who => new OfferedRow(who.Name, How(who.Member), who.Member))]
+                ),
+                new(
+                    "away",
+                    new("Không vào danh sách", "Not on the list"),
+                    [.. list.Away.Select(who => new OfferedRow(who.Name, new Text(who.Vi, who.En), who.Member))]
+                ),
             ],
             Result = Words(list),
         };
@@ -126,57 +241,128 @@ internal sealed class ElectionListWork : IElectionWork
 
     public Settled? Settle(Errors errors)
     {
-        if (day.TooFew() is { } few) return new(Election.NoMeeting, few) { TookPlace = false, Record = Settled.Recorded(before) };
+        if (day.TooFew() is { } few)
+            return new(Election.NoMeeting, few) { TookPlace = false, Record = Settled.Recorded(before) };
         var list = List(look.Typed);
-        foreach (var problem in list.Problems) errors.Add(problem.Path, new(problem.Vi, problem.En));
-        if (!errors.IsEmpty) return null;
+        foreach (var problem in list.Problems)
+            errors.Add(problem.Path, new(problem.Vi, problem.En));
+        if (!errors.IsEmpty)
+            return null;
         var course = before.Course.Listed(list);
-        var record = (before with
-        {
-            Office = Office, Seats = course.Seats, Open = course.Open, Names = [.. list.Names.Select((who, i) => new CandidateRow(i + 1, who.Member, who.Name, How(who.Member).Vi))], Away = list.Away,
-            Support = rules.Support?.VotesNeeded(electorate.Present), Present = electorate.Present, Base = @base.Size, Shares = day.Shares(day.Rule(step.Threshold)), Course = course,
-        }).Printing(course);
+        var record = (
+            before with
+            {
+                Office = Office,
+                Seats = course.Seats,
+                Open = course.Open,
+                Names =
+                [
+                    .. list.Names.Select((who, i) => new CandidateRow(i + 1, who.Member, who.Name, How(who.Member).Vi)),
+                ],
+                Away = list.Away,
+                Support = rules.Support?.VotesNeeded(electorate.Present),
+                Present = electorate.Present,
+                Base = @base.Size,
+                Shares = day.Shares(day.Rule(step.Threshold)),
+                Course = course,
+            }
+        ).Printing(course);
         return Settled.Then(Election.Ballot, Words(list)) with { Record = Settled.Recorded(record) };
     }
 
     /// <summary>As papers name it: "chi ủy", "bí thư chi bộ".</summary>
-    private string Office => (step.Role is { } role ? look.Facts.Organisations.Roles.NameOf(role) : look.Facts.Organisations.Bodies.NameOf(step.Body!)) is var name ? char.ToLowerInvariant(name[0]) + name[1..] : "";
+    private string Office =>
+        (
+            step.Role is { } role
+                ? look.Facts.Organisations.Roles.NameOf(role)
+                : look.Facts.Organisations.Bodies.NameOf(step.Body!)
+        )
+            is var name
+            ? char.ToLowerInvariant(name[0]) + name[1..]
+            : "";
 
     private static Text Words(CandidateList list)
     {
-        var (vi, en) = list.SurplusMost is { } most ? ($", số dư {list.Surplus}/{most}", $", surplus {list.Surplus} of {most}") : ("", "");
+        var (vi, en) = list.SurplusMost is { } most
+            ? ($", số dư {list.Surplus}/{most}", $", surplus {list.Surplus} of {most}")
+            : ("", "");
         var away = string.Concat(list.Away.Select(one => " " + one.Vi));
-        return new($"Danh sách {list.Names.Length} người, cần bầu {list.Seats}{vi}.{away}", $"{list.Names.Length} names for {list.Seats} seats{en}.{string.Concat(list.Away.Select(one => " " + one.En))}");
+        return new(
+            $"Danh sách {list.Names.Length} người, cần bầu {list.Seats}{vi}.{away}",
+            $"{list.Names.Length} names for {list.Seats} seats{en}.{string.Concat(list.Away.Select(one => " " + one.En))}"
+        );
     }
 
-    private int Seats(JsonElement data) => IsAnew ? before.Course.Open : AsksSeats ? ElectionForm.Count(data, ElectionFields.Seats) ?? (int)(step.Seats?.Of(look.Values).Number ?? rules.SeatsMin ?? 1) : 1;
+    private int Seats(JsonElement data) =>
+        IsAnew ? before.Course.Open
+        : AsksSeats
+            ? ElectionForm.Count(data, ElectionFields.Seats)
+                ?? (int)(step.Seats?.Of(look.Values).Number ?? rules.SeatsMin ?? 1)
+        : 1;
 
-    private CandidateList List(JsonElement data) => CandidateList.Of(new(Seats(data), Proposed)
-    {
-        Floor = [.. Floor(data)],
-        Withdrawn = [.. ElectionForm.Rows(data, ElectionFields.Withdrawn).Select(row => (Who: ElectionForm.Person(row, "member"), Row: row)).Where(one => one.Who is not null).Select(one => new Withdrawal(one.Who!.Value, ElectionForm.Yes(one.Row, "allowed")))],
-        Keep = ElectionForm.People(Value.At(data, ElectionFields.Keep)),
-        For = ElectionForm.Count(data, ElectionFields.ListFor) ?? 0,
-        Against = ElectionForm.Count(data, ElectionFields.ListAgainst) ?? 0,
-        Board = [.. ElectionForm.Rows(data, ElectionFields.Board).Select(row => (Who: ElectionForm.Person(row, "member"), Row: row)).Where(one => one.Who is not null).Select(one => new Teller(one.Who!.Value, ElectionForm.Yes(one.Row, "head")))],
-    }, rules, electorate);
+    private CandidateList List(JsonElement data) =>
+        CandidateList.Of(
+            new(Seats(data), Proposed)
+            {
+                Floor = [.. Floor(data)],
+                Withdrawn =
+                [
+                    .. ElectionForm
+                        .Rows(data, ElectionFields.Withdrawn)
+                        .Select(row => (Who: ElectionForm.Person(row, "member"), Row: row))
+                        .Where(one => one.Who is not null)
+                        .Select(one => new Withdrawal(one.Who!.Value, ElectionForm.Yes(one.Row, "allowed"))),
+                ],
+                Keep = ElectionForm.People(Value.At(data, ElectionFields.Keep)),
+                For = ElectionForm.Count(data, ElectionFields.ListFor) ?? 0,
+                Against = ElectionForm.Count(data, ElectionFields.ListAgainst) ?? 0,
+                Board =
+                [
+                    .. ElectionForm
+                        .Rows(data, ElectionFields.Board)
+                        .Select(row => (Who: ElectionForm.Person(row, "member"), Row: row))
+                        .Where(one => one.Who is not null)
+                        .Select(one => new Teller(one.Who!.Value, ElectionForm.Yes(one.Row, "head"))),
+                ],
+            },
+            rules,
+            electorate
+        );
 
-    private ImmutableArray<PersonId> Proposed => IsAnew ? [.. before.Course.NotElected.Select(who => who.Member)] : ElectionForm.People(step.Proposed is null ? Value.Empty : look.Values.At(step.Proposed));
+    private ImmutableArray<PersonId> Proposed =>
+        IsAnew
+            ? [.. before.Course.NotElected.Select(who => who.Member)]
+            : ElectionForm.People(step.Proposed is null ? Value.Empty : look.Values.At(step.Proposed));
 
     private static IEnumerable<FloorName> Floor(JsonElement data)
     {
         foreach (var row in ElectionForm.Rows(data, ElectionFields.Floor))
             if (ElectionForm.Person(row, "member") is { } who)
-                yield return new(who, Value.At(row, "how").Print() == ElectionFields.Self ? who : ElectionForm.Person(row, "by"), ElectionForm.Yes(row, "agreed"), ElectionForm.Count(row, "supporters"));
+                yield return new(
+                    who,
+                    Value.At(row, "how").Print() == ElectionFields.Self ? who : ElectionForm.Person(row, "by"),
+                    ElectionForm.Yes(row, "agreed"),
+                    ElectionForm.Count(row, "supporters")
+                );
     }
 
     /// <summary>How a name came onto the list, as the minutes say it.</summary>
     private Text How(PersonId person)
     {
-        if (IsAnew && Proposed.Contains(person)) return new("chưa trúng cử ở lần bầu trước", "not elected in the round before");
-        if (Proposed.Contains(person)) return new("cấp ủy giới thiệu", "put forward by the committee");
+        if (IsAnew && Proposed.Contains(person))
+            return new("chưa trúng cử ở lần bầu trước", "not elected in the round before");
+        if (Proposed.Contains(person))
+            return new("cấp ủy giới thiệu", "put forward by the committee");
         var name = Floor(look.Typed).FirstOrDefault(one => one.Member == person);
-        var support = name?.Supporters is { } supporters && rules.Support is not null ? (Vi: $", {supporters}/{electorate.Present} người đồng ý", En: $", {supporters} of {electorate.Present} agree") : (Vi: "", En: "");
-        return name?.By == person ? new($"tự ứng cử{support.Vi}", $"stands himself{support.En}") : new($"đại hội đề cử{support.Vi}", $"nominated from the floor{support.En}");
+        var support =
+            name?.Supporters is { } supporters && rules.Support is not null
+                ? (
+                    Vi: $", {supporters}/{electorate.Present} người đồng ý",
+                    En: $", {supporters} of {electorate.Present} agree"
+                )
+                : (Vi: "", En: "");
+        return name?.By == person
+            ? new($"tự ứng cử{support.Vi}", $"stands himself{support.En}")
+            : new($"đại hội đề cử{support.Vi}", $"nominated from the floor{support.En}");
     }
 }

@@ -15,14 +15,33 @@ internal sealed record CandidateRow(int Number, PersonId Member, string Name, st
 
 /// <summary>A name in the minutes of a round, in the order of votes.</summary>
 /// <param name="Share">of the base: "94,11 %"</param>
-internal sealed record CountedRow(int Rank, PersonId Member, string Name, [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] int For, int? Against, string Share, string Result);
+internal sealed record CountedRow(
+    int Rank,
+    PersonId Member,
+    string Name,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] int For,
+    int? Against,
+    string Share,
+    string Result
+);
 
 /// <summary>A round in the minutes of the meeting.</summary>
 internal sealed record HeldRow(int Round, string Kind, string Words);
 
 /// <summary>Somebody elected, as the list for the level above has him.</summary>
 /// <param name="Again">"tái cử" for who sat there before</param>
-internal sealed record ElectedRow(PersonId Member, string Name, int Votes, int Round, int Rank, string? Born, string? Sex, string? Ethnicity, string? Joined, string? Again);
+internal sealed record ElectedRow(
+    PersonId Member,
+    string Name,
+    int Votes,
+    int Round,
+    int Rank,
+    string? Born,
+    string? Sex,
+    string? Ethnicity,
+    string? Joined,
+    string? Again
+);
 
 /// <summary>
 /// What an election has come to, as conditions, register and papers read it, with the round that was held last. <see cref="Course"/> is what the next part goes on from.
@@ -31,18 +50,25 @@ internal sealed record ElectionRecord
 {
     public string? Office { get; init; }
     public ImmutableArray<ElectedRow> Elected { get; init; } = [];
-    [JsonIgnore(Condition = JsonIgnoreCondition.Never)] public int Open { get; init; }
-    [JsonIgnore(Condition = JsonIgnoreCondition.Never)] public int Rounds { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
+    public int Open { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
+    public int Rounds { get; init; }
     public int Seats { get; init; }
     public string? Words { get; init; }
 
     public ImmutableArray<CandidateRow> Names { get; init; } = [];
     public ImmutableArray<TurnedAway> Away { get; init; } = [];
+
     /// <summary>How many present had to agree to a name from the floor.</summary>
     public int? Support { get; init; }
+
     /// <summary>Who stands on the ballots of the round ahead, and for how many seats.</summary>
     public ImmutableArray<CandidateRow> Ahead { get; init; } = [];
     public int? AheadSeats { get; init; }
+
     /// <summary>Those ballots have a box for and one against each name.</summary>
     public bool Boxes { get; init; }
 
@@ -55,17 +81,22 @@ internal sealed record ElectionRecord
     public int? Invalid { get; init; }
     public string? Threshold { get; init; }
     public ImmutableArray<CountedRow> Counted { get; init; } = [];
+
     /// <summary>What the meeting decided about the seats that were left.</summary>
     public string? Decided { get; init; }
 
     /// <summary>All rounds so far.</summary>
     public ImmutableArray<HeldRow> Held { get; init; } = [];
+
     /// <summary>How many votes elect, of how many who count.</summary>
     public ImmutableArray<NeededRow> Shares { get; init; } = [];
+
     /// <summary>Why the round held last does not count; null: it does.</summary>
     public string? Voided { get; init; }
+
     /// <summary>What was said against it.</summary>
     public string? Complaint { get; init; }
+
     /// <summary>The ballots of the round held last had a box for and one against each name.</summary>
     public bool HadBoxes { get; init; }
 
@@ -73,20 +104,53 @@ internal sealed record ElectionRecord
     public ElectionCourse Course { get; init; } = new();
 
     /// <summary>The same with what stands on the ballots of the round ahead.</summary>
-    public ElectionRecord Printing(ElectionCourse course) => course is { Stage: ElectionStage.Ballot, Next: { } round }
-        ? this with { Ahead = [.. round.Names.Select((who, i) => new CandidateRow(i + 1, who.Member, who.Name, ""))], AheadSeats = round.Seats, Boxes = !round.HasSurplus }
-        : this with { Ahead = [], AheadSeats = null, Boxes = false };
+    public ElectionRecord Printing(ElectionCourse course) =>
+        course is { Stage: ElectionStage.Ballot, Next: { } round }
+            ? this with
+            {
+                Ahead = [.. round.Names.Select((who, i) => new CandidateRow(i + 1, who.Member, who.Name, ""))],
+                AheadSeats = round.Seats,
+                Boxes = !round.HasSurplus,
+            }
+            : this with
+            {
+                Ahead = [],
+                AheadSeats = null,
+                Boxes = false,
+            };
 
-    public static ElectionRecord? Read(JsonElement? record) => record is { ValueKind: JsonValueKind.Object } found ? found.Deserialize<ElectionRecord>(CaseJson.Options) : null;
+    public static ElectionRecord? Read(JsonElement? record) =>
+        record is { ValueKind: JsonValueKind.Object } found
+            ? found.Deserialize<ElectionRecord>(CaseJson.Options)
+            : null;
 
     /// <summary>What papers alone say.</summary>
     public static readonly ImmutableArray<RecordPath> OnPaper =
     [
-        new("held", RecordPath.Rows, new("Từng lần bầu", "All rounds")) { Columns = [new("round", RecordPath.Number, new("Lần bầu", "Round")), new("kind", RecordPath.Text, new("Hình thức", "Kind of round")), new("words", RecordPath.Text, new("Kết quả", "Result"))] },
-        new("shares", RecordPath.Rows, new("Số phiếu cần theo số người được tính", "Votes needed by how many count")) { Columns = [new("counted", RecordPath.Text, new("Số người được tính", "Who count")), new("needed", RecordPath.Number, new("Số phiếu cần", "Votes needed"))] },
+        new("held", RecordPath.Rows, new("Từng lần bầu", "All rounds"))
+        {
+            Columns =
+            [
+                new("round", RecordPath.Number, new("Lần bầu", "Round")),
+                new("kind", RecordPath.Text, new("Hình thức", "Kind of round")),
+                new("words", RecordPath.Text, new("Kết quả", "Result")),
+            ],
+        },
+        new("shares", RecordPath.Rows, new("Số phiếu cần theo số người được tính", "Votes needed by how many count"))
+        {
+            Columns =
+            [
+                new("counted", RecordPath.Text, new("Số người được tính", "Who count")),
+                new("needed", RecordPath.Number, new("Số phiếu cần", "Votes needed")),
+            ],
+        },
         new("voided", RecordPath.Text, new("Lý do hủy lần bầu này", "Why this round is void")),
         new("complaint", RecordPath.Text, new("Khiếu nại về lần bầu này", "Complaints about this round")),
-        new("hadBoxes", RecordPath.YesNo, new("Phiếu lần này có ô đồng ý, không đồng ý", "Ballot of this round with boxes")),
+        new(
+            "hadBoxes",
+            RecordPath.YesNo,
+            new("Phiếu lần này có ô đồng ý, không đồng ý", "Ballot of this round with boxes")
+        ),
     ];
 
     public static readonly ImmutableArray<RecordPath> Paths =
@@ -95,9 +159,16 @@ internal sealed record ElectionRecord
         {
             Columns =
             [
-                new("member", "member", new("Đảng viên", "Member")), new("name", "text", new("Họ và tên", "Name")), new("votes", "number", new("Số phiếu", "Votes")), new("round", "number", new("Lần bầu", "Round")),
-                new("rank", "number", new("Thứ tự", "Rank")), new("born", "text", new("Năm sinh", "Born")), new("sex", "text", new("Nam, nữ", "Sex")), new("ethnicity", "text", new("Dân tộc", "Ethnicity")),
-                new("joined", "text", new("Ngày vào Đảng", "Joined")), new("again", "text", new("Tái cử", "Again")),
+                new("member", "member", new("Đảng viên", "Member")),
+                new("name", "text", new("Họ và tên", "Name")),
+                new("votes", "number", new("Số phiếu", "Votes")),
+                new("round", "number", new("Lần bầu", "Round")),
+                new("rank", "number", new("Thứ tự", "Rank")),
+                new("born", "text", new("Năm sinh", "Born")),
+                new("sex", "text", new("Nam, nữ", "Sex")),
+                new("ethnicity", "text", new("Dân tộc", "Ethnicity")),
+                new("joined", "text", new("Ngày vào Đảng", "Joined")),
+                new("again", "text", new("Tái cử", "Again")),
             ],
         },
         new("open", "number", new("Số người còn khuyết", "Seats left")),
@@ -105,10 +176,28 @@ internal sealed record ElectionRecord
         new("seats", "number", new("Số người cần bầu", "Seats")),
         new("words", "text", new("Kết quả bầu cử", "Result")),
         new("office", "text", new("Chức danh bầu", "Office")),
-        new("names", "rows", new("Danh sách bầu cử", "Candidates")) { Columns = [new("number", "number", new("Số thứ tự", "Number")), new("name", "text", new("Họ và tên", "Name")), new("how", "text", new("Cách giới thiệu", "How put forward"))] },
-        new("away", "rows", new("Không vào danh sách", "Not on the list")) { Columns = [new("name", "text", new("Họ và tên", "Name")), new("vi", "text", new("Lý do", "Reason"))] },
+        new("names", "rows", new("Danh sách bầu cử", "Candidates"))
+        {
+            Columns =
+            [
+                new("number", "number", new("Số thứ tự", "Number")),
+                new("name", "text", new("Họ và tên", "Name")),
+                new("how", "text", new("Cách giới thiệu", "How put forward")),
+            ],
+        },
+        new("away", "rows", new("Không vào danh sách", "Not on the list"))
+        {
+            Columns = [new("name", "text", new("Họ và tên", "Name")), new("vi", "text", new("Lý do", "Reason"))],
+        },
         new("support", "number", new("Số người phải đồng ý giới thiệu", "Supporters needed")),
-        new("ahead", "rows", new("Tên trên phiếu bầu", "Names on the ballot")) { Columns = [new("number", "number", new("Số thứ tự", "Number")), new("name", "text", new("Họ và tên", "Name"))] },
+        new("ahead", "rows", new("Tên trên phiếu bầu", "Names on the ballot"))
+        {
+            Columns =
+            [
+                new("number", "number", new("Số thứ tự", "Number")),
+                new("name", "text", new("Họ và tên", "Name")),
+            ],
+        },
         new("aheadSeats", "number", new("Số người bầu trên phiếu", "Seats on the ballot")),
         new("toElect", "number", new("Số người bầu lần này", "Seats of this round")),
         new("boxes", "yesNo", new("Phiếu có ô đồng ý, không đồng ý", "Ballot with boxes")),
@@ -124,8 +213,12 @@ internal sealed record ElectionRecord
         {
             Columns =
             [
-                new("rank", "number", new("Thứ tự", "Rank")), new("name", "text", new("Họ và tên", "Name")), new("for", "number", new("Phiếu bầu", "Votes")), new("against", "number", new("Không đồng ý", "Against")),
-                new("share", "text", new("Tỷ lệ", "Share")), new("result", "text", new("Kết quả", "Result")),
+                new("rank", "number", new("Thứ tự", "Rank")),
+                new("name", "text", new("Họ và tên", "Name")),
+                new("for", "number", new("Phiếu bầu", "Votes")),
+                new("against", "number", new("Không đồng ý", "Against")),
+                new("share", "text", new("Tỷ lệ", "Share")),
+                new("result", "text", new("Kết quả", "Result")),
             ],
         },
     ];

@@ -10,18 +10,34 @@ internal static class DayNames
     private static readonly Text SomeDay = new("ngày", "the day");
 
     /// <param name="beside">the fields that stand beside the one that is checked</param>
-    public static Text Of(Term term, IValues values, ImmutableArray<Field> beside) => term switch
-    {
-        PathTerm { Path: "today" } => new("hôm nay", "today"),
-        PathTerm { Path: var path } => beside.FirstOrDefault(field => field.Id == path) is { } own ? Within(own.Label) : values.NameOf(path) ?? SomeDay,
-        LatestTerm { Paths: var paths } => paths.Select(path => new PathTerm(path)).FirstOrDefault(path => path.Of(values).Day == term.Of(values).Day) is { } found ? Of(found, values, beside) : SomeDay,
-        Least or Greatest => ((ComputedTerm)term).Parts.FirstOrDefault(part => part.Of(values).Day == term.Of(values).Day) is { } part ? Of(part, values, beside) : SomeDay,
-        ComputedTerm { Parts: [var from, ..] } => Of(from, values, beside) is var name && name != SomeDay ? new($"mốc tính từ {name.Vi}", $"the day counted from {name.En}") : SomeDay,
-        _ => SomeDay,
-    };
+    public static Text Of(Term term, IValues values, ImmutableArray<Field> beside) =>
+        term switch
+        {
+            PathTerm { Path: "today" } => new("hôm nay", "today"),
+            PathTerm { Path: var path } => beside.FirstOrDefault(field => field.Id == path) is { } own
+                ? Within(own.Label)
+                : values.NameOf(path) ?? SomeDay,
+            LatestTerm { Paths: var paths } => paths
+                .Select(path => new PathTerm(path))
+                .FirstOrDefault(path => path.Of(values).Day == term.Of(values).Day)
+                is { } found
+                ? Of(found, values, beside)
+                : SomeDay,
+            Least or Greatest => ((ComputedTerm)term).Parts.FirstOrDefault(part =>
+                part.Of(values).Day == term.Of(values).Day
+            )
+                is { } part
+                ? Of(part, values, beside)
+                : SomeDay,
+            ComputedTerm { Parts: [var from, ..] } => Of(from, values, beside) is var name && name != SomeDay
+                ? new($"mốc tính từ {name.Vi}", $"the day counted from {name.En}")
+                : SomeDay,
+            _ => SomeDay,
+        };
 
     /// <summary>A label inside a sentence.</summary>
     public static Text Within(Text label) => new(LowerFirst(label.Vi), LowerFirst(label.En));
 
-    private static string LowerFirst(string text) => text.Length == 0 ? text : char.ToLower(text[0], CultureInfo.InvariantCulture) + text[1..];
+    private static string LowerFirst(string text) =>
+        text.Length == 0 ? text : char.ToLower(text[0], CultureInfo.InvariantCulture) + text[1..];
 }

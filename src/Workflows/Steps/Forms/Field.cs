@@ -3,7 +3,21 @@ using Procedures.Definitions;
 
 namespace Procedures.Steps;
 
-public enum FieldType { Text, LongText, Number, Date, Choice, MultiChoice, YesNo, Member, Organisation, File, Repeat, Scores }
+public enum FieldType
+{
+    Text,
+    LongText,
+    Number,
+    Date,
+    Choice,
+    MultiChoice,
+    YesNo,
+    Member,
+    Organisation,
+    File,
+    Repeat,
+    Scores,
+}
 
 public sealed record FieldOption(string Id, Text Label)
 {
@@ -20,15 +34,18 @@ public sealed record Field(string Id, FieldType Type, Text Label)
     public string? OptionsFrom { get; init; }
     public decimal? Min { get; init; }
     public decimal? Max { get; init; }
+
     /// <summary>Of a number: people, ballots and other things that have no parts.</summary>
     public bool Whole { get; init; }
     public int? MinItems { get; init; }
     public int? MaxItems { get; init; }
     public ImmutableArray<Field> Fields { get; init; } = [];
+
     /// <summary>Of <see cref="FieldType.Scores"/>: by what points are given.</summary>
     public Scores? Scores { get; init; }
     public ImmutableArray<Term> NotBefore { get; init; } = [];
     public ImmutableArray<Term> NotAfter { get; init; } = [];
+
     /// <summary>May lie in the future (a planned meeting).</summary>
     public bool Future { get; init; }
     public Condition? RequiredWhen { get; init; }
@@ -37,10 +54,13 @@ public sealed record Field(string Id, FieldType Type, Text Label)
     public Term? Example { get; init; }
     public bool ReadOnly { get; init; }
     public bool Private { get; init; }
+
     /// <summary>Among the facts shown first where somebody decides.</summary>
     public bool Key { get; init; }
+
     /// <summary>The part of the step in which it is asked; null: the last, or that of the kind's own field of this id.</summary>
     public string? Part { get; init; }
+
     /// <summary>A second open case of the procedure with the same value is refused.</summary>
     public bool Identity { get; init; }
 }

@@ -7,7 +7,12 @@ using Procedures.Definitions;
 namespace Procedures.Steps;
 
 /// <summary>What must hold of a form's values once they have their types.</summary>
-internal sealed class FieldChecks(DateOnly today, IFormDirectory directory, bool demands, ImmutableArray<FieldError>.Builder errors)
+internal sealed class FieldChecks(
+    DateOnly today,
+    IFormDirectory directory,
+    bool demands,
+    ImmutableArray<FieldError>.Builder errors
+)
 {
     public void Group(ImmutableArray<Field> fields, JsonObject data, IValues values, string prefix)
     {
@@ -24,10 +29,23 @@ internal sealed class FieldChecks(DateOnly today, IFormDirectory directory, bool
             if (field is { ReadOnly: true, Prefill: { } prefill })
             {
                 data.Remove(field.Id);
-                if (FieldConversion.Convert(field, JsonSerializer.SerializeToElement(prefill.Of(values).ToJson()), path, errors) is { } filled) data[field.Id] = filled;
+                if (
+                    FieldConversion.Convert(
+                        field,
+                        JsonSerializer.SerializeToElement(prefill.Of(values).ToJson()),
+                        path,
+                        errors
+                    ) is
+                    { } filled
+                )
+                    data[field.Id] = filled;
             }
-            if (data[field.Id] is { } value) One(field, value, values, path, fields);
-            else if (!refused.Contains(path) && (demands && field.Required || field.RequiredWhen?.Holds(values) == true)) Refuse(path, Missing(field));
+            if (data[field.Id] is { } value)
+                One(field, value, values, path, fields);
+            else if (
+                !refused.Contains(path) && (demands && field.Required || field.RequiredWhen?.Holds(values) == true)
+            )
+                Refuse(path, Missing(field));
         }
     }
 
@@ -37,12 +55,20 @@ internal sealed class FieldChecks(DateOnly today, IFormDirectory directory, bool
         {
             case FieldType.Number:
                 var number = value.GetValue<decimal>();
-                if (field.Min is { } min && number < min) Refuse(path, field, $"không được nhỏ hơn {Print(min)}.", $"must not be less than {Print(min)}.");
-                if (field.Max is { } max && number > max) Refuse(path, field, $"không được lớn hơn {Print(max)}.", $"must not be more than {Print(max)}.");
+                if (field.Min is { } min && number < min)
+                    Refuse(path, field, $"không được nhỏ hơn {Print(min)}.", $"must not be less than {Print(min)}.");
+                if (field.Max is { } max && number > max)
+                    Refuse(path, field, $"không được lớn hơn {Print(max)}.", $"must not be more than {Print(max)}.");
                 Number(field, number, values, path, fields);
                 break;
             case FieldType.Date:
-                Day(field, DateOnly.ParseExact(value.GetValue<string>(), "yyyy-MM-dd", CultureInfo.InvariantCulture), values, path, fields);
+                Day(
+                    field,
+                    DateOnly.ParseExact(value.GetValue<string>(), "yyyy-MM-dd", CultureInfo.InvariantCulture),
+                    values,
+                    path,
+                    fields
+                );
                 break;
             case FieldType.Choice:
                 Choice(field, [value.GetValue<string>()], values, path);
@@ -52,16 +78,40 @@ internal sealed class FieldChecks(DateOnly today, IFormDirectory directory, bool
                 Items(field, value.AsArray().Count, path, "mục", "options");
                 break;
             case FieldType.File:
-                if (value.AsArray().Any(item => !directory.IsFile(item!.GetValue<string>()))) Refuse(path, field, "không có tệp này; đề nghị tải lại.", "there is no such file; please upload it again.");
+                if (value.AsArray().Any(item => !directory.IsFile(item!.GetValue<string>())))
+                    Refuse(
+                        path,
+                        field,
+                        "không có tệp này; đề nghị tải lại.",
+                        "there is no such file; please upload it again."
+                    );
                 Items(field, value.AsArray().Count, path, "tệp", "files");
                 break;
             case FieldType.Member:
-                if (!directory.IsMember(new PersonId(value.GetValue<int>()))) Refuse(path, field, "không có đảng viên này.", "there is no such member.");
-                else Register(field, value, values, path, "không thuộc danh sách được chọn.", "is not among those who may be chosen.");
+                if (!directory.IsMember(new PersonId(value.GetValue<int>())))
+                    Refuse(path, field, "không có đảng viên này.", "there is no such member.");
+                else
+                    Register(
+                        field,
+                        value,
+                        values,
+                        path,
+                        "không thuộc danh sách được chọn.",
+                        "is not among those who may be chosen."
+                    );
                 break;
             case FieldType.Organisation:
-                if (!directory.IsOrganisation(new OrganisationId(value.GetValue<int>()))) Refuse(path, field, "không có tổ chức đảng này.", "there is no such organisation.");
-                else Register(field, value, values, path, "không thuộc danh sách được chọn.", "is not among those that may be chosen.");
+                if (!directory.IsOrganisation(new OrganisationId(value.GetValue<int>())))
+                    Refuse(path, field, "không có tổ chức đảng này.", "there is no such organisation.");
+                else
+                    Register(
+                        field,
+                        value,
+                        values,
+                        path,
+                        "không thuộc danh sách được chọn.",
+                        "is not among those that may be chosen."
+                    );
                 break;
             case FieldType.Repeat:
                 Rows(field, value.AsArray(), values, path);
@@ -83,81 +133,139 @@ internal sealed class FieldChecks(DateOnly today, IFormDirectory directory, bool
 
     private void Day(Field field, DateOnly day, IValues values, string path, ImmutableArray<Field> fields)
     {
-        if (!field.Future && day > today) Refuse(path, new Text($"{field.Label.Vi} không được ở tương lai (hôm nay {Print(today)}).", $"{field.Label.En} must not be in the future (today {Print(today)})."));
+        if (!field.Future && day > today)
+            Refuse(
+                path,
+                new Text(
+                    $"{field.Label.Vi} không được ở tương lai (hôm nay {Print(today)}).",
+                    $"{field.Label.En} must not be in the future (today {Print(today)})."
+                )
+            );
         foreach (var term in field.NotBefore)
             if (term.Of(values).Day is { } first && day < first)
-                Refuse(path, new Text($"{field.Label.Vi} không được trước {DayNames.Of(term, values, fields).Vi} ({Print(first)}).", $"{field.Label.En} must not be before {DayNames.Of(term, values, fields).En} ({Print(first)})."));
+                Refuse(
+                    path,
+                    new Text(
+                        $"{field.Label.Vi} không được trước {DayNames.Of(term, values, fields).Vi} ({Print(first)}).",
+                        $"{field.Label.En} must not be before {DayNames.Of(term, values, fields).En} ({Print(first)})."
+                    )
+                );
         foreach (var term in field.NotAfter)
             if (term.Of(values).Day is { } last && day > last)
-                Refuse(path, new Text($"{field.Label.Vi} không được sau {DayNames.Of(term, values, fields).Vi} ({Print(last)}).", $"{field.Label.En} must not be after {DayNames.Of(term, values, fields).En} ({Print(last)})."));
+                Refuse(
+                    path,
+                    new Text(
+                        $"{field.Label.Vi} không được sau {DayNames.Of(term, values, fields).Vi} ({Print(last)}).",
+                        $"{field.Label.En} must not be after {DayNames.Of(term, values, fields).En} ({Print(last)})."
+                    )
+                );
     }
 
     private void Number(Field field, decimal number, IValues values, string path, ImmutableArray<Field> fields)
     {
         foreach (var term in field.NotBefore)
             if (term.Of(values).Number is { } least && number < least)
-                Refuse(path, new Text($"{field.Label.Vi} ({Print(number)}) không được ít hơn {DayNames.Of(term, values, fields).Vi} ({Print(least)}).", $"{field.Label.En} ({Print(number)}) must not be less than {DayNames.Of(term, values, fields).En} ({Print(least)})."));
+                Refuse(
+                    path,
+                    new Text(
+                        $"{field.Label.Vi} ({Print(number)}) không được ít hơn {DayNames.Of(term, values, fields).Vi} ({Print(least)}).",
+                        $"{field.Label.En} ({Print(number)}) must not be less than {DayNames.Of(term, values, fields).En} ({Print(least)})."
+                    )
+                );
         foreach (var term in field.NotAfter)
             if (term.Of(values).Number is { } most && number > most)
-                Refuse(path, new Text($"{field.Label.Vi} ({Print(number)}) không được nhiều hơn {DayNames.Of(term, values, fields).Vi} ({Print(most)}).", $"{field.Label.En} ({Print(number)}) must not be more than {DayNames.Of(term, values, fields).En} ({Print(most)})."));
+                Refuse(
+                    path,
+                    new Text(
+                        $"{field.Label.Vi} ({Print(number)}) không được nhiều hơn {DayNames.Of(term, values, fields).Vi} ({Print(most)}).",
+                        $"{field.Label.En} ({Print(number)}) must not be more than {DayNames.Of(term, values, fields).En} ({Print(most)})."
+                    )
+                );
     }
 
     private void Choice(Field field, ImmutableArray<string> chosen, IValues values, string path)
     {
         var options = FormReader.Options(field, values, directory);
         foreach (var one in chosen)
-            if (options.All(option => option.Id != one)) Refuse(path, field, $"không có lựa chọn “{one}”.", $"there is no option “{one}”.");
+            if (options.All(option => option.Id != one))
+                Refuse(path, field, $"không có lựa chọn “{one}”.", $"there is no option “{one}”.");
     }
 
     private void Register(Field field, JsonNode value, IValues values, string path, string vi, string en)
     {
-        if (field.OptionsFrom is null) return;
+        if (field.OptionsFrom is null)
+            return;
         var id = value.GetValue<int>().ToString(CultureInfo.InvariantCulture);
-        if (FormReader.Options(field, values, directory).All(option => option.Id != id)) Refuse(path, field, vi, en);
+        if (FormReader.Options(field, values, directory).All(option => option.Id != id))
+            Refuse(path, field, vi, en);
     }
 
     private void Items(Field field, int count, string path, string vi, string en)
     {
-        if (demands && field.MinItems is { } min && count < min) Refuse(path, field, $"cần ít nhất {min} {vi}.", $"at least {min} {en} are needed.");
-        if (field.MaxItems is { } max && count > max) Refuse(path, field, $"nhiều nhất {max} {vi}.", $"at most {max} {en} are allowed.");
+        if (demands && field.MinItems is { } min && count < min)
+            Refuse(path, field, $"cần ít nhất {min} {vi}.", $"at least {min} {en} are needed.");
+        if (field.MaxItems is { } max && count > max)
+            Refuse(path, field, $"nhiều nhất {max} {vi}.", $"at most {max} {en} are allowed.");
     }
 
-    private static Text Missing(Field field) => field.Type switch
-    {
-        FieldType.Choice or FieldType.MultiChoice or FieldType.Member or FieldType.Organisation or FieldType.YesNo =>
-            new Text($"Đề nghị chọn: {field.Label.Vi}.", $"Please choose: {field.Label.En}."),
-        FieldType.File => new Text($"Đề nghị đính kèm: {field.Label.Vi}.", $"Please attach: {field.Label.En}."),
-        FieldType.Repeat => new Text($"Đề nghị thêm ít nhất một dòng: {field.Label.Vi}.", $"Please add at least one row: {field.Label.En}."),
-        _ => new Text($"Đề nghị nhập: {field.Label.Vi}.", $"Please fill in: {field.Label.En}."),
-    };
+    private static Text Missing(Field field) =>
+        field.Type switch
+        {
+            FieldType.Choice
+            or FieldType.MultiChoice
+            or FieldType.Member
+            or FieldType.Organisation
+            or FieldType.YesNo => new Text($"Đề nghị chọn: {field.Label.Vi}.", $"Please choose: {field.Label.En}."),
+            FieldType.File => new Text($"Đề nghị đính kèm: {field.Label.Vi}.", $"Please attach: {field.Label.En}."),
+            FieldType.Repeat => new Text(
+                $"Đề nghị thêm ít nhất một dòng: {field.Label.Vi}.",
+                $"Please add at least one row: {field.Label.En}."
+            ),
+            _ => new Text($"Đề nghị nhập: {field.Label.Vi}.", $"Please fill in: {field.Label.En}."),
+        };
 
-    private void Refuse(string path, Field field, string vi, string en) => Refuse(path, new Text($"{field.Label.Vi}: {vi}", $"{field.Label.En}: {en}"));
+    private void Refuse(string path, Field field, string vi, string en) =>
+        Refuse(path, new Text($"{field.Label.Vi}: {vi}", $"{field.Label.En}: {en}"));
+
     private void Refuse(string path, Text sentence) => errors.Add(new FieldError(path, sentence));
 
     /// <summary>What is typed in a hidden field does not matter, nor what was wrong with it.</summary>
     private void Forget(string path)
     {
         for (var i = errors.Count - 1; i >= 0; i--)
-            if (errors[i].Path == path || errors[i].Path.StartsWith(path + "[", StringComparison.Ordinal)) errors.RemoveAt(i);
+            if (errors[i].Path == path || errors[i].Path.StartsWith(path + "[", StringComparison.Ordinal))
+                errors.RemoveAt(i);
     }
 
     private static string Print(DateOnly day) => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
+
     private static string Print(decimal number) => Value.Of(number).Print();
 
     /// <summary>A row under check: its fields are read as they are now, since prefilled and hidden ones change on the way.</summary>
     private sealed class RowInForm(IValues form, JsonObject row) : IValues
     {
         private IValues Now => form.InRow(new ObjectValue(JsonSerializer.SerializeToElement(row)));
+
         public Value At(string path) => Now.At(path);
+
         public Text? NameOf(string path) => form.NameOf(path);
+
         public Value Rule(string id) => form.Rule(id);
+
         public Text RuleInWords(string id) => form.RuleInWords(id);
+
         public DateOnly AddWorkingDays(DateOnly from, int days) => form.AddWorkingDays(from, days);
+
         public DateOnly LastWorkingDayOnOrBefore(DateOnly day) => form.LastWorkingDayOnOrBefore(day);
+
         public IEnumerable<IValues> MembersOf(Value? organisations) => form.MembersOf(organisations);
+
         public Running.CaseTally? Tally(string procedure, DateOnly since) => form.Tally(procedure, since);
+
         public bool IsWithin(int organisation, int other) => form.IsWithin(organisation, other);
+
         public Value Latest(ImmutableArray<string> paths) => form.Latest(paths);
+
         public IValues InRow(ObjectValue inner) => Now.InRow(inner);
     }
 }

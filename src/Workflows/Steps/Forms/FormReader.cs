@@ -15,7 +15,14 @@ public static class FormReader
     /// The normalised data, and what is wrong with it. <paramref name="values"/> is the case as the step sees it; the form's own fields are put in front of it here,
     /// and <c>outcome</c> names the outcome being chosen. An outcome that returns, asks for a supplement or leaves the step unfinished demands no field but those with <c>requiredWhen</c>; what is filled in must be right.
     /// </summary>
-    public static FormResult Read(HumanStep step, Outcome? outcome, JsonElement data, IValues values, DateOnly today, IFormDirectory directory)
+    public static FormResult Read(
+        HumanStep step,
+        Outcome? outcome,
+        JsonElement data,
+        IValues values,
+        DateOnly today,
+        IFormDirectory directory
+    )
     {
         var errors = ImmutableArray.CreateBuilder<FieldError>();
         var form = new FormValues(step, outcome?.Id, values);
@@ -28,13 +35,21 @@ public static class FormReader
     }
 
     /// <summary>Whether an outcome asks for a whole form.</summary>
-    internal static bool Demands(Outcome? outcome) => outcome is not ({ ReturnsTo.IsEmpty: false } or { Supplement: true } or { Unfinished: true });
+    internal static bool Demands(Outcome? outcome) =>
+        outcome is not ({ ReturnsTo.IsEmpty: false } or { Supplement: true } or { Unfinished: true });
 
     /// <summary>What may be chosen in a field: its options, those of the register, or the rows of an earlier repeat (id: its number from 1).</summary>
     public static ImmutableArray<FieldOption> Options(Field field, IValues values, IFormDirectory directory)
     {
-        if (field.OptionsFrom is not { } from) return field.Options;
-        if (!from.Contains('.', StringComparison.Ordinal) || from == Alike || RuleChoices.RuleOf(from) is not null || from.StartsWith(Records, StringComparison.Ordinal)) return directory.Options(from);
+        if (field.OptionsFrom is not { } from)
+            return field.Options;
+        if (
+            !from.Contains('.', StringComparison.Ordinal)
+            || from == Alike
+            || RuleChoices.RuleOf(from) is not null
+            || from.StartsWith(Records, StringComparison.Ordinal)
+        )
+            return directory.Options(from);
         return [.. values.At(from).Items.Select((item, i) => RowOption(item, i))];
     }
 
@@ -50,9 +65,15 @@ public static class FormReader
     private static FieldOption RowOption(Value item, int i)
     {
         var number = (i + 1).ToString(System.Globalization.CultureInfo.InvariantCulture);
-        if (item is not ObjectValue row) return new FieldOption(item.Print(), new Text(item.Print()));
-        var words = string.Join(" – ", row.Json.EnumerateObject().Where(property => property.Value.ValueKind is JsonValueKind.String or JsonValueKind.Number)
-            .Select(property => Value.From(property.Value).Print()).Take(2));
+        if (item is not ObjectValue row)
+            return new FieldOption(item.Print(), new Text(item.Print()));
+        var words = string.Join(
+            " – ",
+            row.Json.EnumerateObject()
+                .Where(property => property.Value.ValueKind is JsonValueKind.String or JsonValueKind.Number)
+                .Select(property => Value.From(property.Value).Print())
+                .Take(2)
+        );
         return new FieldOption(number, new Text($"{number}. {words}".TrimEnd('.', ' ')));
     }
 
@@ -61,12 +82,22 @@ public static class FormReader
     /// The counts of a vote come from whoever knows its base.
     /// </summary>
     /// <param name="outcome">the one that is likely chosen: what is asked only for it has an example, too</param>
-    public static JsonElement Example(HumanStep step, string? outcome, IValues values, DateOnly today, IFormDirectory directory)
+    public static JsonElement Example(
+        HumanStep step,
+        string? outcome,
+        IValues values,
+        DateOnly today,
+        IFormDirectory directory
+    )
     {
         var form = new FormValues(step, null, values) { Data = [] };
         var chosen = new FormValues(step, outcome, values) { Data = form.Data };
         foreach (var field in step.Fields)
-            if ((field.ShownWhen is not { } shown || shown.Holds(form) || shown.Holds(chosen)) && FormExamples.Of(field, form, today, directory) is { } example) form.Data[field.Id] = example;
+            if (
+                (field.ShownWhen is not { } shown || shown.Holds(form) || shown.Holds(chosen))
+                && FormExamples.Of(field, form, today, directory) is { } example
+            )
+                form.Data[field.Id] = example;
         return JsonSerializer.SerializeToElement(form.Data);
     }
 }
@@ -78,34 +109,52 @@ internal sealed class FormValues(HumanStep step, string? outcome, IValues @case,
 
     public Value At(string path)
     {
-        if (row is not null && Find(row.Json, path) is { } inRow) return inRow;
+        if (row is not null && Find(row.Json, path) is { } inRow)
+            return inRow;
         var own = Own(path);
         var dot = own.IndexOf('.', StringComparison.Ordinal);
         var head = dot < 0 ? own : own[..dot];
         if (step.Field(head) is not null)
         {
-            if (Data[head] is not { } node) return Value.Empty;
+            if (Data[head] is not { } node)
+                return Value.Empty;
             var value = JsonSerializer.SerializeToElement(node);
             return dot < 0 ? Value.From(value) : Value.At(value, own[(dot + 1)..]);
         }
-        if (path == "outcome" && outcome is not null) return Value.Of(outcome);
+        if (path == "outcome" && outcome is not null)
+            return Value.Of(outcome);
         return @case.At(path);
     }
 
-    private string Own(string path) => path.StartsWith($"{step.Id}.", StringComparison.Ordinal) ? path[(step.Id.Length + 1)..] : path;
+    private string Own(string path) =>
+        path.StartsWith($"{step.Id}.", StringComparison.Ordinal) ? path[(step.Id.Length + 1)..] : path;
 
     public Value Latest(ImmutableArray<string> paths) =>
-        paths.Where(path => step.Field(Own(path).Split('.')[0]) is not null).Select(At).FirstOrDefault(value => !value.IsEmpty) ?? @case.Latest(paths);
+        paths
+            .Where(path => step.Field(Own(path).Split('.')[0]) is not null)
+            .Select(At)
+            .FirstOrDefault(value => !value.IsEmpty)
+        ?? @case.Latest(paths);
 
-    private static Value? Find(JsonElement row, string path) => row.ValueKind == JsonValueKind.Object && row.TryGetProperty(path, out var value) ? Value.From(value) : null;
+    private static Value? Find(JsonElement row, string path) =>
+        row.ValueKind == JsonValueKind.Object && row.TryGetProperty(path, out var value) ? Value.From(value) : null;
 
-    public Text? NameOf(string path) => step.Field(Own(path)) is { } field ? DayNames.Within(field.Label) : @case.NameOf(path);
+    public Text? NameOf(string path) =>
+        step.Field(Own(path)) is { } field ? DayNames.Within(field.Label) : @case.NameOf(path);
+
     public Value Rule(string id) => @case.Rule(id);
+
     public Text RuleInWords(string id) => @case.RuleInWords(id);
+
     public DateOnly AddWorkingDays(DateOnly from, int days) => @case.AddWorkingDays(from, days);
+
     public DateOnly LastWorkingDayOnOrBefore(DateOnly day) => @case.LastWorkingDayOnOrBefore(day);
+
     public IEnumerable<IValues> MembersOf(Value? organisations) => @case.MembersOf(organisations);
+
     public Running.CaseTally? Tally(string procedure, DateOnly since) => @case.Tally(procedure, since);
+
     public bool IsWithin(int organisation, int other) => @case.IsWithin(organisation, other);
+
     public IValues InRow(ObjectValue inner) => new FormValues(step, outcome, @case.InRow(inner), inner) { Data = Data };
 }

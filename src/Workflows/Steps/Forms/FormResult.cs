@@ -18,6 +18,7 @@ public interface IFormDirectory
 {
     bool IsMember(PersonId id);
     bool IsOrganisation(OrganisationId id);
+
     /// <summary>Whether a file was uploaded and may be used here.</summary>
     bool IsFile(string id);
 

@@ -11,13 +11,18 @@ public static class RuleChoices
     internal static string From(string rule) => Prefix + rule;
 
     /// <summary>The rule in a source of options; null: the options come from elsewhere.</summary>
-    public static string? RuleOf(string? optionsFrom) => optionsFrom?.StartsWith(Prefix, StringComparison.Ordinal) == true ? optionsFrom[Prefix.Length..] : null;
+    public static string? RuleOf(string? optionsFrom) =>
+        optionsFrom?.StartsWith(Prefix, StringComparison.Ordinal) == true ? optionsFrom[Prefix.Length..] : null;
 
-    public static ImmutableArray<FieldOption> Of(RuleValue? rule) => rule?.Content switch
-    {
-        GradesRule grades => [.. grades.Grades.Select(grade => new FieldOption(grade.Id, grade.Name) { Short = grade.Short })],
-        BandsRule bands => [.. bands.Bands.Select(band => new FieldOption(band.Id, band.Name))],
-        ListRule list => [.. list.Items.Select(item => new FieldOption(item, new Text(item)))],
-        _ => [],
-    };
+    public static ImmutableArray<FieldOption> Of(RuleValue? rule) =>
+        rule?.Content switch
+        {
+            GradesRule grades =>
+            [
+                .. grades.Grades.Select(grade => new FieldOption(grade.Id, grade.Name) { Short = grade.Short }),
+            ],
+            BandsRule bands => [.. bands.Bands.Select(band => new FieldOption(band.Id, band.Name))],
+            ListRule list => [.. list.Items.Select(item => new FieldOption(item, new Text(item)))],
+            _ => [],
+        };
 }

@@ -9,24 +9,43 @@ public static partial class TypedDay
     private static readonly string[] Forms = ["d/M/yyyy", "ddMMyyyy", "d-M-yyyy", "d.M.yyyy", "d M yyyy", "yyyy-MM-dd"];
 
     /// <summary>Nothing that the product writes down lies outside these years; a year that does is a slip.</summary>
-    private const int FirstYear = 1900, LastYear = 2200;
+    private const int FirstYear = 1900,
+        LastYear = 2200;
 
     /// <summary>The day; null for what is none: 31/2/2026, 10/3/1896, "hôm qua".</summary>
     public static DateOnly? Read(string? text) =>
-        DateOnly.TryParseExact(Spelling.Figures(text), Forms, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) && day.Year is >= FirstYear and <= LastYear ? day : null;
+        DateOnly.TryParseExact(
+            Spelling.Figures(text),
+            Forms,
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var day
+        ) && day.Year is >= FirstYear and <= LastYear
+            ? day
+            : null;
 
     /// <summary>What is wrong with a text that is no day: that no calendar has it, that its year is a slip or too short, or how a day is written.</summary>
     public static Text Wrong(string? text)
     {
         var match = Parts().Match(Spelling.Figures(text));
-        int Part(string name) => int.Parse(match.Groups[name].ValueSpan, NumberStyles.None, CultureInfo.InvariantCulture);
-        if (!match.Success || Part("d") is < 1 or > 31 || Part("m") is < 1 or > 12) return new("cần một ngày, ví dụ 05/02/2026.", "a date is needed, e.g. 05/02/2026.");
+        int Part(string name) =>
+            int.Parse(match.Groups[name].ValueSpan, NumberStyles.None, CultureInfo.InvariantCulture);
+        if (!match.Success || Part("d") is < 1 or > 31 || Part("m") is < 1 or > 12)
+            return new("cần một ngày, ví dụ 05/02/2026.", "a date is needed, e.g. 05/02/2026.");
         var year = match.Groups["y"].Value;
-        if (year.Length < 4) return new("năm cần đủ bốn chữ số, ví dụ 05/02/2026.", "the year needs four figures, e.g. 05/02/2026.");
-        if (Part("y") is < FirstYear or > LastYear) return new($"năm {year} không đúng, đề nghị kiểm tra lại.", $"the year {year} cannot be right, check it.");
-        return new($"ngày {Part("d"):00}/{Part("m"):00}/{year} không có trong lịch.", $"there is no {Part("d"):00}/{Part("m"):00}/{year} in the calendar.");
+        if (year.Length < 4)
+            return new("năm cần đủ bốn chữ số, ví dụ 05/02/2026.", "the year needs four figures, e.g. 05/02/2026.");
+        if (Part("y") is < FirstYear or > LastYear)
+            return new($"năm {year} không đúng, đề nghị kiểm tra lại.", $"the year {year} cannot be right, check it.");
+        return new(
+            $"ngày {Part("d"):00}/{Part("m"):00}/{year} không có trong lịch.",
+            $"there is no {Part("d"):00}/{Part("m"):00}/{year} in the calendar."
+        );
     }
 
-    [GeneratedRegex(@"^(?<d>[0-9]{1,2})[-/. ](?<m>[0-9]{1,2})[-/. ](?<y>[0-9]{2}|[0-9]{4})$|^(?<d>[0-9]{2})(?<m>[0-9]{2})(?<y>[0-9]{4})$|^(?<y>[0-9]{4})-(?<m>[0-9]{2})-(?<d>[0-9]{2})$", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"^(?<d>[0-9]{1,2})[-/. ](?<m>[0-9]{1,2})[-/. ](?<y>[0-9]{2}|[0-9]{4})$|^(?<d>[0-9]{2})(?<m>[0-9]{2})(?<y>[0-9]{4})$|^(?<y>[0-9]{4})-(?<m>[0-9]{2})-(?<d>[0-9]{2})$",
+        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Parts();
 }

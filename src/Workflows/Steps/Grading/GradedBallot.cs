@@ -15,7 +15,8 @@ internal sealed class GradedBallot
     private readonly GradedVote step;
     private readonly Look look;
     private readonly GradesRule grades;
-    private readonly RuleValue threshold, quorum;
+    private readonly RuleValue threshold,
+        quorum;
     private readonly VoteBase @base;
     private readonly ImmutableSortedDictionary<string, Text> barred;
     private readonly Func<string, Power?> may;
@@ -26,13 +27,23 @@ internal sealed class GradedBallot
     public GradedBallot(GradedVote step, Look look)
     {
         (this.step, this.look) = (step, look);
-        (grades, threshold, quorum) = (look.Rule(step.Grades).Grades, look.Threshold(step.Threshold, step.Body), look.Rule(step.Quorum));
-        @base = look.Base(step.Body, threshold.Threshold.Base == WhoCounts.Present ? quorum.Threshold.Base : threshold.Threshold.Base, step.ListsEverybody).Without(VoteSheetFields.ExcludedIn(look.Typed));
+        (grades, threshold, quorum) = (
+            look.Rule(step.Grades).Grades,
+            look.Threshold(step.Threshold, step.Body),
+            look.Rule(step.Quorum)
+        );
+        @base = look.Base(
+                step.Body,
+                threshold.Threshold.Base == WhoCounts.Present ? quorum.Threshold.Base : threshold.Threshold.Base,
+                step.ListsEverybody
+            )
+            .Without(VoteSheetFields.ExcludedIn(look.Typed));
         barred = step.Gates is { } gates ? look.Barred(gates) : ImmutableSortedDictionary<string, Text>.Empty;
         may = look.PowersOf(step.Body);
     }
 
     private int Typed(string field) => Value.At(look.Typed, field).Whole ?? 0;
+
     private int Present => Typed(VoteSheetFields.Present);
     private string Name => look.Case.Subject.Name;
 
@@ -40,10 +51,12 @@ internal sealed class GradedBallot
     private int Whole => threshold.Threshold.Base == WhoCounts.Present ? Present : @base.Size;
     private int Needed => NeededBy(threshold);
     private int PresentNeeded => quorum.Threshold.Threshold.VotesNeeded(Math.Max(1, @base.Size));
+
     private int NeededBy(RuleValue rule) => rule.Threshold.Threshold.VotesNeeded(Math.Max(1, Whole));
 
     /// <summary>The grades that may be marked.</summary>
-    public ImmutableArray<BallotGrade> Open => [.. Named.Where(grade => !barred.ContainsKey(grade.Id)).Select(OnBallot)];
+    public ImmutableArray<BallotGrade> Open =>
+        [.. Named.Where(grade => !barred.ContainsKey(grade.Id)).Select(OnBallot)];
 
     /// <summary>Those that the competence table gives to this body, barred ones too.</summary>
     private IEnumerable<Grade> Named => grades.Grades.Where(grade => may(grade.Id) is not null);
@@ -51,22 +64,61 @@ internal sealed class GradedBallot
     /// <summary>A row for each of them, not counted yet.</summary>
     public JsonArray NoVotes => GradedFields.Rows(Open.Select(on => KeyValuePair.Create(on.Grade.Id, 0)));
 
-    private BallotGrade OnBallot(Grade grade) => may(grade.Id) == Power.Decide ? new(grade, Needed, true) : new(grade, grade.ToPropose is { } rule ? NeededBy(look.Rule(rule)) : Needed, false);
+    private BallotGrade OnBallot(Grade grade) =>
+        may(grade.Id) == Power.Decide
+            ? new(grade, Needed, true)
+            : new(grade, grade.ToPropose is { } rule ? NeededBy(look.Rule(rule)) : Needed, false);
 
     /// <summary>What the votes come to; null: nobody has counted any.</summary>
     public GradedResult? Count()
     {
         var votes = GradedFields.VotesIn(look.Typed);
-        return votes.All(vote => vote.Count == 0) ? null : GradedCounting.Count(Open, votes.GroupBy(vote => vote.Grade).ToDictionary(same => same.Key, same => same.Sum(vote => vote.Count)), Needed);
+        return votes.All(vote => vote.Count == 0)
+            ? null
+            : GradedCounting.Count(
+                Open,
+                votes.GroupBy(vote => vote.Grade).ToDictionary(same => same.Key, same => same.Sum(vote => vote.Count)),
+                Needed
+            );
     }
 
-    public OfferedSheet Offered() => new()
-    {
-        Numbers = [new("base", new("Được tính", "Members counted"), @base.Size), new("needed", new("Số phiếu cần đạt", "Votes needed"), Needed), new("presentNeeded", new("Cần có mặt", "Must be present"), PresentNeeded)],
-        Rows = OfferedRows.Of(@base),
-        Ballot = new([.. Named.Select(OnBallot).Select(on => new OfferedGrade(on.Grade.Id, on.Grade.Name, on.Grade.Short, on.Grade.Accumulates, on.Needed, barred.GetValueOrDefault(on.Grade.Id)) { Decides = on.Decides })],
-            @base.Size, Needed, PresentNeeded, Named.All(grade => may(grade.Id) == Power.Decide)) { Called = grades.Called, One = grades.One, Question = step.Asked?.Label },
-    };
+    public OfferedSheet Offered() =>
+        new()
+        {
+            Numbers =
+            [
+                new("base", new("Được tính", "Members counted"), @base.Size),
+                new("needed", new("Số phiếu cần đạt", "Votes needed"), Needed),
+                new("presentNeeded", new("Cần có mặt", "Must be present"), PresentNeeded),
+            ],
+            Rows = OfferedRows.Of(@base),
+            Ballot = new(
+                [
+                    .. Named
+                        .Select(OnBallot)
+                        .Select(on => new OfferedGrade(
+                            on.Grade.Id,
+                            on.Grade.Name,
+                            on.Grade.Short,
+                            on.Grade.Accumulates,
+                            on.Needed,
+                            barred.GetValueOrDefault(on.Grade.Id)
+                        )
+                        {
+                            Decides = on.Decides,
+                        }),
+                ],
+                @base.Size,
+                Needed,
+                PresentNeeded,
+                Named.All(grade => may(grade.Id) == Power.Decide)
+            )
+            {
+                Called = grades.Called,
+                One = grades.One,
+                Question = step.Asked?.Label,
+            },
+        };
 
     /// <summary>As many as came, or all, mark the first grade that is open.</summary>
     public JsonObject Example()
@@ -74,123 +126,313 @@ internal sealed class GradedBallot
         var came = Present >= Math.Max(Needed, PresentNeeded) && Present <= @base.Size ? Present : @base.Size;
         PersonId[] others = [.. @base.Counted.Select(one => one.Member).Where(one => one != look.Concerned)];
         var sheet = new JsonObject { [VoteSheetFields.For] = step.Asked is null ? null : came };
-        foreach (var empty in (string[])[VoteSheetFields.Excluded, GradedFields.StandIn, GradedFields.Listed, GradedFields.ListFor, GradedFields.ListAgainst, GradedFields.Down, GradedFields.TieFor]) sheet[empty] = null;
-        foreach (var none in (string[])[VoteSheetFields.Against, VoteSheetFields.NoOpinion]) sheet[none] = step.Asked is null ? null : 0;
-        foreach (var count in (string[])[VoteSheetFields.Present, VoteSheetFields.Issued, VoteSheetFields.Collected, VoteSheetFields.Valid]) sheet[count] = came;
-        foreach (var (part, member) in ((string[])[VoteSheetFields.Chair, VoteSheetFields.MinutesTaker]).Zip(others)) sheet[part] = member.Value;
-        foreach (var second in others.Skip(2).Concat(others).Where(one => one != look.By.Person).Take(1)) sheet[VoteSheetFields.SecondPerson] = second.Value;
-        sheet[GradedFields.Votes] = GradedFields.Rows(Open.Select((on, at) => KeyValuePair.Create(on.Grade.Id, at == 0 ? came : 0)));
-        if (others.Length > 0) sheet[GradedFields.Tellers] = new JsonArray(new JsonObject { [GradedFields.Member] = others[^1].Value });
+        foreach (
+            var empty in (string[])
+                [
+                    VoteSheetFields.Excluded,
+                    GradedFields.StandIn,
+                    GradedFields.Listed,
+                    GradedFields.ListFor,
+                    GradedFields.ListAgainst,
+                    GradedFields.Down,
+                    GradedFields.TieFor,
+                ]
+        )
+            sheet[empty] = null;
+        foreach (var none in (string[])[VoteSheetFields.Against, VoteSheetFields.NoOpinion])
+            sheet[none] = step.Asked is null ? null : 0;
+        foreach (
+            var count in (string[])
+                [VoteSheetFields.Present, VoteSheetFields.Issued, VoteSheetFields.Collected, VoteSheetFields.Valid]
+        )
+            sheet[count] = came;
+        foreach (var (part, member) in ((string[])[VoteSheetFields.Chair, VoteSheetFields.MinutesTaker]).Zip(others))
+            sheet[part] = member.Value;
+        foreach (var second in others.Skip(2).Concat(others).Where(one => one != look.By.Person).Take(1))
+            sheet[VoteSheetFields.SecondPerson] = second.Value;
+        sheet[GradedFields.Votes] = GradedFields.Rows(
+            Open.Select((on, at) => KeyValuePair.Create(on.Grade.Id, at == 0 ? came : 0))
+        );
+        if (others.Length > 0)
+            sheet[GradedFields.Tellers] = new JsonArray(new JsonObject { [GradedFields.Member] = others[^1].Value });
         return sheet;
     }
 
     public Settled? Settle(Errors errors)
     {
-        if (@base.Size == 0) return Refuse(errors, VoteSheetFields.Present, new("Không có ai được tính vào cơ sở biểu quyết ngày này. Đề nghị kiểm tra lại danh sách và ngày họp.", "Nobody is in the base of the vote on that day. Check the register and the meeting's date."));
-        var problems = VoteCounting.Check(new(look.On, VoteForm.SecretBallot, Present, Typed(VoteSheetFields.Issued), Typed(VoteSheetFields.Collected), Typed(VoteSheetFields.Valid), Typed(VoteSheetFields.Valid), 0, null), @base.Size, @base.Committee);
-        foreach (var problem in problems.Where(problem => problem.Path == VoteSheetFields.Present)) errors.Add(problem.Path, new(problem.Vi, problem.En));
+        if (@base.Size == 0)
+            return Refuse(
+                errors,
+                VoteSheetFields.Present,
+                new(
+                    "Không có ai được tính vào cơ sở biểu quyết ngày này. Đề nghị kiểm tra lại danh sách và ngày họp.",
+                    "Nobody is in the base of the vote on that day. Check the register and the meeting's date."
+                )
+            );
+        var problems = VoteCounting.Check(
+            new(
+                look.On,
+                VoteForm.SecretBallot,
+                Present,
+                Typed(VoteSheetFields.Issued),
+                Typed(VoteSheetFields.Collected),
+                Typed(VoteSheetFields.Valid),
+                Typed(VoteSheetFields.Valid),
+                0,
+                null
+            ),
+            @base.Size,
+            @base.Committee
+        );
+        foreach (var problem in problems.Where(problem => problem.Path == VoteSheetFields.Present))
+            errors.Add(problem.Path, new(problem.Vi, problem.En));
         SeeWhoActs(errors);
-        if (!errors.IsEmpty) return null;
-        if (TooFew() is { } few) return new(GradedVote.NoMeeting, few) { TookPlace = false, Record = Record(null, null, 0, few, look.LastVoted) };
+        if (!errors.IsEmpty)
+            return null;
+        if (TooFew() is { } few)
+            return new(GradedVote.NoMeeting, few)
+            {
+                TookPlace = false,
+                Record = Record(null, null, 0, few, look.LastVoted),
+            };
 
         if (step.Asked is { } question && Asked(question) is var motion)
         {
-            if (!motion.AddsUp) return Refuse(errors, VoteSheetFields.For, motion.Refusal(question.Label));
+            if (!motion.AddsUp)
+                return Refuse(errors, VoteSheetFields.For, motion.Refusal(question.Label));
             if (!motion.IsAdopted)
             {
-                var no = new Text($"{question.Label.Vi}: tán thành {motion.For}/{motion.Base}, cần {motion.Needed}: không thông qua.", $"{question.Label.En}: {motion.For} of {motion.Base} in favour, {motion.Needed} needed: not adopted.");
+                var no = new Text(
+                    $"{question.Label.Vi}: tán thành {motion.For}/{motion.Base}, cần {motion.Needed}: không thông qua.",
+                    $"{question.Label.En}: {motion.For} of {motion.Base} in favour, {motion.Needed} needed: not adopted."
+                );
                 return new(GradedVote.None, no) { Record = Record(null, null, motion.For, no) };
             }
         }
-        if (Value.TextAt(look.Typed, GradedFields.Listed) is { } listed) return OnList(listed, errors);
+        if (Value.TextAt(look.Typed, GradedFields.Listed) is { } listed)
+            return OnList(listed, errors);
 
-        foreach (var problem in problems) errors.Add(problem.Path, new(problem.Vi, problem.En));
+        foreach (var problem in problems)
+            errors.Add(problem.Path, new(problem.Vi, problem.En));
         var (votes, valid) = (GradedFields.VotesIn(look.Typed), Typed(VoteSheetFields.Valid));
         foreach (var vote in votes.Where(vote => vote.Count > 0))
-            if (NotOpen(vote.Grade) is { } why) errors.Add($"{GradedFields.Votes}[{vote.Row}].{GradedFields.Count}", why);
+            if (NotOpen(vote.Grade) is { } why)
+                errors.Add($"{GradedFields.Votes}[{vote.Row}].{GradedFields.Count}", why);
         if (votes.Sum(vote => (long)vote.Count) is var sum && sum != valid)
-            errors.Add(GradedFields.Votes, new($"{Name}: cộng các mức được {sum}, phải bằng {valid} phiếu hợp lệ; đồng chí đếm lại.", $"{Name}: the grades add up to {sum}, not to the {valid} valid ballots; count again."));
-        if (!errors.IsEmpty) return null;
+            errors.Add(
+                GradedFields.Votes,
+                new(
+                    $"{Name}: cộng các mức được {sum}, phải bằng {valid} phiếu hợp lệ; đồng chí đếm lại.",
+                    $"{Name}: the grades add up to {sum}, not to the {valid} valid ballots; count again."
+                )
+            );
+        if (!errors.IsEmpty)
+            return null;
         var result = Count() ?? GradedCounting.Count(Open, ImmutableDictionary<string, int>.Empty, Needed);
-        return Ended(result.Result, result.How, result.Sum, GradedWords.Of(result, Needed, Whole, grades.Called, grades.One), errors);
+        return Ended(
+            result.Result,
+            result.How,
+            result.Sum,
+            GradedWords.Of(result, Needed, Whole, grades.Called, grades.One),
+            errors
+        );
     }
 
     /// <summary>One count holds for the whole list: the case gets the grade with which it stands there.</summary>
     private Settled? OnList(string listed, Errors errors)
     {
-        if (NotOpen(listed) is { } why) return Refuse(errors, GradedFields.Listed, why);
-        var (votes, against, on) = (Typed(GradedFields.ListFor), Typed(GradedFields.ListAgainst), Open.First(one => one.Grade.Id == listed));
+        if (NotOpen(listed) is { } why)
+            return Refuse(errors, GradedFields.Listed, why);
+        var (votes, against, on) = (
+            Typed(GradedFields.ListFor),
+            Typed(GradedFields.ListAgainst),
+            Open.First(one => one.Grade.Id == listed)
+        );
         if ((long)votes + against > Present)
-            return Refuse(errors, GradedFields.ListFor, new($"Tán thành {votes} + không tán thành {against} nhiều hơn {Present} người có mặt; đồng chí đếm lại.", $"{votes} for and {against} against are more than the {Present} present; count again."));
+            return Refuse(
+                errors,
+                GradedFields.ListFor,
+                new(
+                    $"Tán thành {votes} + không tán thành {against} nhiều hơn {Present} người có mặt; đồng chí đếm lại.",
+                    $"{votes} for and {against} against are more than the {Present} present; count again."
+                )
+            );
         var result = votes >= on.Needed ? on : null;
-        return Ended(result, result is null ? null : GradedVote.ByList, votes, new(
-            $"Cần {on.Needed}/{Whole} phiếu; tán thành cả danh sách {votes}: {(result is null ? "không đạt" : Called(on.Grade).Vi)}", $"{on.Needed} of {Whole} votes needed; {votes} for the whole list: {(result is null ? "not reached" : Called(on.Grade).En)}"), errors);
+        return Ended(
+            result,
+            result is null ? null : GradedVote.ByList,
+            votes,
+            new(
+                $"Cần {on.Needed}/{Whole} phiếu; tán thành cả danh sách {votes}: {(result is null ? "không đạt" : Called(on.Grade).Vi)}",
+                $"{on.Needed} of {Whole} votes needed; {votes} for the whole list: {(result is null ? "not reached" : Called(on.Grade).En)}"
+            ),
+            errors
+        );
     }
 
     private Settled? Ended(BallotGrade? result, string? how, int sum, Text words, Errors errors)
     {
-        if (result is not null && Value.At(look.Typed, GradedFields.Down).YesNo == true && result.Grade.Id == step.Quota?.Grade && Open.SkipWhile(on => on.Grade.Id != result.Grade.Id).Skip(1).FirstOrDefault() is { } lower)
-            (result, how, words) = (lower, GradedVote.ByQuota, new($"{words.Vi}; vượt chỉ tiêu, đưa xuống {lower.Grade.Name.Vi}", $"{words.En}; over the quota, moved down to {lower.Grade.Name.En}"));
-        if (result is null) return new(GradedVote.NoneReached, words) { Record = Record(null, how, sum, words) };
-        if (Ending(result) is { } outcome) return new(outcome, words) { Record = Record(result.Grade, how, sum, words) };
-        return Refuse(errors, Value.At(look.Typed, GradedFields.Listed).IsEmpty ? GradedFields.Votes : GradedFields.Listed, OnlyProposes(result.Grade));
+        if (
+            result is not null
+            && Value.At(look.Typed, GradedFields.Down).YesNo == true
+            && result.Grade.Id == step.Quota?.Grade
+            && Open.SkipWhile(on => on.Grade.Id != result.Grade.Id).Skip(1).FirstOrDefault() is { } lower
+        )
+            (result, how, words) = (
+                lower,
+                GradedVote.ByQuota,
+                new(
+                    $"{words.Vi}; vượt chỉ tiêu, đưa xuống {lower.Grade.Name.Vi}",
+                    $"{words.En}; over the quota, moved down to {lower.Grade.Name.En}"
+                )
+            );
+        if (result is null)
+            return new(GradedVote.NoneReached, words) { Record = Record(null, how, sum, words) };
+        if (Ending(result) is { } outcome)
+            return new(outcome, words) { Record = Record(result.Grade, how, sum, words) };
+        return Refuse(
+            errors,
+            Value.At(look.Typed, GradedFields.Listed).IsEmpty ? GradedFields.Votes : GradedFields.Listed,
+            OnlyProposes(result.Grade)
+        );
     }
 
-    public Text OnlyProposes(Grade grade) => new(
-        $"{Body.Vi} chỉ được đề nghị, không được quyết định {grade.Vi} trong hồ sơ này.", $"{Body.En} may only propose {grade.En} in this case, not decide it.");
+    public Text OnlyProposes(Grade grade) =>
+        new(
+            $"{Body.Vi} chỉ được đề nghị, không được quyết định {grade.Vi} trong hồ sơ này.",
+            $"{Body.En} may only propose {grade.En} in this case, not decide it."
+        );
 
-    private Text Body => look.Facts.Organisations.Bodies is var bodies && look.Seat(step.Body).Body is var body ? new(bodies.NameOf(body), bodies.NameOf(body, true)) : new("");
+    private Text Body =>
+        look.Facts.Organisations.Bodies is var bodies && look.Seat(step.Body).Body is var body
+            ? new(bodies.NameOf(body), bodies.NameOf(body, true))
+            : new("");
 
     /// <summary>Why nobody can mark a grade; null: it may be marked.</summary>
-    private Text? NotOpen(string grade) => barred.GetValueOrDefault(grade) is { } why ? GradedWords.NotOpen(Name, NameOf(grade), why)
-        : may(grade) is null ? new($"Phiếu của {Body.Vi.ToLowerInvariant()} không có {NameOf(grade).Vi}.", $"{NameOf(grade).En} is not on the ballot of the {Body.En.ToLowerInvariant()}.") : null;
+    private Text? NotOpen(string grade) =>
+        barred.GetValueOrDefault(grade) is { } why ? GradedWords.NotOpen(Name, NameOf(grade), why)
+        : may(grade) is null
+            ? new(
+                $"Phiếu của {Body.Vi.ToLowerInvariant()} không có {NameOf(grade).Vi}.",
+                $"{NameOf(grade).En} is not on the ballot of the {Body.En.ToLowerInvariant()}."
+            )
+        : null;
 
     /// <summary>Who may decide may also propose, where nothing else is drawn; never the other way round. Null: only a decision is drawn, and the body may not take it.</summary>
-    private string? Ending(BallotGrade on) => ((string?[])[on.Grade.Id == Grade.None ? GradedVote.None : null, on.Decides ? GradedVote.Decided : null, GradedVote.Proposes]).FirstOrDefault(id => id is not null && step.Outcomes.Any(drawn => drawn.Id == id));
+    private string? Ending(BallotGrade on) =>
+        (
+            (string?[])
+                [
+                    on.Grade.Id == Grade.None ? GradedVote.None : null,
+                    on.Decides ? GradedVote.Decided : null,
+                    GradedVote.Proposes,
+                ]
+        ).FirstOrDefault(id => id is not null && step.Outcomes.Any(drawn => drawn.Id == id));
 
     /// <summary>False once it is known that no ballot was held: too few came, or the question put first was answered with no.</summary>
-    public bool IsHeld => Value.At(look.Typed, VoteSheetFields.Present).IsEmpty || TooFew() is null && (step.Asked is not { } question || Value.At(look.Typed, VoteSheetFields.For).IsEmpty || Asked(question).IsAdopted);
+    public bool IsHeld =>
+        Value.At(look.Typed, VoteSheetFields.Present).IsEmpty
+        || TooFew() is null
+            && (
+                step.Asked is not { } question
+                || Value.At(look.Typed, VoteSheetFields.For).IsEmpty
+                || Asked(question).IsAdopted
+            );
 
-    private MotionCount Asked(FirstQuestion question) => new(Typed(VoteSheetFields.For), Typed(VoteSheetFields.Against), Typed(VoteSheetFields.NoOpinion), @base.Size, Present,
-        question.Threshold is { } rule ? look.Rule(rule).Threshold.Threshold.VotesNeeded(Math.Max(1, @base.Size)) : @base.Size / 2 + 1);
+    private MotionCount Asked(FirstQuestion question) =>
+        new(
+            Typed(VoteSheetFields.For),
+            Typed(VoteSheetFields.Against),
+            Typed(VoteSheetFields.NoOpinion),
+            @base.Size,
+            Present,
+            question.Threshold is { } rule
+                ? look.Rule(rule).Threshold.Threshold.VotesNeeded(Math.Max(1, @base.Size))
+                : @base.Size / 2 + 1
+        );
 
     private Text? TooFew()
     {
         if (step.Minimum is { } rule && look.Rule(rule).Count is var minimum && @base.Size < minimum)
-            return new($"Có {@base.Size} người được tính, cần ít nhất {minimum}: không đủ điều kiện họp.", $"The base is {@base.Size}, at least {minimum} are needed: no valid meeting.");
-        return Present >= PresentNeeded ? null
-            : new($"Cần có mặt {PresentNeeded}/{@base.Size}; có mặt {Present}, thiếu {PresentNeeded - Present}: không đủ điều kiện họp.", $"{PresentNeeded} of {@base.Size} must be present; {Present} are, {PresentNeeded - Present} lacking: no valid meeting.");
+            return new(
+                $"Có {@base.Size} người được tính, cần ít nhất {minimum}: không đủ điều kiện họp.",
+                $"The base is {@base.Size}, at least {minimum} are needed: no valid meeting."
+            );
+        return Present >= PresentNeeded
+            ? null
+            : new(
+                $"Cần có mặt {PresentNeeded}/{@base.Size}; có mặt {Present}, thiếu {PresentNeeded - Present}: không đủ điều kiện họp.",
+                $"{PresentNeeded} of {@base.Size} must be present; {Present} are, {PresentNeeded - Present} lacking: no valid meeting."
+            );
     }
 
     /// <summary>Who is graded neither leads nor counts his own row.</summary>
     private void SeeWhoActs(Errors errors)
     {
-        if (look.Concerned is not { } concerned) return;
-        var own = new Text($"Đồng chí {Name} là người được xét nên không chủ trì, không ghi biên bản, không kiểm phiếu dòng này.", $"{Name} is the person concerned: neither chairs, nor takes the minutes, nor counts this row.");
+        if (look.Concerned is not { } concerned)
+            return;
+        var own = new Text(
+            $"Đồng chí {Name} là người được xét nên không chủ trì, không ghi biên bản, không kiểm phiếu dòng này.",
+            $"{Name} is the person concerned: neither chairs, nor takes the minutes, nor counts this row."
+        );
         foreach (var part in (string[])[VoteSheetFields.Chair, VoteSheetFields.MinutesTaker])
-            if (GradedFields.PersonIn(look.Typed, part) == concerned) errors.Add(part, own);
+            if (GradedFields.PersonIn(look.Typed, part) == concerned)
+                errors.Add(part, own);
         foreach (var (at, row) in Value.At(look.Typed, GradedFields.Tellers).Items.OfType<ObjectValue>().Index())
-            if (GradedFields.PersonIn(row.Json, GradedFields.Member) == concerned) errors.Add($"{GradedFields.Tellers}[{at}].{GradedFields.Member}", own);
+            if (GradedFields.PersonIn(row.Json, GradedFields.Member) == concerned)
+                errors.Add($"{GradedFields.Tellers}[{at}].{GradedFields.Member}", own);
     }
 
     /// <param name="before">the ballot that still holds when this one did not come about</param>
-    private System.Text.Json.JsonElement Record(Grade? grade, string? how, int sum, Text words, LastBallot? before = null)
+    private System.Text.Json.JsonElement Record(
+        Grade? grade,
+        string? how,
+        int sum,
+        Text words,
+        LastBallot? before = null
+    )
     {
         var record = new JsonObject
         {
-            ["sum"] = sum, ["needed"] = Needed, ["base"] = Whole, ["valid"] = Typed(VoteSheetFields.Valid), ["invalid"] = Math.Max(0, Typed(VoteSheetFields.Collected) - Typed(VoteSheetFields.Valid)), ["presentNeeded"] = PresentNeeded,
-            ["votes"] = new JsonObject(grades.Grades.Select(one => KeyValuePair.Create(one.Id, (JsonNode?)GradedFields.VotesIn(look.Typed).Where(vote => vote.Grade == one.Id).Sum(vote => vote.Count)))),
-            ["threshold"] = threshold.Cited.Vi, ["words"] = words.Vi,
+            ["sum"] = sum,
+            ["needed"] = Needed,
+            ["base"] = Whole,
+            ["valid"] = Typed(VoteSheetFields.Valid),
+            ["invalid"] = Math.Max(0, Typed(VoteSheetFields.Collected) - Typed(VoteSheetFields.Valid)),
+            ["presentNeeded"] = PresentNeeded,
+            ["votes"] = new JsonObject(
+                grades.Grades.Select(one =>
+                    KeyValuePair.Create(
+                        one.Id,
+                        (JsonNode?)
+                            GradedFields.VotesIn(look.Typed).Where(vote => vote.Grade == one.Id).Sum(vote => vote.Count)
+                    )
+                )
+            ),
+            ["threshold"] = threshold.Cited.Vi,
+            ["words"] = words.Vi,
         };
-        if (Value.At(look.Typed, GradedFields.Listed).IsEmpty && Count() is { Running: { IsEmpty: false } sums }) record["added"] = new JsonArray([.. sums.Select(one => new JsonObject { ["name"] = one.Grade.Vi, ["sum"] = one.Sum })]);
-        if (before is not null) record[Before] = System.Text.Json.JsonSerializer.SerializeToNode(before, CaseJson.Options);
-        if (grade is not null) (record["grade"], record["gradeName"], record["how"]) = (grade.Id, grade.Vi, how);
-        if (!@base.Excluded.IsEmpty) record["notCounted"] = new JsonArray([.. ExclusionReasons.OnMinutes([.. @base.Excluded.Select(one => (one.Name, one.Reason))]).Select(one => new JsonObject { ["name"] = one.Name, ["reason"] = one.Reason })]);
+        if (Value.At(look.Typed, GradedFields.Listed).IsEmpty && Count() is { Running: { IsEmpty: false } sums })
+            record["added"] = new JsonArray([
+                .. sums.Select(one => new JsonObject { ["name"] = one.Grade.Vi, ["sum"] = one.Sum }),
+            ]);
+        if (before is not null)
+            record[Before] = System.Text.Json.JsonSerializer.SerializeToNode(before, CaseJson.Options);
+        if (grade is not null)
+            (record["grade"], record["gradeName"], record["how"]) = (grade.Id, grade.Vi, how);
+        if (!@base.Excluded.IsEmpty)
+            record["notCounted"] = new JsonArray([
+                .. ExclusionReasons
+                    .OnMinutes([.. @base.Excluded.Select(one => (one.Name, one.Reason))])
+                    .Select(one => new JsonObject { ["name"] = one.Name, ["reason"] = one.Reason }),
+            ]);
         return Settled.Recorded(record);
     }
 
     private Text NameOf(string grade) => grades.Find(grade)?.Name ?? new(grade);
-    private Text Called(Grade grade) => grades.Called is { } called ? new($"{called.Vi} {grade.Vi}", $"{called.En} {grade.En}") : grade.Name;
+
+    private Text Called(Grade grade) =>
+        grades.Called is { } called ? new($"{called.Vi} {grade.Vi}", $"{called.En} {grade.En}") : grade.Name;
 
     private static Settled? Refuse(Errors errors, string path, Text sentence)
     {

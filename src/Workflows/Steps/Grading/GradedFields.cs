@@ -9,57 +9,165 @@ namespace Procedures.Steps;
 /// <summary>The sheet of a ballot with several grades. Its head has the ids of every vote's sheet.</summary>
 public static class GradedFields
 {
-    public const string Votes = "votes", Grade = "grade", Count = "count", Tellers = "tellers", StandIn = "standIn", Member = "member", Listed = "listed", ListFor = "listFor", ListAgainst = "listAgainst", Down = "down", TieFor = "tieFor";
+    public const string Votes = "votes",
+        Grade = "grade",
+        Count = "count",
+        Tellers = "tellers",
+        StandIn = "standIn",
+        Member = "member",
+        Listed = "listed",
+        ListFor = "listFor",
+        ListAgainst = "listAgainst",
+        Down = "down",
+        TieFor = "tieFor";
 
     internal static ImmutableArray<Field> Of(GradedVote step) =>
-    [
-        new(MeetingDate, FieldType.Date, new("Ngày họp", "Date of the meeting")) { Required = true },
-        new(Place, FieldType.Text, new("Nơi họp", "Place")),
-        Person(Chair, "Chủ trì", "Chair", "meeting-officials") with { Required = true },
-        Person(MinutesTaker, "Thư ký ghi biên bản", "Minutes taker") with { Required = true },
-        Person(StandIn, "Người thay khi xét chính người chủ trì, thư ký", "Who stands in while the chair or the minutes taker is graded"),
-        new(Excluded, FieldType.Repeat, new("Đảng viên không tính vào số phải biểu quyết", "Members not counted in the base"))
-        {
-            Fields = [Person(Member, "Đảng viên", "Member", "meeting-officials") with { Required = true }, new("reason", FieldType.Choice, new("Lý do", "Reason")) { Required = true, Options = Reasons }],
-        },
-        Number(Present, "Số có mặt", "Present") with { Required = true },
-        .. step.Asked is null ? [] : (Field[])[Number(For, "Tán thành", "For") with { Required = true }, Number(Against, "Không tán thành", "Against") with { Required = true }, Number(NoOpinion, "Không có ý kiến", "No opinion") with { Required = true }],
-        .. !step.IsList ? [] : (Field[])
         [
-            new(Listed, FieldType.Choice, new("Mức theo danh sách", "Grade on the list")) { OptionsFrom = RuleChoices.From(step.Grades), Help = new("Để trống: bỏ phiếu riêng", "Empty: a ballot of its own") },
-            Number(ListFor, "Tán thành cả danh sách", "For the whole list") with { ShownWhen = IsListed, RequiredWhen = IsListed }, Number(ListAgainst, "Không tán thành", "Against it") with { ShownWhen = IsListed },
-        ],
-        Ballot(step, Number(Issued, "Số phiếu phát ra", "Ballots issued")), Ballot(step, Number(Collected, "Số phiếu thu về", "Ballots collected")), Ballot(step, Number(Valid, "Số phiếu hợp lệ", "Valid ballots")),
-        Ballot(step, new(Votes, FieldType.Repeat, new("Số phiếu của từng mức", "Votes of each grade"))
-        {
-            Fields = [new(Grade, FieldType.Choice, new("Mức", "Grade")) { Required = true, OptionsFrom = RuleChoices.From(step.Grades) }, Number(Count, "Số phiếu", "Votes") with { Required = true }],
-        }),
-        new(Tellers, FieldType.Repeat, new("Người kiểm phiếu", "Tellers")) { Required = true, Fields = [Person(Member, "Đảng viên", "Member") with { Required = true }] },
-        .. step.Quota is null ? [] : (Field[])
-        [
-            new(Down, FieldType.YesNo, new("Đưa xuống mức dưới vì vượt chỉ tiêu", "Moved to the grade below, over the quota")),
-            Number(TieFor, "Số phiếu khi chọn giữa những người bằng nhau", "Votes among equals"),
-        ],
-        new(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
-        new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Where the minutes are kept")),
-        Person(SecondPerson, "Người xác nhận thứ hai", "Second person who confirms") with { Required = true },
-    ];
+            new(MeetingDate, FieldType.Date, new("Ngày họp", "Date of the meeting")) { Required = true },
+            new(Place, FieldType.Text, new("Nơi họp", "Place")),
+            Person(Chair, "Chủ trì", "Chair", "meeting-officials") with
+            {
+                Required = true,
+            },
+            Person(MinutesTaker, "Thư ký ghi biên bản", "Minutes taker") with
+            {
+                Required = true,
+            },
+            Person(
+                StandIn,
+                "Người thay khi xét chính người chủ trì, thư ký",
+                "Who stands in while the chair or the minutes taker is graded"
+            ),
+            new(
+                Excluded,
+                FieldType.Repeat,
+                new("Đảng viên không tính vào số phải biểu quyết", "Members not counted in the base")
+            )
+            {
+                Fields =
+                [
+                    Person(Member, "Đảng viên", "Member", "meeting-officials") with
+                    {
+                        Required = true,
+                    },
+                    new("reason", FieldType.Choice, new("Lý do", "Reason")) { Required = true, Options = Reasons },
+                ],
+            },
+            Number(Present, "Số có mặt", "Present") with
+            {
+                Required = true,
+            },
+            .. step.Asked is null
+                ? []
+                : (Field[])
+                    [
+                        Number(For, "Tán thành", "For") with
+                        {
+                            Required = true,
+                        },
+                        Number(Against, "Không tán thành", "Against") with
+                        {
+                            Required = true,
+                        },
+                        Number(NoOpinion, "Không có ý kiến", "No opinion") with
+                        {
+                            Required = true,
+                        },
+                    ],
+            .. !step.IsList
+                ? []
+                : (Field[])
+                    [
+                        new(Listed, FieldType.Choice, new("Mức theo danh sách", "Grade on the list"))
+                        {
+                            OptionsFrom = RuleChoices.From(step.Grades),
+                            Help = new("Để trống: bỏ phiếu riêng", "Empty: a ballot of its own"),
+                        },
+                        Number(ListFor, "Tán thành cả danh sách", "For the whole list") with
+                        {
+                            ShownWhen = IsListed,
+                            RequiredWhen = IsListed,
+                        },
+                        Number(ListAgainst, "Không tán thành", "Against it") with
+                        {
+                            ShownWhen = IsListed,
+                        },
+                    ],
+            Ballot(step, Number(Issued, "Số phiếu phát ra", "Ballots issued")),
+            Ballot(step, Number(Collected, "Số phiếu thu về", "Ballots collected")),
+            Ballot(step, Number(Valid, "Số phiếu hợp lệ", "Valid ballots")),
+            Ballot(
+                step,
+                new(Votes, FieldType.Repeat, new("Số phiếu của từng mức", "Votes of each grade"))
+                {
+                    Fields =
+                    [
+                        new(Grade, FieldType.Choice, new("Mức", "Grade"))
+                        {
+                            Required = true,
+                            OptionsFrom = RuleChoices.From(step.Grades),
+                        },
+                        Number(Count, "Số phiếu", "Votes") with
+                        {
+                            Required = true,
+                        },
+                    ],
+                }
+            ),
+            new(Tellers, FieldType.Repeat, new("Người kiểm phiếu", "Tellers"))
+            {
+                Required = true,
+                Fields = [Person(Member, "Đảng viên", "Member") with { Required = true }],
+            },
+            .. step.Quota is null
+                ? []
+                : (Field[])
+                    [
+                        new(
+                            Down,
+                            FieldType.YesNo,
+                            new("Đưa xuống mức dưới vì vượt chỉ tiêu", "Moved to the grade below, over the quota")
+                        ),
+                        Number(TieFor, "Số phiếu khi chọn giữa những người bằng nhau", "Votes among equals"),
+                    ],
+            new(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
+            new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Where the minutes are kept")),
+            Person(SecondPerson, "Người xác nhận thứ hai", "Second person who confirms") with
+            {
+                Required = true,
+            },
+        ];
 
     // of who is on the roll nobody is left out: he who is graded chairs and counts for the others
-    private static Field Person(string id, string vi, string en, string from = "meeting-members") => new(id, FieldType.Member, new(vi, en)) { OptionsFrom = from };
+    private static Field Person(string id, string vi, string en, string from = "meeting-members") =>
+        new(id, FieldType.Member, new(vi, en)) { OptionsFrom = from };
 
-    private static Field Number(string id, string vi, string en) => new(id, FieldType.Number, new(vi, en)) { Min = 0, Whole = true };
+    private static Field Number(string id, string vi, string en) =>
+        new(id, FieldType.Number, new(vi, en)) { Min = 0, Whole = true };
 
     /// <summary>While a row stands on a list nobody asks for ballots of its own.</summary>
-    private static Field Ballot(GradedVote step, Field field) => field with { Required = true, ShownWhen = step.IsList ? new Not(IsListed) : null };
+    private static Field Ballot(GradedVote step, Field field) =>
+        field with
+        {
+            Required = true,
+            ShownWhen = step.IsList ? new Not(IsListed) : null,
+        };
 
     private static readonly Condition IsListed = new Compare(new PathTerm(Listed), Operator.IsNotEmpty, null);
 
     /// <summary>Votes by grade, as rows or as <c>{"excellent": 12}</c>.</summary>
     internal static ImmutableArray<(string Grade, int Count, int Row)> VotesIn(JsonElement data) =>
-        [.. Value.At(data, Votes).Items.OfType<ObjectValue>().Select((row, at) => (Value.At(row.Json, Grade).Print(), Value.At(row.Json, Count).Whole ?? 0, at)).Where(row => row.Item1.Length > 0)];
+        [
+            .. Value
+                .At(data, Votes)
+                .Items.OfType<ObjectValue>()
+                .Select((row, at) => (Value.At(row.Json, Grade).Print(), Value.At(row.Json, Count).Whole ?? 0, at))
+                .Where(row => row.Item1.Length > 0),
+        ];
 
-    internal static JsonArray Rows(IEnumerable<KeyValuePair<string, int>> votes) => new([.. votes.Select(vote => new JsonObject { [Grade] = vote.Key, [Count] = vote.Value })]);
+    internal static JsonArray Rows(IEnumerable<KeyValuePair<string, int>> votes) =>
+        new([.. votes.Select(vote => new JsonObject { [Grade] = vote.Key, [Count] = vote.Value })]);
 
-    internal static PersonId? PersonIn(JsonElement data, string field) => Value.At(data, field).Whole is { } id ? new PersonId(id) : null;
+    internal static PersonId? PersonIn(JsonElement data, string field) =>
+        Value.At(data, field).Whole is { } id ? new PersonId(id) : null;
 }

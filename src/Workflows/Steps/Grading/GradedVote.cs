@@ -14,25 +14,37 @@ namespace Procedures.Steps;
 public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
 {
     /// <summary>How a grade was found, beside <see cref="GradedCounting.Majority"/> and <see cref="GradedCounting.Accumulated"/>.</summary>
-    public const string ByList = "list", ByQuota = "quota";
-    public const string Decided = "decided", Proposes = "proposed", NoneReached = "none-reached", None = Grade.None, NoMeeting = Steps.Outcome.NoMeeting;
+    public const string ByList = "list",
+        ByQuota = "quota";
+    public const string Decided = "decided",
+        Proposes = "proposed",
+        NoneReached = "none-reached",
+        None = Grade.None,
+        NoMeeting = Steps.Outcome.NoMeeting;
 
     public override string Kind => "graded-vote";
     public required VotingBody Body { get; init; }
+
     /// <summary>Rule of content grades.</summary>
     public required string Grades { get; init; }
+
     /// <summary>Grades that are not on the ballot: a rule of content gates, or the path of a field of points.</summary>
     public string? Gates { get; init; }
+
     /// <summary>Rule id of the threshold, or <see cref="VotingBody.OfCompetence"/>.</summary>
     public required string Threshold { get; init; }
     public required string Quorum { get; init; }
+
     /// <summary>Rule id of the smallest base that may meet.</summary>
     public string? Minimum { get; init; }
+
     /// <summary>Put first, by card; without a yes there is no ballot.</summary>
     public FirstQuestion? Asked { get; init; }
+
     /// <summary>Path to the grade that the case has on a list.</summary>
     public string? Proposed { get; init; }
     public Quota? Quota { get; init; }
+
     /// <summary>One count may hold for many cases.</summary>
     public bool IsList { get; init; }
 
@@ -41,116 +53,238 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     public override bool StandsAlone => true;
     public override Text? Act => new("Ký và chuyển kết quả bỏ phiếu", "Sign and send the result of the ballot");
     public override string? CompetentAs => Body.CompetentAs;
+
     internal override Seat? Seat(Look look) => look.Seat(Body);
+
     public override string? DecidesWith => Body.CompetentAs == Places.Decider ? Decided : null;
 
     internal override LastBallot? Voted(Visit visit)
     {
-        if (visit.Record is not { } record) return null;
+        if (visit.Record is not { } record)
+            return null;
         // no ballot was held: what was before still holds
-        if (visit.Outcome == NoMeeting) return record.TryGetProperty(GradedBallot.Before, out var before) ? before.Deserialize<LastBallot>(CaseJson.Options) : null;
-        return visit.Seat is not { } seat ? null : new(Value.TextAt(record, "grade") is { } grade and not Grade.None ? grade : null, seat.Organisation, seat.Body, visit.Outcome is Decided or None);
+        if (visit.Outcome == NoMeeting)
+            return record.TryGetProperty(GradedBallot.Before, out var before)
+                ? before.Deserialize<LastBallot>(CaseJson.Options)
+                : null;
+        return visit.Seat is not { } seat
+            ? null
+            : new(
+                Value.TextAt(record, "grade") is { } grade and not Grade.None ? grade : null,
+                seat.Organisation,
+                seat.Body,
+                visit.Outcome is Decided or None
+            );
     }
 
     internal override Refusal? NotByChoice(Look look, string outcome) =>
-        outcome == Decided && Look.Try(() => new GradedBallot(this, look with { Typed = Fill(look) }), out _) is { } ballot && ballot.Count()?.Result is { Decides: false } found
-            ? Refusal.At("outcome", "not-competent", ballot.OnlyProposes(found.Grade)) : null;
+        outcome == Decided
+        && Look.Try(() => new GradedBallot(this, look with { Typed = Fill(look) }), out _) is { } ballot
+        && ballot.Count()?.Result is { Decides: false } found
+            ? Refusal.At("outcome", "not-competent", ballot.OnlyProposes(found.Grade))
+            : null;
+
     internal override bool ListsEverybody => Together is not null;
-    public override ImmutableArray<string> OfRow => IsList ? [GradedFields.Listed, VoteSheetFields.Issued, VoteSheetFields.Collected, GradedFields.Votes, VoteSheetFields.Valid, GradedFields.Down, GradedFields.TieFor] : [GradedFields.Votes, VoteSheetFields.Valid];
+    public override ImmutableArray<string> OfRow =>
+        IsList
+            ?
+            [
+                GradedFields.Listed,
+                VoteSheetFields.Issued,
+                VoteSheetFields.Collected,
+                GradedFields.Votes,
+                VoteSheetFields.Valid,
+                GradedFields.Down,
+                GradedFields.TieFor,
+            ]
+            : [GradedFields.Votes, VoteSheetFields.Valid];
 
     public override IEnumerable<Use> Uses =>
-    [
-        .. Use.Body("body", Body), .. Threshold == VotingBody.OfCompetence ? Use.Matter("threshold", of: Body) : Use.Rule<ThresholdRule>("threshold", Threshold),
-        .. Use.Rule<ThresholdRule>("quorum", Quorum), .. Use.Rule<CountRule>("minimum", Minimum), .. Use.Step("reroute", Reroute), .. Use.Rule<GradesRule>("grades", Grades),
-        .. Use.RuleOrValue<GatesRule>("gates", Gates), .. Use.Rule<ThresholdRule>("question.threshold", Asked?.Threshold), .. Use.Value("proposed", Proposed),
-        .. Quota?.Uses(Fields) ?? [], new BallotUse("grades", Grades, Threshold, Asked is not null),
-    ];
+        [
+            .. Use.Body("body", Body),
+            .. Threshold == VotingBody.OfCompetence
+                ? Use.Matter("threshold", of: Body)
+                : Use.Rule<ThresholdRule>("threshold", Threshold),
+            .. Use.Rule<ThresholdRule>("quorum", Quorum),
+            .. Use.Rule<CountRule>("minimum", Minimum),
+            .. Use.Step("reroute", Reroute),
+            .. Use.Rule<GradesRule>("grades", Grades),
+            .. Use.RuleOrValue<GatesRule>("gates", Gates),
+            .. Use.Rule<ThresholdRule>("question.threshold", Asked?.Threshold),
+            .. Use.Value("proposed", Proposed),
+            .. Quota?.Uses(Fields) ?? [],
+            new BallotUse("grades", Grades, Threshold, Asked is not null),
+        ];
 
-    public override IEnumerable<(string Path, Text? Words)> Texts => Asked is { } question ? [("question", question.Label)] : [];
+    public override IEnumerable<(string Path, Text? Words)> Texts =>
+        Asked is { } question ? [("question", question.Label)] : [];
 
     internal static readonly ImmutableArray<RecordPath> Found =
     [
-        new("grade", RecordPath.Text, new("Mức", "Grade")), new("gradeName", RecordPath.Text, new("Mức, bằng chữ", "Grade in words")),
-        new("how", RecordPath.Text, new("Cách xác định", "How it was found")), new("sum", RecordPath.Number, new("Số phiếu của mức", "Votes that made it")),
-        new("needed", RecordPath.Number, new("Số phiếu cần đạt", "Votes needed")), new("base", RecordPath.Number, new("Số người được tính", "Members counted")),
-        new("valid", RecordPath.Number, new("Số phiếu hợp lệ", "Valid ballots")), new("invalid", RecordPath.Number, new("Số phiếu không hợp lệ", "Invalid ballots")),
+        new("grade", RecordPath.Text, new("Mức", "Grade")),
+        new("gradeName", RecordPath.Text, new("Mức, bằng chữ", "Grade in words")),
+        new("how", RecordPath.Text, new("Cách xác định", "How it was found")),
+        new("sum", RecordPath.Number, new("Số phiếu của mức", "Votes that made it")),
+        new("needed", RecordPath.Number, new("Số phiếu cần đạt", "Votes needed")),
+        new("base", RecordPath.Number, new("Số người được tính", "Members counted")),
+        new("valid", RecordPath.Number, new("Số phiếu hợp lệ", "Valid ballots")),
+        new("invalid", RecordPath.Number, new("Số phiếu không hợp lệ", "Invalid ballots")),
         new("presentNeeded", RecordPath.Number, new("Số người cần có mặt", "Members who must be present")),
-        new("threshold", RecordPath.Text, new("Tỷ lệ cần đạt", "Share needed")), new("words", RecordPath.Text, new("Kết quả bỏ phiếu", "Result of the ballot")),
-        new("notCounted", RecordPath.Rows, new("Không tính vào số phải biểu quyết", "Not counted")) { Columns = [new("name", RecordPath.Text, new("Họ và tên", "Name")), new("reason", RecordPath.Text, new("Lý do", "Reason"))] },
-        new("added", RecordPath.Rows, new("Cộng dồn từng mức", "Added up, grade by grade")) { Columns = [new("name", RecordPath.Text, new("Mức", "Grade")), new("sum", RecordPath.Number, new("Cộng dồn đến mức này", "Sum down to it"))] },
+        new("threshold", RecordPath.Text, new("Tỷ lệ cần đạt", "Share needed")),
+        new("words", RecordPath.Text, new("Kết quả bỏ phiếu", "Result of the ballot")),
+        new("notCounted", RecordPath.Rows, new("Không tính vào số phải biểu quyết", "Not counted"))
+        {
+            Columns =
+            [
+                new("name", RecordPath.Text, new("Họ và tên", "Name")),
+                new("reason", RecordPath.Text, new("Lý do", "Reason")),
+            ],
+        },
+        new("added", RecordPath.Rows, new("Cộng dồn từng mức", "Added up, grade by grade"))
+        {
+            Columns =
+            [
+                new("name", RecordPath.Text, new("Mức", "Grade")),
+                new("sum", RecordPath.Number, new("Cộng dồn đến mức này", "Sum down to it")),
+            ],
+        },
     ];
 
     /// <summary>The votes of a grade are read by its id; the rule says which there are.</summary>
-    public override ImmutableArray<RecordPath> Paths => [.. Found, new("votes.*", RecordPath.Number, new("Số phiếu của một mức", "Votes of a grade"))];
+    public override ImmutableArray<RecordPath> Paths =>
+        [.. Found, new("votes.*", RecordPath.Number, new("Số phiếu của một mức", "Votes of a grade"))];
 
     /// <summary>Where no ballot was held nobody counted.</summary>
-    internal override ImmutableArray<Field> Sheet(Look look) => Look.Try(() => new GradedBallot(this, look), out _) is { IsHeld: false }
-        ? [.. look.Step.Fields.Select(field => field.Id == GradedFields.Tellers ? field with { Required = false } : field)] : look.Step.Fields;
+    internal override ImmutableArray<Field> Sheet(Look look) =>
+        Look.Try(() => new GradedBallot(this, look), out _) is { IsHeld: false }
+            ?
+            [
+                .. look.Step.Fields.Select(field =>
+                    field.Id == GradedFields.Tellers ? field with { Required = false } : field
+                ),
+            ]
+            : look.Step.Fields;
 
     internal override JsonObject Prefill(Look look)
     {
-        if (Look.Try(() => new GradedBallot(this, look), out _) is not { } ballot) return [];
+        if (Look.Try(() => new GradedBallot(this, look), out _) is not { } ballot)
+            return [];
         var start = new JsonObject { [GradedFields.Votes] = ballot.NoVotes };
-        if (IsList && Proposed is { } path && look.Values.At(path).Print() is { Length: > 0 } proposed && ballot.Open.Any(on => on.Grade.Id == proposed)) start[GradedFields.Listed] = proposed;
+        if (
+            IsList
+            && Proposed is { } path
+            && look.Values.At(path).Print() is { Length: > 0 } proposed
+            && ballot.Open.Any(on => on.Grade.Id == proposed)
+        )
+            start[GradedFields.Listed] = proposed;
         return start;
     }
 
     /// <summary>Whether the grade is still open is found when the list is decided.</summary>
-    internal override JsonObject PrefillOfRow(Look look) => IsList && Proposed is { } path && look.Values.At(path).Print() is { Length: > 0 } proposed ? new() { [GradedFields.Listed] = proposed } : Prefill(look);
+    internal override JsonObject PrefillOfRow(Look look) =>
+        IsList && Proposed is { } path && look.Values.At(path).Print() is { Length: > 0 } proposed
+            ? new() { [GradedFields.Listed] = proposed }
+            : Prefill(look);
 
     /// <summary>Everybody came and marks the first grade that is open.</summary>
-    internal override JsonObject Example(Look look) => Look.Try(() => new GradedBallot(this, look).Example(), out _) ?? [];
+    internal override JsonObject Example(Look look) =>
+        Look.Try(() => new GradedBallot(this, look).Example(), out _) ?? [];
 
     /// <summary>Whoever is graded leaves his own row to others; ballots that nobody counted apart are as many as were handed out.</summary>
     internal override JsonElement Fill(Look look)
     {
-        if (look.Typed.ValueKind != JsonValueKind.Object) return look.Typed;
+        if (look.Typed.ValueKind != JsonValueKind.Object)
+            return look.Typed;
         var typed = JsonNode.Parse(look.Typed.GetRawText())!.AsObject();
         var before = VoteSheetFields.Present;
         foreach (var count in (string[])[VoteSheetFields.Issued, VoteSheetFields.Collected, VoteSheetFields.Valid])
         {
-            if (Value.At(look.Typed, count).IsEmpty) typed[count] = typed[before]?.DeepClone();
+            if (Value.At(look.Typed, count).IsEmpty)
+                typed[count] = typed[before]?.DeepClone();
             before = count;
         }
         if (typed[GradedFields.Votes] is JsonObject byGrade)
-            typed[GradedFields.Votes] = new JsonArray([.. byGrade.Where(vote => !Value.At(look.Typed, $"{GradedFields.Votes}.{vote.Key}").IsEmpty).Select(vote => new JsonObject { [GradedFields.Grade] = vote.Key, [GradedFields.Count] = vote.Value?.DeepClone() })]);
-        if (Value.At(look.Typed, GradedFields.Votes).IsEmpty) typed[GradedFields.Votes] = Look.Try(() => new GradedBallot(this, look), out _)?.NoVotes;
-        if (look.Concerned is not { } concerned) return JsonSerializer.SerializeToElement(typed);
+            typed[GradedFields.Votes] = new JsonArray([
+                .. byGrade
+                    .Where(vote => !Value.At(look.Typed, $"{GradedFields.Votes}.{vote.Key}").IsEmpty)
+                    .Select(vote => new JsonObject
+                    {
+                        [GradedFields.Grade] = vote.Key,
+                        [GradedFields.Count] = vote.Value?.DeepClone(),
+                    }),
+            ]);
+        if (Value.At(look.Typed, GradedFields.Votes).IsEmpty)
+            typed[GradedFields.Votes] = Look.Try(() => new GradedBallot(this, look), out _)?.NoVotes;
+        if (look.Concerned is not { } concerned)
+            return JsonSerializer.SerializeToElement(typed);
         if (GradedFields.PersonIn(look.Typed, GradedFields.StandIn) is { } other && other != concerned)
             foreach (var part in (string[])[VoteSheetFields.Chair, VoteSheetFields.MinutesTaker])
-                if (GradedFields.PersonIn(look.Typed, part) == concerned) typed[part] = other.Value;
-        if (typed[GradedFields.Tellers] is JsonArray tellers && look.Typed.GetProperty(GradedFields.Tellers).EnumerateArray().Select(row => GradedFields.PersonIn(row, GradedFields.Member)).ToArray() is var counting && counting.Any(one => one is not null && one != concerned))
+                if (GradedFields.PersonIn(look.Typed, part) == concerned)
+                    typed[part] = other.Value;
+        if (
+            typed[GradedFields.Tellers] is JsonArray tellers
+            && look
+                .Typed.GetProperty(GradedFields.Tellers)
+                .EnumerateArray()
+                .Select(row => GradedFields.PersonIn(row, GradedFields.Member))
+                .ToArray()
+                is var counting
+            && counting.Any(one => one is not null && one != concerned)
+        )
             for (var at = counting.Length - 1; at >= 0; at--)
-                if (counting[at] == concerned) tellers.RemoveAt(at);
+                if (counting[at] == concerned)
+                    tellers.RemoveAt(at);
         return JsonSerializer.SerializeToElement(typed);
     }
 
     internal override OfferedSheet Offer(Look look)
     {
         look = look with { Typed = Fill(look) };
-        if (Look.Try(() => new GradedBallot(this, look).Offered(), out var trouble) is not { } offered) return new() { Trouble = trouble };
-        var isCounted = GradedFields.VotesIn(look.Typed).Any(vote => vote.Count > 0) || !Value.At(look.Typed, GradedFields.ListFor).IsEmpty || !Value.At(look.Typed, VoteSheetFields.For).IsEmpty;
-        return offered with { Quota = Look.Try(() => QuotaOf(look), out trouble), Trouble = trouble, Result = isCounted ? Look.Try(() => Settle(look, look.Typed, new Errors([]))?.Words, out _) : null };
+        if (Look.Try(() => new GradedBallot(this, look).Offered(), out var trouble) is not { } offered)
+            return new() { Trouble = trouble };
+        var isCounted =
+            GradedFields.VotesIn(look.Typed).Any(vote => vote.Count > 0)
+            || !Value.At(look.Typed, GradedFields.ListFor).IsEmpty
+            || !Value.At(look.Typed, VoteSheetFields.For).IsEmpty;
+        return offered with
+        {
+            Quota = Look.Try(() => QuotaOf(look), out trouble),
+            Trouble = trouble,
+            Result = isCounted ? Look.Try(() => Settle(look, look.Typed, new Errors([]))?.Words, out _) : null,
+        };
     }
 
-    internal override OfferedQuota? QuotaOf(Look look) => Quota?.Offer(look, Value.TextAt(look.Typed, GradedFields.Listed) ?? new GradedBallot(this, look).Count()?.Result?.Grade.Id, refuses: true);
+    internal override OfferedQuota? QuotaOf(Look look) =>
+        Quota?.Offer(
+            look,
+            Value.TextAt(look.Typed, GradedFields.Listed) ?? new GradedBallot(this, look).Count()?.Result?.Grade.Id,
+            refuses: true
+        );
 
-    internal override Settled? Settle(Look look, JsonElement data, Errors errors) => new GradedBallot(this, look with { Typed = data }).Settle(errors);
+    internal override Settled? Settle(Look look, JsonElement data, Errors errors) =>
+        new GradedBallot(this, look with { Typed = data }).Settle(errors);
 
     /// <summary><c>"grades": {"excellent": 12, "good": 4, "of": 17, "invalid": 1}</c>; what is a field of the sheet may stand beside them.</summary>
     internal override void Lay(JsonObject example, JsonObject told)
     {
-        var votes = told.Where(one => Field(one.Key) is null && one.Key is not ("of" or "invalid")).Select(one => KeyValuePair.Create(one.Key, Whole(one.Value))).ToArray();
+        var votes = told.Where(one => Field(one.Key) is null && one.Key is not ("of" or "invalid"))
+            .Select(one => KeyValuePair.Create(one.Key, Whole(one.Value)))
+            .ToArray();
         if (votes.Length > 0)
         {
             var valid = votes.Sum(vote => vote.Value);
             example[GradedFields.Votes] = GradedFields.Rows(votes);
             example[VoteSheetFields.Valid] = valid;
-            foreach (var count in (string[])[VoteSheetFields.Present, VoteSheetFields.Issued, VoteSheetFields.Collected]) example[count] = told["of"] is { } of ? Whole(of) : valid + Whole(told["invalid"]);
+            foreach (
+                var count in (string[])[VoteSheetFields.Present, VoteSheetFields.Issued, VoteSheetFields.Collected]
+            )
+                example[count] = told["of"] is { } of ? Whole(of) : valid + Whole(told["invalid"]);
         }
-        foreach (var (name, value) in told.Where(one => Field(one.Key) is not null)) example[name] = value?.DeepClone();
+        foreach (var (name, value) in told.Where(one => Field(one.Key) is not null))
+            example[name] = value?.DeepClone();
 
-        static int Whole(JsonNode? number) => number is null ? 0 : int.Parse(number.ToString(), CultureInfo.InvariantCulture);
+        static int Whole(JsonNode? number) =>
+            number is null ? 0 : int.Parse(number.ToString(), CultureInfo.InvariantCulture);
     }
 }
 
@@ -160,58 +294,164 @@ public sealed record FirstQuestion(Text Label, string? Threshold);
 
 internal static class GradedVoteKind
 {
-    public static readonly StepKind Kind = new("Procedures.GradedVote", new("Bỏ phiếu nhiều mức", "Ballot with several grades"),
-        new("Một tập thể bỏ phiếu kín, đánh dấu một trong nhiều mức; hệ thống tìm mức đạt, cộng dồn khi không mức nào đủ phiếu.", "A body marks one of several grades on a secret ballot; the result is computed, votes are added up when no grade has enough."), Read)
+    public static readonly StepKind Kind = new(
+        "Procedures.GradedVote",
+        new("Bỏ phiếu nhiều mức", "Ballot with several grades"),
+        new(
+            "Một tập thể bỏ phiếu kín, đánh dấu một trong nhiều mức; hệ thống tìm mức đạt, cộng dồn khi không mức nào đủ phiếu.",
+            "A body marks one of several grades on a secret ballot; the result is computed, votes are added up when no grade has enough."
+        ),
+        Read
+    )
     {
         IsHuman = true,
         Icon = "list-checks",
         ToldAs = "grades",
         Fresh = """{"body":{"kind":"cell-meeting","of":"cell"}}""",
-        Paths = [new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")), .. GradedVote.Found],
+        Paths =
+        [
+            new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")),
+            .. GradedVote.Found,
+        ],
         Outcomes =
         [
             new(GradedVote.Decided, new("Đã quyết định", "Decided")) { Computed = true, Optional = true },
             new(GradedVote.Proposes, new("Đề nghị cấp trên", "Proposed")) { Computed = true, Optional = true },
-            new(GradedVote.NoneReached, new("Không mức nào đạt", "No grade reached")) { Computed = true, ReturnsToItself = true },
+            new(GradedVote.NoneReached, new("Không mức nào đạt", "No grade reached"))
+            {
+                Computed = true,
+                ReturnsToItself = true,
+            },
             new(GradedVote.None, new("Không áp dụng", "None applies")) { Computed = true, Optional = true },
-            new(GradedVote.NoMeeting, new("Không đủ điều kiện họp", "No quorum")) { Computed = true, ReturnsToItself = true },
+            new(GradedVote.NoMeeting, new("Không đủ điều kiện họp", "No quorum"))
+            {
+                Computed = true,
+                ReturnsToItself = true,
+            },
         ],
         Ports = StepKind.Overdue,
         Inputs =
         [
-            StepInput.Json("Body", InputEditor.Body, "Tập thể bỏ phiếu", "Body", "{\"kind\": \"cell-meeting\", \"of\": \"cell\"}, hoặc \"proposer\", \"decider\" theo bảng thẩm quyền", "A body at a place, or by the competence table"),
+            StepInput.Json(
+                "Body",
+                InputEditor.Body,
+                "Tập thể bỏ phiếu",
+                "Body",
+                "{\"kind\": \"cell-meeting\", \"of\": \"cell\"}, hoặc \"proposer\", \"decider\" theo bảng thẩm quyền",
+                "A body at a place, or by the competence table"
+            ),
             StepInput.Text("Grades", InputEditor.Rule, "Các mức", "Grades", "Mã quy định", "A rule id"),
-            StepInput.Text("Gates", InputEditor.Text, "Điều kiện chặn", "Gates", "Mã quy định, hoặc đường dẫn tới một trường chấm điểm", "A rule id, or the path of a field of points"),
-            StepInput.Text("Threshold", InputEditor.Rule, "Tỷ lệ cần đạt", "Threshold", "Mã quy định, hoặc competence: theo bảng thẩm quyền", "A rule id, or competence: by the competence table")
-                with { Options = [new(VotingBody.OfCompetence, new("Theo bảng thẩm quyền", "By the competence table"))] },
+            StepInput.Text(
+                "Gates",
+                InputEditor.Text,
+                "Điều kiện chặn",
+                "Gates",
+                "Mã quy định, hoặc đường dẫn tới một trường chấm điểm",
+                "A rule id, or the path of a field of points"
+            ),
+            StepInput.Text(
+                "Threshold",
+                InputEditor.Rule,
+                "Tỷ lệ cần đạt",
+                "Threshold",
+                "Mã quy định, hoặc competence: theo bảng thẩm quyền",
+                "A rule id, or competence: by the competence table"
+            ) with
+            {
+                Options = [new(VotingBody.OfCompetence, new("Theo bảng thẩm quyền", "By the competence table"))],
+            },
             StepInput.Text("Quorum", InputEditor.Rule, "Số dự họp tối thiểu", "Quorum", "Mã quy định", "A rule id"),
-            StepInput.Text("Minimum", InputEditor.Rule, "Số đảng viên tối thiểu", "Smallest base", "Mã quy định; ít hơn thì không họp được", "A rule id; fewer cannot meet"),
-            StepInput.Object("Question", "Biểu quyết trước khi bỏ phiếu", "Put first", "Không thông qua thì không bỏ phiếu", "Without a yes there is no ballot",
-                StepInput.Text("Vi", InputEditor.Text, "Nội dung", "In Vietnamese", "", ""), StepInput.Text("En", InputEditor.Text, "Bằng tiếng Anh", "In English", "", ""),
-                StepInput.Text("Threshold", InputEditor.Rule, "Tỷ lệ cần đạt", "Threshold", "Để trống: quá nửa", "Empty: more than half")),
-            StepInput.Text("Proposed", InputEditor.Path, "Mức đề nghị trên danh sách", "Grade on a list", "Đường dẫn, ví dụ appraisal.proposed", "A path, as appraisal.proposed"),
+            StepInput.Text(
+                "Minimum",
+                InputEditor.Rule,
+                "Số đảng viên tối thiểu",
+                "Smallest base",
+                "Mã quy định; ít hơn thì không họp được",
+                "A rule id; fewer cannot meet"
+            ),
+            StepInput.Object(
+                "Question",
+                "Biểu quyết trước khi bỏ phiếu",
+                "Put first",
+                "Không thông qua thì không bỏ phiếu",
+                "Without a yes there is no ballot",
+                StepInput.Text("Vi", InputEditor.Text, "Nội dung", "In Vietnamese", "", ""),
+                StepInput.Text("En", InputEditor.Text, "Bằng tiếng Anh", "In English", "", ""),
+                StepInput.Text(
+                    "Threshold",
+                    InputEditor.Rule,
+                    "Tỷ lệ cần đạt",
+                    "Threshold",
+                    "Để trống: quá nửa",
+                    "Empty: more than half"
+                )
+            ),
+            StepInput.Text(
+                "Proposed",
+                InputEditor.Path,
+                "Mức đề nghị trên danh sách",
+                "Grade on a list",
+                "Đường dẫn, ví dụ appraisal.proposed",
+                "A path, as appraisal.proposed"
+            ),
             Quota.Input,
-            StepInput.Text("Reroute", InputEditor.Step, "Chuyển khi đổi thẩm quyền", "Reroute", "Bước tiếp theo khi ngày họp thuộc thẩm quyền tập thể khác", "The step to go to when another body is competent on the day of the meeting"),
-            StepInput.YesNo("SharesMeeting", "Chung phiên họp", "Shares the meeting", "Lấy sẵn ngày, chủ trì, thư ký từ hồ sơ trước của cùng phiên họp", "Day, chair and minutes taker are taken from the last case of the same meeting"),
-            .. StepKind.Human.Where(input => input.Name != "Question"), StepKind.DrawnOutcomes,
+            StepInput.Text(
+                "Reroute",
+                InputEditor.Step,
+                "Chuyển khi đổi thẩm quyền",
+                "Reroute",
+                "Bước tiếp theo khi ngày họp thuộc thẩm quyền tập thể khác",
+                "The step to go to when another body is competent on the day of the meeting"
+            ),
+            StepInput.YesNo(
+                "SharesMeeting",
+                "Chung phiên họp",
+                "Shares the meeting",
+                "Lấy sẵn ngày, chủ trì, thư ký từ hồ sơ trước của cùng phiên họp",
+                "Day, chair and minutes taker are taken from the last case of the same meeting"
+            ),
+            .. StepKind.Human.Where(input => input.Name != "Question"),
+            StepKind.DrawnOutcomes,
         ],
     };
 
     private static GradedVote Read(Source activity, string id, Text label)
     {
         var question = activity["question"].Input;
-        var step = StepReader.Human(activity, new GradedVote(id, label)
-        {
-            Body = VotingBody.Read(activity), Grades = activity["grades"].Input.RequiredText("grades"), Gates = activity["gates"].Input.Text,
-            Threshold = activity["threshold"].Input.RequiredText("threshold"), Quorum = activity["quorum"].Input.RequiredText("quorum"), Minimum = activity["minimum"].Input.Text,
-            Asked = question.IsObject ? new FirstQuestion(question.Label("question"), question["threshold"].Text) : null, Proposed = activity["proposed"].Input.Text, Quota = Quota.Read(activity["quota"].Input), IsList = activity["together"].Input["list"].Flag,
-            Reroute = activity["reroute"].Input.Text, SharesMeeting = activity["sharesMeeting"].Input.Flag, EventDate = VoteSheetFields.MeetingDate,
-        }, Kind);
-        return !question.IsObject ? step : step with
-        {
-            Question = null, // elsewhere the title of the page: here it is put to the body
-            // it may be answered with no
-            Outcomes = [.. step.Outcomes.Select(outcome => outcome.Id == GradedVote.None ? outcome with { Optional = false } : outcome)],
-        };
+        var step = StepReader.Human(
+            activity,
+            new GradedVote(id, label)
+            {
+                Body = VotingBody.Read(activity),
+                Grades = activity["grades"].Input.RequiredText("grades"),
+                Gates = activity["gates"].Input.Text,
+                Threshold = activity["threshold"].Input.RequiredText("threshold"),
+                Quorum = activity["quorum"].Input.RequiredText("quorum"),
+                Minimum = activity["minimum"].Input.Text,
+                Asked = question.IsObject
+                    ? new FirstQuestion(question.Label("question"), question["threshold"].Text)
+                    : null,
+                Proposed = activity["proposed"].Input.Text,
+                Quota = Quota.Read(activity["quota"].Input),
+                IsList = activity["together"].Input["list"].Flag,
+                Reroute = activity["reroute"].Input.Text,
+                SharesMeeting = activity["sharesMeeting"].Input.Flag,
+                EventDate = VoteSheetFields.MeetingDate,
+            },
+            Kind
+        );
+        return !question.IsObject
+            ? step
+            : step with
+            {
+                Question = null, // elsewhere the title of the page: here it is put to the body
+                // it may be answered with no
+                Outcomes =
+                [
+                    .. step.Outcomes.Select(outcome =>
+                        outcome.Id == GradedVote.None ? outcome with { Optional = false } : outcome
+                    ),
+                ],
+            };
     }
 }

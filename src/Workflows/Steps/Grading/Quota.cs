@@ -12,25 +12,45 @@ public sealed record Quota(string Rule, string Grade, Term Group)
 {
     /// <summary>Rule with the words of the groups in their order.</summary>
     public string? Groups { get; init; }
+
     /// <summary>Place whose whole list is counted; null: where it is decided.</summary>
     public string? Within { get; init; }
+
     /// <summary>Null: it refuses where the grade is decided, and is only shown elsewhere.</summary>
     public Condition? Refuses { get; init; }
+
     /// <summary>Path of the points by which rows are ordered.</summary>
     public string? Points { get; init; }
+
     /// <summary>The earlier vote whose share decides between equal points.</summary>
     public string? Votes { get; init; }
 
-    internal static Quota? Read(Source source) => !source.IsObject ? null : new(source["rule"].RequiredText("rule"), source["grade"].RequiredText("grade"), StepReader.RequiredTerm(source["group"]))
-    {
-        Groups = source["groups"].Text, Within = source["within"].Text, Refuses = source["refuses"].Condition, Points = source["points"].Text, Votes = source["votes"].Text,
-    };
+    internal static Quota? Read(Source source) =>
+        !source.IsObject
+            ? null
+            : new(
+                source["rule"].RequiredText("rule"),
+                source["grade"].RequiredText("grade"),
+                StepReader.RequiredTerm(source["group"])
+            )
+            {
+                Groups = source["groups"].Text,
+                Within = source["within"].Text,
+                Refuses = source["refuses"].Condition,
+                Points = source["points"].Text,
+                Votes = source["votes"].Text,
+            };
 
     internal IEnumerable<Use> Uses(ImmutableArray<Field> beside) =>
-    [
-        .. Use.Rule<CapRule>("quota.rule", Rule), .. Use.Rule<ListRule>("quota.groups", Groups), .. Use.Term("quota.group", Group, beside), .. Use.Place("quota.within", Within), .. Use.Condition("quota.refuses", Refuses, beside),
-        .. Points is null ? [] : Use.Term("quota.points", new PathTerm(Points), beside), .. Use.Step("quota.votes", Votes),
-    ];
+        [
+            .. Use.Rule<CapRule>("quota.rule", Rule),
+            .. Use.Rule<ListRule>("quota.groups", Groups),
+            .. Use.Term("quota.group", Group, beside),
+            .. Use.Place("quota.within", Within),
+            .. Use.Condition("quota.refuses", Refuses, beside),
+            .. Points is null ? [] : Use.Term("quota.points", new PathTerm(Points), beside),
+            .. Use.Step("quota.votes", Votes),
+        ];
 
     /// <summary>The quota with the row of this case.</summary>
     /// <param name="grade">as it stands in the form; null: none yet</param>
@@ -38,22 +58,93 @@ public sealed record Quota(string Rule, string Grade, Term Group)
     {
         var values = look.Values;
         var group = Group.Of(values).Print();
-        var row = new QuotaRow("", group, grade ?? "", Points is null ? null : values.At($"{Points}.{Scores.Sum}").Number, Votes is null ? 0 : values.At($"{Votes}.votes.{grade}").Whole ?? 0, Votes is null ? 0 : values.At($"{Votes}.base").Whole ?? 0)
+        var row = new QuotaRow(
+            "",
+            group,
+            grade ?? "",
+            Points is null ? null : values.At($"{Points}.{Scores.Sum}").Number,
+            Votes is null ? 0 : values.At($"{Votes}.votes.{grade}").Whole ?? 0,
+            Votes is null ? 0 : values.At($"{Votes}.base").Whole ?? 0
+        )
         {
-            TieFor = Value.At(look.Typed, GradedFields.TieFor).Whole, Ballot = $"{look.Definition.Id}.{look.Step.Id}.{look.Case.Occasion?.Period?.Id}", IsOrganisation = look.Concerned is null,
+            TieFor = Value.At(look.Typed, GradedFields.TieFor).Whole,
+            Ballot = $"{look.Definition.Id}.{look.Step.Id}.{look.Case.Occasion?.Period?.Id}",
+            IsOrganisation = look.Concerned is null,
         };
-        return new(look.Rule(Rule).Cap, Grade, Groups is null ? [] : look.Rule(Groups).Items, Within is { } place ? look.Place(place) : look.DecidedAt, Refuses?.Holds(values) ?? refuses, row);
+        return new(
+            look.Rule(Rule).Cap,
+            Grade,
+            Groups is null ? [] : look.Rule(Groups).Items,
+            Within is { } place ? look.Place(place) : look.DecidedAt,
+            Refuses?.Holds(values) ?? refuses,
+            row
+        );
     }
 
-    internal static readonly StepInput Input = StepInput.Object("Quota", "Chỉ tiêu", "Quota", "Mỗi nhóm chỉ được một số người ở mức này", "Only so many of a group may have a grade",
+    internal static readonly StepInput Input = StepInput.Object(
+        "Quota",
+        "Chỉ tiêu",
+        "Quota",
+        "Mỗi nhóm chỉ được một số người ở mức này",
+        "Only so many of a group may have a grade",
         StepInput.Text("Rule", InputEditor.Rule, "Tối đa", "At most", "Mã quy định", "A rule id"),
-        StepInput.Text("Grade", InputEditor.Text, "Mức", "Grade", "Mã mức, ví dụ excellent", "Id of the grade, as excellent"),
-        StepInput.Json("Group", InputEditor.Term, "Nhóm", "Group", "Những người được so với nhau", "Who is compared with whom"),
-        StepInput.Text("Groups", InputEditor.Rule, "Thứ tự các nhóm", "Groups in order", "Mã quy định; nhóm nhỏ gộp vào nhóm sau", "A rule id; a small group joins the next"),
-        StepInput.Text("Within", InputEditor.Place, "Tính trong", "Counted within", "Để trống: nơi quyết định", "Empty: where it is decided"),
-        StepInput.Json("Refuses", InputEditor.Condition, "Không cho vượt khi", "Refuses while", "Để trống: khi quyết định", "Empty: where it is decided"),
-        StepInput.Text("Points", InputEditor.Path, "Xếp theo điểm", "Ordered by points", "Đường dẫn tới điểm, ví dụ appraisal.points", "A path, as appraisal.points"),
-        StepInput.Text("Votes", InputEditor.Step, "Bằng điểm thì theo phiếu", "Then by votes", "Bước bỏ phiếu trước", "An earlier vote"));
+        StepInput.Text(
+            "Grade",
+            InputEditor.Text,
+            "Mức",
+            "Grade",
+            "Mã mức, ví dụ excellent",
+            "Id of the grade, as excellent"
+        ),
+        StepInput.Json(
+            "Group",
+            InputEditor.Term,
+            "Nhóm",
+            "Group",
+            "Những người được so với nhau",
+            "Who is compared with whom"
+        ),
+        StepInput.Text(
+            "Groups",
+            InputEditor.Rule,
+            "Thứ tự các nhóm",
+            "Groups in order",
+            "Mã quy định; nhóm nhỏ gộp vào nhóm sau",
+            "A rule id; a small group joins the next"
+        ),
+        StepInput.Text(
+            "Within",
+            InputEditor.Place,
+            "Tính trong",
+            "Counted within",
+            "Để trống: nơi quyết định",
+            "Empty: where it is decided"
+        ),
+        StepInput.Json(
+            "Refuses",
+            InputEditor.Condition,
+            "Không cho vượt khi",
+            "Refuses while",
+            "Để trống: khi quyết định",
+            "Empty: where it is decided"
+        ),
+        StepInput.Text(
+            "Points",
+            InputEditor.Path,
+            "Xếp theo điểm",
+            "Ordered by points",
+            "Đường dẫn tới điểm, ví dụ appraisal.points",
+            "A path, as appraisal.points"
+        ),
+        StepInput.Text(
+            "Votes",
+            InputEditor.Step,
+            "Bằng điểm thì theo phiếu",
+            "Then by votes",
+            "Bước bỏ phiếu trước",
+            "An earlier vote"
+        )
+    );
 }
 
 /// <summary>A quota as it counts for one case on its day.</summary>
@@ -61,4 +152,11 @@ public sealed record Quota(string Rule, string Grade, Term Group)
 /// <param name="Within">the organisation whose whole list is counted</param>
 /// <param name="Refuses">a list that is over it cannot be decided</param>
 /// <param name="Row">this case; whoever has the list gives it its key</param>
-public sealed record OfferedQuota(CapRule Cap, string Grade, ImmutableArray<string> Groups, OrganisationId? Within, bool Refuses, QuotaRow Row);
+public sealed record OfferedQuota(
+    CapRule Cap,
+    string Grade,
+    ImmutableArray<string> Groups,
+    OrganisationId? Within,
+    bool Refuses,
+    QuotaRow Row
+);

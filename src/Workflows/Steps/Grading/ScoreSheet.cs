@@ -11,7 +11,15 @@ namespace Procedures.Steps;
 /// <summary>Something for which points are typed: a criterion, a group of them, or all.</summary>
 /// <param name="Kind">points, met (all or none) or computed</param>
 /// <param name="Points">of a computed one</param>
-public sealed record ScoreLine(string Id, string? Group, Text Label, decimal Max, decimal Step, string Kind, decimal? Points = null);
+public sealed record ScoreLine(
+    string Id,
+    string? Group,
+    Text Label,
+    decimal Max,
+    decimal Step,
+    string Kind,
+    decimal? Points = null
+);
 
 /// <summary>A column of points by the rules of a day: what may be given, and what follows from what was given.</summary>
 /// <param name="rule">a rule's value on that day</param>
@@ -19,68 +27,153 @@ public sealed record ScoreLine(string Id, string? Group, Text Label, decimal Max
 internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IValues values)
 {
     private readonly CriteriaRule criteria = rule(drawn.Criteria).Criteria;
-    private readonly ImmutableArray<Criterion> asked = [.. rule(drawn.Criteria).Criteria.Criteria.Where(criterion => criterion.When?.Holds(values) != false)];
+    private readonly ImmutableArray<Criterion> asked =
+    [
+        .. rule(drawn.Criteria).Criteria.Criteria.Where(criterion => criterion.When?.Holds(values) != false),
+    ];
 
     public ImmutableArray<Band> Bands { get; } = drawn.Bands is { } bands ? rule(bands).Bands.Bands : [];
 
-    public ImmutableArray<ScoreLine> Lines => drawn.By switch
-    {
-        Scores.ByCriteria => [.. asked.Select(criterion => new ScoreLine(criterion.Id, criterion.Group, criterion.Name, criterion.Max, criterion.Step, JsonNamingPolicy.CamelCase.ConvertName(criterion.By.ToString()), Computed(criterion)))],
-        Scores.ByGroups => [.. criteria.InOrder.Select(group => (group, of: asked.Where(criterion => criterion.Group == group.Id).ToArray())).Where(one => one.of.Length > 0).Select(one => Whole(one.group.Id, one.group.Name, one.of))],
-        _ => [Whole(Scores.Total, new("Tổng điểm", "Total"), criteria.Criteria)],
-    };
+    public ImmutableArray<ScoreLine> Lines =>
+        drawn.By switch
+        {
+            Scores.ByCriteria =>
+            [
+                .. asked.Select(criterion => new ScoreLine(
+                    criterion.Id,
+                    criterion.Group,
+                    criterion.Name,
+                    criterion.Max,
+                    criterion.Step,
+                    JsonNamingPolicy.CamelCase.ConvertName(criterion.By.ToString()),
+                    Computed(criterion)
+                )),
+            ],
+            Scores.ByGroups =>
+            [
+                .. criteria
+                    .InOrder.Select(group =>
+                        (group, of: asked.Where(criterion => criterion.Group == group.Id).ToArray())
+                    )
+                    .Where(one => one.of.Length > 0)
+                    .Select(one => Whole(one.group.Id, one.group.Name, one.of)),
+            ],
+            _ => [Whole(Scores.Total, new("Tổng điểm", "Total"), criteria.Criteria)],
+        };
 
-    private static ScoreLine Whole(string id, Text label, IReadOnlyCollection<Criterion> of) => new(id, null, label, of.Sum(criterion => criterion.Max), of.Min(criterion => criterion.Step), "points");
+    private static ScoreLine Whole(string id, Text label, IReadOnlyCollection<Criterion> of) =>
+        new(id, null, label, of.Sum(criterion => criterion.Max), of.Min(criterion => criterion.Step), "points");
 
-    private decimal? Computed(Criterion criterion) => criterion.By == CriterionKind.Computed ? Scoring.Computed(criterion, values.At(criterion.Of!)) : null;
+    private decimal? Computed(Criterion criterion) =>
+        criterion.By == CriterionKind.Computed ? Scoring.Computed(criterion, values.At(criterion.Of!)) : null;
 
     /// <summary>What was given for a line; null: nothing yet.</summary>
-    public static decimal? PointsOf(ScoreLine line, JsonElement given) => line.Kind == "computed" ? line.Points : Value.At(given, line.Id) switch
-    {
-        { YesNo: { } met } => met ? line.Max : 0,
-        var typed => typed.Number,
-    };
+    public static decimal? PointsOf(ScoreLine line, JsonElement given) =>
+        line.Kind == "computed"
+            ? line.Points
+            : Value.At(given, line.Id) switch
+            {
+                { YesNo: { } met } => met ? line.Max : 0,
+                var typed => typed.Number,
+            };
 
     /// <summary>All points together, as of the whole; null while a line is missing.</summary>
     public decimal? SumOf(JsonElement given)
     {
         var points = Lines.Select(line => PointsOf(line, given)).ToArray();
-        if (points.Any(one => one is null)) return null;
-        return drawn.By == Scores.ByTotal ? points[0] : Scoring.Scaled(points.Sum() ?? 0, asked.Sum(criterion => criterion.Max), criteria.Criteria.Sum(criterion => criterion.Max));
+        if (points.Any(one => one is null))
+            return null;
+        return drawn.By == Scores.ByTotal
+            ? points[0]
+            : Scoring.Scaled(
+                points.Sum() ?? 0,
+                asked.Sum(criterion => criterion.Max),
+                criteria.Criteria.Sum(criterion => criterion.Max)
+            );
     }
 
     /// <summary>Why grades are not open, by the points (null: not known yet) and by the gates.</summary>
     public ImmutableSortedDictionary<string, Text> Barred(decimal? sum)
     {
-        var barred = drawn.Gates is { } gates ? ByGates(rule(gates).Gates, values) : ImmutableSortedDictionary<string, Text>.Empty;
-        if (sum is not { } points) return barred;
-        var few = new Text($"tổng điểm là {Value.Of(points).Print()}", $"the points are {points.ToString("0.##", CultureInfo.InvariantCulture)}");
-        return barred.SetItems(Bands.Where(band => points < band.From).Select(band => KeyValuePair.Create(band.Id, barred.TryGetValue(band.Id, out var also) ? Both(few, also) : few)));
+        var barred = drawn.Gates is { } gates
+            ? ByGates(rule(gates).Gates, values)
+            : ImmutableSortedDictionary<string, Text>.Empty;
+        if (sum is not { } points)
+            return barred;
+        var few = new Text(
+            $"tổng điểm là {Value.Of(points).Print()}",
+            $"the points are {points.ToString("0.##", CultureInfo.InvariantCulture)}"
+        );
+        return barred.SetItems(
+            Bands
+                .Where(band => points < band.From)
+                .Select(band =>
+                    KeyValuePair.Create(band.Id, barred.TryGetValue(band.Id, out var also) ? Both(few, also) : few)
+                )
+        );
     }
 
-    public static ImmutableSortedDictionary<string, Text> ByGates(GatesRule rule, IValues values) => rule.Gates.Where(gate => !gate.Unless.Holds(values))
-        .SelectMany(gate => gate.Blocks.Select(grade => (Grade: grade, Words: Merge.Fill(gate.Words, values)))).GroupBy(one => one.Grade, one => one.Words)
-        .ToImmutableSortedDictionary(grade => grade.Key, grade => grade.Aggregate(Both), StringComparer.Ordinal);
+    public static ImmutableSortedDictionary<string, Text> ByGates(GatesRule rule, IValues values) =>
+        rule
+            .Gates.Where(gate => !gate.Unless.Holds(values))
+            .SelectMany(gate => gate.Blocks.Select(grade => (Grade: grade, Words: Merge.Fill(gate.Words, values))))
+            .GroupBy(one => one.Grade, one => one.Words)
+            .ToImmutableSortedDictionary(grade => grade.Key, grade => grade.Aggregate(Both), StringComparer.Ordinal);
 
     private static Text Both(Text first, Text second) => new($"{first.Vi}; {second.Vi}", $"{first.En}; {second.En}");
 
     /// <summary>The best grade that points and gates leave open.</summary>
-    public Band? Ceiling(ImmutableSortedDictionary<string, Text> barred) => Bands.FirstOrDefault(band => !barred.ContainsKey(band.Id));
+    public Band? Ceiling(ImmutableSortedDictionary<string, Text> barred) =>
+        Bands.FirstOrDefault(band => !barred.ContainsKey(band.Id));
 
     /// <summary>The field as it is stored: what was typed, and what follows from it.</summary>
     public JsonObject Found(JsonElement given)
     {
         // what is not asked for any more is left out
-        var lines = Lines.Select(line => (Line: line, Points: PointsOf(line, given))).Where(one => one.Points is not null).ToArray();
-        var found = new JsonObject { [Scores.Given] = new JsonObject(lines.Select(one => KeyValuePair.Create(one.Line.Id, one.Line.Kind == "met" ? JsonValue.Create(one.Points > 0) : (JsonNode?)JsonValue.Create(one.Points!.Value)))) };
-        var groups = drawn.By == Scores.ByGroups ? lines.Select(one => (one.Line.Id, one.Points)) : lines.Where(one => one.Line.Group is not null).GroupBy(one => one.Line.Group!).Select(group => (Id: group.Key, Points: group.Sum(one => one.Points)));
-        if (groups.ToArray() is { Length: > 0 } sums) found[Scores.Group] = new JsonObject(sums.Select(one => KeyValuePair.Create(one.Id, (JsonNode?)JsonValue.Create(one.Points!.Value))));
-        if (SumOf(given) is not { } sum) return found;
+        var lines = Lines
+            .Select(line => (Line: line, Points: PointsOf(line, given)))
+            .Where(one => one.Points is not null)
+            .ToArray();
+        var found = new JsonObject
+        {
+            [Scores.Given] = new JsonObject(
+                lines.Select(one =>
+                    KeyValuePair.Create(
+                        one.Line.Id,
+                        one.Line.Kind == "met"
+                            ? JsonValue.Create(one.Points > 0)
+                            : (JsonNode?)JsonValue.Create(one.Points!.Value)
+                    )
+                )
+            ),
+        };
+        var groups =
+            drawn.By == Scores.ByGroups
+                ? lines.Select(one => (one.Line.Id, one.Points))
+                : lines
+                    .Where(one => one.Line.Group is not null)
+                    .GroupBy(one => one.Line.Group!)
+                    .Select(group => (Id: group.Key, Points: group.Sum(one => one.Points)));
+        if (groups.ToArray() is { Length: > 0 } sums)
+            found[Scores.Group] = new JsonObject(
+                sums.Select(one => KeyValuePair.Create(one.Id, (JsonNode?)JsonValue.Create(one.Points!.Value)))
+            );
+        if (SumOf(given) is not { } sum)
+            return found;
         found[Scores.Sum] = sum;
         var barred = Barred(sum);
-        if (Bands.FirstOrDefault(band => sum >= band.From) is { } by) found[Scores.Band] = by.Id;
-        if (Ceiling(barred) is { } best) found[Scores.Ceiling] = best.Id;
-        found[Scores.Blocked] = new JsonArray([.. barred.Select(one => new JsonObject { [Scores.Grade] = one.Key, ["vi"] = one.Value.Vi, ["en"] = one.Value.En })]);
+        if (Bands.FirstOrDefault(band => sum >= band.From) is { } by)
+            found[Scores.Band] = by.Id;
+        if (Ceiling(barred) is { } best)
+            found[Scores.Ceiling] = best.Id;
+        found[Scores.Blocked] = new JsonArray([
+            .. barred.Select(one => new JsonObject
+            {
+                [Scores.Grade] = one.Key,
+                ["vi"] = one.Value.Vi,
+                ["en"] = one.Value.En,
+            }),
+        ]);
         return found;
     }
 }

@@ -9,49 +9,77 @@ namespace Procedures.Steps;
 /// <param name="Column">who gives them</param>
 public sealed record Scores(string Criteria, string By, string Column)
 {
-    public const string ByCriteria = "criteria", ByGroups = "groups", ByTotal = "total";
+    public const string ByCriteria = "criteria",
+        ByGroups = "groups",
+        ByTotal = "total";
 
     /// <summary>The line that is typed where there is only one.</summary>
     public const string Total = "total";
 
     /// <summary>What the field holds beside what was typed.</summary>
-    public const string Given = "given", Sum = "sum", Group = "group", Band = "band", Ceiling = "ceiling", Blocked = "blocked", Grade = "grade", Differs = "differs";
+    public const string Given = "given",
+        Sum = "sum",
+        Group = "group",
+        Band = "band",
+        Ceiling = "ceiling",
+        Blocked = "blocked",
+        Grade = "grade",
+        Differs = "differs";
 
     /// <summary>Of a grade, as papers ask: <c>points.shut.excellent</c>, it is not open.</summary>
     public const string Shut = "shut";
 
     /// <summary>Paths to the columns that others filled in before, or to a grade that was given.</summary>
     public ImmutableArray<string> Before { get; init; } = [];
+
     /// <summary>Rule of content bands: the grade by points.</summary>
     public string? Bands { get; init; }
+
     /// <summary>Rule of content gates: what bars grades whatever the points.</summary>
     public string? Gates { get; init; }
+
     /// <summary>The choice beside it that may not go beyond the ceiling, and starts with it.</summary>
     public string? Chosen { get; init; }
+
     /// <summary>The text beside it that says why the grade is another than in the column before.</summary>
     public string? Reason { get; init; }
 
     private static readonly ImmutableSortedDictionary<string, Text> Columns = new Dictionary<string, Text>
     {
-        ["self"] = new("tự nhận", "the self-rating"), ["user"] = new("nơi sử dụng cán bộ", "the place of work"), ["cell"] = new("chi bộ", "the cell"),
-        ["decider"] = new("cấp quyết định", "the deciding level"), ["review"] = new("lần xem xét lại", "the review"),
+        ["self"] = new("tự nhận", "the self-rating"),
+        ["user"] = new("nơi sử dụng cán bộ", "the place of work"),
+        ["cell"] = new("chi bộ", "the cell"),
+        ["decider"] = new("cấp quyết định", "the deciding level"),
+        ["review"] = new("lần xem xét lại", "the review"),
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 
     /// <summary>As it stands in a sentence.</summary>
     public Text ColumnName => Columns.GetValueOrDefault(Column) ?? new(Column);
 
-    internal static Scores Read(Source source) => new(source["criteria"].RequiredText("criteria"), StepReader.Mode(source["by"], ByCriteria, ByGroups, ByTotal), StepReader.Mode(source["column"], ["self", .. Columns.Keys.Except(["self"])]))
-    {
-        Before = source["before"].Texts, Bands = source["bands"].Text, Gates = source["gates"].Text, Chosen = source["grade"].Text, Reason = source["reason"].Text,
-    };
+    internal static Scores Read(Source source) =>
+        new(
+            source["criteria"].RequiredText("criteria"),
+            StepReader.Mode(source["by"], ByCriteria, ByGroups, ByTotal),
+            StepReader.Mode(source["column"], ["self", .. Columns.Keys.Except(["self"])])
+        )
+        {
+            Before = source["before"].Texts,
+            Bands = source["bands"].Text,
+            Gates = source["gates"].Text,
+            Chosen = source["grade"].Text,
+            Reason = source["reason"].Text,
+        };
 
     /// <summary>Whether a path behind the field's own names something that it holds.</summary>
-    internal static bool Holds(string path) => path is Sum or Band or Ceiling or Blocked or Grade or Differs or $"{Blocked}.{Grade}" || path.Split('.') is [Group or Given or Shut, _];
+    internal static bool Holds(string path) =>
+        path is Sum or Band or Ceiling or Blocked or Grade or Differs or $"{Blocked}.{Grade}"
+        || path.Split('.') is [Group or Given or Shut, _];
 
     /// <summary>The rules that it names, by the property.</summary>
     internal IEnumerable<(string Property, string Rule, Type Content)> Rules =>
-    [
-        ("criteria", Criteria, typeof(Procedures.Rules.CriteriaRule)),
-        .. Bands is null ? [] : ((string, string, Type)[])[("bands", Bands, typeof(Procedures.Rules.BandsRule))], .. Gates is null ? [] : ((string, string, Type)[])[("gates", Gates, typeof(Procedures.Rules.GatesRule))],
-    ];
+        [
+            ("criteria", Criteria, typeof(Procedures.Rules.CriteriaRule)),
+            .. Bands is null ? [] : ((string, string, Type)[])[("bands", Bands, typeof(Procedures.Rules.BandsRule))],
+            .. Gates is null ? [] : ((string, string, Type)[])[("gates", Gates, typeof(Procedures.Rules.GatesRule))],
+        ];
 }

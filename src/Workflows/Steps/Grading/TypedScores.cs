@@ -10,30 +10,51 @@ namespace Procedures.Steps;
 /// </summary>
 internal static class TypedScores
 {
-    public static JsonObject? Read(Field field, JsonElement sent, string path, ImmutableArray<FieldError>.Builder errors)
+    public static JsonObject? Read(
+        Field field,
+        JsonElement sent,
+        string path,
+        ImmutableArray<FieldError>.Builder errors
+    )
     {
         var given = new JsonObject();
-        if (sent.ValueKind != JsonValueKind.Object) Take(Scores.Total, sent);
+        if (sent.ValueKind != JsonValueKind.Object)
+            Take(Scores.Total, sent);
         else
-            foreach (var line in Lines(field.Scores!.By, sent).EnumerateObject().Take(FieldConversion.MaxRows)) Take(line.Name, line.Value);
+            foreach (var line in Lines(field.Scores!.By, sent).EnumerateObject().Take(FieldConversion.MaxRows))
+                Take(line.Name, line.Value);
         return given.Count == 0 ? null : new JsonObject { [Scores.Given] = given };
 
         void Take(string line, JsonElement value)
         {
-            if (FieldConversion.IsNothing(value)) return;
-            if (value.ValueKind is JsonValueKind.True or JsonValueKind.False) given[line] = value.GetBoolean();
-            else if (FieldConversion.NumberOf(value) is { } points && Math.Abs(points) < FieldConversion.MostNumber) given[line] = points;
-            else errors.Add(new FieldError(line == Scores.Total ? path : $"{path}.{line}", new Text($"{field.Label.Vi}: cần một số.", $"{field.Label.En}: a number is needed.")));
+            if (FieldConversion.IsNothing(value))
+                return;
+            if (value.ValueKind is JsonValueKind.True or JsonValueKind.False)
+                given[line] = value.GetBoolean();
+            else if (FieldConversion.NumberOf(value) is { } points && Math.Abs(points) < FieldConversion.MostNumber)
+                given[line] = points;
+            else
+                errors.Add(
+                    new FieldError(
+                        line == Scores.Total ? path : $"{path}.{line}",
+                        new Text($"{field.Label.Vi}: cần một số.", $"{field.Label.En}: a number is needed.")
+                    )
+                );
         }
     }
 
     private static JsonElement Lines(string by, JsonElement sent)
     {
-        if (!sent.TryGetProperty(Scores.Given, out var given) || given.ValueKind != JsonValueKind.Object) return sent;
+        if (!sent.TryGetProperty(Scores.Given, out var given) || given.ValueKind != JsonValueKind.Object)
+            return sent;
         return by switch
         {
-            Scores.ByTotal when !given.TryGetProperty(Scores.Total, out _) && sent.TryGetProperty(Scores.Sum, out var sum) => JsonSerializer.SerializeToElement(new Dictionary<string, JsonElement> { [Scores.Total] = sum }),
-            Scores.ByGroups when sent.TryGetProperty(Scores.Group, out var groups) && groups.ValueKind == JsonValueKind.Object => groups,
+            Scores.ByTotal
+                when !given.TryGetProperty(Scores.Total, out _) && sent.TryGetProperty(Scores.Sum, out var sum) =>
+                JsonSerializer.SerializeToElement(new Dictionary<string, JsonElement> { [Scores.Total] = sum }),
+            Scores.ByGroups
+                when sent.TryGetProperty(Scores.Group, out var groups) && groups.ValueKind == JsonValueKind.Object =>
+                groups,
             _ => given,
         };
     }

@@ -12,31 +12,44 @@ namespace Procedures.Steps;
 /// <summary>Before a body decides about somebody, one of its members hears him. Who does not come must have been invited often enough, in time and with proof.</summary>
 public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
 {
-    public const string Heard = "heard", Written = "written", Declined = "declined", Absent = "absent";
+    public const string Heard = "heard",
+        Written = "written",
+        Declined = "declined",
+        Absent = "absent";
 
     public override string Kind => "hearing";
+
     /// <summary>The place from which who hears comes; of <see cref="Places.Decider"/> and <see cref="Places.Proposer"/> the body that the competence table names.</summary>
     public required string Of { get; init; }
+
     /// <summary>Path to who is heard; null: whom the case is about.</summary>
     public string? Person { get; init; }
+
     /// <summary>Rule: how many invitations must be proved before he counts as absent.</summary>
     public required string Invitations { get; init; }
+
     /// <summary>Rule: how long before the day an invitation must have arrived.</summary>
     public required string Notice { get; init; }
 
     internal override ImmutableArray<Field> OwnFields => HearingFields.All;
+
     // another body hears him anew
     public override bool StandsAlone => true;
     public override Text? Act => new("Ghi kết quả nghe trình bày", "Record the hearing");
 
     public override IEnumerable<Use> Uses =>
-    [
-        .. Use.Place("of", Of), .. Use.Matter("of", Of is Places.Decider or Places.Proposer), .. Use.Member("person", Person), .. Use.Rule<CountRule>("invitations", Invitations), .. Use.Rule<DurationRule>("notice", Notice),
-    ];
+        [
+            .. Use.Place("of", Of),
+            .. Use.Matter("of", Of is Places.Decider or Places.Proposer),
+            .. Use.Member("person", Person),
+            .. Use.Rule<CountRule>("invitations", Invitations),
+            .. Use.Rule<DurationRule>("notice", Notice),
+        ];
 
     internal static readonly ImmutableArray<RecordPath> Found =
     [
-        new("invited", RecordPath.Number, new("Số lần mời có giấy tờ chứng minh", "Invitations that are proved")), new("body", RecordPath.Text, new("Tập thể cử người nghe", "Body that hears")),
+        new("invited", RecordPath.Number, new("Số lần mời có giấy tờ chứng minh", "Invitations that are proved")),
+        new("body", RecordPath.Text, new("Tập thể cử người nghe", "Body that hears")),
         new("person", RecordPath.Text, new("Người trình bày", "Who is heard")),
     ];
 
@@ -47,44 +60,84 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
 
     internal override ImmutableArray<Field> Sheet(Look look)
     {
-        var hearers = Look.Try(() => BodyOf(look), out _) is { Members: { Length: > 0 and <= MostToChoose } members } ? members : [];
-        return [.. look.Step.Fields.Select(field => (field.Id == HearingFields.HeardBy && !hearers.IsEmpty ? field with { Options = [.. hearers.Select(one => new FieldOption($"{one.Person}", new Text(one.Name)))] } : field)
-            with { Required = field.Required || IsAsked(field.Id, look.Chosen?.Id ?? Heard) })];
+        var hearers = Look.Try(() => BodyOf(look), out _) is { Members: { Length: > 0 and <= MostToChoose } members }
+            ? members
+            : [];
+        return
+        [
+            .. look.Step.Fields.Select(field =>
+                (
+                    field.Id == HearingFields.HeardBy && !hearers.IsEmpty
+                        ? field with
+                        {
+                            Options = [.. hearers.Select(one => new FieldOption($"{one.Person}", new Text(one.Name)))],
+                        }
+                        : field
+                ) with
+                {
+                    Required = field.Required || IsAsked(field.Id, look.Chosen?.Id ?? Heard),
+                }
+            ),
+        ];
     }
 
     /// <summary>More people are looked for by name.</summary>
     private const int MostToChoose = 60;
 
-    private static bool IsAsked(string field, string outcome) => Ends(outcome) && field is HearingFields.HeardOn or HearingFields.HeardBy or HearingFields.MinutesKeptAt
+    private static bool IsAsked(string field, string outcome) =>
+        Ends(outcome) && field is HearingFields.HeardOn or HearingFields.HeardBy or HearingFields.MinutesKeptAt
         || outcome is Heard or Written && field is HearingFields.Statement or HearingFields.SignedByPerson;
 
     /// <summary>A hearing that was put off goes on with its invitations; whoever sits on the body hears himself.</summary>
     internal override JsonObject Prefill(Look look)
     {
         var start = new JsonObject();
-        if (look.Visit(Id) is { } before && !Ends(before.Outcome) && Value.At(before.Data, HearingFields.Invitations) is { IsEmpty: false } invited) start[HearingFields.Invitations] = invited.ToJson();
-        if (look.By.Person is { } person && Look.Try(() => BodyOf(look), out _)?.Members.Any(one => one.Person == person) == true) start[HearingFields.HeardBy] = person.Value;
+        if (
+            look.Visit(Id) is { } before
+            && !Ends(before.Outcome)
+            && Value.At(before.Data, HearingFields.Invitations) is { IsEmpty: false } invited
+        )
+            start[HearingFields.Invitations] = invited.ToJson();
+        if (
+            look.By.Person is { } person
+            && Look.Try(() => BodyOf(look), out _)?.Members.Any(one => one.Person == person) == true
+        )
+            start[HearingFields.HeardBy] = person.Value;
         return start;
     }
 
     /// <summary>He was invited week after week, in time, and came: with that every outcome passes.</summary>
-    internal override JsonObject Example(Look look) => Look.Try(() =>
-    {
-        var example = new JsonObject
-        {
-            [HearingFields.SignedByPerson] = true,
-            [HearingFields.Invitations] = new JsonArray([.. Enumerable.Range(1 - look.Rule(Invitations).Count, look.Rule(Invitations).Count).Select(week => Invite(look, look.On.AddDays(7 * week)))]),
-        };
-        if (BodyOf(look).Members is [var first, ..]) example[HearingFields.HeardBy] = first.Person?.Value;
-        return example;
-    }, out _) ?? [];
+    internal override JsonObject Example(Look look) =>
+        Look.Try(
+            () =>
+            {
+                var example = new JsonObject
+                {
+                    [HearingFields.SignedByPerson] = true,
+                    [HearingFields.Invitations] = new JsonArray([
+                        .. Enumerable
+                            .Range(1 - look.Rule(Invitations).Count, look.Rule(Invitations).Count)
+                            .Select(week => Invite(look, look.On.AddDays(7 * week))),
+                    ]),
+                };
+                if (BodyOf(look).Members is [var first, ..])
+                    example[HearingFields.HeardBy] = first.Person?.Value;
+                return example;
+            },
+            out _
+        ) ?? [];
 
     private JsonObject Invite(Look look, DateOnly day)
     {
         var (sent, invitedFor) = (Iso(look.Before(day, Notice).AddDays(-7)), Iso(day));
         return new()
         {
-            [HearingFields.SentOn] = sent, [HearingFields.Way] = "by-hand", [HearingFields.ReceivedOn] = sent, [HearingFields.ForDate] = invitedFor, [HearingFields.ProofKeptAt] = "Mẫu", [HearingFields.Answer] = "comes",
+            [HearingFields.SentOn] = sent,
+            [HearingFields.Way] = "by-hand",
+            [HearingFields.ReceivedOn] = sent,
+            [HearingFields.ForDate] = invitedFor,
+            [HearingFields.ProofKeptAt] = "Mẫu",
+            [HearingFields.Answer] = "comes",
         };
 
         static string Iso(DateOnly on) => on.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
@@ -93,50 +146,132 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>Where nobody spoke or wrote there is no statement, whatever was typed before that was clear.</summary>
     internal override JsonElement Fill(Look look)
     {
-        if (look.Chosen is not { Id: Declined or Absent } || look.Typed.ValueKind != JsonValueKind.Object) return look.Typed;
+        if (look.Chosen is not { Id: Declined or Absent } || look.Typed.ValueKind != JsonValueKind.Object)
+            return look.Typed;
         var typed = JsonNode.Parse(look.Typed.GetRawText())!.AsObject();
-        foreach (var field in HearingFields.OfStatement) typed.Remove(field);
+        foreach (var field in HearingFields.OfStatement)
+            typed.Remove(field);
         return JsonSerializer.SerializeToElement(typed);
     }
 
-    internal override OfferedSheet Offer(Look look) => (Look.Try(() => Offered(look), out var trouble) ?? new()) with { Trouble = trouble };
+    internal override OfferedSheet Offer(Look look) =>
+        (Look.Try(() => Offered(look), out var trouble) ?? new()) with
+        {
+            Trouble = trouble,
+        };
 
     private OfferedSheet Offered(Look look)
     {
         var body = BodyOf(look);
         return new()
         {
-            Numbers = [new("invited", Found[0].Label, MissedOf(look, look.Typed)), new("needed", new("Số lần mời cần có để ghi vắng mặt", "Needed to record absence"), look.Rule(Invitations).Count)],
+            Numbers =
+            [
+                new("invited", Found[0].Label, MissedOf(look, look.Typed)),
+                new(
+                    "needed",
+                    new("Số lần mời cần có để ghi vắng mặt", "Needed to record absence"),
+                    look.Rule(Invitations).Count
+                ),
+            ],
             Rows =
             [
-                new("person", Found[2].Label, [new(NameOf(look))]), new("hearers", new($"Người nghe: thành viên của {body.Name.Vi}", $"Who may hear: members of {body.Name.En}"), body.Members),
-                new("invitations", HearingFields.All[0].Label, [.. Invited(look, look.Typed).Select(one => new OfferedRow($"{one.For:dd/MM/yyyy}", NoteOf(one)))]),
+                new("person", Found[2].Label, [new(NameOf(look))]),
+                new(
+                    "hearers",
+                    new($"Người nghe: thành viên của {body.Name.Vi}", $"Who may hear: members of {body.Name.En}"),
+                    body.Members
+                ),
+                new(
+                    "invitations",
+                    HearingFields.All[0].Label,
+                    [.. Invited(look, look.Typed).Select(one => new OfferedRow($"{one.For:dd/MM/yyyy}", NoteOf(one)))]
+                ),
             ],
         };
     }
 
-    private static Text NoteOf(Invitation one) => one.IsExcused ? new("xin hoãn có lý do, không tính là vắng mặt", "asked for another day with a reason: not missed")
+    private static Text NoteOf(Invitation one) =>
+        one.IsExcused
+            ? new("xin hoãn có lý do, không tính là vắng mặt", "asked for another day with a reason: not missed")
         : one.HoldsFrom is not { } first ? new("chưa có ngày đến tay", "not known to have arrived")
-        : one.Holds(one.For) ? new("đến tay đúng hạn", "arrived in time") : new($"đến tay muộn, nghe sớm nhất ngày {first:dd/MM/yyyy}", $"arrived late: {first:dd/MM/yyyy} is the earliest day");
+        : one.Holds(one.For) ? new("đến tay đúng hạn", "arrived in time")
+        : new(
+            $"đến tay muộn, nghe sớm nhất ngày {first:dd/MM/yyyy}",
+            $"arrived late: {first:dd/MM/yyyy} is the earliest day"
+        );
 
     internal override Settled? Settle(Look look, JsonElement data, Errors errors)
     {
-        if (look.Chosen is not { Id: var outcome }) return null;
-        if (!Ends(outcome)) return new Settled(outcome);
+        if (look.Chosen is not { Id: var outcome })
+            return null;
+        if (!Ends(outcome))
+            return new Settled(outcome);
         if (look.Case.Rests?.FirstOrDefault(rest => rest.Covers(look.On)) is { } rest)
-            errors.Add(HearingFields.HeardOn, new($"Từ ngày {rest.From:dd/MM/yyyy} đến ngày {rest.To:dd/MM/yyyy} hồ sơ chưa xem xét, nên không nghe trình bày ngày {look.On:dd/MM/yyyy}.", $"From {rest.From:dd/MM/yyyy} to {rest.To:dd/MM/yyyy} the case was deferred: there is no hearing on {look.On:dd/MM/yyyy}."));
+            errors.Add(
+                HearingFields.HeardOn,
+                new(
+                    $"Từ ngày {rest.From:dd/MM/yyyy} đến ngày {rest.To:dd/MM/yyyy} hồ sơ chưa xem xét, nên không nghe trình bày ngày {look.On:dd/MM/yyyy}.",
+                    $"From {rest.From:dd/MM/yyyy} to {rest.To:dd/MM/yyyy} the case was deferred: there is no hearing on {look.On:dd/MM/yyyy}."
+                )
+            );
         var body = BodyOf(look);
-        if (Value.At(data, HearingFields.HeardBy).Whole is { } hearer && !body.Members.IsEmpty && body.Members.All(one => one.Person?.Value != hearer))
-            errors.Add(HearingFields.HeardBy, new($"Người nghe phải là thành viên của {body.Name.Vi}.", $"Who hears must be a member of {body.Name.En}."));
+        if (
+            Value.At(data, HearingFields.HeardBy).Whole is { } hearer
+            && !body.Members.IsEmpty
+            && body.Members.All(one => one.Person?.Value != hearer)
+        )
+            errors.Add(
+                HearingFields.HeardBy,
+                new(
+                    $"Người nghe phải là thành viên của {body.Name.Vi}.",
+                    $"Who hears must be a member of {body.Name.En}."
+                )
+            );
         var (invited, missed, needed) = (Invited(look, data), MissedOf(look, data), look.Rule(Invitations).Count);
         var isTooFew = outcome == Absent && missed < needed;
-        if (isTooFew) errors.Add(HearingFields.Invitations, new($"Mới có {missed}/{needed} lần mời có giấy tờ chứng minh; mời đủ rồi mới ghi vắng mặt.", $"{missed} of {needed} invitations are proved; absence may be recorded after the last."));
-        var late = isTooFew ? invited.Where(one => one.For <= look.On && one.HoldsFrom is not null && !one.Holds(one.For)) : outcome == Heard && !invited.Any(one => one.Holds(look.On)) ? invited.TakeLast(1) : [];
+        if (isTooFew)
+            errors.Add(
+                HearingFields.Invitations,
+                new(
+                    $"Mới có {missed}/{needed} lần mời có giấy tờ chứng minh; mời đủ rồi mới ghi vắng mặt.",
+                    $"{missed} of {needed} invitations are proved; absence may be recorded after the last."
+                )
+            );
+        var late =
+            isTooFew ? invited.Where(one => one.For <= look.On && one.HoldsFrom is not null && !one.Holds(one.For))
+            : outcome == Heard && !invited.Any(one => one.Holds(look.On)) ? invited.TakeLast(1)
+            : [];
         var notice = look.Rule(Notice).Short!;
         foreach (var one in late)
-            errors.Add($"{HearingFields.Invitations}[{one.Row}].{HearingFields.ReceivedOn}", new($"Giấy mời phải đến tay trước ngày nghe ít nhất {notice.Vi}.", $"The invitation must arrive at least {notice.En} before the hearing."));
-        return !errors.IsEmpty ? null
-            : new Settled(outcome, outcome == Absent ? new($"Đã mời {missed} lần có giấy tờ chứng minh, cần {needed}", $"Invited {missed} times with proof, {needed} needed") : null) { Record = Settled.Recorded(new { invited = missed, body = body.Name.Vi, person = NameOf(look) }) };
+            errors.Add(
+                $"{HearingFields.Invitations}[{one.Row}].{HearingFields.ReceivedOn}",
+                new(
+                    $"Giấy mời phải đến tay trước ngày nghe ít nhất {notice.Vi}.",
+                    $"The invitation must arrive at least {notice.En} before the hearing."
+                )
+            );
+        return !errors.IsEmpty
+            ? null
+            : new Settled(
+                outcome,
+                outcome == Absent
+                    ? new(
+                        $"Đã mời {missed} lần có giấy tờ chứng minh, cần {needed}",
+                        $"Invited {missed} times with proof, {needed} needed"
+                    )
+                    : null
+            )
+            {
+                Record = Settled.Recorded(
+                    new
+                    {
+                        invited = missed,
+                        body = body.Name.Vi,
+                        person = NameOf(look),
+                    }
+                ),
+            };
     }
 
     /// <summary>An invitation as it was typed.</summary>
@@ -148,17 +283,26 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     }
 
     private ImmutableArray<Invitation> Invited(Look look, JsonElement data) =>
-    [
-        .. from one in Value.At(data, HearingFields.Invitations).Items.OfType<ObjectValue>().Index()
-           let row = one.Item.Json
-           let day = Value.At(row, HearingFields.ForDate).Day
-           where day is not null
-           select new Invitation(one.Index, day.Value, Value.At(row, HearingFields.ReceivedOn).Day is { } received ? look.After(received, Notice) : null,
-               Value.At(row, HearingFields.Answer).Print() == HearingFields.AsksDelay && !Value.At(row, HearingFields.Reason).IsEmpty),
-    ];
+        [
+            .. from one in Value.At(data, HearingFields.Invitations).Items.OfType<ObjectValue>().Index()
+            let row = one.Item.Json
+            let day = Value.At(row, HearingFields.ForDate).Day
+            where day is not null
+            select new Invitation(
+                one.Index,
+                day.Value,
+                Value.At(row, HearingFields.ReceivedOn).Day is { } received ? look.After(received, Notice) : null,
+                Value.At(row, HearingFields.Answer).Print() == HearingFields.AsksDelay
+                    && !Value.At(row, HearingFields.Reason).IsEmpty
+            ),
+        ];
 
     /// <summary>For how many days up to this one he was invited in time and with proof, and has asked for no other with a reason. Two letters for one day are one invitation.</summary>
-    private int MissedOf(Look look, JsonElement data) => Invited(look, data).Where(one => one.For <= look.On && one.Holds(one.For) && !one.IsExcused).DistinctBy(one => one.For).Count();
+    private int MissedOf(Look look, JsonElement data) =>
+        Invited(look, data)
+            .Where(one => one.For <= look.On && one.Holds(one.For) && !one.IsExcused)
+            .DistinctBy(one => one.For)
+            .Count();
 
     private sealed record Body(Text Name, ImmutableArray<OfferedRow> Members);
 
@@ -166,26 +310,72 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     private Body BodyOf(Look look)
     {
         var directory = look.Facts.Organisations;
-        var (at, body) = Of is Places.Decider or Places.Proposer ? look.Seat(new VotingBody(Of, null)) : new Seat(look.Place(Of) ?? look.Case.Organisation, "");
+        var (at, body) = Of is Places.Decider or Places.Proposer
+            ? look.Seat(new VotingBody(Of, null))
+            : new Seat(look.Place(Of) ?? look.Case.Organisation, "");
         var name = new Text(directory.NameOf(at), directory.NameOf(at, true));
         var heard = HeardIn(look);
         if (OrganisationTypes.IsCell(directory.TypeAt(at, look.On)) && body is "" or Bodies.CellMeeting)
-            return new(name, [.. look.Facts.Roll(at, look.On).Where(one => !heard.Contains(one.Person)).Select(one => new OfferedRow(one.Name, null, one.Person))]);
-        var members = (body.Length == 0 ? directory.Bodies.All : [body]).SelectMany(one => directory.Body(at, one, look.On)).DistinctBy(one => one.Person).Where(one => !heard.Contains(one.Person));
-        return new(body.Length == 0 ? name : new($"{directory.Bodies.NameOf(body).ToLowerInvariant()} {name.Vi}", $"the {directory.Bodies.NameOf(body, true).ToLowerInvariant()} of {name.En}"), [.. members.Select(one => new OfferedRow(one.Name, null, one.Person))]);
+            return new(
+                name,
+                [
+                    .. look
+                        .Facts.Roll(at, look.On)
+                        .Where(one => !heard.Contains(one.Person))
+                        .Select(one => new OfferedRow(one.Name, null, one.Person)),
+                ]
+            );
+        var members = (body.Length == 0 ? directory.Bodies.All : [body])
+            .SelectMany(one => directory.Body(at, one, look.On))
+            .DistinctBy(one => one.Person)
+            .Where(one => !heard.Contains(one.Person));
+        return new(
+            body.Length == 0
+                ? name
+                : new(
+                    $"{directory.Bodies.NameOf(body).ToLowerInvariant()} {name.Vi}",
+                    $"the {directory.Bodies.NameOf(body, true).ToLowerInvariant()} of {name.En}"
+                ),
+            [.. members.Select(one => new OfferedRow(one.Name, null, one.Person))]
+        );
     }
 
-    private ImmutableArray<PersonId> HeardIn(Look look) => Person is { } path
-        ? [.. look.Standing.At(path).Items.Select(item => item.Whole).OfType<int>().Select(person => new PersonId(person))] : look.Concerned is { } concerned ? [concerned] : [];
+    private ImmutableArray<PersonId> HeardIn(Look look) =>
+        Person is { } path
+            ?
+            [
+                .. look
+                    .Standing.At(path)
+                    .Items.Select(item => item.Whole)
+                    .OfType<int>()
+                    .Select(person => new PersonId(person)),
+            ]
+        : look.Concerned is { } concerned ? [concerned]
+        : [];
 
     private string NameOf(Look look) =>
-        HeardIn(look).Select(person => person == look.Concerned ? look.Case.Subject.Name : look.Facts.Member(person, look.Today)?.Name).OfType<string>().ToArray() is { Length: > 0 } names ? string.Join(", ", names) : look.Case.Subject.Name;
+        HeardIn(look)
+            .Select(person =>
+                person == look.Concerned ? look.Case.Subject.Name : look.Facts.Member(person, look.Today)?.Name
+            )
+            .OfType<string>()
+            .ToArray()
+            is { Length: > 0 } names
+            ? string.Join(", ", names)
+            : look.Case.Subject.Name;
 }
 
 internal static class HearingKind
 {
-    public static readonly StepKind Kind = new("Procedures.Hearing", new("Nghe trình bày", "Hearing"),
-        new("Đại diện tập thể sẽ quyết định nghe người được xem xét trình bày; ghi từng lần mời và giấy tờ chứng minh.", "A member of the body that will decide hears who is concerned; each invitation is recorded with its proof."), Read)
+    public static readonly StepKind Kind = new(
+        "Procedures.Hearing",
+        new("Nghe trình bày", "Hearing"),
+        new(
+            "Đại diện tập thể sẽ quyết định nghe người được xem xét trình bày; ghi từng lần mời và giấy tờ chứng minh.",
+            "A member of the body that will decide hears who is concerned; each invitation is recorded with its proof."
+        ),
+        Read
+    )
     {
         Icon = "ear",
         IsHuman = true,
@@ -194,28 +384,74 @@ internal static class HearingKind
         Paths = [new(HearingFields.HeardOn, RecordPath.Date, HearingFields.All[1].Label), .. Hearing.Found],
         Outcomes =
         [
-            new(Hearing.Heard, new("Đã nghe trình bày", "Heard")), new(Hearing.Written, new("Trình bày bằng văn bản", "Wrote instead")),
-            new(Hearing.Declined, new("Từ chối trình bày", "Declined")), new(Hearing.Absent, new("Vắng mặt, đã mời đủ lần", "Absent after all invitations")),
+            new(Hearing.Heard, new("Đã nghe trình bày", "Heard")),
+            new(Hearing.Written, new("Trình bày bằng văn bản", "Wrote instead")),
+            new(Hearing.Declined, new("Từ chối trình bày", "Declined")),
+            new(Hearing.Absent, new("Vắng mặt, đã mời đủ lần", "Absent after all invitations")),
         ],
         Ports = StepKind.Overdue,
         Inputs =
         [
-            StepInput.Text("Of", InputEditor.Place, "Người nghe thuộc", "Who hears is of", "Cấp quyết định: tập thể sẽ quyết định theo bảng thẩm quyền", "The decider: the body that will decide by the competence table"),
-            StepInput.Text("Person", InputEditor.Path, "Người trình bày", "Who is heard", "Để trống: người hoặc tổ chức được xét", "Empty: whom the case is about"),
-            StepInput.Text("Invitations", InputEditor.Rule, "Số lần mời", "Invitations", "Mã quy định; đủ số này mới ghi vắng mặt", "A rule id: so many before absence may be recorded"),
-            StepInput.Text("Notice", InputEditor.Rule, "Báo trước ít nhất", "Notice", "Mã quy định; giấy mời phải đến tay trước ngày nghe chừng ấy", "A rule id: so long before the day an invitation must arrive"),
-            .. StepKind.Human, StepKind.DrawnOutcomes,
+            StepInput.Text(
+                "Of",
+                InputEditor.Place,
+                "Người nghe thuộc",
+                "Who hears is of",
+                "Cấp quyết định: tập thể sẽ quyết định theo bảng thẩm quyền",
+                "The decider: the body that will decide by the competence table"
+            ),
+            StepInput.Text(
+                "Person",
+                InputEditor.Path,
+                "Người trình bày",
+                "Who is heard",
+                "Để trống: người hoặc tổ chức được xét",
+                "Empty: whom the case is about"
+            ),
+            StepInput.Text(
+                "Invitations",
+                InputEditor.Rule,
+                "Số lần mời",
+                "Invitations",
+                "Mã quy định; đủ số này mới ghi vắng mặt",
+                "A rule id: so many before absence may be recorded"
+            ),
+            StepInput.Text(
+                "Notice",
+                InputEditor.Rule,
+                "Báo trước ít nhất",
+                "Notice",
+                "Mã quy định; giấy mời phải đến tay trước ngày nghe chừng ấy",
+                "A rule id: so long before the day an invitation must arrive"
+            ),
+            .. StepKind.Human,
+            StepKind.DrawnOutcomes,
         ],
     };
 
     private static Hearing Read(Source activity, string id, Text label)
     {
-        var step = StepReader.Human(activity, new Hearing(id, label)
-        {
-            Of = activity["of"].Input.RequiredText("of"), Person = activity["person"].Input.Text, Invitations = activity["invitations"].Input.RequiredText("invitations"), Notice = activity["notice"].Input.RequiredText("notice"),
-            EventDate = HearingFields.HeardOn,
-        }, Kind);
+        var step = StepReader.Human(
+            activity,
+            new Hearing(id, label)
+            {
+                Of = activity["of"].Input.RequiredText("of"),
+                Person = activity["person"].Input.Text,
+                Invitations = activity["invitations"].Input.RequiredText("invitations"),
+                Notice = activity["notice"].Input.RequiredText("notice"),
+                EventDate = HearingFields.HeardOn,
+            },
+            Kind
+        );
         // nobody is asked for a proposal where none is drawn to choose from
-        return step with { Fields = [.. step.Fields.Where(field => field is not { Id: HearingFields.OwnProposal, Options.IsEmpty: true, OptionsFrom: null })] };
+        return step with
+        {
+            Fields =
+            [
+                .. step.Fields.Where(field =>
+                    field is not { Id: HearingFields.OwnProposal, Options.IsEmpty: true, OptionsFrom: null }
+                ),
+            ],
+        };
     }
 }

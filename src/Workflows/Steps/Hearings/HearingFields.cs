@@ -7,17 +7,34 @@ namespace Procedures.Steps;
 /// <summary>The fields that every hearing has: how somebody was invited, who heard him, and what he said.</summary>
 public static class HearingFields
 {
-    public const string Invitations = "invitations", HeardOn = "heardOn", HeardBy = "heardBy", Present = "present", Statement = "statement", OwnProposal = "ownProposal", MinutesKeptAt = VoteSheetFields.MinutesKeptAt,
-        SignedByPerson = "signedByPerson", Witnesses = "witnesses";
+    public const string Invitations = "invitations",
+        HeardOn = "heardOn",
+        HeardBy = "heardBy",
+        Present = "present",
+        Statement = "statement",
+        OwnProposal = "ownProposal",
+        MinutesKeptAt = VoteSheetFields.MinutesKeptAt,
+        SignedByPerson = "signedByPerson",
+        Witnesses = "witnesses";
+
     /// <summary>Columns of the invitations.</summary>
-    public const string SentOn = "sentOn", Way = "way", ReceivedOn = "receivedOn", ForDate = "forDate", ProofKeptAt = "proofKeptAt", Answer = "answer", Reason = "reason";
+    public const string SentOn = "sentOn",
+        Way = "way",
+        ReceivedOn = "receivedOn",
+        ForDate = "forDate",
+        ProofKeptAt = "proofKeptAt",
+        Answer = "answer",
+        Reason = "reason";
+
     /// <summary>He asks for another day; with a reason he has not missed this one.</summary>
     public const string AsksDelay = "asks-delay";
 
     /// <summary>What is said and signed; there is none of it where nobody spoke or wrote.</summary>
     internal static readonly ImmutableArray<string> OfStatement = [Statement, OwnProposal, SignedByPerson, Witnesses];
 
-    private static readonly Condition Unsigned = Condition.Parse(JsonElement.Parse($$"""{ "field": "{{SignedByPerson}}", "op": "is", "value": false }"""));
+    private static readonly Condition Unsigned = Condition.Parse(
+        JsonElement.Parse($$"""{ "field": "{{SignedByPerson}}", "op": "is", "value": false }""")
+    );
 
     internal static readonly ImmutableArray<Field> All =
     [
@@ -29,18 +46,55 @@ public static class HearingFields
                 new(Way, FieldType.Choice, new("Cách gửi", "Way"))
                 {
                     Required = true,
-                    Options = [new("by-hand", new("Trao tay", "By hand")), new("through-cell", new("Qua chi bộ", "Through the cell")), new("post", new("Bưu điện", "By post"))],
+                    Options =
+                    [
+                        new("by-hand", new("Trao tay", "By hand")),
+                        new("through-cell", new("Qua chi bộ", "Through the cell")),
+                        new("post", new("Bưu điện", "By post")),
+                    ],
                 },
-                new(ReceivedOn, FieldType.Date, new("Ngày đến tay", "Received on")) { NotBefore = [new PathTerm(SentOn)] },
-                new(ForDate, FieldType.Date, new("Mời ngày", "Invited for")) { Required = true, Future = true, NotBefore = [new PathTerm(SentOn)] },
-                new(ProofKeptAt, FieldType.Text, new("Giấy tờ chứng minh lưu ở", "Proof kept at")) { Required = true, Help = new("Phần ký nhận, phiếu báo phát hoặc biên bản giao", "Receipt strip, advice of delivery or minutes of handing over") },
-                new(Answer, FieldType.Choice, new("Trả lời", "Answer")) { Options = [new("comes", new("Sẽ đến", "Comes")), new(AsksDelay, new("Xin hoãn", "Asks for another day")), new("silent", new("Không trả lời", "Silent"))] },
-                new(Reason, FieldType.Text, new("Lý do xin hoãn", "Reason")) { Help = new("Xin hoãn có lý do chính đáng thì không tính là vắng mặt", "With a good reason the day is not missed") },
+                new(ReceivedOn, FieldType.Date, new("Ngày đến tay", "Received on"))
+                {
+                    NotBefore = [new PathTerm(SentOn)],
+                },
+                new(ForDate, FieldType.Date, new("Mời ngày", "Invited for"))
+                {
+                    Required = true,
+                    Future = true,
+                    NotBefore = [new PathTerm(SentOn)],
+                },
+                new(ProofKeptAt, FieldType.Text, new("Giấy tờ chứng minh lưu ở", "Proof kept at"))
+                {
+                    Required = true,
+                    Help = new(
+                        "Phần ký nhận, phiếu báo phát hoặc biên bản giao",
+                        "Receipt strip, advice of delivery or minutes of handing over"
+                    ),
+                },
+                new(Answer, FieldType.Choice, new("Trả lời", "Answer"))
+                {
+                    Options =
+                    [
+                        new("comes", new("Sẽ đến", "Comes")),
+                        new(AsksDelay, new("Xin hoãn", "Asks for another day")),
+                        new("silent", new("Không trả lời", "Silent")),
+                    ],
+                },
+                new(Reason, FieldType.Text, new("Lý do xin hoãn", "Reason"))
+                {
+                    Help = new(
+                        "Xin hoãn có lý do chính đáng thì không tính là vắng mặt",
+                        "With a good reason the day is not missed"
+                    ),
+                },
             ],
         },
         new(HeardOn, FieldType.Date, new("Ngày nghe", "Date of the hearing")),
         new(HeardBy, FieldType.Member, new("Người nghe", "Heard by")),
-        new(Present, FieldType.Repeat, new("Cùng dự", "Also present")) { Fields = [new("member", FieldType.Member, new("Đồng chí", "Member")) { Required = true }] },
+        new(Present, FieldType.Repeat, new("Cùng dự", "Also present"))
+        {
+            Fields = [new("member", FieldType.Member, new("Đồng chí", "Member")) { Required = true }],
+        },
         new(Statement, FieldType.LongText, new("Nội dung trình bày", "Statement")),
         // what may be proposed is drawn
         new(OwnProposal, FieldType.Choice, new("Tự đề nghị hình thức", "Own proposal")),
@@ -48,7 +102,9 @@ public static class HearingFields
         new(SignedByPerson, FieldType.YesNo, new("Người trình bày ký biên bản", "Signed by who was heard")),
         new(Witnesses, FieldType.Repeat, new("Người làm chứng", "Witnesses"))
         {
-            ShownWhen = Unsigned, RequiredWhen = Unsigned, MinItems = 2,
+            ShownWhen = Unsigned,
+            RequiredWhen = Unsigned,
+            MinItems = 2,
             Fields = [new("fullName", FieldType.Text, new("Họ và tên", "Full name")) { Required = true }],
         },
     ];

@@ -15,28 +15,42 @@ namespace Procedures.Steps;
 /// </summary>
 public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
 {
-    public const string Convene = "convene", Hold = "hold", Held = "held", NoMeeting = Steps.Outcome.NoMeeting, Postpone = "postpone", NotHeld = "not-held";
+    public const string Convene = "convene",
+        Hold = "hold",
+        Held = "held",
+        NoMeeting = Steps.Outcome.NoMeeting,
+        Postpone = "postpone",
+        NotHeld = "not-held";
 
     public override string Kind => "meeting";
     public required VotingBody Body { get; init; }
+
     /// <summary>Path to the repeat whose members meet (delegates, learners), in place of a body.</summary>
     public string? Rows { get; init; }
+
     /// <summary>Rule of the share that has to be present; none: whoever comes makes the meeting.</summary>
     public string? Quorum { get; init; }
+
     /// <summary>Rule of the smallest base that may meet.</summary>
     public string? Minimum { get; init; }
+
     /// <summary>Rule of the share of the organisations directly below of which somebody has to be present; none: nobody asks where they come from.</summary>
     public string? Represented { get; init; }
+
     /// <summary>Rule of the minutes that it should last at least: a shorter one counts, and is called short.</summary>
     public string? Minutes { get; init; }
+
     /// <summary>The same of a meeting whose field <c>combined</c> says that it was two in one.</summary>
     public string? MinutesCombined { get; init; }
+
     /// <summary>How it is convened; null: it has no such part.</summary>
     public Convening? Convening { get; init; }
     public ImmutableArray<Motion> Motions { get; init; } = [];
+
     /// <summary>Name of the shared sheet whose open work is the agenda.</summary>
     public string? Lines { get; init; }
     public bool Confirmed { get; init; }
+
     /// <summary>The members of a cell meet, and not a committee or those whom a step names.</summary>
     internal bool IsOfCell => Rows is null && Body.IsCell;
 
@@ -46,18 +60,36 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     public override Text? Act => new("Gửi kết quả", "Send the result");
 
     internal override ImmutableArray<Part> OwnParts =>
-    [
-        .. Convening is null ? [] : (Part[])[new(Convene, new("Chuẩn bị, triệu tập", "Convened")) { Fields = MeetingFields.OfConvening, Act = new("Triệu tập", "Convene") }],
-        new(Hold, new("Kết quả buổi họp", "Result of the meeting")) { Fields = MeetingFields.OfHolding(this), EventDate = MeetingFields.MeetingDate },
-    ];
+        [
+            .. Convening is null
+                ? []
+                : (Part[])
+                    [
+                        new(Convene, new("Chuẩn bị, triệu tập", "Convened"))
+                        {
+                            Fields = MeetingFields.OfConvening,
+                            Act = new("Triệu tập", "Convene"),
+                        },
+                    ],
+            new(Hold, new("Kết quả buổi họp", "Result of the meeting"))
+            {
+                Fields = MeetingFields.OfHolding(this),
+                EventDate = MeetingFields.MeetingDate,
+            },
+        ];
 
     /// <summary>A new invitation after a postponement; none for a day that has passed, nor to go on with a meeting for which too few came.</summary>
     internal override Part? First(Look look) =>
-        Convening is not null && look.Case.Visits.GetValueOrDefault(Id)?.Outcome != NoMeeting && (Planned(look) is not { } day || day > look.Today) ? Part(Convene) : Part(Hold);
+        Convening is not null
+        && look.Case.Visits.GetValueOrDefault(Id)?.Outcome != NoMeeting
+        && (Planned(look) is not { } day || day > look.Today)
+            ? Part(Convene)
+            : Part(Hold);
 
     internal override DateOnly? DoneByItselfOn(Look look)
     {
-        if (IsConvened(look) || Convening?.ByItself is not { } rule || Planned(look) is not { } day) return null;
+        if (IsConvened(look) || Convening?.ByItself is not { } rule || Planned(look) is not { } day)
+            return null;
         var on = look.Values.LastWorkingDayOnOrBefore(look.Before(day, rule));
         // too late to invite anybody: on its day it waits for the result
         return on > look.Today ? on : day;
@@ -68,34 +100,56 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     public override ImmutableArray<RecordPath> Paths => MeetingFields.PathsOf(this);
 
     public override IEnumerable<Use> Uses =>
-    [
-        .. Use.Known("body", body: Body.CompetentAs is null ? Body.Kind : null, votes: true), .. Use.Value("body.rows", Rows), .. Use.Place("body.of", Body.Of), .. Use.Rule<ThresholdRule>("quorum", Quorum), .. Use.Rule<CountRule>("minimum", Minimum),
-        .. Use.Rule<ThresholdRule>("represented", Represented),
-        .. Use.Rule<CountRule>("minutes", Minutes), .. Use.Rule<CountRule>("minutesCombined", MinutesCombined),
-        .. Use.Term("convening.planned", Convening?.Planned), .. Use.Rule<DurationRule>("convening.notice", Convening?.Notice), .. Use.Rule<DurationRule>("convening.byItself", Convening?.ByItself),
-        .. Motions.SelectMany(motion => Use.Rule<ThresholdRule>($"motions[{motion.Id}].threshold", motion.Threshold).AddRange(Use.Condition($"motions[{motion.Id}].when", motion.When))),
-    ];
+        [
+            .. Use.Known("body", body: Body.CompetentAs is null ? Body.Kind : null, votes: true),
+            .. Use.Value("body.rows", Rows),
+            .. Use.Place("body.of", Body.Of),
+            .. Use.Rule<ThresholdRule>("quorum", Quorum),
+            .. Use.Rule<CountRule>("minimum", Minimum),
+            .. Use.Rule<ThresholdRule>("represented", Represented),
+            .. Use.Rule<CountRule>("minutes", Minutes),
+            .. Use.Rule<CountRule>("minutesCombined", MinutesCombined),
+            .. Use.Term("convening.planned", Convening?.Planned),
+            .. Use.Rule<DurationRule>("convening.notice", Convening?.Notice),
+            .. Use.Rule<DurationRule>("convening.byItself", Convening?.ByItself),
+            .. Motions.SelectMany(motion =>
+                Use.Rule<ThresholdRule>($"motions[{motion.Id}].threshold", motion.Threshold)
+                    .AddRange(Use.Condition($"motions[{motion.Id}].when", motion.When))
+            ),
+        ];
 
-    internal override JsonObject Prefill(Look look) => IsConvened(look) ? MeetingForm.Holding(this, look) : MeetingForm.Convening(this, look);
+    internal override JsonObject Prefill(Look look) =>
+        IsConvened(look) ? MeetingForm.Holding(this, look) : MeetingForm.Convening(this, look);
 
     internal override void TakeOver(JsonObject start, JsonElement meeting)
     {
         base.TakeOver(start, meeting);
-        if (meeting.TryGetProperty(MeetingFields.Roll, out var away)) MeetingForm.TakeOver(start, away);
+        if (meeting.TryGetProperty(MeetingFields.Roll, out var away))
+            MeetingForm.TakeOver(start, away);
     }
 
-    internal override JsonObject Example(Look look) => IsConvened(look) ? MeetingForm.EverybodyCame(this, look) : MeetingForm.Announced(this, look);
+    internal override JsonObject Example(Look look) =>
+        IsConvened(look) ? MeetingForm.EverybodyCame(this, look) : MeetingForm.Announced(this, look);
 
-    internal override JsonElement Fill(Look look) => IsConvened(look) && look.Chosen is null ? MeetingForm.Filled(this, look) : look.Typed;
+    internal override JsonElement Fill(Look look) =>
+        IsConvened(look) && look.Chosen is null ? MeetingForm.Filled(this, look) : look.Typed;
 
     internal override OfferedSheet? Offer(Look look) => IsConvened(look) ? MeetingOffer.Of(this, look) : null;
 
     internal override Settled? Settle(Look look, JsonElement data, Errors errors) =>
-        look.Chosen is { } chosen && (IsConvened(look) || chosen.Id == NotHeld) ? CallOff(look, data, chosen, errors) : IsConvened(look) ? Count(look, data, errors) : Invite(look, data, errors);
+        look.Chosen is { } chosen && (IsConvened(look) || chosen.Id == NotHeld) ? CallOff(look, data, chosen, errors)
+        : IsConvened(look) ? Count(look, data, errors)
+        : Invite(look, data, errors);
 
     internal override void Miss(Look look, JsonElement data, Errors errors)
     {
-        if (IsConvened(look) && look.Chosen is null && !errors.Has(MeetingFields.MeetingDate) && !errors.Has(MeetingFields.Roll)) MeetingForm.Roll(this, look, data, errors);
+        if (
+            IsConvened(look)
+            && look.Chosen is null
+            && !errors.Has(MeetingFields.MeetingDate)
+            && !errors.Has(MeetingFields.Roll)
+        )
+            MeetingForm.Roll(this, look, data, errors);
     }
 
     private static bool IsConvened(Look look) => look.Part?.Id != Convene;
@@ -103,8 +157,10 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>The day for which it is planned: as the last invitation, a postponement or the drawing says.</summary>
     internal DateOnly? Planned(Look look)
     {
-        if (look.Finished.LastOrDefault(part => part.Part == Convene) is { } invited) return Value.At(invited.Data, MeetingFields.PlannedOn).Day;
-        if (look.Case.Visits.GetValueOrDefault(Id) is { Outcome: Postpone } put) return Value.At(put.Data, MeetingFields.NewDate).Day;
+        if (look.Finished.LastOrDefault(part => part.Part == Convene) is { } invited)
+            return Value.At(invited.Data, MeetingFields.PlannedOn).Day;
+        if (look.Case.Visits.GetValueOrDefault(Id) is { Outcome: Postpone } put)
+            return Value.At(put.Data, MeetingFields.NewDate).Day;
         return Convening?.Planned.Of(look.Values).Day;
     }
 
@@ -115,13 +171,20 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             errors.Add(MeetingFields.PlannedOn, new("Đồng chí ghi ngày họp.", "Say on which day you meet."));
             return null;
         }
-        if (look.By.Person is null && day <= look.Today) return Settled.Then(Hold);
-        if (IsOutOfPeriod(look, data, MeetingFields.PlannedOn, new("Ngày họp", "The day of the meeting"), errors)) return null;
+        if (look.By.Person is null && day <= look.Today)
+            return Settled.Then(Hold);
+        if (IsOutOfPeriod(look, data, MeetingFields.PlannedOn, new("Ngày họp", "The day of the meeting"), errors))
+            return null;
         if (Convening!.Notice is { } notice && look.Before(day, notice) < look.Today)
         {
             var rule = look.Rule(notice).Duration.Duration;
-            errors.Add(MeetingFields.PlannedOn, new($"Triệu tập ngày {look.Today:dd/MM/yyyy} cho cuộc họp ngày {day:dd/MM/yyyy} là quá gấp; cần báo trước {rule.Vi}.",
-                $"Convening on {look.Today:dd/MM/yyyy} for {day:dd/MM/yyyy} is too short; {rule.En} are needed."));
+            errors.Add(
+                MeetingFields.PlannedOn,
+                new(
+                    $"Triệu tập ngày {look.Today:dd/MM/yyyy} cho cuộc họp ngày {day:dd/MM/yyyy} là quá gấp; cần báo trước {rule.Vi}.",
+                    $"Convening on {look.Today:dd/MM/yyyy} for {day:dd/MM/yyyy} is too short; {rule.En} are needed."
+                )
+            );
             return null;
         }
         return Settled.Then(Hold, new($"Họp ngày {day:dd/MM/yyyy}", $"Meets on {day:dd/MM/yyyy}")) with
@@ -131,52 +194,100 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         };
     }
 
-    private Settled? CallOff(Look look, JsonElement data, Outcome chosen, Errors errors) => IsOutOfPeriod(look, data, MeetingFields.NewDate, new("Ngày họp mới", "The new date"), errors) ? null : new(chosen.Id)
-    {
-        // what those named have come to stands, whether or not this one takes place
-        Record = Rows is null ? null : MeetingRecord.Kept(look.Visit(Id)?.Record),
-        // who was invited to a day that has not come yet
-        Brings = Invited(look) is { } invited && invited.Day >= look.Today && !IsInvitedElsewhere(invited.Said) ? [MeetingInvitation.CalledOff(this, look, data, invited.Day, invited.Said)] : [],
-    };
+    private Settled? CallOff(Look look, JsonElement data, Outcome chosen, Errors errors) =>
+        IsOutOfPeriod(look, data, MeetingFields.NewDate, new("Ngày họp mới", "The new date"), errors)
+            ? null
+            : new(chosen.Id)
+            {
+                // what those named have come to stands, whether or not this one takes place
+                Record = Rows is null ? null : MeetingRecord.Kept(look.Visit(Id)?.Record),
+                // who was invited to a day that has not come yet
+                Brings =
+                    Invited(look) is { } invited && invited.Day >= look.Today && !IsInvitedElsewhere(invited.Said)
+                        ? [MeetingInvitation.CalledOff(this, look, data, invited.Day, invited.Said)]
+                        : [],
+            };
 
     /// <summary>A day that the result would be refused for is refused before anybody is invited to it.</summary>
     private static bool IsOutOfPeriod(Look look, JsonElement data, string field, Text name, Errors errors)
     {
-        if (Value.At(data, field).Day is not { } day || look.Case.Occasion?.Refuses(name, day) is not { } refusal) return false;
+        if (Value.At(data, field).Day is not { } day || look.Case.Occasion?.Refuses(name, day) is not { } refusal)
+            return false;
         errors.Add(field, refusal);
         return true;
     }
 
     /// <summary>Nobody is written to twice: who invites by other means tells of changes there too.</summary>
-    private static bool IsInvitedElsewhere(JsonElement invitation) => Value.At(invitation, MeetingFields.InvitedElsewhere).YesNo == true;
+    private static bool IsInvitedElsewhere(JsonElement invitation) =>
+        Value.At(invitation, MeetingFields.InvitedElsewhere).YesNo == true;
 
     /// <summary>The day that was last said to who is invited, and what the invitation said.</summary>
     private (DateOnly Day, JsonElement Said)? Invited(Look look)
     {
-        if ((look.Finished.LastOrDefault(part => part.Part == Convene) ?? look.Voided.LastOrDefault(part => part.Part == Convene)) is { } invited) return Value.At(invited.Data, MeetingFields.PlannedOn).Day is { } day ? (day, invited.Data) : null;
-        return look.Visit(Id) is { Outcome: Postpone, Data: var put } && !Value.At(put, MeetingFields.PlannedOn).IsEmpty && Value.At(put, MeetingFields.NewDate).Day is { } moved ? (moved, put) : null;
+        if (
+            (
+                look.Finished.LastOrDefault(part => part.Part == Convene)
+                ?? look.Voided.LastOrDefault(part => part.Part == Convene)
+            ) is
+            { } invited
+        )
+            return Value.At(invited.Data, MeetingFields.PlannedOn).Day is { } day ? (day, invited.Data) : null;
+        return
+            look.Visit(Id) is { Outcome: Postpone, Data: var put }
+            && !Value.At(put, MeetingFields.PlannedOn).IsEmpty
+            && Value.At(put, MeetingFields.NewDate).Day is { } moved
+            ? (moved, put)
+            : null;
     }
 
     /// <summary>Says beside who came that the meeting was short.</summary>
     internal Text Measured(Look look, JsonElement data, Text words) =>
-        Value.At(data, MeetingFields.Length).Print() is var typed && int.TryParse(typed, NumberStyles.None, CultureInfo.InvariantCulture, out var lasted)
-        && (Value.At(data, MeetingFields.Combined).YesNo == true ? MinutesCombined ?? Minutes : Minutes) is { } rule && look.Rule(rule).Count is var least && lasted < least
-            ? new($"{words.Vi} Họp {lasted} phút, dưới {least} phút.", $"{words.En} It lasted {lasted} minutes, less than {least}.") : words;
+        Value.At(data, MeetingFields.Length).Print() is var typed
+        && int.TryParse(typed, NumberStyles.None, CultureInfo.InvariantCulture, out var lasted)
+        && (Value.At(data, MeetingFields.Combined).YesNo == true ? MinutesCombined ?? Minutes : Minutes) is { } rule
+        && look.Rule(rule).Count is var least
+        && lasted < least
+            ? new(
+                $"{words.Vi} Họp {lasted} phút, dưới {least} phút.",
+                $"{words.En} It lasted {lasted} minutes, less than {least}."
+            )
+            : words;
 
     private Settled? Count(Look look, JsonElement data, Errors errors)
     {
         var roll = MeetingForm.Roll(this, look, data, errors);
-        if (!errors.IsEmpty) return null;
+        if (!errors.IsEmpty)
+            return null;
         var quorum = Quorum is { } share ? look.Rule(share).Threshold : null;
         var summoned = MeetingForm.Base(this, look, quorum?.Base, roll);
-        var count = MeetingForm.Count(this, look, summoned, roll, quorum?.Threshold, Minimum is { } least ? look.Rule(least).Count : 0);
-        var motions = Motions.Select(motion => (Motion: motion, Count: MeetingForm.Counted(this, look, motion, data, roll, summoned))).Where(one => one.Count is not null).ToArray();
-        foreach (var (motion, counted) in motions.Where(one => count.IsValid && !one.Count!.AddsUp)) errors.Add(MeetingForm.PathOf(data, motion), counted!.Refusal(motion.Label));
-        if (!errors.IsEmpty) return null;
-        return new Settled(count.IsValid ? Held : NoMeeting, count.IsValid ? Measured(look, data, count.Words) : count.Words)
+        var count = MeetingForm.Count(
+            this,
+            look,
+            summoned,
+            roll,
+            quorum?.Threshold,
+            Minimum is { } least ? look.Rule(least).Count : 0
+        );
+        var motions = Motions
+            .Select(motion => (Motion: motion, Count: MeetingForm.Counted(this, look, motion, data, roll, summoned)))
+            .Where(one => one.Count is not null)
+            .ToArray();
+        foreach (var (motion, counted) in motions.Where(one => count.IsValid && !one.Count!.AddsUp))
+            errors.Add(MeetingForm.PathOf(data, motion), counted!.Refusal(motion.Label));
+        if (!errors.IsEmpty)
+            return null;
+        return new Settled(
+            count.IsValid ? Held : NoMeeting,
+            count.IsValid ? Measured(look, data, count.Words) : count.Words
+        )
         {
             TookPlace = count.IsValid,
-            Record = MeetingRecord.Of(roll, count, motions.Select(one => (one.Motion.Id, one.Count!)), Rows is null ? null : MeetingRecord.SessionsOf(roll, look.Visit(Id)?.Record)),
+            Record = MeetingRecord.Of(
+                roll,
+                count,
+                motions.Select(one => (one.Motion.Id, one.Count!)),
+                Rows is null ? null : MeetingRecord.SessionsOf(roll, look.Visit(Id)?.Record)
+            ),
         };
     }
 }
@@ -198,42 +309,153 @@ public sealed record Motion(string Id, Text Label, string Threshold, bool Requir
 
 internal static class MeetingKind
 {
-    public static readonly StepKind Kind = new("Procedures.Meeting", new("Hội nghị", "Meeting"), new("Triệu tập một tập thể, điểm danh, biểu quyết bằng thẻ; hệ thống tính đủ người và kết quả.", "A body is convened, its roll taken, motions decided by card; quorum and result are computed."),
-        Read)
+    public static readonly StepKind Kind = new(
+        "Procedures.Meeting",
+        new("Hội nghị", "Meeting"),
+        new(
+            "Triệu tập một tập thể, điểm danh, biểu quyết bằng thẻ; hệ thống tính đủ người và kết quả.",
+            "A body is convened, its roll taken, motions decided by card; quorum and result are computed."
+        ),
+        Read
+    )
     {
         IsHuman = true,
         Icon = "users",
         Fresh = """{"body":{"kind":"cell-meeting","of":"cell"}}""",
-        Paths = [new(MeetingFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")), .. MeetingFields.Found, .. MeetingFields.OfMotions],
+        Paths =
+        [
+            new(MeetingFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")),
+            .. MeetingFields.Found,
+            .. MeetingFields.OfMotions,
+        ],
         Outcomes =
         [
             new(Meeting.Held, new("Đã họp", "Held")) { Computed = true },
-            new(Meeting.NoMeeting, new("Không đủ điều kiện họp", "No quorum")) { Computed = true, ReturnsToItself = true },
-            new(Meeting.Postpone, new("Hoãn", "Postponed")) { CommentRequired = true, Unfinished = true, ReturnsToItself = true },
+            new(Meeting.NoMeeting, new("Không đủ điều kiện họp", "No quorum"))
+            {
+                Computed = true,
+                ReturnsToItself = true,
+            },
+            new(Meeting.Postpone, new("Hoãn", "Postponed"))
+            {
+                CommentRequired = true,
+                Unfinished = true,
+                ReturnsToItself = true,
+            },
             new(Meeting.NotHeld, new("Không họp", "Not held")) { CommentRequired = true, Unfinished = true },
         ],
         Ports = StepKind.Overdue,
         Inputs =
         [
-            StepInput.Json("Body", InputEditor.Body, "Tập thể họp", "Body", "{\"kind\": \"cell-meeting\", \"of\": \"cell\"}, hoặc {\"rows\": \"call.learners\"}: những người đã nêu ở bước trước", "A body at a place, or the members named in a repeat")
-                with { Options = [new("rows", new("Những người nêu ở một bước", "The members named in a step"))] },
+            StepInput.Json(
+                "Body",
+                InputEditor.Body,
+                "Tập thể họp",
+                "Body",
+                "{\"kind\": \"cell-meeting\", \"of\": \"cell\"}, hoặc {\"rows\": \"call.learners\"}: những người đã nêu ở bước trước",
+                "A body at a place, or the members named in a repeat"
+            ) with
+            {
+                Options = [new("rows", new("Những người nêu ở một bước", "The members named in a step"))],
+            },
             StepInput.Text("Quorum", InputEditor.Rule, "Số dự họp tối thiểu", "Quorum", "Mã quy định", "A rule id"),
-            StepInput.Text("Minimum", InputEditor.Rule, "Số đảng viên tối thiểu", "Smallest base", "Mã quy định; ít hơn thì không họp được", "A rule id; fewer cannot meet"),
-            StepInput.Text("Represented", InputEditor.Rule, "Số tổ chức trực thuộc có người dự", "Organisations represented", "Mã quy định: tỷ lệ tổ chức trực tiếp bên dưới phải có người có mặt", "A rule id: the share of the organisations directly below of which somebody must be present"),
-            StepInput.Text("Minutes", InputEditor.Rule, "Thời lượng tối thiểu", "Least minutes", "Mã quy định; ngắn hơn vẫn tính, có ghi chú. Đọc từ trường length", "A rule id; a shorter meeting counts and is called short. Read from the field length"),
-            StepInput.Text("MinutesCombined", InputEditor.Rule, "Thời lượng khi kết hợp", "Least minutes when combined", "Mã quy định, khi trường combined là Có", "A rule id, where the field combined says yes"),
-            StepInput.Object("Convening", "Triệu tập", "Convening", "Có mục này thì họp theo hai phần: triệu tập, rồi ghi kết quả", "With it a meeting has two parts: convened, then held",
-                StepInput.Json("Planned", InputEditor.Term, "Ngày dự kiến", "Planned day", "Ngày điền sẵn trong giấy mời", "The day that the invitation begins with"),
+            StepInput.Text(
+                "Minimum",
+                InputEditor.Rule,
+                "Số đảng viên tối thiểu",
+                "Smallest base",
+                "Mã quy định; ít hơn thì không họp được",
+                "A rule id; fewer cannot meet"
+            ),
+            StepInput.Text(
+                "Represented",
+                InputEditor.Rule,
+                "Số tổ chức trực thuộc có người dự",
+                "Organisations represented",
+                "Mã quy định: tỷ lệ tổ chức trực tiếp bên dưới phải có người có mặt",
+                "A rule id: the share of the organisations directly below of which somebody must be present"
+            ),
+            StepInput.Text(
+                "Minutes",
+                InputEditor.Rule,
+                "Thời lượng tối thiểu",
+                "Least minutes",
+                "Mã quy định; ngắn hơn vẫn tính, có ghi chú. Đọc từ trường length",
+                "A rule id; a shorter meeting counts and is called short. Read from the field length"
+            ),
+            StepInput.Text(
+                "MinutesCombined",
+                InputEditor.Rule,
+                "Thời lượng khi kết hợp",
+                "Least minutes when combined",
+                "Mã quy định, khi trường combined là Có",
+                "A rule id, where the field combined says yes"
+            ),
+            StepInput.Object(
+                "Convening",
+                "Triệu tập",
+                "Convening",
+                "Có mục này thì họp theo hai phần: triệu tập, rồi ghi kết quả",
+                "With it a meeting has two parts: convened, then held",
+                StepInput.Json(
+                    "Planned",
+                    InputEditor.Term,
+                    "Ngày dự kiến",
+                    "Planned day",
+                    "Ngày điền sẵn trong giấy mời",
+                    "The day that the invitation begins with"
+                ),
                 StepInput.Text("Notice", InputEditor.Rule, "Báo trước ít nhất", "Notice", "Mã quy định", "A rule id"),
-                StepInput.Text("ByItself", InputEditor.Rule, "Tự gửi trước ngày họp", "Goes out by itself", "Mã quy định; để trống: chờ người gửi", "A rule id; empty: it waits for somebody")),
-            StepInput.NamedList("Motions", "Nội dung biểu quyết bằng thẻ", "Motions by card", "Mọi người có mặt đều tán thành, trừ khi ghi khác", "Everybody present is in favour unless something else is entered",
+                StepInput.Text(
+                    "ByItself",
+                    InputEditor.Rule,
+                    "Tự gửi trước ngày họp",
+                    "Goes out by itself",
+                    "Mã quy định; để trống: chờ người gửi",
+                    "A rule id; empty: it waits for somebody"
+                )
+            ),
+            StepInput.NamedList(
+                "Motions",
+                "Nội dung biểu quyết bằng thẻ",
+                "Motions by card",
+                "Mọi người có mặt đều tán thành, trừ khi ghi khác",
+                "Everybody present is in favour unless something else is entered",
                 StepInput.Text("Threshold", InputEditor.Rule, "Tỷ lệ cần đạt", "Threshold", "Mã quy định", "A rule id"),
                 StepInput.YesNo("Required", "Luôn đưa ra biểu quyết", "Always put", "", ""),
-                StepInput.Json("When", InputEditor.Condition, "Chỉ khi", "Only when", "Để trống: ở mọi cuộc họp", "Empty: at every meeting")),
-            StepInput.Text("Lines", InputEditor.Text, "Phiếu chung của buổi họp", "Shared sheet", "Việc của phiếu này là nội dung họp", "Its open work is the agenda"),
-            StepInput.YesNo("Confirmed", "Người thứ hai xác nhận", "Confirmed by a second person", "Kết quả chỉ có hiệu lực khi người thứ hai xác nhận", "The result counts once a second person has confirmed it"),
-            StepInput.YesNo("SharesMeeting", "Chung phiên họp", "Shares the meeting", "Lấy sẵn nơi họp, chủ trì, thư ký từ việc khác của cùng phiên họp", "Place, chair and minutes taker are taken from other work of the same meeting"),
-            .. StepKind.Human, StepKind.DrawnOutcomes,
+                StepInput.Json(
+                    "When",
+                    InputEditor.Condition,
+                    "Chỉ khi",
+                    "Only when",
+                    "Để trống: ở mọi cuộc họp",
+                    "Empty: at every meeting"
+                )
+            ),
+            StepInput.Text(
+                "Lines",
+                InputEditor.Text,
+                "Phiếu chung của buổi họp",
+                "Shared sheet",
+                "Việc của phiếu này là nội dung họp",
+                "Its open work is the agenda"
+            ),
+            StepInput.YesNo(
+                "Confirmed",
+                "Người thứ hai xác nhận",
+                "Confirmed by a second person",
+                "Kết quả chỉ có hiệu lực khi người thứ hai xác nhận",
+                "The result counts once a second person has confirmed it"
+            ),
+            StepInput.YesNo(
+                "SharesMeeting",
+                "Chung phiên họp",
+                "Shares the meeting",
+                "Lấy sẵn nơi họp, chủ trì, thư ký từ việc khác của cùng phiên họp",
+                "Place, chair and minutes taker are taken from other work of the same meeting"
+            ),
+            .. StepKind.Human,
+            StepKind.DrawnOutcomes,
         ],
     };
 
@@ -241,26 +463,42 @@ internal static class MeetingKind
     {
         var rows = activity["body"].Input["rows"].Text;
         var convening = activity["convening"].Input;
-        return StepReader.Human(activity, new Meeting(id, label)
-        {
-            Body = rows is null ? VotingBody.Read(activity) : new VotingBody(VotingBody.CellMeeting, null),
-            Rows = rows,
-            Quorum = activity["quorum"].Input.Text,
-            Minimum = activity["minimum"].Input.Text,
-            Represented = activity["represented"].Input.Text,
-            Minutes = activity["minutes"].Input.Text,
-            MinutesCombined = activity["minutesCombined"].Input.Text,
-            Convening = convening.IsObject ? new Convening(StepReader.RequiredTerm(convening["planned"]), convening["notice"].Text, convening["byItself"].Text) : null,
-            Motions = [.. activity["motions"].Input.Items.Select(Motion)],
-            Lines = activity["lines"].Input.Text,
-            Confirmed = activity["confirmed"].Input.Flag,
-            SharesMeeting = activity["sharesMeeting"].Input.Flag,
-        }, Kind!);
+        return StepReader.Human(
+            activity,
+            new Meeting(id, label)
+            {
+                Body = rows is null ? VotingBody.Read(activity) : new VotingBody(VotingBody.CellMeeting, null),
+                Rows = rows,
+                Quorum = activity["quorum"].Input.Text,
+                Minimum = activity["minimum"].Input.Text,
+                Represented = activity["represented"].Input.Text,
+                Minutes = activity["minutes"].Input.Text,
+                MinutesCombined = activity["minutesCombined"].Input.Text,
+                Convening = convening.IsObject
+                    ? new Convening(
+                        StepReader.RequiredTerm(convening["planned"]),
+                        convening["notice"].Text,
+                        convening["byItself"].Text
+                    )
+                    : null,
+                Motions = [.. activity["motions"].Input.Items.Select(Motion)],
+                Lines = activity["lines"].Input.Text,
+                Confirmed = activity["confirmed"].Input.Flag,
+                SharesMeeting = activity["sharesMeeting"].Input.Flag,
+            },
+            Kind!
+        );
     }
 
     private static Motion Motion(Source source)
     {
         var id = source["id"].RequiredText("id");
-        return new Motion(id, source.Label(id), source["threshold"].RequiredText("threshold"), source["required"].Flag, source["when"].Condition);
+        return new Motion(
+            id,
+            source.Label(id),
+            source["threshold"].RequiredText("threshold"),
+            source["required"].Flag,
+            source["when"].Condition
+        );
     }
 }

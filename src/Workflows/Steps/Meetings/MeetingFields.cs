@@ -7,40 +7,90 @@ namespace Procedures.Steps;
 /// <summary>The fields that every meeting has: of its invitation, and of what came of it. The head has the ids of a vote's sheet.</summary>
 public static class MeetingFields
 {
-    public const string PlannedOn = "plannedOn", Time = "time", Place = VoteSheetFields.Place, Agenda = "agenda", Guests = "guests";
-    public const string MeetingDate = VoteSheetFields.MeetingDate, Chair = VoteSheetFields.Chair, MinutesTaker = VoteSheetFields.MinutesTaker, EndedOn = "endedOn", Roll = "roll", Rest = "rest", Motions = "motions",
-        Lines = "lines", Length = "length", Combined = "combined", InvitedElsewhere = "invitedElsewhere", NewDate = "newDate", Dissent = VoteSheetFields.Dissent, MinutesKeptAt = VoteSheetFields.MinutesKeptAt, SecondPerson = VoteSheetFields.SecondPerson;
+    public const string PlannedOn = "plannedOn",
+        Time = "time",
+        Place = VoteSheetFields.Place,
+        Agenda = "agenda",
+        Guests = "guests";
+    public const string MeetingDate = VoteSheetFields.MeetingDate,
+        Chair = VoteSheetFields.Chair,
+        MinutesTaker = VoteSheetFields.MinutesTaker,
+        EndedOn = "endedOn",
+        Roll = "roll",
+        Rest = "rest",
+        Motions = "motions",
+        Lines = "lines",
+        Length = "length",
+        Combined = "combined",
+        InvitedElsewhere = "invitedElsewhere",
+        NewDate = "newDate",
+        Dissent = VoteSheetFields.Dissent,
+        MinutesKeptAt = VoteSheetFields.MinutesKeptAt,
+        SecondPerson = VoteSheetFields.SecondPerson;
+
     /// <summary>Columns of the roll.</summary>
-    public const string Member = "member", State = "state", Reason = "reason", Note = "note";
+    public const string Member = "member",
+        State = "state",
+        Reason = "reason",
+        Note = "note";
+
     /// <summary>Columns of the motions.</summary>
-    public const string Motion = "motion", For = VoteSheetFields.For, Against = VoteSheetFields.Against, NoOpinion = VoteSheetFields.NoOpinion;
+    public const string Motion = "motion",
+        For = VoteSheetFields.For,
+        Against = VoteSheetFields.Against,
+        NoOpinion = VoteSheetFields.NoOpinion;
+
     /// <summary>Columns of the lines.</summary>
-    public const string Item = "item", Done = "done";
+    public const string Item = "item",
+        Done = "done";
 
     internal static readonly ImmutableArray<Field> OfConvening =
     [
-        new(PlannedOn, FieldType.Date, new("Ngày họp", "Day of the meeting")) { Required = true, Future = true, NotBefore = [new PathTerm("today")] },
+        new(PlannedOn, FieldType.Date, new("Ngày họp", "Day of the meeting"))
+        {
+            Required = true,
+            Future = true,
+            NotBefore = [new PathTerm("today")],
+        },
         new(Time, FieldType.Text, new("Giờ họp", "Time")) { Help = new("Ví dụ 19 giờ 30", "E.g. 19:30") },
         new(Place, FieldType.Text, new("Nơi họp", "Place")),
         new(Agenda, FieldType.LongText, new("Nội dung", "Agenda")),
         new(Guests, FieldType.Text, new("Khách mời", "Guests")),
-        new(InvitedElsewhere, FieldType.YesNo, new("Chi bộ mời qua Sổ tay đảng viên điện tử", "The cell invites through the members’ electronic handbook"))
+        new(
+            InvitedElsewhere,
+            FieldType.YesNo,
+            new("Chi bộ mời qua Sổ tay đảng viên điện tử", "The cell invites through the members’ electronic handbook")
+        )
         {
-            Help = new("Hệ thống không gửi thư nữa. Nội dung để dán có ở “Xem trước văn bản”.", "No mail goes out from here. The text to paste is in the preview of the paper."),
+            Help = new(
+                "Hệ thống không gửi thư nữa. Nội dung để dán có ở “Xem trước văn bản”.",
+                "No mail goes out from here. The text to paste is in the preview of the paper."
+            ),
         },
     ];
 
     internal static ImmutableArray<Field> OfHolding(Meeting meeting)
     {
         var cell = meeting.IsOfCell;
-        var (entitled, members) = cell ? ("cell-officials", "cell-members") : meeting.Rows is null ? ("committee-members", (string?)null) : (null, null);
+        var (entitled, members) =
+            cell ? ("cell-officials", "cell-members")
+            : meeting.Rows is null ? ("committee-members", (string?)null)
+            : (null, null);
         return
         [
             new(MeetingDate, FieldType.Date, new("Ngày họp", "Date of the meeting")) { Required = true },
-            new(EndedOn, FieldType.Date, new("Ngày kết thúc", "Ended on")) { NotBefore = [new PathTerm(MeetingDate)], Help = new("Chỉ ghi khi họp nhiều ngày", "Only when it took several days") },
+            new(EndedOn, FieldType.Date, new("Ngày kết thúc", "Ended on"))
+            {
+                NotBefore = [new PathTerm(MeetingDate)],
+                Help = new("Chỉ ghi khi họp nhiều ngày", "Only when it took several days"),
+            },
             new(Place, FieldType.Text, new("Nơi họp", "Place")),
             new(Chair, FieldType.Member, new("Chủ trì", "Chair")) { Required = true, OptionsFrom = entitled },
-            new(MinutesTaker, FieldType.Member, new("Thư ký ghi biên bản", "Minutes taker")) { Required = true, OptionsFrom = members },
+            new(MinutesTaker, FieldType.Member, new("Thư ký ghi biên bản", "Minutes taker"))
+            {
+                Required = true,
+                OptionsFrom = members,
+            },
             new(Roll, FieldType.Repeat, new("Điểm danh", "Roll"))
             {
                 Required = true,
@@ -48,29 +98,85 @@ public static class MeetingFields
                 [
                     new(Member, FieldType.Member, new("Đảng viên", "Member")) { Required = true },
                     // who has none yet is named once, above the roll
-                    new(State, FieldType.Choice, new("Có mặt hay vắng", "Present or absent")) { Options = [.. RollStates.All.Select(state => new FieldOption(state, RollStates.Of(state)))] },
-                    new(Reason, FieldType.Choice, new("Lý do vắng", "Reason")) { Options = Reasons, ShownWhen = Is(State, RollStates.Excused) },
+                    new(State, FieldType.Choice, new("Có mặt hay vắng", "Present or absent"))
+                    {
+                        Options = [.. RollStates.All.Select(state => new FieldOption(state, RollStates.Of(state)))],
+                    },
+                    new(Reason, FieldType.Choice, new("Lý do vắng", "Reason"))
+                    {
+                        Options = Reasons,
+                        ShownWhen = Is(State, RollStates.Excused),
+                    },
                     new(Note, FieldType.Text, new("Ghi chú", "Note")),
                 ],
             },
-            new(Rest, FieldType.Choice, new("Những người còn lại", "Everybody else")) { Options = [new(RollStates.Present, RollStates.Of(RollStates.Present))], Help = new("Chọn “Có mặt” thì chỉ cần điểm danh người vắng", "With “present” only absentees have to stand on the roll") },
-            .. meeting.Motions.IsEmpty ? [] : (Field[])[new(Motions, FieldType.Repeat, new("Biểu quyết bằng thẻ", "Motions by card"))
+            new(Rest, FieldType.Choice, new("Những người còn lại", "Everybody else"))
             {
-                Help = new("Để trống số tán thành: mọi người có mặt đều tán thành", "Without a count everybody present is in favour"),
-                Fields =
-                [
-                    new(Motion, FieldType.Choice, new("Nội dung", "Motion")) { Required = true, Options = [.. meeting.Motions.Select(motion => new FieldOption(motion.Id, motion.Label))] },
-                    Count(For, "Tán thành", "For"), Count(Against, "Không tán thành", "Against"), Count(NoOpinion, "Không có ý kiến", "No opinion"),
-                ],
-            }],
-            .. meeting is { Convening: null, Lines: null } ? [] : (Field[])[new(Lines, FieldType.Repeat, new("Nội dung đã bàn", "Agenda"))
-            {
-                Fields = [new(Item, FieldType.Text, new("Việc", "Item")) { Required = true }, new(Done, FieldType.YesNo, new("Đã bàn", "Done")), new(Note, FieldType.Text, new("Ghi chú", "Note"))],
-            }],
+                Options = [new(RollStates.Present, RollStates.Of(RollStates.Present))],
+                Help = new(
+                    "Chọn “Có mặt” thì chỉ cần điểm danh người vắng",
+                    "With “present” only absentees have to stand on the roll"
+                ),
+            },
+            .. meeting.Motions.IsEmpty
+                ? []
+                : (Field[])
+                    [
+                        new(Motions, FieldType.Repeat, new("Biểu quyết bằng thẻ", "Motions by card"))
+                        {
+                            Help = new(
+                                "Để trống số tán thành: mọi người có mặt đều tán thành",
+                                "Without a count everybody present is in favour"
+                            ),
+                            Fields =
+                            [
+                                new(Motion, FieldType.Choice, new("Nội dung", "Motion"))
+                                {
+                                    Required = true,
+                                    Options =
+                                    [
+                                        .. meeting.Motions.Select(motion => new FieldOption(motion.Id, motion.Label)),
+                                    ],
+                                },
+                                Count(For, "Tán thành", "For"),
+                                Count(Against, "Không tán thành", "Against"),
+                                Count(NoOpinion, "Không có ý kiến", "No opinion"),
+                            ],
+                        },
+                    ],
+            .. meeting is { Convening: null, Lines: null }
+                ? []
+                : (Field[])
+                    [
+                        new(Lines, FieldType.Repeat, new("Nội dung đã bàn", "Agenda"))
+                        {
+                            Fields =
+                            [
+                                new(Item, FieldType.Text, new("Việc", "Item")) { Required = true },
+                                new(Done, FieldType.YesNo, new("Đã bàn", "Done")),
+                                new(Note, FieldType.Text, new("Ghi chú", "Note")),
+                            ],
+                        },
+                    ],
             new(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
             new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Where the minutes are kept")),
-            .. meeting.Confirmed ? (Field[])[new(SecondPerson, FieldType.Member, new("Người xác nhận thứ hai", "Second person who confirms")) { Required = true, OptionsFrom = members }] : [],
-            new(NewDate, FieldType.Date, new("Ngày họp mới", "New date")) { Future = true, NotBefore = [new PathTerm("today")], ShownWhen = Is("outcome", Meeting.Postpone), RequiredWhen = Is("outcome", Meeting.Postpone) },
+            .. meeting.Confirmed
+                ? (Field[])
+                    [
+                        new(SecondPerson, FieldType.Member, new("Người xác nhận thứ hai", "Second person who confirms"))
+                        {
+                            Required = true,
+                            OptionsFrom = members,
+                        },
+                    ]
+                : [],
+            new(NewDate, FieldType.Date, new("Ngày họp mới", "New date"))
+            {
+                Future = true,
+                NotBefore = [new PathTerm("today")],
+                ShownWhen = Is("outcome", Meeting.Postpone),
+                RequiredWhen = Is("outcome", Meeting.Postpone),
+            },
         ];
     }
 
@@ -85,7 +191,11 @@ public static class MeetingFields
         new("excused", "number", new("Vắng có lý do", "Absent with reason")),
         new("absent", "number", new("Vắng không lý do", "Absent without reason")),
         new("share", "number", new("Tỷ lệ dự họp", "Share that attended")),
-        new("longestAbsence", "number", new("Số buổi vắng liền nhiều nhất của một đảng viên", "Most meetings in a row missed by one member")),
+        new(
+            "longestAbsence",
+            "number",
+            new("Số buổi vắng liền nhiều nhất của một đảng viên", "Most meetings in a row missed by one member")
+        ),
     ];
 
     /// <summary>What became of each motion.</summary>
@@ -96,15 +206,30 @@ public static class MeetingFields
         new("motions.{id}.needed", "number", new("{name}: số cần tán thành", "{name}: needed")) { EachOf = Motions },
     ];
 
-    internal static ImmutableArray<RecordPath> PathsOf(Meeting meeting) => [.. Found, .. meeting.Rows is null ? [] : (RecordPath[])[MeetingRecord.OfSessions], .. meeting.Motions.SelectMany(motion => OfMotions.Select(path => path.Of(motion.Id, motion.Label))), .. MeetingPack.PathsOf(meeting)];
+    internal static ImmutableArray<RecordPath> PathsOf(Meeting meeting) =>
+        [
+            .. Found,
+            .. meeting.Rows is null ? [] : (RecordPath[])[MeetingRecord.OfSessions],
+            .. meeting.Motions.SelectMany(motion => OfMotions.Select(path => path.Of(motion.Id, motion.Label))),
+            .. MeetingPack.PathsOf(meeting),
+        ];
 
     private static readonly ImmutableArray<FieldOption> Reasons =
     [
-        new("duty", new("Công tác", "Duty")), new("ill", new("Ốm", "Ill")), new("family", new("Việc gia đình", "Family")), new("other", new("Khác", "Other")),
+        new("duty", new("Công tác", "Duty")),
+        new("ill", new("Ốm", "Ill")),
+        new("family", new("Việc gia đình", "Family")),
+        new("other", new("Khác", "Other")),
     ];
 
     // left empty it is computed, so it is demanded of nobody
-    private static Field Count(string id, string vi, string en) => new(id, FieldType.Number, new(vi, en)) { Min = 0, Whole = true };
+    private static Field Count(string id, string vi, string en) =>
+        new(id, FieldType.Number, new(vi, en)) { Min = 0, Whole = true };
 
-    private static Compare Is(string path, string value) => new(new PathTerm(path), Operator.Is, new LiteralTerm(System.Text.Json.JsonSerializer.SerializeToElement(value)));
+    private static Compare Is(string path, string value) =>
+        new(
+            new PathTerm(path),
+            Operator.Is,
+            new LiteralTerm(System.Text.Json.JsonSerializer.SerializeToElement(value))
+        );
 }

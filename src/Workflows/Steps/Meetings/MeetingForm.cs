@@ -18,9 +18,15 @@ internal static class MeetingForm
         var before = Earlier(meeting, look);
         var start = new JsonObject();
         foreach (var field in MeetingFields.OfConvening.Where(field => field.Id != MeetingFields.PlannedOn))
-            if (Value.At(before, field.Id) is { IsEmpty: false } said) start[field.Id] = said.ToJson();
-            else if (field.Id is MeetingFields.Time or MeetingFields.Place or MeetingFields.InvitedElsewhere && look.Values.At($"previous.{meeting.Id}.{field.Id}") is { IsEmpty: false } usual) start[field.Id] = usual.ToJson();
-        if (meeting.Planned(look) is { } day && day >= look.Today) start[MeetingFields.PlannedOn] = Value.Of(day).ToJson();
+            if (Value.At(before, field.Id) is { IsEmpty: false } said)
+                start[field.Id] = said.ToJson();
+            else if (
+                field.Id is MeetingFields.Time or MeetingFields.Place or MeetingFields.InvitedElsewhere
+                && look.Values.At($"previous.{meeting.Id}.{field.Id}") is { IsEmpty: false } usual
+            )
+                start[field.Id] = usual.ToJson();
+        if (meeting.Planned(look) is { } day && day >= look.Today)
+            start[MeetingFields.PlannedOn] = Value.Of(day).ToJson();
         return start;
     }
 
@@ -28,16 +34,20 @@ internal static class MeetingForm
     public static JsonObject Announced(Meeting meeting, Look look)
     {
         var start = Convening(meeting, look);
-        if (!start.ContainsKey(MeetingFields.PlannedOn) && LastDay(look) is var last && last >= look.Today) start[MeetingFields.PlannedOn] = Value.Of(last).ToJson();
+        if (!start.ContainsKey(MeetingFields.PlannedOn) && LastDay(look) is var last && last >= look.Today)
+            start[MeetingFields.PlannedOn] = Value.Of(last).ToJson();
         return start;
     }
 
     /// <summary>The last day on which what is entered today may have been.</summary>
-    private static DateOnly LastDay(Look look) => look.Case.Occasion is { Planned: not null, Period.End: var end } ? end : look.Today;
+    private static DateOnly LastDay(Look look) =>
+        look.Case.Occasion is { Planned: not null, Period.End: var end } ? end : look.Today;
 
     /// <summary>The last invitation that went out in this case and does not hold any more.</summary>
     internal static JsonElement Earlier(Meeting meeting, Look look) =>
-        look.Voided.LastOrDefault(part => part.Part == Meeting.Convene)?.Data ?? look.Visit(meeting.Id)?.Data ?? CaseJson.Empty;
+        look.Voided.LastOrDefault(part => part.Part == Meeting.Convene)?.Data
+        ?? look.Visit(meeting.Id)?.Data
+        ?? CaseJson.Empty;
 
     /// <summary>The result: day and place as convened; everybody on the roll, with what is known of him already. Nobody is present before somebody says so.</summary>
     public static JsonObject Holding(Meeting meeting, Look look)
@@ -52,70 +62,138 @@ internal static class MeetingForm
         };
         if (look.Finished.LastOrDefault(part => part.Part == Meeting.Convene) is { } invited)
         {
-            if (Value.At(invited.Data, MeetingFields.Place) is { IsEmpty: false } place) start[MeetingFields.Place] = place.ToJson();
+            if (Value.At(invited.Data, MeetingFields.Place) is { IsEmpty: false } place)
+                start[MeetingFields.Place] = place.ToJson();
             // what was announced was discussed, unless it is unticked
-            var announced = Value.At(invited.Data, MeetingFields.Agenda).Print().Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
-            if (announced.Length > 0) start[MeetingFields.Lines] = new JsonArray([.. announced.Select(item => new JsonObject { [MeetingFields.Item] = item, [MeetingFields.Done] = true })]);
+            var announced = Value
+                .At(invited.Data, MeetingFields.Agenda)
+                .Print()
+                .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+            if (announced.Length > 0)
+                start[MeetingFields.Lines] = new JsonArray([
+                    .. announced.Select(item => new JsonObject
+                    {
+                        [MeetingFields.Item] = item,
+                        [MeetingFields.Done] = true,
+                    }),
+                ]);
         }
-        if (!meeting.Motions.IsEmpty) start[MeetingFields.Motions] = Put(meeting, look);
+        if (!meeting.Motions.IsEmpty)
+            start[MeetingFields.Motions] = Put(meeting, look);
         var leads = Leads(meeting, look, day, members);
-        if (!leads.IsEmpty) start[MeetingFields.Chair] = leads[0].Value;
+        if (!leads.IsEmpty)
+            start[MeetingFields.Chair] = leads[0].Value;
         // who wrote last time writes again; in a cell the first time whoever leads beside the chair, or he himself
-        if (Before(MeetingFields.MinutesTaker).Whole is { } writer && (!meeting.IsOfCell || members.Any(member => member.Person.Value == writer))) start[MeetingFields.MinutesTaker] = writer;
-        else if (meeting.IsOfCell && !leads.IsEmpty) start[MeetingFields.MinutesTaker] = leads[Math.Min(1, leads.Length - 1)].Value;
-        if (Before(MeetingFields.MinutesKeptAt) is { IsEmpty: false } kept) start[MeetingFields.MinutesKeptAt] = kept.ToJson();
+        if (
+            Before(MeetingFields.MinutesTaker).Whole is { } writer
+            && (!meeting.IsOfCell || members.Any(member => member.Person.Value == writer))
+        )
+            start[MeetingFields.MinutesTaker] = writer;
+        else if (meeting.IsOfCell && !leads.IsEmpty)
+            start[MeetingFields.MinutesTaker] = leads[Math.Min(1, leads.Length - 1)].Value;
+        if (Before(MeetingFields.MinutesKeptAt) is { IsEmpty: false } kept)
+            start[MeetingFields.MinutesKeptAt] = kept.ToJson();
         // a class goes on with who led it last, where it was
         if (meeting.Rows is not null && look.Visit(meeting.Id)?.Data is { } earlier)
-            foreach (var field in (string[])[MeetingFields.Chair, MeetingFields.MinutesTaker, MeetingFields.Place, MeetingFields.MinutesKeptAt])
-                if (Value.At(earlier, field) is { IsEmpty: false } said) start[field] = said.ToJson();
+            foreach (
+                var field in (string[])
+                    [MeetingFields.Chair, MeetingFields.MinutesTaker, MeetingFields.Place, MeetingFields.MinutesKeptAt]
+            )
+                if (Value.At(earlier, field) is { IsEmpty: false } said)
+                    start[field] = said.ToJson();
         return start;
 
         Value Before(string field) => look.Values.At($"previous.{meeting.Id}.{field}");
     }
 
     /// <summary>Who leads the body, then his deputies: those who belong to it and are not away.</summary>
-    private static ImmutableArray<PersonId> Leads(Meeting meeting, Look look, DateOnly day, ImmutableArray<RollMember> among)
+    private static ImmutableArray<PersonId> Leads(
+        Meeting meeting,
+        Look look,
+        DateOnly day,
+        ImmutableArray<RollMember> among
+    )
     {
-        if (meeting.Seat(look) is not { } seat) return [];
+        if (meeting.Seat(look) is not { } seat)
+            return [];
         var members = among.Select(member => member.Person).ToHashSet();
-        string[] roles = meeting.Body.IsCell ? [Roles.CellSecretary, Roles.CellDeputy] : [Roles.CommitteeSecretary, Roles.StandingDeputySecretary];
-        return [.. roles.SelectMany(role => look.Facts.Organisations.Holders(role, seat.Organisation, day)).Select(holder => holder.Person).Distinct().Where(person => members.Contains(person) && person != look.Concerned)];
+        string[] roles = meeting.Body.IsCell
+            ? [Roles.CellSecretary, Roles.CellDeputy]
+            : [Roles.CommitteeSecretary, Roles.StandingDeputySecretary];
+        return
+        [
+            .. roles
+                .SelectMany(role => look.Facts.Organisations.Holders(role, seat.Organisation, day))
+                .Select(holder => holder.Person)
+                .Distinct()
+                .Where(person => members.Contains(person) && person != look.Concerned),
+        ];
     }
 
     /// <summary>The roll of the same meeting in another case: who is not named there came.</summary>
     public static void TakeOver(JsonObject start, JsonElement away)
     {
-        if (start[MeetingFields.Roll] is not JsonArray roll) return;
-        var states = away.EnumerateArray().DistinctBy(row => Value.At(row, MeetingFields.Member).Whole).ToDictionary(row => Value.At(row, MeetingFields.Member).Whole ?? 0);
-        start[MeetingFields.Roll] = new JsonArray([.. roll.OfType<JsonObject>().Select(row => Value.At(JsonSerializer.SerializeToElement(row), MeetingFields.Member).Whole is { } member && states.TryGetValue(member, out var there)
-            ? JsonNode.Parse(there.GetRawText()) : new JsonObject { [MeetingFields.Member] = row[MeetingFields.Member]?.DeepClone(), [MeetingFields.State] = RollStates.Present })]);
+        if (start[MeetingFields.Roll] is not JsonArray roll)
+            return;
+        var states = away.EnumerateArray()
+            .DistinctBy(row => Value.At(row, MeetingFields.Member).Whole)
+            .ToDictionary(row => Value.At(row, MeetingFields.Member).Whole ?? 0);
+        start[MeetingFields.Roll] = new JsonArray([
+            .. roll.OfType<JsonObject>()
+                .Select(row =>
+                    Value.At(JsonSerializer.SerializeToElement(row), MeetingFields.Member).Whole is { } member
+                    && states.TryGetValue(member, out var there)
+                        ? JsonNode.Parse(there.GetRawText())
+                        : new JsonObject
+                        {
+                            [MeetingFields.Member] = row[MeetingFields.Member]?.DeepClone(),
+                            [MeetingFields.State] = RollStates.Present,
+                        }
+                ),
+        ]);
     }
 
-    public static JsonObject EverybodyCame(Meeting meeting, Look look) => new()
-    {
-        [MeetingFields.Roll] = new JsonArray([.. Members(meeting, look).Select(member => Row(member, RollStates.KnownOf(member) ?? RollStates.Present))]),
-        [MeetingFields.Motions] = meeting.Motions.IsEmpty ? null : Put(meeting, look),
-        [MeetingFields.Lines] = null,
-        [MeetingFields.SecondPerson] = meeting.Confirmed ? Members(meeting, look).Where(member => member.Person != look.By.Person && RollStates.KnownOf(member) is null).Select(member => (JsonNode?)member.Person.Value).FirstOrDefault() : null,
-    };
+    public static JsonObject EverybodyCame(Meeting meeting, Look look) =>
+        new()
+        {
+            [MeetingFields.Roll] = new JsonArray([
+                .. Members(meeting, look)
+                    .Select(member => Row(member, RollStates.KnownOf(member) ?? RollStates.Present)),
+            ]),
+            [MeetingFields.Motions] = meeting.Motions.IsEmpty ? null : Put(meeting, look),
+            [MeetingFields.Lines] = null,
+            [MeetingFields.SecondPerson] = meeting.Confirmed
+                ? Members(meeting, look)
+                    .Where(member => member.Person != look.By.Person && RollStates.KnownOf(member) is null)
+                    .Select(member => (JsonNode?)member.Person.Value)
+                    .FirstOrDefault()
+                : null,
+        };
 
     /// <summary>Whose state the register knows need not be said, nor that of everybody else where it is said of all; without a word all motions were put.</summary>
     public static JsonElement Filled(Meeting meeting, Look look)
     {
-        if (look.Typed.ValueKind != JsonValueKind.Object) return look.Typed;
+        if (look.Typed.ValueKind != JsonValueKind.Object)
+            return look.Typed;
         var typed = (JsonObject)JsonNode.Parse(look.Typed.GetRawText())!;
         var rest = Value.TextAt(look.Typed, MeetingFields.Rest);
         if (typed[MeetingFields.Roll] is JsonArray || rest is not null)
         {
-            var said = Rows(look.Typed, MeetingFields.Roll, MeetingFields.Member).ToLookup(row => row.Key, row => row.Row);
-            var roll = new JsonArray([.. said.SelectMany(rows => rows).Select(row => JsonNode.Parse(row.GetRawText()))]);
-            foreach (var row in roll.OfType<JsonObject>()) row[MeetingFields.State] ??= rest;
+            var said = Rows(look.Typed, MeetingFields.Roll, MeetingFields.Member)
+                .ToLookup(row => row.Key, row => row.Row);
+            var roll = new JsonArray([
+                .. said.SelectMany(rows => rows).Select(row => JsonNode.Parse(row.GetRawText())),
+            ]);
+            foreach (var row in roll.OfType<JsonObject>())
+                row[MeetingFields.State] ??= rest;
             foreach (var member in Members(meeting, look).Where(member => !said.Contains(member.Person.ToString())))
-                if ((RollStates.KnownOf(member) ?? rest) is { } state) roll.Add((JsonNode)Row(member, state));
+                if ((RollStates.KnownOf(member) ?? rest) is { } state)
+                    roll.Add((JsonNode)Row(member, state));
             typed[MeetingFields.Roll] = roll;
             typed.Remove(MeetingFields.Rest);
         }
-        if (!meeting.Motions.IsEmpty && typed[MeetingFields.Motions] is null) typed[MeetingFields.Motions] = Put(meeting, look);
+        if (!meeting.Motions.IsEmpty && typed[MeetingFields.Motions] is null)
+            typed[MeetingFields.Motions] = Put(meeting, look);
         return JsonSerializer.SerializeToElement(typed);
     }
 
@@ -123,7 +201,14 @@ internal static class MeetingForm
     public static ImmutableArray<RollMember> Members(Meeting meeting, Look look)
     {
         var found = meeting.Rows is { } rows
-            ? look.Values.At($"{rows}.{MeetingFields.Member}").Items.Select(item => item.Number).OfType<decimal>().Distinct().Select(id => look.Facts.Member(new((int)id), look.On)).OfType<MemberRecord>().Select(RollMember.Of)
+            ? look
+                .Values.At($"{rows}.{MeetingFields.Member}")
+                .Items.Select(item => item.Number)
+                .OfType<decimal>()
+                .Distinct()
+                .Select(id => look.Facts.Member(new((int)id), look.On))
+                .OfType<MemberRecord>()
+                .Select(RollMember.Of)
             : look.Members(meeting.Body);
         return [.. found.OrderBy(member => NameOrder.Of(member.Name), StringComparer.Ordinal)];
     }
@@ -138,21 +223,58 @@ internal static class MeetingForm
             var path = $"{MeetingFields.Roll}[{number}]";
             if (!members.TryGetValue(key, out var member))
             {
-                var stranger = look.Facts.Member(new(int.Parse(key, CultureInfo.InvariantCulture)), look.Today)?.Name ?? key;
+                var stranger = look.Facts.Member(new(int.Parse(key, CultureInfo.InvariantCulture)), look.Today)?.Name
+                    ?? key;
                 var place = look.Seat(meeting.Body).Organisation;
-                Refuse(path, meeting.Rows is not null ? new($"Đồng chí {stranger} không có trong danh sách.", $"{stranger} is not on the list.") : new($"Đồng chí {stranger} không thuộc {look.Facts.Organisations.NameOf(place)} vào ngày họp.", $"{stranger} was not in {look.Facts.Organisations.NameOf(place, true)} on that day."));
+                Refuse(
+                    path,
+                    meeting.Rows is not null
+                        ? new($"Đồng chí {stranger} không có trong danh sách.", $"{stranger} is not on the list.")
+                        : new(
+                            $"Đồng chí {stranger} không thuộc {look.Facts.Organisations.NameOf(place)} vào ngày họp.",
+                            $"{stranger} was not in {look.Facts.Organisations.NameOf(place, true)} on that day."
+                        )
+                );
                 continue;
             }
-            if ((Value.At(row, MeetingFields.State) is { IsEmpty: false } said ? said.Print() : RollStates.KnownOf(member)) is not { } state) continue;
+            if (
+                (
+                    Value.At(row, MeetingFields.State) is { IsEmpty: false } said
+                        ? said.Print()
+                        : RollStates.KnownOf(member)
+                )
+                is not { } state
+            )
+                continue;
             if (Contradicts(member, state))
-                Refuse($"{path}.{MeetingFields.State}", new($"Theo danh sách đảng viên, đồng chí {member.Name} không ghi được “{RollStates.Of(state).Vi}”.", $"By the register {member.Name} cannot be “{RollStates.Of(state).En}”."));
+                Refuse(
+                    $"{path}.{MeetingFields.State}",
+                    new(
+                        $"Theo danh sách đảng viên, đồng chí {member.Name} không ghi được “{RollStates.Of(state).Vi}”.",
+                        $"By the register {member.Name} cannot be “{RollStates.Of(state).En}”."
+                    )
+                );
             if (state == RollStates.Excused && Value.At(row, MeetingFields.Reason).IsEmpty)
-                Refuse($"{path}.{MeetingFields.Reason}", new($"Đồng chí ghi lý do vắng của {member.Name}; không có lý do thì ghi “vắng không lý do”.", $"Give the reason of {member.Name}'s absence, or mark it as without reason."));
+                Refuse(
+                    $"{path}.{MeetingFields.Reason}",
+                    new(
+                        $"Đồng chí ghi lý do vắng của {member.Name}; không có lý do thì ghi “vắng không lý do”.",
+                        $"Give the reason of {member.Name}'s absence, or mark it as without reason."
+                    )
+                );
             states[key] = state;
         }
-        var missing = members.Values.Where(member => !states.ContainsKey(member.Person.ToString())).Select(member => member.Name).ToArray();
-        if (missing.Length > 0 && !wrong) errors.Add(MeetingFields.Roll, Missing(missing));
-        return new MeetingRoll([.. members.Where(member => states.ContainsKey(member.Key)).Select(member => new RollRow(member.Value, states[member.Key]))]).After(MissedBefore(meeting, look));
+        var missing = members
+            .Values.Where(member => !states.ContainsKey(member.Person.ToString()))
+            .Select(member => member.Name)
+            .ToArray();
+        if (missing.Length > 0 && !wrong)
+            errors.Add(MeetingFields.Roll, Missing(missing));
+        return new MeetingRoll([
+            .. members
+                .Where(member => states.ContainsKey(member.Key))
+                .Select(member => new RollRow(member.Value, states[member.Key])),
+        ]).After(MissedBefore(meeting, look));
 
         void Refuse(string path, Text sentence)
         {
@@ -165,30 +287,70 @@ internal static class MeetingForm
     /// <param name="summoned">who is counted for the quorum; null while that is being asked</param>
     public static VoteBase Base(Meeting meeting, Look look, string? by, MeetingRoll roll, VoteBase? summoned = null)
     {
-        if (by == WhoCounts.Present && summoned is not null) return summoned.WhoCame(roll.Attendance);
-        var who = by is null or WhoCounts.MembersOfBody or WhoCounts.Present ? WhoCounts.Everybody : WhoCounts.By(look.Rule(by));
+        if (by == WhoCounts.Present && summoned is not null)
+            return summoned.WhoCame(roll.Attendance);
+        var who = by is null or WhoCounts.MembersOfBody or WhoCounts.Present
+            ? WhoCounts.Everybody
+            : WhoCounts.By(look.Rule(by));
         var members = roll.Rows.Select(row => row.Member);
-        return meeting.Rows is null && !meeting.Body.IsCell ? VoteBase.OfCommittee(who, members, look.Concerned) : VoteBase.OfCell(who, members, look.On, roll.Attendance, look.Concerned);
+        return meeting.Rows is null && !meeting.Body.IsCell
+            ? VoteBase.OfCommittee(who, members, look.Concerned)
+            : VoteBase.OfCell(who, members, look.On, roll.Attendance, look.Concerned);
     }
 
     /// <summary>Whether the meeting may decide: enough of those who count came, and from enough of the organisations below.</summary>
-    public static MeetingCount Count(Meeting meeting, Look look, VoteBase summoned, MeetingRoll roll, Threshold? quorum, int minimum = 0)
+    public static MeetingCount Count(
+        Meeting meeting,
+        Look look,
+        VoteBase summoned,
+        MeetingRoll roll,
+        Threshold? quorum,
+        int minimum = 0
+    )
     {
         var count = MeetingCounting.Count(summoned, roll.Attendance, quorum, minimum);
-        if (meeting.Represented is not { } share || !count.IsValid) return count;
+        if (meeting.Represented is not { } share || !count.IsValid)
+            return count;
         var tree = look.Facts.Organisations;
         var below = tree.ChildrenAt(meeting.Seat(look)?.Organisation ?? look.Case.Organisation, look.On).ToArray();
-        var cells = roll.Attendance.Came.Select(person => look.Facts.Member(person, look.On)?.Cell).OfType<OrganisationId>().Distinct().ToArray();
-        return MeetingCounting.Represented(count, below.Count(one => cells.Any(cell => tree.IsWithin(cell, one, look.On))), below.Length, look.Rule(share).Threshold.Threshold);
+        var cells = roll
+            .Attendance.Came.Select(person => look.Facts.Member(person, look.On)?.Cell)
+            .OfType<OrganisationId>()
+            .Distinct()
+            .ToArray();
+        return MeetingCounting.Represented(
+            count,
+            below.Count(one => cells.Any(cell => tree.IsWithin(cell, one, look.On))),
+            below.Length,
+            look.Rule(share).Threshold.Threshold
+        );
     }
 
     /// <summary>What a motion came to; null: it was not put.</summary>
-    public static MotionCount? Counted(Meeting meeting, Look look, Motion motion, JsonElement data, MeetingRoll roll, VoteBase summoned)
+    public static MotionCount? Counted(
+        Meeting meeting,
+        Look look,
+        Motion motion,
+        JsonElement data,
+        MeetingRoll roll,
+        VoteBase summoned
+    )
     {
-        var typed = Rows(data, MeetingFields.Motions, MeetingFields.Motion).Where(row => row.Key == motion.Id).Select(row => (JsonElement?)row.Row).FirstOrDefault();
-        if (typed is null && !(motion.Required && motion.IsPut(look))) return null;
+        var typed = Rows(data, MeetingFields.Motions, MeetingFields.Motion)
+            .Where(row => row.Key == motion.Id)
+            .Select(row => (JsonElement?)row.Row)
+            .FirstOrDefault();
+        if (typed is null && !(motion.Required && motion.IsPut(look)))
+            return null;
         var threshold = look.Rule(motion.Threshold).Threshold;
-        return MeetingCounting.CountMotion(Base(meeting, look, threshold.Base, roll, summoned), roll.Attendance, threshold.Threshold, Number(MeetingFields.For), Number(MeetingFields.Against), Number(MeetingFields.NoOpinion));
+        return MeetingCounting.CountMotion(
+            Base(meeting, look, threshold.Base, roll, summoned),
+            roll.Attendance,
+            threshold.Threshold,
+            Number(MeetingFields.For),
+            Number(MeetingFields.Against),
+            Number(MeetingFields.NoOpinion)
+        );
 
         int? Number(string field) => typed is { } row && Value.At(row, field).Number is { } number ? (int)number : null;
     }
@@ -198,43 +360,75 @@ internal static class MeetingForm
         $"{MeetingFields.Motions}[{Rows(data, MeetingFields.Motions, MeetingFields.Motion).Where(row => row.Key == motion.Id).Select(row => row.Number).FirstOrDefault()}].{MeetingFields.For}";
 
     /// <summary>The rows of a repeat that name something, with their place in it.</summary>
-    private static IEnumerable<(string Key, JsonElement Row, int Number)> Rows(JsonElement data, string repeat, string key) =>
-        data.ValueKind == JsonValueKind.Object && data.TryGetProperty(repeat, out var rows) && rows.ValueKind == JsonValueKind.Array
-            ? rows.EnumerateArray().Select((row, number) => (Key: KeyOf(Value.At(row, key)), row, number)).Where(row => row.Key.Length > 0) : [];
+    private static IEnumerable<(string Key, JsonElement Row, int Number)> Rows(
+        JsonElement data,
+        string repeat,
+        string key
+    ) =>
+        data.ValueKind == JsonValueKind.Object
+        && data.TryGetProperty(repeat, out var rows)
+        && rows.ValueKind == JsonValueKind.Array
+            ? rows.EnumerateArray()
+                .Select((row, number) => (Key: KeyOf(Value.At(row, key)), row, number))
+                .Where(row => row.Key.Length > 0)
+            : [];
 
     // a number that is printed has points between its figures
-    private static string KeyOf(Value value) => value.Number is { } id ? ((int)id).ToString(CultureInfo.InvariantCulture) : value.Print();
+    private static string KeyOf(Value value) =>
+        value.Number is { } id ? ((int)id).ToString(CultureInfo.InvariantCulture) : value.Print();
 
     /// <summary>The suspended do not come; who is exempt, elsewhere or suspended is said by the register alone.</summary>
     private static bool Contradicts(RollMember member, string state) =>
-        RollStates.KnownOf(member) == RollStates.Suspended ? state != RollStates.Suspended : state is RollStates.Exempt or RollStates.Elsewhere or RollStates.Suspended && state != RollStates.KnownOf(member);
+        RollStates.KnownOf(member) == RollStates.Suspended
+            ? state != RollStates.Suspended
+            : state is RollStates.Exempt or RollStates.Elsewhere or RollStates.Suspended
+                && state != RollStates.KnownOf(member);
 
     private static Text Missing(string[] names)
     {
         const int Few = 4;
         var (some, more) = (string.Join(", ", names.Take(Few)), names.Length - Few);
-        return new($"Chưa điểm danh: {some}{(more > 0 ? $" và {more} đồng chí khác" : "")}.", $"Not on the roll yet: {some}{(more > 0 ? $" and {more} more" : "")}.");
+        return new(
+            $"Chưa điểm danh: {some}{(more > 0 ? $" và {more} đồng chí khác" : "")}.",
+            $"Not on the roll yet: {some}{(more > 0 ? $" and {more} more" : "")}."
+        );
     }
 
     /// <summary>How many meetings in a row each had missed: before this one in the case, or at the end of the case before.</summary>
     private static Dictionary<PersonId, int> MissedBefore(Meeting meeting, Look look)
     {
-        var record = look.Visit(meeting.Id)?.Record is { } here ? Value.At(here, MeetingRecord.Missed) : look.Values.At($"previous.{meeting.Id}.{MeetingRecord.Missed}");
+        var record = look.Visit(meeting.Id)?.Record is { } here
+            ? Value.At(here, MeetingRecord.Missed)
+            : look.Values.At($"previous.{meeting.Id}.{MeetingRecord.Missed}");
         return record is ObjectValue missed
-            ? missed.Json.EnumerateObject().ToDictionary(one => new PersonId(int.Parse(one.Name, CultureInfo.InvariantCulture)), one => one.Value.GetInt32()) : [];
+            ? missed
+                .Json.EnumerateObject()
+                .ToDictionary(
+                    one => new PersonId(int.Parse(one.Name, CultureInfo.InvariantCulture)),
+                    one => one.Value.GetInt32()
+                )
+            : [];
     }
 
     /// <summary>What is known before the meeting: by the register, or because he has said that he will be away.</summary>
     private static string? Excuse(RollMember member, DateOnly day, Look look) =>
-        RollStates.KnownOf(member) ?? (look.Facts.Organisations.IsAbsent(member.Person, day) ? RollStates.Excused : null);
+        RollStates.KnownOf(member)
+        ?? (look.Facts.Organisations.IsAbsent(member.Person, day) ? RollStates.Excused : null);
 
     private static JsonObject Row(RollMember member, string? state)
     {
         var row = new JsonObject { [MeetingFields.Member] = member.Person.Value };
-        if (state is not null) row[MeetingFields.State] = state;
-        if (state == RollStates.Excused) row[MeetingFields.Reason] = "duty";
+        if (state is not null)
+            row[MeetingFields.State] = state;
+        if (state == RollStates.Excused)
+            row[MeetingFields.Reason] = "duty";
         return row;
     }
 
-    private static JsonArray Put(Meeting meeting, Look look) => new([.. meeting.Motions.Where(motion => motion.IsPut(look)).Select(motion => new JsonObject { [MeetingFields.Motion] = motion.Id })]);
+    private static JsonArray Put(Meeting meeting, Look look) =>
+        new([
+            .. meeting
+                .Motions.Where(motion => motion.IsPut(look))
+                .Select(motion => new JsonObject { [MeetingFields.Motion] = motion.Id }),
+        ]);
 }

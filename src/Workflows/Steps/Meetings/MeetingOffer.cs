@@ -9,7 +9,8 @@ namespace Procedures.Steps;
 internal static class MeetingOffer
 {
     /// <summary>Who is on the roll and how he counts, how many have to come, what it comes to.</summary>
-    public static OfferedSheet Of(Meeting meeting, Look look) => Look.Try(() => Measured(meeting, look), out var trouble) ?? new OfferedSheet { Trouble = trouble };
+    public static OfferedSheet Of(Meeting meeting, Look look) =>
+        Look.Try(() => Measured(meeting, look), out var trouble) ?? new OfferedSheet { Trouble = trouble };
 
     private static OfferedSheet Measured(Meeting meeting, Look look)
     {
@@ -19,24 +20,74 @@ internal static class MeetingOffer
         var quorum = meeting.Quorum is { } share ? look.Rule(share).Threshold : null;
         var absent = MeetingForm.Base(meeting, look, quorum?.Base, Everybody(members, RollStates.Absent));
         var present = MeetingForm.Base(meeting, look, quorum?.Base, Everybody(members, RollStates.Present));
-        var count = MeetingForm.Count(meeting, look, MeetingForm.Base(meeting, look, quorum?.Base, Everybody(members, RollStates.Absent, roll)), roll, quorum?.Threshold);
+        var count = MeetingForm.Count(
+            meeting,
+            look,
+            MeetingForm.Base(meeting, look, quorum?.Base, Everybody(members, RollStates.Absent, roll)),
+            roll,
+            quorum?.Threshold
+        );
         var always = absent.Counted.Select(one => one.Member).ToHashSet();
         return new OfferedSheet
         {
             Numbers =
             [
-                new("summoned", new("Được tính", "Counted"), count.Summoned.Size), new("present", new("Có mặt", "Present"), count.Present), new("needed", new("Cần có mặt", "Must be present"), count.Needed),
+                new("summoned", new("Được tính", "Counted"), count.Summoned.Size),
+                new("present", new("Có mặt", "Present"), count.Present),
+                new("needed", new("Cần có mặt", "Must be present"), count.Needed),
                 // who counts only when he comes may raise what is needed
-                .. present.Size == absent.Size ? [] : Enumerable.Range(0, present.Size - absent.Size + 1).Select(more => new OfferedNumber($"neededWith{more}", new($"Cần có mặt khi {more} đồng chí được miễn đến dự", $"Must be present when {more} come who need not"),
-                    quorum?.Threshold.VotesNeeded(Math.Max(1, absent.Size + more)) ?? 1)),
+                .. present.Size == absent.Size
+                    ? []
+                    : Enumerable
+                        .Range(0, present.Size - absent.Size + 1)
+                        .Select(more => new OfferedNumber(
+                            $"neededWith{more}",
+                            new(
+                                $"Cần có mặt khi {more} đồng chí được miễn đến dự",
+                                $"Must be present when {more} come who need not"
+                            ),
+                            quorum?.Threshold.VotesNeeded(Math.Max(1, absent.Size + more)) ?? 1
+                        )),
             ],
             Rows =
             [
-                new("roll", new("Danh sách điểm danh", "Roll"), [.. members.Select(member => new OfferedRow(member.Name, NoteOf(member), member.Person))]),
-                .. RollStates.Known.Select(state => new OfferedRows(state, RollStates.Of(state), [.. members.Where(member => RollStates.KnownOf(member) == state).Select(member => new OfferedRow(member.Name, null, member.Person))])),
-                new("onPaper", new("Mời bằng giấy", "Invited on paper"), [.. members.Where(member => !member.HasMail && RollStates.KnownOf(member) is null).Select(member => new OfferedRow(member.Name, null, member.Person))]),
-                new("counted", new("Được tính để họp", "Counted for the quorum"), [.. absent.Counted.Select(one => new OfferedRow(one.Name, null, one.Member))]),
-                new("countedWhenPresent", new("Chỉ tính khi có mặt", "Counted only when present"), [.. present.Counted.Where(one => !always.Contains(one.Member)).Select(one => new OfferedRow(one.Name, null, one.Member))]),
+                new(
+                    "roll",
+                    new("Danh sách điểm danh", "Roll"),
+                    [.. members.Select(member => new OfferedRow(member.Name, NoteOf(member), member.Person))]
+                ),
+                .. RollStates.Known.Select(state => new OfferedRows(
+                    state,
+                    RollStates.Of(state),
+                    [
+                        .. members
+                            .Where(member => RollStates.KnownOf(member) == state)
+                            .Select(member => new OfferedRow(member.Name, null, member.Person)),
+                    ]
+                )),
+                new(
+                    "onPaper",
+                    new("Mời bằng giấy", "Invited on paper"),
+                    [
+                        .. members
+                            .Where(member => !member.HasMail && RollStates.KnownOf(member) is null)
+                            .Select(member => new OfferedRow(member.Name, null, member.Person)),
+                    ]
+                ),
+                new(
+                    "counted",
+                    new("Được tính để họp", "Counted for the quorum"),
+                    [.. absent.Counted.Select(one => new OfferedRow(one.Name, null, one.Member))]
+                ),
+                new(
+                    "countedWhenPresent",
+                    new("Chỉ tính khi có mặt", "Counted only when present"),
+                    [
+                        .. present
+                            .Counted.Where(one => !always.Contains(one.Member))
+                            .Select(one => new OfferedRow(one.Name, null, one.Member)),
+                    ]
+                ),
             ],
             Result = errors.IsEmpty ? meeting.Measured(look, look.Typed, count.Words) : null,
         };
@@ -44,12 +95,17 @@ internal static class MeetingOffer
 
     /// <summary>All in one state, but those of whom another is known.</summary>
     private static MeetingRoll Everybody(ImmutableArray<RollMember> members, string state, MeetingRoll? known = null) =>
-        new([.. members.Select(member => known?.Rows.FirstOrDefault(row => row.Member.Person == member.Person) ?? new RollRow(member, state))]);
+        new([
+            .. members.Select(member =>
+                known?.Rows.FirstOrDefault(row => row.Member.Person == member.Person) ?? new RollRow(member, state)
+            ),
+        ]);
 
-    private static Text? NoteOf(RollMember member) => member switch
-    {
-        { TemporaryHere: true } => new("sinh hoạt tạm thời", "here for a time"),
-        { State: MemberStates.Probationary } => new("dự bị", "probationary"),
-        _ => RollStates.KnownOf(member) is { } state ? DayNames.Within(RollStates.Of(state)) : null,
-    };
+    private static Text? NoteOf(RollMember member) =>
+        member switch
+        {
+            { TemporaryHere: true } => new("sinh hoạt tạm thời", "here for a time"),
+            { State: MemberStates.Probationary } => new("dự bị", "probationary"),
+            _ => RollStates.KnownOf(member) is { } state ? DayNames.Within(RollStates.Of(state)) : null,
+        };
 }

@@ -11,34 +11,77 @@ namespace Procedures.Steps;
 internal static class MeetingPack
 {
     /// <summary>Known from the invitation until the meeting is held; the last two once it was.</summary>
-    public static ImmutableArray<RecordPath> PathsOf(Meeting meeting) => !MustVote(meeting) ? [] :
-    [
-        new("invited", RecordPath.Rows, new("Người được triệu tập", "Summoned")) { Columns = [new("number", RecordPath.Number, new("Số thứ tự", "Number")), new("name", RecordPath.Text, new("Họ và tên", "Name")), new("note", RecordPath.Text, new("Ghi chú", "Note"))] },
-        new("shares", RecordPath.Rows, new("Số phiếu cần theo số người được tính", "Votes needed by how many count")) { Columns = [new("counted", RecordPath.Text, new("Số người được tính", "Who count")), new("needed", RecordPath.Number, new("Số phiếu cần", "Votes needed"))] },
-        new("officials", RecordPath.Number, new("Đảng viên chính thức", "Official members")),
-        new("probationers", RecordPath.Number, new("Đảng viên dự bị", "Probationary members")),
-    ];
+    public static ImmutableArray<RecordPath> PathsOf(Meeting meeting) =>
+        !MustVote(meeting)
+            ? []
+            :
+            [
+                new("invited", RecordPath.Rows, new("Người được triệu tập", "Summoned"))
+                {
+                    Columns =
+                    [
+                        new("number", RecordPath.Number, new("Số thứ tự", "Number")),
+                        new("name", RecordPath.Text, new("Họ và tên", "Name")),
+                        new("note", RecordPath.Text, new("Ghi chú", "Note")),
+                    ],
+                },
+                new(
+                    "shares",
+                    RecordPath.Rows,
+                    new("Số phiếu cần theo số người được tính", "Votes needed by how many count")
+                )
+                {
+                    Columns =
+                    [
+                        new("counted", RecordPath.Text, new("Số người được tính", "Who count")),
+                        new("needed", RecordPath.Number, new("Số phiếu cần", "Votes needed")),
+                    ],
+                },
+                new("officials", RecordPath.Number, new("Đảng viên chính thức", "Official members")),
+                new("probationers", RecordPath.Number, new("Đảng viên dự bị", "Probationary members")),
+            ];
 
     /// <summary>Null for a meeting that may do without a vote.</summary>
     public static JsonElement? Of(Meeting meeting, Look look)
     {
-        if (!MustVote(meeting)) return null;
+        if (!MustVote(meeting))
+            return null;
         var members = MeetingForm.Members(meeting, look with { On = look.Today });
-        var most = members.Count(member => member is { State: MemberStates.Official, Suspended: false, TemporaryHere: false });
-        var least = most == 0 ? 1 : meeting.Quorum is { } quorum ? look.Rule(quorum).Threshold.Threshold.VotesNeeded(most) : 1;
-        return Settled.Recorded(new
-        {
-            invited = members.Select((member, i) => new { number = i + 1, name = member.Name, note = NoteOf(member) }),
-            shares = NeededRow.Of(look.Rule(meeting.Motions.First(motion => motion.Required).Threshold).Threshold.Threshold, least, most),
-        });
+        var most = members.Count(member =>
+            member is { State: MemberStates.Official, Suspended: false, TemporaryHere: false }
+        );
+        var least =
+            most == 0 ? 1
+            : meeting.Quorum is { } quorum ? look.Rule(quorum).Threshold.Threshold.VotesNeeded(most)
+            : 1;
+        return Settled.Recorded(
+            new
+            {
+                invited = members.Select(
+                    (member, i) =>
+                        new
+                        {
+                            number = i + 1,
+                            name = member.Name,
+                            note = NoteOf(member),
+                        }
+                ),
+                shares = NeededRow.Of(
+                    look.Rule(meeting.Motions.First(motion => motion.Required).Threshold).Threshold.Threshold,
+                    least,
+                    most
+                ),
+            }
+        );
     }
 
     private static bool MustVote(Meeting meeting) => meeting.Motions.Any(motion => motion.Required);
 
-    private static string? NoteOf(RollMember member) => member switch
-    {
-        { TemporaryHere: true } => "sinh hoạt tạm thời, không bầu",
-        { State: MemberStates.Probationary } => "dự bị, không bầu",
-        _ => RollStates.KnownOf(member) is { } state ? DayNames.Within(RollStates.Of(state)).Vi : null,
-    };
+    private static string? NoteOf(RollMember member) =>
+        member switch
+        {
+            { TemporaryHere: true } => "sinh hoạt tạm thời, không bầu",
+            { State: MemberStates.Probationary } => "dự bị, không bầu",
+            _ => RollStates.KnownOf(member) is { } state ? DayNames.Within(RollStates.Of(state)).Vi : null,
+        };
 }

@@ -14,54 +14,106 @@ internal static class MeetingRecord
 
     /// <summary>Of those whom a step names: how many of its meetings each has come to, and missed.</summary>
     public const string Sessions = "sessions";
-    private const string Came = "came", Stayed = "missed";
+    private const string Came = "came",
+        Stayed = "missed";
 
-    internal static readonly RecordPath OfSessions = new(Sessions, RecordPath.Rows, new("Số buổi của từng người", "Meetings of each"))
+    internal static readonly RecordPath OfSessions = new(
+        Sessions,
+        RecordPath.Rows,
+        new("Số buổi của từng người", "Meetings of each")
+    )
     {
-        Columns = [new(MeetingFields.Member, RecordPath.Member, new("Họ và tên", "Name")), new(Came, RecordPath.Number, new("Số buổi dự", "Came to")), new(Stayed, RecordPath.Number, new("Số buổi vắng", "Missed"))],
+        Columns =
+        [
+            new(MeetingFields.Member, RecordPath.Member, new("Họ và tên", "Name")),
+            new(Came, RecordPath.Number, new("Số buổi dự", "Came to")),
+            new(Stayed, RecordPath.Number, new("Số buổi vắng", "Missed")),
+        ],
     };
 
     /// <param name="before">what they had come to before this meeting</param>
     public static JsonArray SessionsOf(MeetingRoll roll, JsonElement? before)
     {
-        var known = before is { } record ? Value.At(record, Sessions).Items.OfType<ObjectValue>().ToDictionary(row => Value.At(row.Json, MeetingFields.Member).Whole ?? 0) : [];
-        return new([.. roll.Rows.Select(row => new JsonObject
-        {
-            [MeetingFields.Member] = row.Member.Person.Value, [Came] = Times(row, Came) + (row.State == RollStates.Present ? 1 : 0), [Stayed] = Times(row, Stayed) + (row.State == RollStates.Present ? 0 : 1),
-        })]);
+        var known = before is { } record
+            ? Value
+                .At(record, Sessions)
+                .Items.OfType<ObjectValue>()
+                .ToDictionary(row => Value.At(row.Json, MeetingFields.Member).Whole ?? 0)
+            : [];
+        return new([
+            .. roll.Rows.Select(row => new JsonObject
+            {
+                [MeetingFields.Member] = row.Member.Person.Value,
+                [Came] = Times(row, Came) + (row.State == RollStates.Present ? 1 : 0),
+                [Stayed] = Times(row, Stayed) + (row.State == RollStates.Present ? 0 : 1),
+            }),
+        ]);
 
-        int Times(RollRow row, string column) => known.TryGetValue(row.Member.Person.Value, out var had) ? Value.At(had.Json, column).Whole ?? 0 : 0;
+        int Times(RollRow row, string column) =>
+            known.TryGetValue(row.Member.Person.Value, out var had) ? Value.At(had.Json, column).Whole ?? 0 : 0;
     }
 
     /// <summary>What stands of it where the next meeting does not take place.</summary>
     public static JsonElement? Kept(JsonElement? before) =>
-        before is { } record && Value.At(record, Sessions) is { IsEmpty: false } sessions ? JsonSerializer.SerializeToElement(new JsonObject { [Sessions] = sessions.ToJson() }) : null;
+        before is { } record && Value.At(record, Sessions) is { IsEmpty: false } sessions
+            ? JsonSerializer.SerializeToElement(new JsonObject { [Sessions] = sessions.ToJson() })
+            : null;
 
     /// <param name="sessions">null: a body meets, whose members nobody counts so</param>
-    public static JsonElement Of(MeetingRoll roll, MeetingCount count, IEnumerable<(string Motion, MotionCount Count)> motions, JsonArray? sessions) => JsonSerializer.SerializeToElement(new JsonObject
-    {
-        ["summoned"] = count.Summoned.Size,
-        ["present"] = count.Present,
-        ["needed"] = count.Needed,
-        ["attended"] = roll.Attended,
-        ["due"] = roll.Due,
-        ["excused"] = roll.Excused,
-        ["absent"] = roll.Absent,
-        ["share"] = roll.Share,
-        ["longestAbsence"] = roll.LongestAbsence,
-        ["officials"] = roll.Rows.Count(row => row.Member is { State: MemberStates.Official, TemporaryHere: false }),
-        ["probationers"] = roll.Rows.Count(row => row.Member is { State: MemberStates.Probationary, TemporaryHere: false }),
-        ["motions"] = new JsonObject(motions.Select(one => KeyValuePair.Create(one.Motion, (JsonNode?)new JsonObject
-        {
-            // after a meeting for which too few came no motion holds
-            ["adopted"] = count.IsValid && one.Count.IsAdopted, ["for"] = one.Count.For, ["against"] = one.Count.Against, ["noOpinion"] = one.Count.NoOpinion, ["needed"] = one.Count.Needed,
-        }))),
-        [Missed] = new JsonObject(roll.Rows.Where(row => row.Missed > 0).Select(row => KeyValuePair.Create(row.Member.Person.ToString(), (JsonNode?)JsonValue.Create(row.Missed)))),
-    }.With(sessions));
+    public static JsonElement Of(
+        MeetingRoll roll,
+        MeetingCount count,
+        IEnumerable<(string Motion, MotionCount Count)> motions,
+        JsonArray? sessions
+    ) =>
+        JsonSerializer.SerializeToElement(
+            new JsonObject
+            {
+                ["summoned"] = count.Summoned.Size,
+                ["present"] = count.Present,
+                ["needed"] = count.Needed,
+                ["attended"] = roll.Attended,
+                ["due"] = roll.Due,
+                ["excused"] = roll.Excused,
+                ["absent"] = roll.Absent,
+                ["share"] = roll.Share,
+                ["longestAbsence"] = roll.LongestAbsence,
+                ["officials"] = roll.Rows.Count(row =>
+                    row.Member is { State: MemberStates.Official, TemporaryHere: false }
+                ),
+                ["probationers"] = roll.Rows.Count(row =>
+                    row.Member is { State: MemberStates.Probationary, TemporaryHere: false }
+                ),
+                ["motions"] = new JsonObject(
+                    motions.Select(one =>
+                        KeyValuePair.Create(
+                            one.Motion,
+                            (JsonNode?)
+                                new JsonObject
+                                {
+                                    // after a meeting for which too few came no motion holds
+                                    ["adopted"] = count.IsValid && one.Count.IsAdopted,
+                                    ["for"] = one.Count.For,
+                                    ["against"] = one.Count.Against,
+                                    ["noOpinion"] = one.Count.NoOpinion,
+                                    ["needed"] = one.Count.Needed,
+                                }
+                        )
+                    )
+                ),
+                [Missed] = new JsonObject(
+                    roll.Rows.Where(row => row.Missed > 0)
+                        .Select(row =>
+                            KeyValuePair.Create(row.Member.Person.ToString(), (JsonNode?)JsonValue.Create(row.Missed))
+                        )
+                ),
+            }.With(sessions)
+        );
 
     private static JsonObject With(this JsonObject record, JsonArray? sessions)
     {
-        if (sessions is not null) record[Sessions] = sessions;
+        if (sessions is not null)
+            record[Sessions] = sessions;
         return record;
     }
 }

@@ -12,13 +12,17 @@ namespace Procedures.Steps;
 /// <summary>A body votes; the outcome is computed from the counts.</summary>
 public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
 {
-    public const string Reached = "reached", NotReached = "not-reached", NoMeeting = Steps.Outcome.NoMeeting;
+    public const string Reached = "reached",
+        NotReached = "not-reached",
+        NoMeeting = Steps.Outcome.NoMeeting;
 
     public override string Kind => "vote";
     public required VotingBody Body { get; init; }
+
     /// <summary>Rule id of the threshold, or <see cref="VotingBody.OfCompetence"/>.</summary>
     public required string Threshold { get; init; }
     public required string Quorum { get; init; }
+
     /// <summary>Rule id of the smallest base that may meet; a smaller one gives no-meeting.</summary>
     public string? Minimum { get; init; }
 
@@ -27,14 +31,21 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
     public override bool StandsAlone => true;
     public override Text? Act => new("Ký và chuyển kết quả biểu quyết", "Sign and send the result of the vote");
     public override string? CompetentAs => Body.CompetentAs;
+
     internal override Seat? Seat(Look look) => look.Seat(Body);
+
     public override string? DecidesWith => Body.CompetentAs == Places.Decider ? Reached : null;
 
     public override IEnumerable<Use> Uses =>
-    [
-        .. Use.Body("body", Body), .. Threshold == VotingBody.OfCompetence ? Use.Matter("threshold", of: Body) : Use.Rule<ThresholdRule>("threshold", Threshold),
-        .. Use.Rule<ThresholdRule>("quorum", Quorum), .. Use.Rule<CountRule>("minimum", Minimum), .. Use.Step("reroute", Reroute),
-    ];
+        [
+            .. Use.Body("body", Body),
+            .. Threshold == VotingBody.OfCompetence
+                ? Use.Matter("threshold", of: Body)
+                : Use.Rule<ThresholdRule>("threshold", Threshold),
+            .. Use.Rule<ThresholdRule>("quorum", Quorum),
+            .. Use.Rule<CountRule>("minimum", Minimum),
+            .. Use.Step("reroute", Reroute),
+        ];
 
     internal static readonly ImmutableArray<RecordPath> Found =
     [
@@ -49,34 +60,69 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
 
     private static readonly ImmutableArray<RecordPath> OnPaper =
     [
-        new("vote.body", RecordPath.Text, new("Tập thể biểu quyết", "The body that voted")), new("vote.organisation", RecordPath.Text, new("Tổ chức của tập thể này", "Its organisation")),
-        new("vote.convened", RecordPath.Number, new("Số người triệu tập", "Convened")), new("vote.base", RecordPath.Number, new("Số người được tính để biểu quyết", "Counted for the vote")),
-        new("vote.presentNeeded", RecordPath.Number, new("Số người phải có mặt để họp", "Must be present for a valid meeting")), new("vote.quorum", RecordPath.Text, new("Quy định về số người có mặt", "Rule on who must be present")),
-        new("vote.for", RecordPath.Number, new("Số tán thành", "In favour")), new("vote.needed", RecordPath.Number, new("Số tán thành cần có", "Needed in favour")), new("vote.invalid", RecordPath.Number, new("Số phiếu không hợp lệ", "Invalid ballots")),
-        new("vote.threshold", RecordPath.Text, new("Quy định về tỷ lệ phải đạt", "Rule on the share needed")), new("vote.words", RecordPath.Text, new("Kết quả biểu quyết thành câu", "The result in a sentence")),
+        new("vote.body", RecordPath.Text, new("Tập thể biểu quyết", "The body that voted")),
+        new("vote.organisation", RecordPath.Text, new("Tổ chức của tập thể này", "Its organisation")),
+        new("vote.convened", RecordPath.Number, new("Số người triệu tập", "Convened")),
+        new("vote.base", RecordPath.Number, new("Số người được tính để biểu quyết", "Counted for the vote")),
+        new(
+            "vote.presentNeeded",
+            RecordPath.Number,
+            new("Số người phải có mặt để họp", "Must be present for a valid meeting")
+        ),
+        new("vote.quorum", RecordPath.Text, new("Quy định về số người có mặt", "Rule on who must be present")),
+        new("vote.for", RecordPath.Number, new("Số tán thành", "In favour")),
+        new("vote.needed", RecordPath.Number, new("Số tán thành cần có", "Needed in favour")),
+        new("vote.invalid", RecordPath.Number, new("Số phiếu không hợp lệ", "Invalid ballots")),
+        new("vote.threshold", RecordPath.Text, new("Quy định về tỷ lệ phải đạt", "Rule on the share needed")),
+        new("vote.words", RecordPath.Text, new("Kết quả biểu quyết thành câu", "The result in a sentence")),
         new("vote.reached", RecordPath.YesNo, new("Đạt tỷ lệ", "The share was reached")),
-        new("vote.excluded", RecordPath.Rows, new("Người không được tính", "Who was not counted")) { Columns = [new("name", RecordPath.Text, new("Họ và tên", "Name")), new("reason", RecordPath.Text, new("Lý do", "Reason"))] },
+        new("vote.excluded", RecordPath.Rows, new("Người không được tính", "Who was not counted"))
+        {
+            Columns =
+            [
+                new("name", RecordPath.Text, new("Họ và tên", "Name")),
+                new("reason", RecordPath.Text, new("Lý do", "Reason")),
+            ],
+        },
     ];
 
     /// <summary>All who count came, or as many as the meeting's sheet says already, and all are for it.</summary>
     internal override JsonObject Example(Look look)
     {
-        if (Look.Try(() => Measure(look), out _) is not { } vote) return [];
-        var came = Value.At(look.Typed, VoteSheetFields.Present).Number is { } known && known >= Math.Max(vote.Needed, vote.QuorumNeeded) && known <= vote.Base.Size ? (int)known : vote.Base.Size;
+        if (Look.Try(() => Measure(look), out _) is not { } vote)
+            return [];
+        var came =
+            Value.At(look.Typed, VoteSheetFields.Present).Number is { } known
+            && known >= Math.Max(vote.Needed, vote.QuorumNeeded)
+            && known <= vote.Base.Size
+                ? (int)known
+                : vote.Base.Size;
         var sheet = VoteSheetFields.Unanimous(vote.Base, came);
-        if (look.Members(Body).FirstOrDefault(one => one.Person != look.By.Person && one.Person != look.Concerned) is { } second) sheet[VoteSheetFields.SecondPerson] = second.Person.Value;
+        if (
+            look.Members(Body).FirstOrDefault(one => one.Person != look.By.Person && one.Person != look.Concerned) is
+            { } second
+        )
+            sheet[VoteSheetFields.SecondPerson] = second.Person.Value;
         return sheet;
     }
 
     internal override OfferedSheet Offer(Look look)
     {
-        if (Look.Try(() => Measure(look), out var trouble) is not { } vote) return new() { Trouble = trouble };
+        if (Look.Try(() => Measure(look), out var trouble) is not { } vote)
+            return new() { Trouble = trouble };
         return new()
         {
             Vote = vote,
-            Numbers = [new("base", Found[0].Label, vote.Base.Size), new("needed", Found[1].Label, vote.Needed), new("presentNeeded", Found[2].Label, vote.QuorumNeeded)],
+            Numbers =
+            [
+                new("base", Found[0].Label, vote.Base.Size),
+                new("needed", Found[1].Label, vote.Needed),
+                new("presentNeeded", Found[2].Label, vote.QuorumNeeded),
+            ],
             Rows = OfferedRows.Of(vote.Base),
-            Result = Value.At(look.Typed, VoteSheetFields.For).IsEmpty ? null : Look.Try(() => Settle(look, look.Typed, new Errors([]))?.Words, out _),
+            Result = Value.At(look.Typed, VoteSheetFields.For).IsEmpty
+                ? null
+                : Look.Try(() => Settle(look, look.Typed, new Errors([]))?.Words, out _),
         };
     }
 
@@ -85,7 +131,17 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
         var (organisation, body) = look.Seat(Body);
         var (@base, threshold, quorum) = (look.Base(Body), look.Threshold(Threshold, Body), look.Rule(Quorum));
         var size = Math.Max(1, @base.Size);
-        return new(organisation, body, look.On, @base, quorum.Threshold.Threshold.VotesNeeded(size), threshold.Threshold.Threshold.VotesNeeded(size), threshold, quorum, !Body.IsCell);
+        return new(
+            organisation,
+            body,
+            look.On,
+            @base,
+            quorum.Threshold.Threshold.VotesNeeded(size),
+            threshold.Threshold.Threshold.VotesNeeded(size),
+            threshold,
+            quorum,
+            !Body.IsCell
+        );
     }
 
     internal override Settled? Settle(Look look, JsonElement data, Errors errors)
@@ -95,26 +151,59 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
         var minimum = Minimum is { } rule ? look.Rule(rule).Count : 0;
         if (@base.Size == 0)
         {
-            errors.Add(VoteSheetFields.Present, new("Không có ai được tính vào cơ sở biểu quyết ngày này. Đề nghị kiểm tra lại danh sách và ngày họp.", "Nobody is in the base of the vote on that day. Check the register and the meeting's date."));
+            errors.Add(
+                VoteSheetFields.Present,
+                new(
+                    "Không có ai được tính vào cơ sở biểu quyết ngày này. Đề nghị kiểm tra lại danh sách và ngày họp.",
+                    "Nobody is in the base of the vote on that day. Check the register and the meeting's date."
+                )
+            );
             return null;
         }
         var sheet = VoteSheetFields.Read(data, look.On);
-        foreach (var problem in VoteCounting.Check(sheet, @base.Size, !Body.IsCell)) errors.Add(problem.Path, new(problem.Vi, problem.En));
-        if (!errors.IsEmpty) return null;
-        var result = VoteCounting.Count(sheet, @base, threshold.Threshold.Threshold, quorum.Threshold.Threshold, threshold.Basis);
+        foreach (var problem in VoteCounting.Check(sheet, @base.Size, !Body.IsCell))
+            errors.Add(problem.Path, new(problem.Vi, problem.En));
+        if (!errors.IsEmpty)
+            return null;
+        var result = VoteCounting.Count(
+            sheet,
+            @base,
+            threshold.Threshold.Threshold,
+            quorum.Threshold.Threshold,
+            threshold.Basis
+        );
         var tooFew = @base.Size < minimum;
-        var outcome = tooFew ? NoMeeting : result.Verdict switch
-        {
-            VoteVerdict.Reached => Reached,
-            VoteVerdict.NotReached => NotReached,
-            VoteVerdict.NoMeeting => NoMeeting,
-        };
+        var outcome = tooFew
+            ? NoMeeting
+            : result.Verdict switch
+            {
+                VoteVerdict.Reached => Reached,
+                VoteVerdict.NotReached => NotReached,
+                VoteVerdict.NoMeeting => NoMeeting,
+            };
         var words = tooFew
-            ? new Text($"Chi bộ có {@base.Size} đảng viên chính thức, cần ít nhất {minimum}: không đủ điều kiện họp.", $"The cell has {@base.Size} official members and needs {minimum}: it may not meet.")
+            ? new Text(
+                $"Chi bộ có {@base.Size} đảng viên chính thức, cần ít nhất {minimum}: không đủ điều kiện họp.",
+                $"The cell has {@base.Size} official members and needs {minimum}: it may not meet."
+            )
             : new Text(result.Vi, result.En);
         var (organisation, body) = look.Seat(Body);
-        var record = new VoteRecord(result.Base, result.PresentNeeded, result.Needed, result.For, threshold.Recorded, quorum.Recorded,
-            [.. @base.Counted.Select(one => one.Member)], [.. @base.Excluded.Select(one => new ExcludedVoter(one.Member, one.Reason))], words.Vi, words.En) { Organisation = organisation, Body = body };
+        var record = new VoteRecord(
+            result.Base,
+            result.PresentNeeded,
+            result.Needed,
+            result.For,
+            threshold.Recorded,
+            quorum.Recorded,
+            [.. @base.Counted.Select(one => one.Member)],
+            [.. @base.Excluded.Select(one => new ExcludedVoter(one.Member, one.Reason))],
+            words.Vi,
+            words.En
+        )
+        {
+            Organisation = organisation,
+            Body = body,
+        };
         return new Settled(outcome, words) { Vote = record, TookPlace = outcome != NoMeeting };
     }
 
@@ -123,21 +212,37 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
 
 internal static class VoteKind
 {
-    public static readonly StepKind Kind = new("Procedures.Vote", new("Biểu quyết", "Vote"), new("Một tập thể biểu quyết; nhập số phiếu, kết quả do hệ thống tính theo quy định của ngày họp.", "A body votes; counts are entered, the result is computed by the rules of the day."),
-        (activity, id, label) => StepReader.Human(activity, new Vote(id, label)
-        {
-            Body = VotingBody.Read(activity),
-            Threshold = activity["threshold"].Input.RequiredText("threshold"),
-            Quorum = activity["quorum"].Input.Text ?? "",
-            Reroute = activity["reroute"].Input.Text,
-            Minimum = activity["minimum"].Input.Text,
-            SharesMeeting = activity["sharesMeeting"].Input.Flag,
-            EventDate = VoteSheetFields.MeetingDate,
-        }, Kind!))
+    public static readonly StepKind Kind = new(
+        "Procedures.Vote",
+        new("Biểu quyết", "Vote"),
+        new(
+            "Một tập thể biểu quyết; nhập số phiếu, kết quả do hệ thống tính theo quy định của ngày họp.",
+            "A body votes; counts are entered, the result is computed by the rules of the day."
+        ),
+        (activity, id, label) =>
+            StepReader.Human(
+                activity,
+                new Vote(id, label)
+                {
+                    Body = VotingBody.Read(activity),
+                    Threshold = activity["threshold"].Input.RequiredText("threshold"),
+                    Quorum = activity["quorum"].Input.Text ?? "",
+                    Reroute = activity["reroute"].Input.Text,
+                    Minimum = activity["minimum"].Input.Text,
+                    SharesMeeting = activity["sharesMeeting"].Input.Flag,
+                    EventDate = VoteSheetFields.MeetingDate,
+                },
+                Kind!
+            )
+    )
     {
         Icon = "vote",
         ToldAs = "vote",
-        Paths = [new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")), .. Vote.Found],
+        Paths =
+        [
+            new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")),
+            .. Vote.Found,
+        ],
         Fresh = """{"body":{"kind":"cell-meeting","of":"cell"},"eventDate":"meetingDate"}""",
         IsHuman = true,
         Outcomes =
@@ -149,14 +254,51 @@ internal static class VoteKind
         Ports = StepKind.Overdue,
         Inputs =
         [
-            StepInput.Json("Body", InputEditor.Body, "Tập thể biểu quyết", "Body", "{\"kind\": \"cell-meeting\", \"of\": \"cell\"}, hoặc \"proposer\", \"decider\" theo bảng thẩm quyền", "A body at a place, or by the competence table"),
-            StepInput.Text("Threshold", InputEditor.Rule, "Tỷ lệ cần đạt", "Threshold", "Mã quy định, hoặc competence: theo bảng thẩm quyền", "A rule id, or competence: by the competence table")
-                with { Options = [new(VotingBody.OfCompetence, new("Theo bảng thẩm quyền", "By the competence table"))] },
+            StepInput.Json(
+                "Body",
+                InputEditor.Body,
+                "Tập thể biểu quyết",
+                "Body",
+                "{\"kind\": \"cell-meeting\", \"of\": \"cell\"}, hoặc \"proposer\", \"decider\" theo bảng thẩm quyền",
+                "A body at a place, or by the competence table"
+            ),
+            StepInput.Text(
+                "Threshold",
+                InputEditor.Rule,
+                "Tỷ lệ cần đạt",
+                "Threshold",
+                "Mã quy định, hoặc competence: theo bảng thẩm quyền",
+                "A rule id, or competence: by the competence table"
+            ) with
+            {
+                Options = [new(VotingBody.OfCompetence, new("Theo bảng thẩm quyền", "By the competence table"))],
+            },
             StepInput.Text("Quorum", InputEditor.Rule, "Số dự họp tối thiểu", "Quorum", "Mã quy định", "A rule id"),
-            StepInput.Text("Minimum", InputEditor.Rule, "Số đảng viên tối thiểu", "Smallest base", "Mã quy định; ít hơn thì không họp được", "A rule id; fewer cannot meet"),
-            StepInput.Text("Reroute", InputEditor.Step, "Chuyển khi đổi thẩm quyền", "Reroute", "Bước tiếp theo khi ngày họp thuộc thẩm quyền tập thể khác", "The step to go to when another body is competent on the day of the meeting"),
-            StepInput.YesNo("SharesMeeting", "Chung phiên họp", "Shares the meeting", "Lấy sẵn ngày, chủ trì, thư ký từ hồ sơ trước của cùng phiên họp", "Day, chair and minutes taker are taken from the last case of the same meeting"),
-            .. StepKind.Human, StepKind.DrawnOutcomes,
+            StepInput.Text(
+                "Minimum",
+                InputEditor.Rule,
+                "Số đảng viên tối thiểu",
+                "Smallest base",
+                "Mã quy định; ít hơn thì không họp được",
+                "A rule id; fewer cannot meet"
+            ),
+            StepInput.Text(
+                "Reroute",
+                InputEditor.Step,
+                "Chuyển khi đổi thẩm quyền",
+                "Reroute",
+                "Bước tiếp theo khi ngày họp thuộc thẩm quyền tập thể khác",
+                "The step to go to when another body is competent on the day of the meeting"
+            ),
+            StepInput.YesNo(
+                "SharesMeeting",
+                "Chung phiên họp",
+                "Shares the meeting",
+                "Lấy sẵn ngày, chủ trì, thư ký từ hồ sơ trước của cùng phiên họp",
+                "Day, chair and minutes taker are taken from the last case of the same meeting"
+            ),
+            .. StepKind.Human,
+            StepKind.DrawnOutcomes,
         ],
     };
 }

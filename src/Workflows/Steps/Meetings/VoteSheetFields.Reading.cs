@@ -10,28 +10,52 @@ namespace Procedures.Steps;
 public static partial class VoteSheetFields
 {
     /// <summary>The counts as typed on the sheet.</summary>
-    internal static VoteSheet Read(JsonElement data, DateOnly meetingDate) => new(meetingDate, FormOf(data), Number(data, Present) ?? 0, Number(data, Issued), Number(data, Collected),
-        Number(data, Valid), Number(data, For) ?? 0, Number(data, Against) ?? 0, Number(data, NoOpinion));
+    internal static VoteSheet Read(JsonElement data, DateOnly meetingDate) =>
+        new(
+            meetingDate,
+            FormOf(data),
+            Number(data, Present) ?? 0,
+            Number(data, Issued),
+            Number(data, Collected),
+            Number(data, Valid),
+            Number(data, For) ?? 0,
+            Number(data, Against) ?? 0,
+            Number(data, NoOpinion)
+        );
 
-    private static VoteForm FormOf(JsonElement data) => Value.TextAt(data, Form) switch
-    {
-        MemberCard => VoteForm.MemberCard,
-        WrittenOpinion => VoteForm.WrittenOpinion,
-        _ => VoteForm.SecretBallot,
-    };
+    private static VoteForm FormOf(JsonElement data) =>
+        Value.TextAt(data, Form) switch
+        {
+            MemberCard => VoteForm.MemberCard,
+            WrittenOpinion => VoteForm.WrittenOpinion,
+            _ => VoteForm.SecretBallot,
+        };
 
     private static int? Number(JsonElement data, string field) => Value.At(data, field).Whole;
 
     /// <summary>Whom the chair takes out of the base, and why.</summary>
-    internal static IEnumerable<(PersonId Person, string Reason)> ExcludedIn(JsonElement data) => Value.At(data, Excluded).Items.OfType<ObjectValue>()
-        .Select(row => (Member: Value.At(row.Json, "member").Whole, Reason: Value.At(row.Json, "reason").Print())).Where(row => row.Member is not null).Select(row => (new PersonId(row.Member!.Value), row.Reason));
+    internal static IEnumerable<(PersonId Person, string Reason)> ExcludedIn(JsonElement data) =>
+        Value
+            .At(data, Excluded)
+            .Items.OfType<ObjectValue>()
+            .Select(row => (Member: Value.At(row.Json, "member").Whole, Reason: Value.At(row.Json, "reason").Print()))
+            .Where(row => row.Member is not null)
+            .Select(row => (new PersonId(row.Member!.Value), row.Reason));
 
     /// <summary>A secret ballot of as many as came, all in favour; the first of the base have the parts that a meeting needs.</summary>
     internal static JsonObject Unanimous(VoteBase @base, int came)
     {
-        var sheet = new JsonObject { [Form] = SecretBallot, [Excluded] = null, [NoOpinion] = null, [Against] = 0 };
-        foreach (var count in (string[])[Present, Issued, Collected, Valid, For]) sheet[count] = came;
-        foreach (var (part, member) in ((string[])[Chair, MinutesTaker, SecondPerson]).Zip(@base.Counted)) sheet[part] = member.Member.Value;
+        var sheet = new JsonObject
+        {
+            [Form] = SecretBallot,
+            [Excluded] = null,
+            [NoOpinion] = null,
+            [Against] = 0,
+        };
+        foreach (var count in (string[])[Present, Issued, Collected, Valid, For])
+            sheet[count] = came;
+        foreach (var (part, member) in ((string[])[Chair, MinutesTaker, SecondPerson]).Zip(@base.Counted))
+            sheet[part] = member.Member.Value;
         return sheet;
     }
 
@@ -41,17 +65,21 @@ public static partial class VoteSheetFields
         string[] ballots = [Present, Issued, Collected, Valid];
         if (told[Form]?.GetValue<string>() == MemberCard)
         {
-            foreach (var count in ballots) example.Remove(count);
+            foreach (var count in ballots)
+                example.Remove(count);
             example[Present] = new[] { For, Against, NoOpinion }.Sum(name => Whole(told, name) ?? 0);
         }
         else if (Whole(told, "of") is { } of)
         {
-            foreach (var count in ballots) example[count] = of;
+            foreach (var count in ballots)
+                example[count] = of;
             example[Against] = of - (Whole(told, For) ?? of);
         }
         foreach (var (name, value) in told)
-            if (name != "of") example[name] = value?.DeepClone();
+            if (name != "of")
+                example[name] = value?.DeepClone();
     }
 
-    private static int? Whole(JsonObject told, string name) => told[name] is { } value ? int.Parse(value.ToString(), CultureInfo.InvariantCulture) : null;
+    private static int? Whole(JsonObject told, string name) =>
+        told[name] is { } value ? int.Parse(value.ToString(), CultureInfo.InvariantCulture) : null;
 }

@@ -12,17 +12,33 @@ namespace Procedures.Steps;
 /// </summary>
 public static partial class VoteSheetFields
 {
-    public const string MeetingDate = "meetingDate", Place = "place", Chair = "chair", MinutesTaker = "minutesTaker", Form = "form", Excluded = "excluded", Present = "present",
-        Issued = "issued", Collected = "collected", Valid = "valid", For = "for", Against = "against", NoOpinion = "noOpinion", Dissent = "dissent", MinutesKeptAt = "minutesKeptAt",
+    public const string MeetingDate = "meetingDate",
+        Place = "place",
+        Chair = "chair",
+        MinutesTaker = "minutesTaker",
+        Form = "form",
+        Excluded = "excluded",
+        Present = "present",
+        Issued = "issued",
+        Collected = "collected",
+        Valid = "valid",
+        For = "for",
+        Against = "against",
+        NoOpinion = "noOpinion",
+        Dissent = "dissent",
+        MinutesKeptAt = "minutesKeptAt",
         SecondPerson = "secondPerson";
 
-    public const string SecretBallot = "secret-ballot", MemberCard = "member-card", WrittenOpinion = "written-opinion";
+    public const string SecretBallot = "secret-ballot",
+        MemberCard = "member-card",
+        WrittenOpinion = "written-opinion";
 
     /// <summary>What one meeting has in common for all the cases it decides. Counts and what is said of a person stay in their case.</summary>
     public static readonly ImmutableArray<string> OfMeeting = [Place, Chair, MinutesTaker, Form, Present, SecondPerson];
 
     /// <summary>What a roll says of the meeting beside them: how many came, and of how many.</summary>
-    public const string Attended = "attended", Expected = "due";
+    public const string Attended = "attended",
+        Expected = "due";
 
     /// <summary>The points of a meeting that was scored.</summary>
     public const string Score = "score";
@@ -30,12 +46,28 @@ public static partial class VoteSheetFields
     /// <summary>Of a sheet, and of what was found from it, only what <see cref="OfMeeting"/> and the roll name: who did not come stands there, the others did. What was left empty is left out.</summary>
     public static JsonElement MeetingOf(JsonElement sheet, JsonElement? found = null)
     {
-        var meeting = OfMeeting.Add(Attended).Add(Expected)
-            .Select(field => (Field: field, Value: Value.At(sheet, field) is { IsEmpty: false } typed ? typed : found is { } record ? Value.At(record, field) : Value.Empty)).Where(one => !one.Value.IsEmpty)
+        var meeting = OfMeeting
+            .Add(Attended)
+            .Add(Expected)
+            .Select(field =>
+                (
+                    Field: field,
+                    Value: Value.At(sheet, field) is { IsEmpty: false } typed ? typed
+                    : found is { } record ? Value.At(record, field)
+                    : Value.Empty
+                )
+            )
+            .Where(one => !one.Value.IsEmpty)
             .ToDictionary(one => one.Field, one => one.Value.ToJson());
-        if (Value.At(sheet, $"{Score}.sum") is { IsEmpty: false } points) meeting[Score] = points.ToJson();
+        if (Value.At(sheet, $"{Score}.sum") is { IsEmpty: false } points)
+            meeting[Score] = points.ToJson();
         if (Value.At(sheet, MeetingFields.Roll) is { IsEmpty: false } roll)
-            meeting[MeetingFields.Roll] = new JsonArray([.. roll.Items.OfType<ObjectValue>().Where(row => Value.At(row.Json, MeetingFields.State).Print() != Votes.RollStates.Present).Select(row => row.ToJson())]);
+            meeting[MeetingFields.Roll] = new JsonArray([
+                .. roll
+                    .Items.OfType<ObjectValue>()
+                    .Where(row => Value.At(row.Json, MeetingFields.State).Print() != Votes.RollStates.Present)
+                    .Select(row => row.ToJson()),
+            ]);
         return JsonSerializer.SerializeToElement(meeting, CaseJson.Options);
     }
 
@@ -48,24 +80,49 @@ public static partial class VoteSheetFields
             new(SecretBallot, new("Bỏ phiếu kín", "Secret ballot")),
             new(MemberCard, new("Giơ thẻ đảng viên", "Raised member card")),
         ];
-        if (!body.IsCell) forms = forms.Add(new(WrittenOpinion, new("Lấy ý kiến bằng văn bản", "Written opinion")));
+        if (!body.IsCell)
+            forms = forms.Add(new(WrittenOpinion, new("Lấy ý kiến bằng văn bản", "Written opinion")));
         var ballots = JsonSerializer.Serialize(forms.Select(form => form.Id).Where(form => form != MemberCard));
 
-        Field Ballots(string id, string vi, string en) => Count(id, vi, en) with { ShownWhen = new Compare(new PathTerm(Form), Operator.In, Literal(ballots)) };
+        Field Ballots(string id, string vi, string en) =>
+            Count(id, vi, en) with
+            {
+                ShownWhen = new Compare(new PathTerm(Form), Operator.In, Literal(ballots)),
+            };
 
         return
         [
             new Field(MeetingDate, FieldType.Date, new("Ngày họp", "Date of the meeting")) { Required = true },
             new Field(Place, FieldType.Text, new("Nơi họp", "Place")),
             new Field(Chair, FieldType.Member, new("Chủ trì", "Chair")) { Required = true, OptionsFrom = entitled },
-            new Field(MinutesTaker, FieldType.Member, new("Thư ký ghi biên bản", "Minutes taker")) { Required = true, OptionsFrom = members },
-            new Field(Form, FieldType.Choice, new("Hình thức biểu quyết", "Form of voting")) { Required = true, Options = forms },
-            new Field(Excluded, FieldType.Repeat, new("Đảng viên không tính vào số phải biểu quyết", "Members not counted in the base"))
+            new Field(MinutesTaker, FieldType.Member, new("Thư ký ghi biên bản", "Minutes taker"))
+            {
+                Required = true,
+                OptionsFrom = members,
+            },
+            new Field(Form, FieldType.Choice, new("Hình thức biểu quyết", "Form of voting"))
+            {
+                Required = true,
+                Options = forms,
+            },
+            new Field(
+                Excluded,
+                FieldType.Repeat,
+                new("Đảng viên không tính vào số phải biểu quyết", "Members not counted in the base")
+            )
             {
                 Fields =
                 [
-                    new Field("member", FieldType.Member, new("Đảng viên", "Member")) { Required = true, OptionsFrom = entitled },
-                    new Field("reason", FieldType.Choice, new("Lý do", "Reason")) { Required = true, Options = Reasons },
+                    new Field("member", FieldType.Member, new("Đảng viên", "Member"))
+                    {
+                        Required = true,
+                        OptionsFrom = entitled,
+                    },
+                    new Field("reason", FieldType.Choice, new("Lý do", "Reason"))
+                    {
+                        Required = true,
+                        Options = Reasons,
+                    },
                 ],
             },
             Count(Present, "Số có mặt", "Present"),
@@ -74,23 +131,45 @@ public static partial class VoteSheetFields
             Ballots(Valid, "Số phiếu hợp lệ", "Valid ballots"),
             Count(For, "Tán thành", "For"),
             Count(Against, "Không tán thành", "Against"),
-            Count(NoOpinion, "Không có ý kiến", "No opinion") with { ShownWhen = new Compare(new PathTerm(Form), Operator.Is, Literal($"\"{MemberCard}\"")) },
+            Count(NoOpinion, "Không có ý kiến", "No opinion") with
+            {
+                ShownWhen = new Compare(new PathTerm(Form), Operator.Is, Literal($"\"{MemberCard}\"")),
+            },
             new Field(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
             new Field(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Where the minutes are kept")),
-            new Field(SecondPerson, FieldType.Member, new("Người xác nhận thứ hai", "Second person who confirms")) { Required = true, OptionsFrom = members },
+            new Field(SecondPerson, FieldType.Member, new("Người xác nhận thứ hai", "Second person who confirms"))
+            {
+                Required = true,
+                OptionsFrom = members,
+            },
         ];
     }
 
     internal static readonly ImmutableArray<FieldOption> Reasons =
     [
-        new("temporary-elsewhere", new("Đang sinh hoạt đảng tạm thời nơi khác", "In temporary Party activity elsewhere")),
-        new("exempt-and-absent", new("Được miễn công tác và sinh hoạt đảng, không dự họp", "Exempt from Party activity and not at the meeting")),
+        new(
+            "temporary-elsewhere",
+            new("Đang sinh hoạt đảng tạm thời nơi khác", "In temporary Party activity elsewhere")
+        ),
+        new(
+            "exempt-and-absent",
+            new(
+                "Được miễn công tác và sinh hoạt đảng, không dự họp",
+                "Exempt from Party activity and not at the meeting"
+            )
+        ),
         new("suspended", new("Không tính theo quy định", "Not counted, as the rules say")),
         new("person-concerned", new("Là người được xét", "The person concerned")),
         new("not-a-member", new("Không còn là đảng viên chính thức", "Not an official member")),
     ];
 
-    private static Field Count(string id, string vi, string en) => new(id, FieldType.Number, new(vi, en)) { Required = true, Min = 0, Whole = true };
+    private static Field Count(string id, string vi, string en) =>
+        new(id, FieldType.Number, new(vi, en))
+        {
+            Required = true,
+            Min = 0,
+            Whole = true,
+        };
 
     private static LiteralTerm Literal(string json)
     {

@@ -6,15 +6,27 @@ namespace Procedures.Steps;
 /// <summary>A body at a place, or "proposer"/"decider" of the competence table (then <c>Of</c> is null).</summary>
 public sealed record VotingBody(string Kind, string? Of)
 {
-    public const string CellMeeting = Bodies.CellMeeting, FullCommittee = Bodies.FullCommittee, StandingCommittee = Bodies.StandingCommittee, CellCommittee = Bodies.CellCommittee, InspectionCommission = Bodies.InspectionCommission,
-        Proposer = Places.Proposer, Decider = Places.Decider;
+    public const string CellMeeting = Bodies.CellMeeting,
+        FullCommittee = Bodies.FullCommittee,
+        StandingCommittee = Bodies.StandingCommittee,
+        CellCommittee = Bodies.CellCommittee,
+        InspectionCommission = Bodies.InspectionCommission,
+        Proposer = Places.Proposer,
+        Decider = Places.Decider;
 
     /// <summary>In place of a rule: the share that the competence table names.</summary>
     public const string OfCompetence = "competence";
 
     public bool IsCell => Kind == CellMeeting;
+
     /// <summary>The place word with which the competence table names it; null: the drawing names it.</summary>
-    public string? CompetentAs => Kind switch { Proposer => Places.Proposer, Decider => Places.Decider, _ => null };
+    public string? CompetentAs =>
+        Kind switch
+        {
+            Proposer => Places.Proposer,
+            Decider => Places.Decider,
+            _ => null,
+        };
 
     /// <summary>Reads the property <c>body</c> of an activity.</summary>
     internal static VotingBody Read(Source activity)

@@ -16,12 +16,24 @@ public sealed record TurnedAway(PersonId Member, string Name, string Vi, string 
 /// </summary>
 public static class Standing
 {
-    public const string Probationary = "probationary", NotRecognisedYet = "not-recognised-yet", Suspended = "suspended", NotOfOrganisation = "not-of-organisation", NotElected = "not-elected", HoldsPost = "holds-post", Barred = "barred";
+    public const string Probationary = "probationary",
+        NotRecognisedYet = "not-recognised-yet",
+        Suspended = "suspended",
+        NotOfOrganisation = "not-of-organisation",
+        NotElected = "not-elected",
+        HoldsPost = "holds-post",
+        Barred = "barred";
 
-    private static readonly FrozenDictionary<string, (string Vi, string En)> Words = new Dictionary<string, (string, string)>
+    private static readonly FrozenDictionary<string, (string Vi, string En)> Words = new Dictionary<
+        string,
+        (string, string)
+    >
     {
         [Probationary] = ("đảng viên dự bị", "probationary"),
-        [NotRecognisedYet] = ("ngày {0:dd/MM/yyyy} chưa ký quyết định công nhận", "recognition not signed on {0:dd/MM/yyyy}"),
+        [NotRecognisedYet] = (
+            "ngày {0:dd/MM/yyyy} chưa ký quyết định công nhận",
+            "recognition not signed on {0:dd/MM/yyyy}"
+        ),
         [Suspended] = ("đang bị đình chỉ, khởi tố hoặc tạm giam", "suspended, prosecuted or detained"),
         [NotOfOrganisation] = ("không thuộc {1} ngày đó", "not of {1} that day"),
         [NotElected] = ("không trúng cử cấp ủy", "not elected to the committee"),
@@ -31,14 +43,24 @@ public static class Standing
     /// <summary>Every reason why somebody may not stand; none: he may.</summary>
     /// <param name="member">his row on the roll of the organisation that day; null: he is not of it</param>
     /// <param name="among">those who alone may stand, where an office is filled from a committee just elected</param>
-    public static ImmutableArray<string> ReasonsAgainst(PersonId person, RollMember? member, DateOnly on, IReadOnlySet<PersonId>? among = null)
+    public static ImmutableArray<string> ReasonsAgainst(
+        PersonId person,
+        RollMember? member,
+        DateOnly on,
+        IReadOnlySet<PersonId>? among = null
+    )
     {
         var reasons = ImmutableArray.CreateBuilder<string>();
-        if (member is null or { State: not ("official" or "probationary") } or { TemporaryHere: true }) reasons.Add(NotOfOrganisation);
-        else if (member.State == "probationary") reasons.Add(Probationary);
-        else if (member.VotingFrom is not { } first || first > on) reasons.Add(NotRecognisedYet);
-        if (member is { Suspended: true }) reasons.Add(Suspended);
-        if (among?.Contains(person) == false) reasons.Add(NotElected);
+        if (member is null or { State: not ("official" or "probationary") } or { TemporaryHere: true })
+            reasons.Add(NotOfOrganisation);
+        else if (member.State == "probationary")
+            reasons.Add(Probationary);
+        else if (member.VotingFrom is not { } first || first > on)
+            reasons.Add(NotRecognisedYet);
+        if (member is { Suspended: true })
+            reasons.Add(Suspended);
+        if (among?.Contains(person) == false)
+            reasons.Add(NotElected);
         return reasons.ToImmutable();
     }
 
@@ -46,10 +68,22 @@ public static class Standing
     internal static TurnedAway Away(Candidate who, IEnumerable<string> reasons, DateOnly on, string organisation)
     {
         // no other word stands beside it
-        if (reasons.Contains(Barred)) return new(who.Member, who.Name, $"{who.Name}: cần trao đổi với đảng ủy cơ sở trước khi tiếp tục.", $"{who.Name}: speak with the grassroots committee before you go on.");
+        if (reasons.Contains(Barred))
+            return new(
+                who.Member,
+                who.Name,
+                $"{who.Name}: cần trao đổi với đảng ủy cơ sở trước khi tiếp tục.",
+                $"{who.Name}: speak with the grassroots committee before you go on."
+            );
         var found = reasons.Select(reason => Words[reason]).ToArray();
-        return new(who.Member, who.Name, $"{who.Name} không được ứng cử, nhận đề cử: {Joined(found.Select(reason => reason.Vi))}.", $"{who.Name} may not stand: {Joined(found.Select(reason => reason.En))}.");
+        return new(
+            who.Member,
+            who.Name,
+            $"{who.Name} không được ứng cử, nhận đề cử: {Joined(found.Select(reason => reason.Vi))}.",
+            $"{who.Name} may not stand: {Joined(found.Select(reason => reason.En))}."
+        );
 
-        string Joined(IEnumerable<string> words) => string.Join("; ", words.Select(one => string.Format(CultureInfo.InvariantCulture, one, on, organisation)));
+        string Joined(IEnumerable<string> words) =>
+            string.Join("; ", words.Select(one => string.Format(CultureInfo.InvariantCulture, one, on, organisation)));
     }
 }

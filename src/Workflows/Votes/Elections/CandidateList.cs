@@ -10,7 +10,14 @@ namespace Procedures.Votes.Elections;
 /// <param name="Names">in the order of Vietnamese lists, as on the ballot</param>
 /// <param name="Most">the longest list that the rules allow; null: no limit</param>
 /// <param name="Accepted">everybody who may stand and has enough support; more than <paramref name="Most"/>: the meeting says who stays</param>
-public sealed record CandidateList(int Seats, ImmutableArray<Candidate> Names, ImmutableArray<TurnedAway> Away, int? Most, ImmutableArray<Candidate> Accepted, ImmutableArray<VoteProblem> Problems)
+public sealed record CandidateList(
+    int Seats,
+    ImmutableArray<Candidate> Names,
+    ImmutableArray<TurnedAway> Away,
+    int? Most,
+    ImmutableArray<Candidate> Accepted,
+    ImmutableArray<VoteProblem> Problems
+)
 {
     public bool IsTooLong => Accepted.Length > Most;
 
@@ -23,29 +30,63 @@ public sealed record CandidateList(int Seats, ImmutableArray<Candidate> Names, I
         var away = ImmutableArray.CreateBuilder<TurnedAway>();
         var standing = new List<(Candidate Who, int Supporters)>();
         foreach (var person in sheet.Proposed.Distinct())
-            if (MayStand(person, electorate, away)) standing.Add((electorate.Named(person), int.MaxValue));
-        foreach (var name in sheet.Floor.DistinctBy(name => name.Member).Where(name => !sheet.Proposed.Contains(name.Member)))
-            if (Refused(name, sheet, rules, electorate) is { } refused) away.Add(refused);
-            else if (MayStand(name.Member, electorate, away)) standing.Add((electorate.Named(name.Member), name.Supporters ?? 0));
+            if (MayStand(person, electorate, away))
+                standing.Add((electorate.Named(person), int.MaxValue));
+        foreach (
+            var name in sheet.Floor.DistinctBy(name => name.Member).Where(name => !sheet.Proposed.Contains(name.Member))
+        )
+            if (Refused(name, sheet, rules, electorate) is { } refused)
+                away.Add(refused);
+            else if (MayStand(name.Member, electorate, away))
+                standing.Add((electorate.Named(name.Member), name.Supporters ?? 0));
         foreach (var gone in sheet.Withdrawn.Where(one => one.Allowed))
             if (standing.RemoveAll(one => one.Who.Member == gone.Member) > 0)
-                away.Add(Says(electorate.Named(gone.Member), who => $"{who} xin rút, đại hội đồng ý.", who => $"{who} withdrew; the meeting agreed."));
+                away.Add(
+                    Says(
+                        electorate.Named(gone.Member),
+                        who => $"{who} xin rút, đại hội đồng ý.",
+                        who => $"{who} withdrew; the meeting agreed."
+                    )
+                );
 
         int? most = rules.SurplusMax is { } cap ? sheet.Seats + cap.Allowed(sheet.Seats) : null;
         var names = Kept(standing, sheet.Keep, most);
         foreach (var (who, _) in standing.Where(one => names?.Contains(one.Who) == false))
-            away.Add(Says(who, name => $"{name}: danh sách quá dài, đại hội không giữ lại.", name => $"{name}: the list was too long, the meeting did not keep the name."));
+            away.Add(
+                Says(
+                    who,
+                    name => $"{name}: danh sách quá dài, đại hội không giữ lại.",
+                    name => $"{name}: the list was too long, the meeting did not keep the name."
+                )
+            );
         var all = InOrder(standing.Select(one => one.Who));
-        var list = new CandidateList(sheet.Seats, names is { } kept ? InOrder(kept) : all, away.ToImmutable(), most, all, []);
-        return list with { Problems = [.. list.WrongLength(rules), .. WrongMotion(sheet, rules, electorate), .. list.WrongBoard(sheet.Board, electorate)] };
+        var list = new CandidateList(
+            sheet.Seats,
+            names is { } kept ? InOrder(kept) : all,
+            away.ToImmutable(),
+            most,
+            all,
+            []
+        );
+        return list with
+        {
+            Problems =
+            [
+                .. list.WrongLength(rules),
+                .. WrongMotion(sheet, rules, electorate),
+                .. list.WrongBoard(sheet.Board, electorate),
+            ],
+        };
     }
 
-    private static ImmutableArray<Candidate> InOrder(IEnumerable<Candidate> names) => [.. names.OrderBy(who => Organisations.NameOrder.Of(who.Name), StringComparer.Ordinal)];
+    private static ImmutableArray<Candidate> InOrder(IEnumerable<Candidate> names) =>
+        [.. names.OrderBy(who => Organisations.NameOrder.Of(who.Name), StringComparer.Ordinal)];
 
     private static bool MayStand(PersonId person, Electorate electorate, ImmutableArray<TurnedAway>.Builder away)
     {
         var reasons = electorate.ReasonsAgainst(person);
-        if (!reasons.IsEmpty) away.Add(Standing.Away(electorate.Named(person), reasons, electorate.On, electorate.Organisation));
+        if (!reasons.IsEmpty)
+            away.Add(Standing.Away(electorate.Named(person), reasons, electorate.On, electorate.Organisation));
         return reasons.IsEmpty;
     }
 
@@ -53,45 +94,100 @@ public sealed record CandidateList(int Seats, ImmutableArray<Candidate> Names, I
     private static TurnedAway? Refused(FloorName name, ListSheet sheet, ListRules rules, Electorate electorate)
     {
         var who = electorate.Named(name.Member);
-        if (rules.BindsCommittee && new[] { name.Member, name.By ?? name.Member }.Where(electorate.Committee.Contains).Select(electorate.Named).FirstOrDefault() is { } bound)
-            return new(who.Member, who.Name, $"{bound.Name} thuộc cấp ủy triệu tập: không được đề cử người ngoài danh sách của cấp ủy, không được nhận đề cử khi không có trong danh sách.",
-                $"{bound.Name} sits on the convening committee: may neither nominate outside its list nor stand without being on it.");
-        if (!name.Agreed) return Says(who, one => $"{one} không nhận đề cử.", one => $"{one} does not accept the nomination.");
-        if (rules.Support is not { } support || electorate.Present == 0) return null;
+        if (
+            rules.BindsCommittee
+            && new[] { name.Member, name.By ?? name.Member }
+                .Where(electorate.Committee.Contains)
+                .Select(electorate.Named)
+                .FirstOrDefault()
+                is { } bound
+        )
+            return new(
+                who.Member,
+                who.Name,
+                $"{bound.Name} thuộc cấp ủy triệu tập: không được đề cử người ngoài danh sách của cấp ủy, không được nhận đề cử khi không có trong danh sách.",
+                $"{bound.Name} sits on the convening committee: may neither nominate outside its list nor stand without being on it."
+            );
+        if (!name.Agreed)
+            return Says(who, one => $"{one} không nhận đề cử.", one => $"{one} does not accept the nomination.");
+        if (rules.Support is not { } support || electorate.Present == 0)
+            return null;
         var (supporters, needed) = (name.Supporters ?? 0, support.VotesNeeded(electorate.Present));
-        return supporters >= needed ? null : Says(who, one => $"{one} được {supporters}/{electorate.Present} người đồng ý giới thiệu, cần {needed}: chưa được vào danh sách.",
-            one => $"{supporters} of {electorate.Present} support {one}, {needed} are needed.");
+        return supporters >= needed
+            ? null
+            : Says(
+                who,
+                one =>
+                    $"{one} được {supporters}/{electorate.Present} người đồng ý giới thiệu, cần {needed}: chưa được vào danh sách.",
+                one => $"{supporters} of {electorate.Present} support {one}, {needed} are needed."
+            );
     }
 
     /// <summary>Whom the meeting keeps; where it did not say, those with most supporters, the committee's names first. Null: equals stand at the cut, or too many were kept, and the meeting has to choose.</summary>
-    private static ImmutableArray<Candidate>? Kept(List<(Candidate Who, int Supporters)> standing, ImmutableArray<PersonId> keep, int? most)
+    private static ImmutableArray<Candidate>? Kept(
+        List<(Candidate Who, int Supporters)> standing,
+        ImmutableArray<PersonId> keep,
+        int? most
+    )
     {
-        if (most is not { } length || standing.Count <= length) return [.. standing.Select(one => one.Who)];
-        if (standing.Where(one => keep.Contains(one.Who.Member)).Select(one => one.Who).ToImmutableArray() is { IsEmpty: false } chosen) return chosen.Length <= length ? chosen : null;
+        if (most is not { } length || standing.Count <= length)
+            return [.. standing.Select(one => one.Who)];
+        if (
+            standing.Where(one => keep.Contains(one.Who.Member)).Select(one => one.Who).ToImmutableArray() is
+            { IsEmpty: false } chosen
+        )
+            return chosen.Length <= length ? chosen : null;
         var ranked = standing.OrderByDescending(one => one.Supporters).ToArray();
-        return ranked[length - 1].Supporters == ranked[length].Supporters ? null : [.. ranked.Take(length).Select(one => one.Who)];
+        return ranked[length - 1].Supporters == ranked[length].Supporters
+            ? null
+            : [.. ranked.Take(length).Select(one => one.Who)];
     }
 
     private IEnumerable<VoteProblem> WrongLength(ListRules rules)
     {
         if (Seats < Math.Max(1, rules.SeatsMin ?? 1) || Seats > rules.SeatsMax)
-            yield return Say("seats", $"Được bầu từ {rules.SeatsMin ?? 1} đến {rules.SeatsMax ?? Seats} người; đồng chí đang ghi {Seats}.", $"Between {rules.SeatsMin ?? 1} and {rules.SeatsMax ?? Seats} seats; you gave {Seats}.");
+            yield return Say(
+                "seats",
+                $"Được bầu từ {rules.SeatsMin ?? 1} đến {rules.SeatsMax ?? Seats} người; đồng chí đang ghi {Seats}.",
+                $"Between {rules.SeatsMin ?? 1} and {rules.SeatsMax ?? Seats} seats; you gave {Seats}."
+            );
         else if (Names.Length > Most)
-            yield return Say("keep", $"Danh sách có {Names.Length} người, nhiều nhất được {Most}; đồng chí chọn người giữ lại.", $"{Names.Length} names, at most {Most}; choose who stays.");
+            yield return Say(
+                "keep",
+                $"Danh sách có {Names.Length} người, nhiều nhất được {Most}; đồng chí chọn người giữ lại.",
+                $"{Names.Length} names, at most {Most}; choose who stays."
+            );
         else if (rules.SurplusRequired && Surplus < 1)
-            yield return Say("floor", $"Danh sách có {Names.Length} người, cần bầu {Seats}; phải có số dư, đồng chí giới thiệu thêm.", $"{Names.Length} names for {Seats} seats: a surplus is needed; add names.");
+            yield return Say(
+                "floor",
+                $"Danh sách có {Names.Length} người, cần bầu {Seats}; phải có số dư, đồng chí giới thiệu thêm.",
+                $"{Names.Length} names for {Seats} seats: a surplus is needed; add names."
+            );
         else if (Surplus < 0)
-            yield return Say("floor", $"Danh sách có {Names.Length} người, cần bầu {Seats}; đồng chí giới thiệu thêm.", $"{Names.Length} names for {Seats} seats; add names.");
+            yield return Say(
+                "floor",
+                $"Danh sách có {Names.Length} người, cần bầu {Seats}; đồng chí giới thiệu thêm.",
+                $"{Names.Length} names for {Seats} seats; add names."
+            );
     }
 
     private static IEnumerable<VoteProblem> WrongMotion(ListSheet sheet, ListRules rules, Electorate electorate)
     {
-        if (electorate.Base == 0) yield break;
+        if (electorate.Base == 0)
+            yield break;
         var (sum, needed) = ((long)sheet.For + sheet.Against, rules.Motion.VotesNeeded(electorate.Base));
         if (sum > electorate.Present)
-            yield return Say("listFor", $"Đồng ý và không đồng ý danh sách cộng lại {sum}, nhưng chỉ có {electorate.Present} người có mặt được biểu quyết.", $"{sum} voted on the list, but only {electorate.Present} present may vote.");
+            yield return Say(
+                "listFor",
+                $"Đồng ý và không đồng ý danh sách cộng lại {sum}, nhưng chỉ có {electorate.Present} người có mặt được biểu quyết.",
+                $"{sum} voted on the list, but only {electorate.Present} present may vote."
+            );
         else if (sheet.For < needed)
-            yield return Say("listFor", $"Danh sách được {sheet.For}/{electorate.Base} người đồng ý, cần {needed}; đồng chí trình lại danh sách khác.", $"{sheet.For} of {electorate.Base} agree to the list, {needed} are needed; put another list to the meeting.");
+            yield return Say(
+                "listFor",
+                $"Danh sách được {sheet.For}/{electorate.Base} người đồng ý, cần {needed}; đồng chí trình lại danh sách khác.",
+                $"{sheet.For} of {electorate.Base} agree to the list, {needed} are needed; put another list to the meeting."
+            );
     }
 
     private IEnumerable<VoteProblem> WrongBoard(ImmutableArray<Teller> board, Electorate electorate)
@@ -100,16 +196,36 @@ public sealed record CandidateList(int Seats, ImmutableArray<Candidate> Names, I
         {
             var who = electorate.Named(board[i].Member);
             if (Names.Contains(who))
-                yield return new($"board[{i}].member", $"{who.Name} có tên trong danh sách bầu cử nên không được kiểm phiếu.", $"{who.Name} is on the list and cannot count votes.");
-            else if (Standing.ReasonsAgainst(who.Member, electorate.Find(who.Member), electorate.On) is { IsEmpty: false })
-                yield return new($"board[{i}].member", $"{who.Name} không phải đảng viên chính thức của {electorate.Organisation} ngày đó nên không được kiểm phiếu.", $"{who.Name} is no official member of {electorate.Organisation} that day and cannot count votes.");
+                yield return new(
+                    $"board[{i}].member",
+                    $"{who.Name} có tên trong danh sách bầu cử nên không được kiểm phiếu.",
+                    $"{who.Name} is on the list and cannot count votes."
+                );
+            else if (
+                Standing.ReasonsAgainst(who.Member, electorate.Find(who.Member), electorate.On) is { IsEmpty: false }
+            )
+                yield return new(
+                    $"board[{i}].member",
+                    $"{who.Name} không phải đảng viên chính thức của {electorate.Organisation} ngày đó nên không được kiểm phiếu.",
+                    $"{who.Name} is no official member of {electorate.Organisation} that day and cannot count votes."
+                );
         }
-        if (board.Count(one => one.Head) != 1) yield return new("board", "Ban kiểm phiếu có một trưởng ban; đồng chí chọn một người.", "A counting board has one head; choose one.");
+        if (board.Count(one => one.Head) != 1)
+            yield return new(
+                "board",
+                "Ban kiểm phiếu có một trưởng ban; đồng chí chọn một người.",
+                "A counting board has one head; choose one."
+            );
     }
 
-    private static TurnedAway Says(Candidate who, Func<string, FormattableString> vi, Func<string, FormattableString> en) => new(who.Member, who.Name, Text(vi(who.Name)), Text(en(who.Name)));
+    private static TurnedAway Says(
+        Candidate who,
+        Func<string, FormattableString> vi,
+        Func<string, FormattableString> en
+    ) => new(who.Member, who.Name, Text(vi(who.Name)), Text(en(who.Name)));
 
-    private static VoteProblem Say(string path, FormattableString vi, FormattableString en) => new(path, Text(vi), Text(en));
+    private static VoteProblem Say(string path, FormattableString vi, FormattableString en) =>
+        new(path, Text(vi), Text(en));
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

@@ -17,13 +17,22 @@ public sealed record HeldRound(Round Round, RoundCount Count, int Base, RoundRes
 public enum ElectionStage
 {
     /// <summary>A list has to be made.</summary>
-    [JsonStringEnumMemberName("list")] List,
+    [JsonStringEnumMemberName("list")]
+    List,
+
     /// <summary>A round is ahead.</summary>
-    [JsonStringEnumMemberName("ballot")] Ballot,
+    [JsonStringEnumMemberName("ballot")]
+    Ballot,
+
     /// <summary>Seats are left: the meeting votes again or stops.</summary>
-    [JsonStringEnumMemberName("asks")] Asks,
-    [JsonStringEnumMemberName("complete")] Complete,
-    [JsonStringEnumMemberName("incomplete")] Incomplete,
+    [JsonStringEnumMemberName("asks")]
+    Asks,
+
+    [JsonStringEnumMemberName("complete")]
+    Complete,
+
+    [JsonStringEnumMemberName("incomplete")]
+    Incomplete,
 }
 
 /// <summary>The election of one office, from its list to the last seat: lists and rounds in their order. A value; what was held is never changed.</summary>
@@ -31,6 +40,7 @@ public sealed record ElectionCourse
 {
     public int Seats { get; init; }
     public ImmutableArray<HeldRound> Rounds { get; init; } = [];
+
     /// <summary>The round ahead, or the one that would come if the meeting votes again.</summary>
     public Round? Next { get; init; }
     public ElectionStage Stage { get; init; } = ElectionStage.List;
@@ -43,63 +53,117 @@ public sealed record ElectionCourse
         {
             var found = ImmutableArray.CreateBuilder<ElectedMember>();
             foreach (var held in Rounds)
-                foreach (var one in held.Result?.Elected ?? [])
-                {
-                    var equal = found.LastOrDefault() is { } before && before.Round == held.Round.Number && before.Votes == one.For ? before.Rank : found.Count + 1;
-                    found.Add(new(one.Member, held.Round.Names.First(name => name.Member == one.Member).Name, one.For, held.Round.Number, equal));
-                }
+            foreach (var one in held.Result?.Elected ?? [])
+            {
+                var equal =
+                    found.LastOrDefault() is { } before && before.Round == held.Round.Number && before.Votes == one.For
+                        ? before.Rank
+                        : found.Count + 1;
+                found.Add(
+                    new(
+                        one.Member,
+                        held.Round.Names.First(name => name.Member == one.Member).Name,
+                        one.For,
+                        held.Round.Number,
+                        equal
+                    )
+                );
+            }
             return found.ToImmutable();
         }
     }
 
     /// <summary>Seats nobody is elected to yet.</summary>
-    [JsonIgnore] public int Open => Seats - Rounds.Sum(held => held.Result?.Elected.Length ?? 0);
+    [JsonIgnore]
+    public int Open => Seats - Rounds.Sum(held => held.Result?.Elected.Length ?? 0);
 
     /// <summary>Rounds that count.</summary>
-    [JsonIgnore] public int Held => Rounds.Count(held => held.Void is null);
+    [JsonIgnore]
+    public int Held => Rounds.Count(held => held.Void is null);
 
     /// <summary>Those of the last list who were not elected; the next list begins with them.</summary>
-    [JsonIgnore] public ImmutableArray<Candidate> NotElected => Rounds.IsEmpty ? [] : Left(Rounds[^1]);
+    [JsonIgnore]
+    public ImmutableArray<Candidate> NotElected => Rounds.IsEmpty ? [] : Left(Rounds[^1]);
 
     /// <summary>A list was agreed to: the first one, or a reopened one for the seats that are left.</summary>
-    public ElectionCourse Listed(CandidateList list) => this with
-    {
-        Seats = Rounds.IsEmpty ? list.Seats : Seats,
-        Next = new(Rounds.Length + 1, Rounds.IsEmpty ? RoundKind.First : RoundKind.Next, list.Names, Rounds.IsEmpty ? list.Seats : Open),
-        Stage = ElectionStage.Ballot,
-    };
+    public ElectionCourse Listed(CandidateList list) =>
+        this with
+        {
+            Seats = Rounds.IsEmpty ? list.Seats : Seats,
+            Next = new(
+                Rounds.Length + 1,
+                Rounds.IsEmpty ? RoundKind.First : RoundKind.Next,
+                list.Names,
+                Rounds.IsEmpty ? list.Seats : Open
+            ),
+            Stage = ElectionStage.Ballot,
+        };
 
     /// <summary>The round ahead was held and counted.</summary>
     /// <param name="most">after how many rounds without a result it ends; 0: the meeting decides</param>
-    public ElectionCourse Counted(RoundCount count, int @base, Threshold threshold, bool mostDecides = true, int most = 0)
+    public ElectionCourse Counted(
+        RoundCount count,
+        int @base,
+        Threshold threshold,
+        bool mostDecides = true,
+        int most = 0
+    )
     {
         var round = Next ?? throw new InvalidOperationException("no round is ahead");
         var held = new HeldRound(round, count, @base, round.Result(count, @base, threshold, mostDecides));
         var after = this with { Rounds = Rounds.Add(held) };
-        if (after.Open == 0) return after with { Next = null, Stage = ElectionStage.Complete };
+        if (after.Open == 0)
+            return after with { Next = null, Stage = ElectionStage.Complete };
         var equals = held.Result!.Tied;
         if (!equals.IsEmpty)
         {
-            var tie = new Round(round.Number + 1, RoundKind.Tie, [.. round.Names.Where(name => equals.Contains(name.Member))], after.Open);
-            return after with { Next = tie, Stage = round.Kind == RoundKind.Tie ? ElectionStage.Asks : ElectionStage.Ballot };
+            var tie = new Round(
+                round.Number + 1,
+                RoundKind.Tie,
+                [.. round.Names.Where(name => equals.Contains(name.Member))],
+                after.Open
+            );
+            return after with
+            {
+                Next = tie,
+                Stage = round.Kind == RoundKind.Tie ? ElectionStage.Asks : ElectionStage.Ballot,
+            };
         }
         return most > 0 && after.Held >= most
-            ? after with { Next = null, Stage = ElectionStage.Incomplete }
-            : after with { Next = new(round.Number + 1, RoundKind.Next, Left(held), after.Open), Stage = ElectionStage.Asks };
+            ? after with
+            {
+                Next = null,
+                Stage = ElectionStage.Incomplete,
+            }
+            : after with
+            {
+                Next = new(round.Number + 1, RoundKind.Next, Left(held), after.Open),
+                Stage = ElectionStage.Asks,
+            };
     }
 
     /// <summary>The round ahead does not count; one of the same kind with the same names follows.</summary>
     public ElectionCourse Voided(RoundCount count, int @base, string reason)
     {
         var round = Next ?? throw new InvalidOperationException("no round is ahead");
-        return this with { Rounds = Rounds.Add(new(round, count, @base, null, reason)), Next = round with { Number = round.Number + 1 }, Stage = ElectionStage.Ballot };
+        return this with
+        {
+            Rounds = Rounds.Add(new(round, count, @base, null, reason)),
+            Next = round with { Number = round.Number + 1 },
+            Stage = ElectionStage.Ballot,
+        };
     }
 
     /// <summary>Seats are left and the meeting votes again, with those who were not elected, or with a new list. Between equals nobody new stands.</summary>
-    public ElectionCourse Again(bool newList) => this with { Stage = newList && Next?.Kind != RoundKind.Tie ? ElectionStage.List : ElectionStage.Ballot };
+    public ElectionCourse Again(bool newList) =>
+        this with
+        {
+            Stage = newList && Next?.Kind != RoundKind.Tie ? ElectionStage.List : ElectionStage.Ballot,
+        };
 
     /// <summary>Seats are left and the meeting stops.</summary>
     public ElectionCourse Stopped() => this with { Next = null, Stage = ElectionStage.Incomplete };
 
-    private static ImmutableArray<Candidate> Left(HeldRound held) => [.. held.Round.Names.Where(name => held.Result?.Elected.Any(one => one.Member == name.Member) != true)];
+    private static ImmutableArray<Candidate> Left(HeldRound held) =>
+        [.. held.Round.Names.Where(name => held.Result?.Elected.Any(one => one.Member == name.Member) != true)];
 }

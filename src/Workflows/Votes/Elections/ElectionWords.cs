@@ -12,26 +12,39 @@ public static class ElectionWords
     {
         var elected = election.Elected;
         var head = $"{elected.Length}/{election.Seats}";
-        var names = string.Join(", ", elected.Select(one => string.Create(CultureInfo.InvariantCulture, $"{one.Name} {one.Votes}")));
+        var names = string.Join(
+            ", ",
+            elected.Select(one => string.Create(CultureInfo.InvariantCulture, $"{one.Name} {one.Votes}"))
+        );
         var (needed, next) = (Needed(election, threshold), Ahead(election));
         return new(
             $"Trúng cử {head}{(names.Length > 0 ? $": {names}" : "")} ({needed.Vi}){(next is null ? "" : $". {next.Vi}")}",
-            $"Elected {head}{(names.Length > 0 ? $": {names}" : "")} ({needed.En}){(next is null ? "" : $". {next.En}")}");
+            $"Elected {head}{(names.Length > 0 ? $": {names}" : "")} ({needed.En}){(next is null ? "" : $". {next.En}")}"
+        );
     }
 
-    public static Text Of(RoundKind kind) => kind switch
-    {
-        RoundKind.First => new("Bầu lần đầu", "First ballot"),
-        RoundKind.Next => new("Bầu tiếp số còn thiếu", "Ballot for the seats left"),
-        RoundKind.Tie => new("Bầu lại giữa những người bằng phiếu", "Ballot between equals"),
-    };
+    public static Text Of(RoundKind kind) =>
+        kind switch
+        {
+            RoundKind.First => new("Bầu lần đầu", "First ballot"),
+            RoundKind.Next => new("Bầu tiếp số còn thiếu", "Ballot for the seats left"),
+            RoundKind.Tie => new("Bầu lại giữa những người bằng phiếu", "Ballot between equals"),
+        };
 
     /// <summary>A round in the minutes of the meeting, which are in Vietnamese: "Nguyễn Văn An 16, Rơ Châm Bình 8; cần 9/17 phiếu; trúng cử: Nguyễn Văn An".</summary>
     public static string Of(HeldRound held)
     {
-        if (held.Result is not { } result) return $"đã hủy ({held.Void})";
-        var votes = string.Join(", ", held.Count.Names.OrderByDescending(name => name.For).Select(name => string.Create(CultureInfo.InvariantCulture, $"{NameOf(name)} {name.For}")));
-        var needed = result.Needed == 0 ? "ai nhiều phiếu hơn thì trúng cử" : string.Create(CultureInfo.InvariantCulture, $"cần {result.Needed}/{held.Base} phiếu");
+        if (held.Result is not { } result)
+            return $"đã hủy ({held.Void})";
+        var votes = string.Join(
+            ", ",
+            held.Count.Names.OrderByDescending(name => name.For)
+                .Select(name => string.Create(CultureInfo.InvariantCulture, $"{NameOf(name)} {name.For}"))
+        );
+        var needed =
+            result.Needed == 0
+                ? "ai nhiều phiếu hơn thì trúng cử"
+                : string.Create(CultureInfo.InvariantCulture, $"cần {result.Needed}/{held.Base} phiếu");
         return $"{votes}; {needed}; {(result.Elected.IsEmpty ? "chưa ai trúng cử" : $"trúng cử: {string.Join(", ", result.Elected.Select(NameOf))}")}";
 
         string NameOf(NameCount count) => held.Round.Names.First(name => name.Member == count.Member).Name;
@@ -39,27 +52,55 @@ public static class ElectionWords
 
     private static Text Needed(ElectionCourse election, RuleValue threshold)
     {
-        if (election.Rounds.LastOrDefault(held => held.Result is not null) is not { } last) return new("chưa có lần bầu nào được tính", "no round counts yet");
-        if (last.Result!.Needed == 0) return new("bầu lại giữa những người bằng phiếu, ai nhiều phiếu hơn thì trúng cử", "between equals the most votes win");
+        if (election.Rounds.LastOrDefault(held => held.Result is not null) is not { } last)
+            return new("chưa có lần bầu nào được tính", "no round counts yet");
+        if (last.Result!.Needed == 0)
+            return new(
+                "bầu lại giữa những người bằng phiếu, ai nhiều phiếu hơn thì trúng cử",
+                "between equals the most votes win"
+            );
         var share = threshold.Threshold.Threshold;
         var (vi, en) = threshold.Basis is { } basis
-            ? (string.Create(CultureInfo.InvariantCulture, $" – {basis.Number} ngày {basis.Date:d-M-yyyy}{(basis.Article is null ? "" : $", {basis.Article}")}"), $" – {basis.Citation}")
+            ? (
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $" – {basis.Number} ngày {basis.Date:d-M-yyyy}{(basis.Article is null ? "" : $", {basis.Article}")}"
+                ),
+                $" – {basis.Citation}"
+            )
             : ("", "");
-        return new($"cần {last.Result.Needed}/{last.Base} phiếu, {share.Vi} đảng viên được tính{vi}", $"{last.Result.Needed} of {last.Base} votes needed, {share.En} of the members counted{en}");
+        return new(
+            $"cần {last.Result.Needed}/{last.Base} phiếu, {share.Vi} đảng viên được tính{vi}",
+            $"{last.Result.Needed} of {last.Base} votes needed, {share.En} of the members counted{en}"
+        );
     }
 
     private static Text? Ahead(ElectionCourse election)
     {
-        if (election is { Stage: ElectionStage.Ballot or ElectionStage.Asks, Next: { Kind: RoundKind.Tie } tie } && election.Rounds[^1].Result is { } result)
+        if (
+            election is { Stage: ElectionStage.Ballot or ElectionStage.Asks, Next: { Kind: RoundKind.Tie } tie }
+            && election.Rounds[^1].Result is { } result
+        )
         {
             var votes = election.Rounds[^1].Count.Names.First(name => result.Tied.Contains(name.Member)).For;
             var equals = string.Join(", ", tie.Names.Select(name => name.Name));
-            if (election.Stage == ElectionStage.Asks) return new($"{equals} lại cùng {votes} phiếu: đại hội chọn bầu tiếp hay dừng", $"{equals} have {votes} votes each again: the meeting chooses to vote again or to stop");
-            return new($"{equals} cùng {votes} phiếu: bầu lại riêng giữa những người này, lấy {tie.Seats} người", $"{equals} have {votes} votes each: another ballot between them, {tie.Seats} to be elected");
+            if (election.Stage == ElectionStage.Asks)
+                return new(
+                    $"{equals} lại cùng {votes} phiếu: đại hội chọn bầu tiếp hay dừng",
+                    $"{equals} have {votes} votes each again: the meeting chooses to vote again or to stop"
+                );
+            return new(
+                $"{equals} cùng {votes} phiếu: bầu lại riêng giữa những người này, lấy {tie.Seats} người",
+                $"{equals} have {votes} votes each: another ballot between them, {tie.Seats} to be elected"
+            );
         }
-        if (election.Open == 0 || election.Rounds.IsEmpty || election.Rounds[^1].Void is not null) return null;
+        if (election.Open == 0 || election.Rounds.IsEmpty || election.Rounds[^1].Void is not null)
+            return null;
         return election.Stage == ElectionStage.Incomplete && election.Elected.IsEmpty
-            ? new($"Đã bầu {election.Held} lần, chưa đồng chí nào đủ số phiếu. Đề nghị dừng bầu và báo cáo cấp trên xem xét, chỉ định", $"{election.Held} rounds and nobody has enough votes. Stop; the level above will appoint")
+            ? new(
+                $"Đã bầu {election.Held} lần, chưa đồng chí nào đủ số phiếu. Đề nghị dừng bầu và báo cáo cấp trên xem xét, chỉ định",
+                $"{election.Held} rounds and nobody has enough votes. Stop; the level above will appoint"
+            )
             : new($"Còn khuyết {election.Open}", $"{election.Open} open");
     }
 }

@@ -9,9 +9,14 @@ namespace Procedures.Votes.Elections;
 [JsonConverter(typeof(NamesOnly<RoundKind>))]
 public enum RoundKind
 {
-    [JsonStringEnumMemberName("first")] First,
-    [JsonStringEnumMemberName("next")] Next,
-    [JsonStringEnumMemberName("tie")] Tie,
+    [JsonStringEnumMemberName("first")]
+    First,
+
+    [JsonStringEnumMemberName("next")]
+    Next,
+
+    [JsonStringEnumMemberName("tie")]
+    Tie,
 }
 
 /// <summary>One name as the counting board has it. Without a surplus there is a box against as well; who marked both or neither counts in no box.</summary>
@@ -32,34 +37,74 @@ public sealed record RoundResult(int Needed, ImmutableArray<NameCount> Elected, 
 public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate> Names, int Seats)
 {
     /// <summary>More names than seats: one strikes out whom one does not elect. Else each name has a box for and one against.</summary>
-    [JsonIgnore] public bool HasSurplus => Names.Length > Seats;
+    [JsonIgnore]
+    public bool HasSurplus => Names.Length > Seats;
 
     /// <summary>What does not add up. With a surplus: each name ≤ valid ≤ sum of the names ≤ valid × seats. Without: for + against ≤ valid.</summary>
     public ImmutableArray<VoteProblem> Check(RoundCount count)
     {
         var problems = ImmutableArray.CreateBuilder<VoteProblem>();
         if (count.Issued > count.Present)
-            problems.Add(Say("issued", $"Phát ra {count.Issued} phiếu nhưng chỉ {count.Present} đồng chí có mặt được bầu. Đồng chí kiểm tra lại.", $"{count.Issued} ballots issued, but only {count.Present} present may vote. Check again."));
+            problems.Add(
+                Say(
+                    "issued",
+                    $"Phát ra {count.Issued} phiếu nhưng chỉ {count.Present} đồng chí có mặt được bầu. Đồng chí kiểm tra lại.",
+                    $"{count.Issued} ballots issued, but only {count.Present} present may vote. Check again."
+                )
+            );
         if (count.Collected > count.Issued)
-            problems.Add(Say("collected", $"Thu về {count.Collected} phiếu, phát ra {count.Issued}; đếm lại, vẫn thừa thì hủy lần bầu này.", $"{count.Collected} collected, {count.Issued} issued; count again, else void the round."));
+            problems.Add(
+                Say(
+                    "collected",
+                    $"Thu về {count.Collected} phiếu, phát ra {count.Issued}; đếm lại, vẫn thừa thì hủy lần bầu này.",
+                    $"{count.Collected} collected, {count.Issued} issued; count again, else void the round."
+                )
+            );
         if (count.Valid > count.Collected)
-            problems.Add(Say("valid", $"Hợp lệ {count.Valid} phiếu, nhiều hơn {count.Collected} phiếu thu về. Đồng chí đếm lại phiếu hợp lệ.", $"{count.Valid} valid ballots, more than the {count.Collected} collected. Count the valid ballots again."));
+            problems.Add(
+                Say(
+                    "valid",
+                    $"Hợp lệ {count.Valid} phiếu, nhiều hơn {count.Collected} phiếu thu về. Đồng chí đếm lại phiếu hợp lệ.",
+                    $"{count.Valid} valid ballots, more than the {count.Collected} collected. Count the valid ballots again."
+                )
+            );
         for (var i = 0; i < count.Names.Length; i++)
-            if (Wrong(count.Names[i], count.Valid, $"counts[{i}]") is { } problem) problems.Add(problem);
+            if (Wrong(count.Names[i], count.Valid, $"counts[{i}]") is { } problem)
+                problems.Add(problem);
 
         var (sum, most) = (count.Names.Sum(name => (long)name.For), (long)count.Valid * Seats);
         if (problems.Count == 0 && HasSurplus && (sum < count.Valid || sum > most))
-            problems.Add(Say("counts", $"Cộng các tên được {sum}, phải từ {count.Valid} đến {most}.", $"The names add up to {sum}, not to {count.Valid} … {most}."));
+            problems.Add(
+                Say(
+                    "counts",
+                    $"Cộng các tên được {sum}, phải từ {count.Valid} đến {most}.",
+                    $"The names add up to {sum}, not to {count.Valid} … {most}."
+                )
+            );
         return problems.ToImmutable();
     }
 
     private VoteProblem? Wrong(NameCount name, int valid, string path)
     {
         var who = Names.FirstOrDefault(one => one.Member == name.Member)?.Name ?? $"({name.Member})";
-        if (name.For < 0 || name.Against < 0) return new(path + ".for", "Số đếm không được nhỏ hơn 0. Đồng chí nhập lại.", "A count cannot be less than 0. Please enter it again.");
-        if (name.For > valid) return Say(path + ".for", $"{who} được {name.For} phiếu, nhiều nhất là {valid}.", $"{who} has {name.For} votes, at most {valid} are possible.");
+        if (name.For < 0 || name.Against < 0)
+            return new(
+                path + ".for",
+                "Số đếm không được nhỏ hơn 0. Đồng chí nhập lại.",
+                "A count cannot be less than 0. Please enter it again."
+            );
+        if (name.For > valid)
+            return Say(
+                path + ".for",
+                $"{who} được {name.For} phiếu, nhiều nhất là {valid}.",
+                $"{who} has {name.For} votes, at most {valid} are possible."
+            );
         return !HasSurplus && name.For + (long)(name.Against ?? 0) > valid
-            ? Say(path + ".against", $"{who}: đồng ý {name.For} và không đồng ý {name.Against} là {name.For + name.Against}, nhiều nhất là {valid}.", $"{who}: {name.For} for and {name.Against} against make {name.For + name.Against}, at most {valid} are possible.")
+            ? Say(
+                path + ".against",
+                $"{who}: đồng ý {name.For} và không đồng ý {name.Against} là {name.For + name.Against}, nhiều nhất là {valid}.",
+                $"{who}: {name.For} for and {name.Against} against make {name.For + name.Against}, at most {valid} are possible."
+            )
             : null;
     }
 
@@ -71,12 +116,22 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
     public RoundResult Result(RoundCount count, int @base, Threshold threshold, bool mostDecides = true)
     {
         var needed = Kind == RoundKind.Tie && mostDecides ? 0 : threshold.VotesNeeded(@base);
-        var enough = count.Names.Where(name => name.For >= needed).OrderByDescending(name => name.For).ToImmutableArray();
-        if (enough.Length <= Seats) return new(needed, enough, []);
+        var enough = count
+            .Names.Where(name => name.For >= needed)
+            .OrderByDescending(name => name.For)
+            .ToImmutableArray();
+        if (enough.Length <= Seats)
+            return new(needed, enough, []);
         var last = enough[Seats - 1].For;
-        if (enough[Seats].For < last) return new(needed, enough[..Seats], []);
-        return new(needed, [.. enough.Where(name => name.For > last)], [.. enough.Where(name => name.For == last).Select(name => name.Member)]);
+        if (enough[Seats].For < last)
+            return new(needed, enough[..Seats], []);
+        return new(
+            needed,
+            [.. enough.Where(name => name.For > last)],
+            [.. enough.Where(name => name.For == last).Select(name => name.Member)]
+        );
     }
 
-    private static VoteProblem Say(string path, FormattableString vi, FormattableString en) => new(path, vi.ToString(CultureInfo.InvariantCulture), en.ToString(CultureInfo.InvariantCulture));
+    private static VoteProblem Say(string path, FormattableString vi, FormattableString en) =>
+        new(path, vi.ToString(CultureInfo.InvariantCulture), en.ToString(CultureInfo.InvariantCulture));
 }

@@ -21,7 +21,8 @@ public sealed record GradedResult(BallotGrade? Result, string? How, int Sum, Imm
 /// <summary>Finds the result of a ballot on which one of several grades is marked.</summary>
 public static class GradedCounting
 {
-    public const string Majority = "majority", Accumulated = "accumulated";
+    public const string Majority = "majority",
+        Accumulated = "accumulated";
 
     /// <summary>
     /// A grade that has enough votes of its own; else votes are added up from the first grade on, and the first whose sum is enough is the result, unless no sum may end there. Spoilt and
@@ -30,19 +31,26 @@ public static class GradedCounting
     /// <param name="ballot">in the order in which votes are added up</param>
     /// <param name="votes">by grade; who is not named has none</param>
     /// <param name="needed">how many make a result of votes that are added up</param>
-    public static GradedResult Count(ImmutableArray<BallotGrade> ballot, IReadOnlyDictionary<string, int> votes, int needed)
+    public static GradedResult Count(
+        ImmutableArray<BallotGrade> ballot,
+        IReadOnlyDictionary<string, int> votes,
+        int needed
+    )
     {
         int Own(BallotGrade on) => votes.GetValueOrDefault(on.Grade.Id);
-        if (ballot.FirstOrDefault(on => Own(on) >= on.Needed) is { } alone) return new(alone, Majority, Own(alone), []);
+        if (ballot.FirstOrDefault(on => Own(on) >= on.Needed) is { } alone)
+            return new(alone, Majority, Own(alone), []);
 
         var (sum, running) = (0, ImmutableArray.CreateBuilder<RunningSum>());
         foreach (var on in ballot)
         {
             sum += Own(on);
             running.Add(new(on.Grade, sum));
-            if (on.Grade.Accumulates == Accumulates.Never || sum < needed) continue;
+            if (on.Grade.Accumulates == Accumulates.Never || sum < needed)
+                continue;
             // what may only be proposed is not made of votes that were for something else: the whole tally goes up
-            if (on.Grade.Accumulates == Accumulates.Deciding && !on.Decides) break;
+            if (on.Grade.Accumulates == Accumulates.Deciding && !on.Decides)
+                break;
             return new(on, Accumulated, sum, running.ToImmutable());
         }
         return new(null, null, sum, running.ToImmutable());

@@ -9,8 +9,10 @@ public static class Scoring
     /// <summary>The points of a computed criterion; null: the value it follows from is not there.</summary>
     public static decimal? Computed(Criterion criterion, Value of)
     {
-        if (of.IsEmpty) return null;
-        if (criterion.Worth.IsEmpty) return of.Number is { } share ? Cut(criterion.Max * Math.Clamp(share, 0, 1), criterion.Step) : null;
+        if (of.IsEmpty)
+            return null;
+        if (criterion.Worth.IsEmpty)
+            return of.Number is { } share ? Cut(criterion.Max * Math.Clamp(share, 0, 1), criterion.Step) : null;
         var worth = of.Number is { } number
             ? criterion.Worth.Where(one => one.Of.Number <= number).MaxBy(one => one.Of.Number)
             : criterion.Worth.FirstOrDefault(one => one.Of.Print() == of.Print());
@@ -20,11 +22,13 @@ public static class Scoring
     /// <summary>Points of the criteria that are asked for, as if all were: cut off after one decimal.</summary>
     /// <param name="asked">the most points that could be had</param>
     /// <param name="whole">the same with those that were left out</param>
-    public static decimal Scaled(decimal points, decimal asked, decimal whole) => asked == whole || asked == 0 ? points : Cut(points * whole / asked, 0.1m);
+    public static decimal Scaled(decimal points, decimal asked, decimal whole) =>
+        asked == whole || asked == 0 ? points : Cut(points * whole / asked, 0.1m);
 
     /// <summary>Whether points are given in steps of this size.</summary>
     public static bool Fits(decimal points, decimal step) => step <= 0 || points % step == 0;
 
     // a third of 30 is 10, though no decimal is a third
-    private static decimal Cut(decimal points, decimal step) => step <= 0 ? points : decimal.Truncate(decimal.Round(points / step, 12)) * step;
+    private static decimal Cut(decimal points, decimal step) =>
+        step <= 0 ? points : decimal.Truncate(decimal.Round(points / step, 12)) * step;
 }

@@ -24,34 +24,66 @@ internal sealed record ACongress
 
     public static Threshold MoreThanHalf => Shelf.Book.At("vote.election", Day).Threshold.Threshold;
 
-    public ListRules Rules => new(Rule("vote.election").Threshold.Threshold)
-    {
-        SeatsMin = Rule("committee.seats.min").Count, SeatsMax = Rule("committee.seats.max").Count,
-        SurplusRequired = Rule("surplus.required").On, SurplusMax = Rule("surplus.max").Cap,
-        Support = Rule("nomination.support").Threshold.Threshold, BindsCommittee = Rule("nomination.bound").On,
-    };
+    public ListRules Rules =>
+        new(Rule("vote.election").Threshold.Threshold)
+        {
+            SeatsMin = Rule("committee.seats.min").Count,
+            SeatsMax = Rule("committee.seats.max").Count,
+            SurplusRequired = Rule("surplus.required").On,
+            SurplusMax = Rule("surplus.max").Cap,
+            Support = Rule("nomination.support").Threshold.Threshold,
+            BindsCommittee = Rule("nomination.bound").On,
+        };
 
-    public Electorate Electorate => new("Chi bộ thôn 3", On, [.. Enumerable.Range(1, Officials).Select(Official), .. Others], Present, Base)
-    {
-        Committee = Committee.Select(one => new PersonId(one)).ToHashSet(),
-        Among = Among?.Select(one => new PersonId(one)).ToHashSet(),
-        Posts = Posts.Select(one => new PersonId(one)).ToHashSet(),
-    };
+    public Electorate Electorate =>
+        new("Chi bộ thôn 3", On, [.. Enumerable.Range(1, Officials).Select(Official), .. Others], Present, Base)
+        {
+            Committee = Committee.Select(one => new PersonId(one)).ToHashSet(),
+            Among = Among?.Select(one => new PersonId(one)).ToHashSet(),
+            Posts = Posts.Select(one => new PersonId(one)).ToHashSet(),
+        };
 
-    public CandidateList List(int seats, int[] proposed, params FloorName[] floor) => List(Sheet(seats, proposed, floor));
+    public CandidateList List(int seats, int[] proposed, params FloorName[] floor) =>
+        List(Sheet(seats, proposed, floor));
 
     public CandidateList List(ListSheet sheet) => CandidateList.Of(sheet, Rules, Electorate);
 
     public ListSheet Sheet(int seats, int[] proposed, params FloorName[] floor) =>
-        new(seats, [.. proposed.Select(one => new PersonId(one))]) { Floor = [.. floor], For = Present, Board = [new(new(Officials), Head: true)] };
+        new(seats, [.. proposed.Select(one => new PersonId(one))])
+        {
+            Floor = [.. floor],
+            For = Present,
+            Board = [new(new(Officials), Head: true)],
+        };
 
-    public static RollMember Official(int number) => new(new(number), string.Create(CultureInfo.InvariantCulture, $"Người {number:00}"), "official", Shelf.Day("01-01-2020"), false, false, false, false);
+    public static RollMember Official(int number) =>
+        new(
+            new(number),
+            string.Create(CultureInfo.InvariantCulture, $"Người {number:00}"),
+            "official",
+            Shelf.Day("01-01-2020"),
+            false,
+            false,
+            false,
+            false
+        );
 
-    public static FloorName Nominated(int who, int supporters, int by = 19) => new(new(who), new PersonId(by), Agreed: true, supporters);
+    public static FloorName Nominated(int who, int supporters, int by = 19) =>
+        new(new(who), new PersonId(by), Agreed: true, supporters);
 
     /// <summary>An election of so many seats with as many names as votes; names are numbered from 1.</summary>
     public static ElectionCourse Of(int seats, int names) =>
-        new() { Seats = seats, Next = new(1, RoundKind.First, [.. Enumerable.Range(1, names).Select(one => new Candidate(new(one), Official(one).Name))], seats), Stage = ElectionStage.Ballot };
+        new()
+        {
+            Seats = seats,
+            Next = new(
+                1,
+                RoundKind.First,
+                [.. Enumerable.Range(1, names).Select(one => new Candidate(new(one), Official(one).Name))],
+                seats
+            ),
+            Stage = ElectionStage.Ballot,
+        };
 
     private RuleValue Rule(string id) => Shelf.Book.At(id, On);
 }
@@ -60,7 +92,13 @@ internal static class Counting
 {
     /// <summary>The round ahead with these votes, in the order of its names; every ballot given out is valid unless said otherwise.</summary>
     public static RoundCount Votes(this ElectionCourse election, int ballots, params int[] votes) =>
-        new(ballots, ballots, ballots, ballots, [.. election.Next!.Names.Select((name, i) => new NameCount(name.Member, votes[i]))]);
+        new(
+            ballots,
+            ballots,
+            ballots,
+            ballots,
+            [.. election.Next!.Names.Select((name, i) => new NameCount(name.Member, votes[i]))]
+        );
 
     /// <summary>Counts a round whose numbers add up.</summary>
     public static ElectionCourse Votes(this ElectionCourse election, int @base, int ballots, int[] votes, int most = 0)
@@ -72,5 +110,6 @@ internal static class Counting
 
     public static int[] Numbers(this IEnumerable<Candidate> names) => [.. names.Select(name => name.Member.Value)];
 
-    public static int[] Numbers(this IEnumerable<ElectedMember> elected) => [.. elected.Select(one => one.Member.Value)];
+    public static int[] Numbers(this IEnumerable<ElectedMember> elected) =>
+        [.. elected.Select(one => one.Member.Value)];
 }

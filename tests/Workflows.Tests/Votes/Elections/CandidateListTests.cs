@@ -20,18 +20,26 @@ public sealed class CandidateListTests
     [Fact]
     public void Scenario_4_of_three_names_from_the_floor_one_lacks_support_and_one_is_too_many()
     {
-        var list = new ACongress { Officials = 30, Present = 30, Base = 30 }.List(7, [1, 2, 3, 4, 5, 6, 7, 8], Nominated(9, 14), Nominated(10, 12), Nominated(11, 9));
+        var list = new ACongress
+        {
+            Officials = 30,
+            Present = 30,
+            Base = 30,
+        }.List(7, [1, 2, 3, 4, 5, 6, 7, 8], Nominated(9, 14), Nominated(10, 12), Nominated(11, 9));
         list.Problems.ShouldBeEmpty();
         (list.Most, list.IsTooLong).ShouldBe((9, true));
         list.Names.Numbers().ShouldBe([1, 2, 3, 4, 5, 6, 7, 8, 9]);
-        list.Away.Select(one => one.Vi).ShouldBe([
-            "Người 11 được 9/30 người đồng ý giới thiệu, cần 10: chưa được vào danh sách.",
-            "Người 10: danh sách quá dài, đại hội không giữ lại."]);
+        list.Away.Select(one => one.Vi)
+            .ShouldBe([
+                "Người 11 được 9/30 người đồng ý giới thiệu, cần 10: chưa được vào danh sách.",
+                "Người 10: danh sách quá dài, đại hội không giữ lại.",
+            ]);
     }
 
     [Fact]
     public void Scenario_4_three_names_for_three_seats_are_no_surplus() =>
-        Problem(new ACongress().List(3, [1, 2, 3]), "floor").ShouldBe("Danh sách có 3 người, cần bầu 3; phải có số dư, đồng chí giới thiệu thêm.");
+        Problem(new ACongress().List(3, [1, 2, 3]), "floor")
+            .ShouldBe("Danh sách có 3 người, cần bầu 3; phải có số dư, đồng chí giới thiệu thêm.");
 
     [Fact]
     public void Between_equals_at_the_cut_the_meeting_chooses()
@@ -51,8 +59,16 @@ public sealed class CandidateListTests
     [InlineData(17, 5, false)]
     [InlineData(20, 7, true)]
     [InlineData(20, 6, false)] // exactly 30 %, and more is needed
-    public void Scenario_5_a_name_from_the_floor_needs_more_than_thirty_per_cent_of_those_present(int present, int supporters, bool stands) =>
-        new ACongress { Present = present }.List(3, [1, 2, 3], Nominated(4, supporters)).Names.Numbers().Contains(4).ShouldBe(stands);
+    public void Scenario_5_a_name_from_the_floor_needs_more_than_thirty_per_cent_of_those_present(
+        int present,
+        int supporters,
+        bool stands
+    ) =>
+        new ACongress { Present = present }
+            .List(3, [1, 2, 3], Nominated(4, supporters))
+            .Names.Numbers()
+            .Contains(4)
+            .ShouldBe(stands);
 
     [Fact]
     public void Scenario_5_who_sits_on_the_convening_committee_stands_only_on_its_list_whatever_the_support()
@@ -60,8 +76,14 @@ public sealed class CandidateListTests
         var congress = new ACongress { Committee = [1, 2, 5] };
         var list = congress.List(3, [1, 2, 3, 4], Nominated(5, 17));
         list.Names.Numbers().ShouldBe([1, 2, 3, 4]);
-        list.Away.Single().Vi.ShouldBe("Người 05 thuộc cấp ủy triệu tập: không được đề cử người ngoài danh sách của cấp ủy, không được nhận đề cử khi không có trong danh sách.");
-        congress.List(3, [1, 2, 3, 4], Nominated(6, 17, by: 5)).Away.Single().Vi.ShouldStartWith("Người 05 thuộc cấp ủy triệu tập");
+        list.Away.Single()
+            .Vi.ShouldBe(
+                "Người 05 thuộc cấp ủy triệu tập: không được đề cử người ngoài danh sách của cấp ủy, không được nhận đề cử khi không có trong danh sách."
+            );
+        congress
+            .List(3, [1, 2, 3, 4], Nominated(6, 17, by: 5))
+            .Away.Single()
+            .Vi.ShouldStartWith("Người 05 thuộc cấp ủy triệu tập");
     }
 
     [Theory]
@@ -72,7 +94,15 @@ public sealed class CandidateListTests
     {
         var recognised = Official(21) with { VotingFrom = Shelf.Day("28-04-2027") };
         var list = new ACongress { On = Shelf.Day(on), Others = [recognised] }.List(3, [1, 2, 3, 4, 21]);
-        list.Away.Select(one => one.Vi).ShouldBe(stands ? [] : [$"Người 21 không được ứng cử, nhận đề cử: ngày {Shelf.Day(on):dd/MM/yyyy} chưa ký quyết định công nhận."]);
+        list.Away.Select(one => one.Vi)
+            .ShouldBe(
+                stands
+                    ? []
+                    :
+                    [
+                        $"Người 21 không được ứng cử, nhận đề cử: ngày {Shelf.Day(on):dd/MM/yyyy} chưa ký quyết định công nhận.",
+                    ]
+            );
     }
 
     [Theory]
@@ -80,13 +110,21 @@ public sealed class CandidateListTests
     [InlineData("official", true, "đang bị đình chỉ, khởi tố hoặc tạm giam")]
     [InlineData("elsewhere", false, "không thuộc Chi bộ thôn 3 ngày đó")]
     public void Who_may_not_stand_is_told_why(string state, bool suspended, string why) =>
-        new ACongress { Others = [Official(21) with { State = state, Suspended = suspended }] }.List(3, [1, 2, 3, 4, 21]).Away.Single().Vi.ShouldBe($"Người 21 không được ứng cử, nhận đề cử: {why}.");
+        new ACongress { Others = [Official(21) with { State = state, Suspended = suspended }] }
+            .List(3, [1, 2, 3, 4, 21])
+            .Away.Single()
+            .Vi.ShouldBe($"Người 21 không được ứng cử, nhận đề cử: {why}.");
 
     [Fact]
     public void A_secretary_is_one_of_the_committee_and_whoever_is_not_is_told_every_reason()
     {
         var congress = new ACongress { Among = [1, 2, 3], Others = [Official(21) with { Suspended = true }] };
-        congress.List(3, [21]).Away.Single().Vi.ShouldBe("Người 21 không được ứng cử, nhận đề cử: đang bị đình chỉ, khởi tố hoặc tạm giam; không trúng cử cấp ủy.");
+        congress
+            .List(3, [21])
+            .Away.Single()
+            .Vi.ShouldBe(
+                "Người 21 không được ứng cử, nhận đề cử: đang bị đình chỉ, khởi tố hoặc tạm giam; không trúng cử cấp ủy."
+            );
     }
 
     [Fact]
@@ -101,9 +139,19 @@ public sealed class CandidateListTests
     public void Scenario_12_who_stands_does_not_count_votes()
     {
         var congress = new ACongress();
-        var list = congress.List(congress.Sheet(3, [1, 2, 3, 4]) with { Board = [new(new(19), Head: true), new(new(4), Head: false)] });
+        var list = congress.List(
+            congress.Sheet(3, [1, 2, 3, 4]) with
+            {
+                Board = [new(new(19), Head: true), new(new(4), Head: false)],
+            }
+        );
         Problem(list, "board[1].member").ShouldBe("Người 04 có tên trong danh sách bầu cử nên không được kiểm phiếu.");
-        var late = congress.List(congress.Sheet(3, [1, 2, 3], Nominated(4, 9)) with { Board = [new(new(4), Head: true)] });
+        var late = congress.List(
+            congress.Sheet(3, [1, 2, 3], Nominated(4, 9)) with
+            {
+                Board = [new(new(4), Head: true)],
+            }
+        );
         Problem(late, "board[0].member").ShouldBe("Người 04 có tên trong danh sách bầu cử nên không được kiểm phiếu.");
     }
 
@@ -111,7 +159,12 @@ public sealed class CandidateListTests
     public void A_counting_board_has_one_head_and_official_members()
     {
         var congress = new ACongress { Others = [Official(21) with { State = "probationary" }] };
-        var list = congress.List(congress.Sheet(3, [1, 2, 3, 4]) with { Board = [new(new(19), Head: false), new(new(21), Head: false)] });
+        var list = congress.List(
+            congress.Sheet(3, [1, 2, 3, 4]) with
+            {
+                Board = [new(new(19), Head: false), new(new(21), Head: false)],
+            }
+        );
         list.Problems.Select(problem => problem.Path).ShouldBe(["board[1].member", "board"]);
     }
 
@@ -123,20 +176,27 @@ public sealed class CandidateListTests
     public void A_committee_has_from_three_to_seven_seats(int seats, bool refused)
     {
         var list = new ACongress().List(seats, [.. Enumerable.Range(1, seats + 1)]);
-        list.Problems.Select(problem => problem.Vi).ShouldBe(refused ? [$"Được bầu từ 3 đến 7 người; đồng chí đang ghi {seats}."] : []);
+        list.Problems.Select(problem => problem.Vi)
+            .ShouldBe(refused ? [$"Được bầu từ 3 đến 7 người; đồng chí đang ghi {seats}."] : []);
     }
 
     [Fact]
     public void Who_withdraws_leaves_the_list_when_the_meeting_agrees()
     {
         var congress = new ACongress();
-        var sheet = congress.Sheet(3, [1, 2, 3, 4], Nominated(5, 6)) with { Withdrawn = [new(new(1), Allowed: true), new(new(2), Allowed: false)] };
+        var sheet = congress.Sheet(3, [1, 2, 3, 4], Nominated(5, 6)) with
+        {
+            Withdrawn = [new(new(1), Allowed: true), new(new(2), Allowed: false)],
+        };
         congress.List(sheet).Names.Numbers().ShouldBe([2, 3, 4, 5]);
     }
 
     [Fact]
     public void Who_does_not_accept_is_not_on_the_list() =>
-        new ACongress().List(3, [1, 2, 3, 4], Nominated(5, 17) with { Agreed = false }).Away.Single().Vi.ShouldBe("Người 05 không nhận đề cử.");
+        new ACongress()
+            .List(3, [1, 2, 3, 4], Nominated(5, 17) with { Agreed = false })
+            .Away.Single()
+            .Vi.ShouldBe("Người 05 không nhận đề cử.");
 
     [Theory]
     [InlineData(9, 8, null)]
@@ -153,8 +213,12 @@ public sealed class CandidateListTests
     public void A_ballot_names_people_as_Vietnamese_lists_do()
     {
         var (an, binh) = (Official(21) with { Name = "Rơ Châm Bình" }, Official(22) with { Name = "Nguyễn Văn An" });
-        new ACongress { Officials = 19, Others = [an, binh] }.List(3, [21, 22, 1, 2]).Names.Select(name => name.Name).ShouldBe(["Nguyễn Văn An", "Rơ Châm Bình", "Người 01", "Người 02"]);
+        new ACongress { Officials = 19, Others = [an, binh] }
+            .List(3, [21, 22, 1, 2])
+            .Names.Select(name => name.Name)
+            .ShouldBe(["Nguyễn Văn An", "Rơ Châm Bình", "Người 01", "Người 02"]);
     }
 
-    private static string? Problem(CandidateList list, string path) => list.Problems.FirstOrDefault(problem => problem.Path == path)?.Vi;
+    private static string? Problem(CandidateList list, string path) =>
+        list.Problems.FirstOrDefault(problem => problem.Path == path)?.Vi;
 }

@@ -10,7 +10,10 @@ public sealed class ElectionModelTests
 {
     [Fact]
     public void However_a_congress_votes_nobody_is_elected_past_a_better_one_and_no_seat_is_filled_twice() =>
-        Check.One(Config.QuickThrowOnFailure.WithMaxTest(500), Prop.ForAll(Gen.Choose(0, int.MaxValue - 1).ToArbitrary(), (int seed) => Hold(seed)));
+        Check.One(
+            Config.QuickThrowOnFailure.WithMaxTest(500),
+            Prop.ForAll(Gen.Choose(0, int.MaxValue - 1).ToArbitrary(), (int seed) => Hold(seed))
+        );
 
     private static void Hold(int seed)
     {
@@ -31,7 +34,8 @@ public sealed class ElectionModelTests
             }
             election = election.Counted(count, @base, MoreThanHalf);
             Agree(ahead, count, @base, election, $"seed {seed}, round {ahead.Number}");
-            if (election.Stage == ElectionStage.Asks) election = chance.Next(4) == 0 ? election.Stopped() : election.Again(newList: false);
+            if (election.Stage == ElectionStage.Asks)
+                election = chance.Next(4) == 0 ? election.Stopped() : election.Again(newList: false);
         }
         election.Elected.Length.ShouldBe(seats - election.Open, $"seed {seed}");
         election.Elected.Select(one => one.Member).ShouldBeUnique();
@@ -44,11 +48,28 @@ public sealed class ElectionModelTests
         var (votesFor, against) = (new int[round.Names.Length], new int[round.Names.Length]);
         for (var ballot = 0; ballot < ballots; ballot++)
             if (round.HasSurplus)
-                foreach (var name in Enumerable.Range(0, round.Names.Length).OrderBy(_ => chance.Next()).Take(chance.Next(1, round.Seats + 1))) votesFor[name]++;
+                foreach (
+                    var name in Enumerable
+                        .Range(0, round.Names.Length)
+                        .OrderBy(_ => chance.Next())
+                        .Take(chance.Next(1, round.Seats + 1))
+                )
+                    votesFor[name]++;
             else
                 for (var name = 0; name < round.Names.Length; name++)
-                    if (chance.Next(8) is var mark and < 7) (mark < 5 ? votesFor : against)[name]++;
-        return new(ballots, ballots, ballots, ballots, [.. round.Names.Select((name, i) => new NameCount(name.Member, votesFor[i], round.HasSurplus ? null : against[i]))]);
+                    if (chance.Next(8) is var mark and < 7)
+                        (mark < 5 ? votesFor : against)[name]++;
+        return new(
+            ballots,
+            ballots,
+            ballots,
+            ballots,
+            [
+                .. round.Names.Select(
+                    (name, i) => new NameCount(name.Member, votesFor[i], round.HasSurplus ? null : against[i])
+                ),
+            ]
+        );
     }
 
     private static void Agree(Round round, RoundCount count, int @base, ElectionCourse after, string where)
@@ -56,10 +77,17 @@ public sealed class ElectionModelTests
         var elected = after.Rounds[^1].Result!.Elected;
         var others = count.Names.Where(name => elected.All(one => one.Member != name.Member)).ToArray();
         elected.Length.ShouldBeLessThanOrEqualTo(round.Seats, where);
-        if (round.Kind != RoundKind.Tie) elected.ShouldAllBe(one => one.For * 2 > @base, where);
-        if (elected.Length > 0 && others.Length > 0) elected.Min(one => one.For).ShouldBeGreaterThan(others.Max(one => one.For), where);
+        if (round.Kind != RoundKind.Tie)
+            elected.ShouldAllBe(one => one.For * 2 > @base, where);
+        if (elected.Length > 0 && others.Length > 0)
+            elected.Min(one => one.For).ShouldBeGreaterThan(others.Max(one => one.For), where);
         // a seat stays open only because nobody else has enough, or because equals stand at it
-        if (after.Open > 0 && after.Next!.Kind != RoundKind.Tie) others.ShouldAllBe(one => one.For * 2 <= @base, where);
-        if (after.Next is { Kind: RoundKind.Tie } tie) tie.Names.Select(name => count.Names.First(one => one.Member == name.Member).For).Distinct().Count().ShouldBe(1, where);
+        if (after.Open > 0 && after.Next!.Kind != RoundKind.Tie)
+            others.ShouldAllBe(one => one.For * 2 <= @base, where);
+        if (after.Next is { Kind: RoundKind.Tie } tie)
+            tie.Names.Select(name => count.Names.First(one => one.Member == name.Member).For)
+                .Distinct()
+                .Count()
+                .ShouldBe(1, where);
     }
 }

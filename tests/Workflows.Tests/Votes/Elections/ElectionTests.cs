@@ -12,10 +12,15 @@ public sealed class ElectionTests
     {
         var election = Of(seats: 3, names: 4).Votes(17, 17, [16, 14, 11, 8]);
         election.Stage.ShouldBe(ElectionStage.Complete);
-        election.Elected.Select(one => (one.Member.Value, one.Votes, one.Round, one.Rank)).ShouldBe([(1, 16, 1, 1), (2, 14, 1, 2), (3, 11, 1, 3)]);
+        election
+            .Elected.Select(one => (one.Member.Value, one.Votes, one.Round, one.Rank))
+            .ShouldBe([(1, 16, 1, 1), (2, 14, 1, 2), (3, 11, 1, 3)]);
         election.Rounds.Single().Result!.Needed.ShouldBe(9);
-        ElectionWords.Of(election, Shelf.Book.At("vote.election", Day)).Vi
-            .ShouldBe("Trúng cử 3/3: Người 01 16, Người 02 14, Người 03 11 (cần 9/17 phiếu, trên 1/2 đảng viên được tính – 190-QĐ/TW ngày 10-10-2024, điều 30)");
+        ElectionWords
+            .Of(election, Shelf.Book.At("vote.election", Day))
+            .Vi.ShouldBe(
+                "Trúng cử 3/3: Người 01 16, Người 02 14, Người 03 11 (cần 9/17 phiếu, trên 1/2 đảng viên được tính – 190-QĐ/TW ngày 10-10-2024, điều 30)"
+            );
     }
 
     [Fact]
@@ -35,7 +40,9 @@ public sealed class ElectionTests
         tied.Stage.ShouldBe(ElectionStage.Ballot);
         (tied.Next!.Kind, tied.Next.Seats).ShouldBe((RoundKind.Tie, 1));
         tied.Next.Names.Numbers().ShouldBe([3, 4]);
-        ElectionWords.Of(tied, Shelf.Book.At("vote.election", Day)).Vi.ShouldEndWith("Người 03, Người 04 cùng 10 phiếu: bầu lại riêng giữa những người này, lấy 1 người");
+        ElectionWords
+            .Of(tied, Shelf.Book.At("vote.election", Day))
+            .Vi.ShouldEndWith("Người 03, Người 04 cùng 10 phiếu: bầu lại riêng giữa những người này, lấy 1 người");
 
         var decided = tied.Votes(17, 15, [8, 7]);
         decided.Stage.ShouldBe(ElectionStage.Complete);
@@ -65,7 +72,9 @@ public sealed class ElectionTests
         var again = four.Again(newList: false).Votes(20, 20, [10, 10]);
         again.Next!.Kind.ShouldBe(RoundKind.Next, "10 of 20 are not enough, so there is no tie round");
         var stopped = again.Stopped();
-        (stopped.Stage, stopped.Elected.Length, stopped.Open, stopped.Held).ShouldBe((ElectionStage.Incomplete, 4, 1, 2));
+        (stopped.Stage, stopped.Elected.Length, stopped.Open, stopped.Held).ShouldBe(
+            (ElectionStage.Incomplete, 4, 1, 2)
+        );
     }
 
     [Fact]
@@ -83,7 +92,10 @@ public sealed class ElectionTests
     {
         var election = Of(seats: 3, names: 4);
         var surplus = election.Votes(17, 16, 14, 11, 8) with { Collected = 18 };
-        election.Next!.Check(surplus).Single().Vi.ShouldBe("Thu về 18 phiếu, phát ra 17; đếm lại, vẫn thừa thì hủy lần bầu này.");
+        election
+            .Next!.Check(surplus)
+            .Single()
+            .Vi.ShouldBe("Thu về 18 phiếu, phát ra 17; đếm lại, vẫn thừa thì hủy lần bầu này.");
 
         var voided = election.Voided(surplus, 17, "Thừa một phiếu sau hai lần đếm");
         voided.Rounds.Single().Void.ShouldBe("Thừa một phiếu sau hai lần đếm");
@@ -94,7 +106,11 @@ public sealed class ElectionTests
     [Theory]
     [InlineData(9, 6, true)]
     [InlineData(8, 7, false)]
-    public void Scenario_10_a_name_marked_in_both_boxes_or_none_counts_neither_way(int votesFor, int against, bool elected)
+    public void Scenario_10_a_name_marked_in_both_boxes_or_none_counts_neither_way(
+        int votesFor,
+        int against,
+        bool elected
+    )
     {
         var election = Of(seats: 1, names: 1);
         var count = new RoundCount(17, 17, 17, 17, [new(new(1), votesFor, against)]);
@@ -113,7 +129,11 @@ public sealed class ElectionTests
         var alone = second.Again(newList: true).Listed(new CandidateList(1, [second.NotElected[0]], [], null, [], []));
         var third = alone.Counted(new(8, 8, 8, 8, [new(new(1), 4, 4)]), 8, MoreThanHalf, most: most);
         (third.Stage, third.Open, third.Held).ShouldBe((ElectionStage.Incomplete, 1, 3));
-        ElectionWords.Of(third, Shelf.Book.At("vote.election", Day)).Vi.ShouldContain("Đã bầu 3 lần, chưa đồng chí nào đủ số phiếu. Đề nghị dừng bầu và báo cáo cấp trên xem xét, chỉ định");
+        ElectionWords
+            .Of(third, Shelf.Book.At("vote.election", Day))
+            .Vi.ShouldContain(
+                "Đã bầu 3 lần, chưa đồng chí nào đủ số phiếu. Đề nghị dừng bầu và báo cáo cấp trên xem xét, chỉ định"
+            );
     }
 
     [Fact]
@@ -132,7 +152,10 @@ public sealed class ElectionTests
 
     [Fact]
     public void Without_a_surplus_both_boxes_of_a_name_stay_within_the_valid_ballots() =>
-        Of(seats: 1, names: 1).Next!.Check(new(17, 17, 17, 16, [new(new(1), 10, 7)])).Single().Vi.ShouldBe("Người 01: đồng ý 10 và không đồng ý 7 là 17, nhiều nhất là 16.");
+        Of(seats: 1, names: 1)
+            .Next!.Check(new(17, 17, 17, 16, [new(new(1), 10, 7)]))
+            .Single()
+            .Vi.ShouldBe("Người 01: đồng ý 10 và không đồng ý 7 là 17, nhiều nhất là 16.");
 
     [Fact]
     public void Of_three_equals_for_two_seats_the_first_is_elected_and_the_others_stand_again()
@@ -150,7 +173,15 @@ public sealed class ElectionTests
         var four = Of(seats: 5, names: 6).Votes(20, 20, [19, 17, 14, 11, 10, 9]).Again(newList: true);
         four.Stage.ShouldBe(ElectionStage.List);
         var congress = new ACongress { Present = 20, Base = 20 };
-        var list = CandidateList.Of(congress.Sheet(four.Open, four.NotElected.Numbers(), Nominated(7, 12)), congress.Rules with { SeatsMin = null, SeatsMax = null }, congress.Electorate);
+        var list = CandidateList.Of(
+            congress.Sheet(four.Open, four.NotElected.Numbers(), Nominated(7, 12)),
+            congress.Rules with
+            {
+                SeatsMin = null,
+                SeatsMax = null,
+            },
+            congress.Electorate
+        );
         (list.Most, list.Names.Length).ShouldBe((2, 2), "one seat and one more; those who stood before go first");
         var next = four.Listed(list).Next!;
         (next.Kind, next.Seats, next.Number).ShouldBe((RoundKind.Next, 1, 2));

@@ -13,12 +13,15 @@ namespace Procedures.Api.Application.Cases.Content;
 public sealed class ContentQueries(CaseStore cases, MemberStore members, FileStore files, Views views)
 {
     public async Task<ContentView?> OfAsync(Viewer viewer, CaseId id, Language language) =>
-        await cases.FindAsync(viewer.ForReads(), id) is { } found ? (await TellerAsync(found, views.Context(viewer, language))).All() : null;
+        await cases.FindAsync(viewer.ForReads(), id) is { } found
+            ? (await TellerAsync(found, views.Context(viewer, language))).All()
+            : null;
 
     /// <summary>The case page with this tab open, from one read.</summary>
     public async Task<(CaseView Case, ContentView Content)?> WithCaseAsync(Viewer viewer, CaseId id, Language language)
     {
-        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found) return null;
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return null;
         var context = await views.ContextAsync(viewer, language, found.State);
         return (CaseViews.Of(found, context), (await TellerAsync(found, context)).All());
     }
@@ -26,28 +29,60 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
     /// <summary>What stands behind an open decision; null when the viewer sees no such work.</summary>
     public async Task<DecisionView?> DecisionAsync(Viewer viewer, WorkItemKey key, Language language)
     {
-        if (await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found || !found.State.WorkItems.TryGetValue(key.Item, out var item)) return null;
-        return (await TellerAsync(found, views.Context(viewer, language))).Before(item.Step, DossierViews.Of(found.State, found.Drawing, views.Context(viewer, language)));
+        if (
+            await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found
+            || !found.State.WorkItems.TryGetValue(key.Item, out var item)
+        )
+            return null;
+        return (await TellerAsync(found, views.Context(viewer, language))).Before(
+            item.Step,
+            DossierViews.Of(found.State, found.Drawing, views.Context(viewer, language))
+        );
     }
 
     /// <summary>What was filled in before an open step; null when nothing was, or the viewer sees no such work.</summary>
     public async Task<EarlierView?> EarlierAsync(Viewer viewer, WorkItemKey key, Language language) =>
-        await cases.FindAsync(viewer.ForReads(), key.Case) is { } found && found.State.WorkItems.TryGetValue(key.Item, out var item) ? (await TellerAsync(found, views.Context(viewer, language))).Earlier(item.Step) : null;
+        await cases.FindAsync(viewer.ForReads(), key.Case) is { } found
+        && found.State.WorkItems.TryGetValue(key.Item, out var item)
+            ? (await TellerAsync(found, views.Context(viewer, language))).Earlier(item.Step)
+            : null;
 
     /// <summary>What was sent with a work item that is done; null when nothing was, or nothing that the viewer may know.</summary>
     public async Task<ContentStepView?> SentAsync(Viewer viewer, WorkItemKey key, Language language) =>
-        await cases.FindAsync(viewer.ForReads(), key.Case) is { } found ? (await TellerAsync(found, views.Context(viewer, language))).Sent(key.Item) : null;
+        await cases.FindAsync(viewer.ForReads(), key.Case) is { } found
+            ? (await TellerAsync(found, views.Context(viewer, language))).Sent(key.Item)
+            : null;
 
     private async Task<ContentViews> TellerAsync(FoundCase found, ViewContext context)
     {
         var definition = found.Drawing;
         var recorded = Recorded.Of(found.Entries, definition, found.Drawings.Find);
         var people = await members.NamesAsync(FieldWords.Strangers(recorded, context));
-        var names = HasFiles(recorded) ? await files.NamesAsync(found.State.Id) : ImmutableDictionary<string, string>.Empty;
-        var papers = CasePapers.Of(found.Entries, definition, context).ToLookup(paper => paper.Entry, paper => CaseViews.Paper(paper, context));
-        return new ContentViews(recorded, found.State, context, new FieldWords(recorded, context, people, found.State), names, papers);
+        var names = HasFiles(recorded)
+            ? await files.NamesAsync(found.State.Id)
+            : ImmutableDictionary<string, string>.Empty;
+        var papers = CasePapers
+            .Of(found.Entries, definition, context)
+            .ToLookup(paper => paper.Entry, paper => CaseViews.Paper(paper, context));
+        return new ContentViews(
+            recorded,
+            found.State,
+            context,
+            new FieldWords(recorded, context, people, found.State),
+            names,
+            papers
+        );
     }
 
-    private static bool HasFiles(Recorded recorded) => recorded.Steps.SelectMany(step => step.Rounds).Any(round => round.Fields.Any(field =>
-        (field.Type == FieldType.File || field.Type == FieldType.Repeat && field.Fields.Any(column => column.Type == FieldType.File)) && round.At(field.Id) is { ValueKind: JsonValueKind.Array }));
+    private static bool HasFiles(Recorded recorded) =>
+        recorded
+            .Steps.SelectMany(step => step.Rounds)
+            .Any(round =>
+                round.Fields.Any(field =>
+                    (
+                        field.Type == FieldType.File
+                        || field.Type == FieldType.Repeat && field.Fields.Any(column => column.Type == FieldType.File)
+                    ) && round.At(field.Id) is { ValueKind: JsonValueKind.Array }
+                )
+            );
 }

@@ -9,35 +9,82 @@ namespace Procedures.Api.Application.Cases.Content;
 /// <summary>Shows what was recorded: fields with their corrections, repeats as tables, files by their names.</summary>
 /// <param name="files">names of files by their ids</param>
 /// <param name="papers">by the entry that made them</param>
-internal sealed class ContentViews(Recorded recorded, CaseState @case, ViewContext context, FieldWords words, IReadOnlyDictionary<string, string> files, ILookup<int, PaperView> papers)
+internal sealed class ContentViews(
+    Recorded recorded,
+    CaseState @case,
+    ViewContext context,
+    FieldWords words,
+    IReadOnlyDictionary<string, string> files,
+    ILookup<int, PaperView> papers
+)
 {
-    private const int Opinions = 5, Steps = 4;
+    private const int Opinions = 5,
+        Steps = 4;
 
     public ContentView All()
     {
         var opening = Opening;
         var told = recorded.Steps.Reverse().Where(step => step != opening).ToLookup(step => step.Says);
         return new ContentView(
-            Attention.Of(recorded, words, context), Person(), [.. told[true].Select(step => Tell(step))],
-            [.. told[false].Reverse().Select(step => new BareStepView(Words.Step(step.Last.Step, step.Last.Drawn, context).Name, step.Last.Entry.At.Day))]);
+            Attention.Of(recorded, words, context),
+            Person(),
+            [.. told[true].Select(step => Tell(step))],
+            [
+                .. told[false]
+                    .Reverse()
+                    .Select(step => new BareStepView(
+                        Words.Step(step.Last.Step, step.Last.Drawn, context).Name,
+                        step.Last.Entry.At.Day
+                    )),
+            ]
+        );
     }
 
     private RecordedStep? Opening => recorded.Steps.LastOrDefault(step => step.Last.Node is { Opens: true });
 
-    private ContentSubjectView Person(bool brief = false) => new(Heading(), Register(Opening), Opening is { } opening ? Tell(opening, brief) : null);
+    private ContentSubjectView Person(bool brief = false) =>
+        new(Heading(), Register(Opening), Opening is { } opening ? Tell(opening, brief) : null);
 
     /// <summary>What was sent with one work item, as it was sent then.</summary>
     public ContentStepView? Sent(int workItem) =>
-        recorded.Steps.SelectMany(step => step.Rounds).LastOrDefault(round => round.WorkItem == workItem) is { } round ? Tell(new RecordedStep(round.Step, [round])) : null;
+        recorded.Steps.SelectMany(step => step.Rounds).LastOrDefault(round => round.WorkItem == workItem) is { } round
+            ? Tell(new RecordedStep(round.Step, [round]))
+            : null;
 
     /// <summary>What somebody should read before he decides at a step.</summary>
     public DecisionView Before(string deciding, DossierView dossier)
     {
-        var said = Saying.In(recorded, words, context).Select(saying => new SaidView(saying.Words, saying.By, saying.Verdict, saying.Agrees)).Distinct().Take(Opinions);
-        var last = recorded.Steps.TakeLast(Steps).Select(step => $"{Words.Step(step.Last.Step, step.Last.Drawn, context).Name} {context.Day(step.Last.Entry.At.Day)}");
-        var attached = recorded.Steps.SelectMany(step => step.Last.Fields.Where(asked => asked is { Type: FieldType.File, Private: false }).SelectMany(asked => Tell(asked, step.Last.Data, step.Last, []).Files));
-        return new DecisionView(KeyFacts.Of(recorded, @case, deciding, words, context), [.. said], [.. papers.SelectMany(made => made).Where(paper => !paper.Lapsed).Reverse().DistinctBy(paper => (paper.Code, paper.Number))],
-            [.. attached], dossier.Checked, dossier.Required, Person(brief: true), Told(deciding), string.Join(" → ", last));
+        var said = Saying
+            .In(recorded, words, context)
+            .Select(saying => new SaidView(saying.Words, saying.By, saying.Verdict, saying.Agrees))
+            .Distinct()
+            .Take(Opinions);
+        var last = recorded
+            .Steps.TakeLast(Steps)
+            .Select(step =>
+                $"{Words.Step(step.Last.Step, step.Last.Drawn, context).Name} {context.Day(step.Last.Entry.At.Day)}"
+            );
+        var attached = recorded.Steps.SelectMany(step =>
+            step.Last.Fields.Where(asked => asked is { Type: FieldType.File, Private: false })
+                .SelectMany(asked => Tell(asked, step.Last.Data, step.Last, []).Files)
+        );
+        return new DecisionView(
+            KeyFacts.Of(recorded, @case, deciding, words, context),
+            [.. said],
+            [
+                .. papers
+                    .SelectMany(made => made)
+                    .Where(paper => !paper.Lapsed)
+                    .Reverse()
+                    .DistinctBy(paper => (paper.Code, paper.Number)),
+            ],
+            [.. attached],
+            dossier.Checked,
+            dossier.Required,
+            Person(brief: true),
+            Told(deciding),
+            string.Join(" → ", last)
+        );
     }
 
     /// <summary>What was filled in before the case came to a step where nobody decides but somebody goes on with it; null: nothing was.</summary>
@@ -45,31 +92,62 @@ internal sealed class ContentViews(Recorded recorded, CaseState @case, ViewConte
     {
         var (subject, told) = (Person(brief: true), Told(step));
         // whoever fills in the opening form anew has it before him
-        if (subject.Opening?.Step.Id == step) subject = subject with { Opening = null };
+        if (subject.Opening?.Step.Id == step)
+            subject = subject with { Opening = null };
         return told.Count == 0 && subject.Opening is null ? null : new EarlierView(subject, told);
     }
 
-    private IReadOnlyList<ContentStepView> Told(string at) => [.. Telling(at).Select(step => Tell(step, brief: true)).Where(step => !step.Lapsed)];
+    private IReadOnlyList<ContentStepView> Told(string at) =>
+        [.. Telling(at).Select(step => Tell(step, brief: true)).Where(step => !step.Lapsed)];
 
     /// <summary>The steps that the drawing marks as key, or in which it marks a field: what was typed there is what the decision rests on. A drawing that marks none means all of them.</summary>
-    private IEnumerable<RecordedStep> Telling(string at) => Marks(at) is var marked && marked.Any() ? marked : StepsBefore(at);
+    private IEnumerable<RecordedStep> Telling(string at) =>
+        Marks(at) is var marked && marked.Any() ? marked : StepsBefore(at);
 
-    private IEnumerable<RecordedStep> Marks(string at) => StepsBefore(at).Where(step => step.Last.Node!.Key || step.Last.Fields.Any(asked => asked.Key));
+    private IEnumerable<RecordedStep> Marks(string at) =>
+        StepsBefore(at).Where(step => step.Last.Node!.Key || step.Last.Fields.Any(asked => asked.Key));
 
-    private IEnumerable<RecordedStep> StepsBefore(string at) => recorded.Steps.Reverse().Where(step => step is { Says: true, Last.Node: { Opens: false } node } && node.Id != at);
+    private IEnumerable<RecordedStep> StepsBefore(string at) =>
+        recorded
+            .Steps.Reverse()
+            .Where(step => step is { Says: true, Last.Node: { Opens: false } node } && node.Id != at);
 
     /// <param name="brief">without what identifies a person, and without private fields: nobody decides by them</param>
     public ContentStepView Tell(RecordedStep step, bool brief = false)
     {
         var last = step.Last;
-        var replaced = @case.Visits.GetValueOrDefault(last.Step) is { Lapsed: true } || last.Node is { StandsAlone: true } && recorded.Steps.Any(other => other.Last.Step == last.Step && other.Last.Entry.Number > last.Entry.Number);
-        return new ContentStepView(step.Id, Words.Step(last.Step, last.Drawn, context), [.. step.Rounds.Reverse().Select(Tell)], [.. last.Fields.Where(field => !brief || field is { Identity: false, Private: false }).Select(field => Tell(field, step)).OfType<ContentFieldView>()],
-            last.Explanation is { } words ? context.Say(words) : null, [.. step.Rounds.SelectMany(round => papers[round.Entry.Number]).Where(paper => paper.Step == last.Step)], replaced);
+        var replaced =
+            @case.Visits.GetValueOrDefault(last.Step) is { Lapsed: true }
+            || last.Node is { StandsAlone: true }
+                && recorded.Steps.Any(other =>
+                    other.Last.Step == last.Step && other.Last.Entry.Number > last.Entry.Number
+                );
+        return new ContentStepView(
+            step.Id,
+            Words.Step(last.Step, last.Drawn, context),
+            [.. step.Rounds.Reverse().Select(Tell)],
+            [
+                .. last
+                    .Fields.Where(field => !brief || field is { Identity: false, Private: false })
+                    .Select(field => Tell(field, step))
+                    .OfType<ContentFieldView>(),
+            ],
+            last.Explanation is { } words ? context.Say(words) : null,
+            [.. step.Rounds.SelectMany(round => papers[round.Entry.Number]).Where(paper => paper.Step == last.Step)],
+            replaced
+        );
     }
 
-    private ContentRoundView Tell(Round round) => new(
-        round.Entry.At.Day, round.Entry.PersonName, round.Entry.Role is { } role ? context.Role(role) : null, round.OnBehalf, round.Ended is { } outcome ? context.Say(outcome.Label) : null,
-        round.Comment is { Length: > 0 } comment ? comment : null, round.ReturnTo is { } to ? Words.Step(to, round.Drawn, context).Name : null);
+    private ContentRoundView Tell(Round round) =>
+        new(
+            round.Entry.At.Day,
+            round.Entry.PersonName,
+            round.Entry.Role is { } role ? context.Role(role) : null,
+            round.OnBehalf,
+            round.Ended is { } outcome ? context.Say(outcome.Label) : null,
+            round.Comment is { Length: > 0 } comment ? comment : null,
+            round.ReturnTo is { } to ? Words.Step(to, round.Drawn, context).Name : null
+        );
 
     private ContentFieldView? Tell(Field field, RecordedStep step)
     {
@@ -82,8 +160,20 @@ internal sealed class ContentViews(Recorded recorded, CaseState @case, ViewConte
             return value.IsNothing ? null : new ContentFieldView(field.Id, type, label, value, [], []);
         }
         var rows = Rows(field, last, earlier.FirstOrDefault(round => round.At(field.Id) is not null));
-        var filled = Enumerable.Range(0, field.Fields.Length).Where(column => rows.Any(row => !row.Cells[column].IsNothing)).ToArray();
-        return rows.Count == 0 ? null : new ContentFieldView(field.Id, type, label, null, [.. filled.Select(column => context.Say(field.Fields[column].Label))], [.. rows.Select(row => row with { Cells = [.. filled.Select(column => row.Cells[column])] })]);
+        var filled = Enumerable
+            .Range(0, field.Fields.Length)
+            .Where(column => rows.Any(row => !row.Cells[column].IsNothing))
+            .ToArray();
+        return rows.Count == 0
+            ? null
+            : new ContentFieldView(
+                field.Id,
+                type,
+                label,
+                null,
+                [.. filled.Select(column => context.Say(field.Fields[column].Label))],
+                [.. rows.Select(row => row with { Cells = [.. filled.Select(column => row.Cells[column])] })]
+            );
     }
 
     /// <param name="before">what stood there in earlier rounds, the last one first</param>
@@ -91,36 +181,81 @@ internal sealed class ContentViews(Recorded recorded, CaseState @case, ViewConte
     {
         var said = words.Of(field, data, round);
         var old = before.FirstOrDefault(earlier => earlier != said);
-        if (field.Type != FieldType.File) return new(said, old is { Length: > 0 } ? old : null, []);
-        var ids = data.ValueKind == JsonValueKind.Object && data.TryGetProperty(field.Id, out var value) && value.ValueKind == JsonValueKind.Array ? value.EnumerateArray().Select(id => id.ToString()) : [];
-        return new("", null, [.. ids.Select(id => new ContentFileView(id, files.GetValueOrDefault(id) ?? context.Say("Tệp", "File")))]);
+        if (field.Type != FieldType.File)
+            return new(said, old is { Length: > 0 } ? old : null, []);
+        var ids =
+            data.ValueKind == JsonValueKind.Object
+            && data.TryGetProperty(field.Id, out var value)
+            && value.ValueKind == JsonValueKind.Array
+                ? value.EnumerateArray().Select(id => id.ToString())
+                : [];
+        return new(
+            "",
+            null,
+            [.. ids.Select(id => new ContentFileView(id, files.GetValueOrDefault(id) ?? context.Say("Tệp", "File")))]
+        );
     }
 
     /// <summary>The rows of a repeat, each beside the one that it was before: the one with which it shares most.</summary>
     private List<ContentRowView> Rows(Field repeat, Round last, Round? earlier)
     {
-        var old = RowsAt(repeat, earlier).Select((row, index) => (Row: row, Index: index, Cells: repeat.Fields.Select(column => words.Of(column, row, earlier!)).ToArray())).ToList();
+        var old = RowsAt(repeat, earlier)
+            .Select(
+                (row, index) =>
+                    (
+                        Row: row,
+                        Index: index,
+                        Cells: repeat.Fields.Select(column => words.Of(column, row, earlier!)).ToArray()
+                    )
+            )
+            .ToList();
         var told = new List<ContentRowView>();
         foreach (var (row, index) in RowsAt(repeat, last).Select((row, index) => (row, index)))
         {
             var cells = repeat.Fields.Select(column => words.Of(column, row, last)).ToArray();
-            var was = old.Select(one => (One: one, Same: one.Cells.Zip(cells).Count(pair => pair.First.Length > 0 && pair.First == pair.Second))).Where(pair => pair.Same > 0)
-                .OrderByDescending(pair => pair.Same).ThenByDescending(pair => pair.One.Index == index).Select(pair => pair.One).FirstOrDefault();
-            if (was.Cells is not null) old.Remove(was);
-            told.Add(new ContentRowView([.. repeat.Fields.Select((column, at) => Tell(column, row, last, was.Cells is null ? [] : [was.Cells[at]]))], false));
+            var was = old.Select(one =>
+                    (
+                        One: one,
+                        Same: one.Cells.Zip(cells).Count(pair => pair.First.Length > 0 && pair.First == pair.Second)
+                    )
+                )
+                .Where(pair => pair.Same > 0)
+                .OrderByDescending(pair => pair.Same)
+                .ThenByDescending(pair => pair.One.Index == index)
+                .Select(pair => pair.One)
+                .FirstOrDefault();
+            if (was.Cells is not null)
+                old.Remove(was);
+            told.Add(
+                new ContentRowView(
+                    [
+                        .. repeat.Fields.Select(
+                            (column, at) => Tell(column, row, last, was.Cells is null ? [] : [was.Cells[at]])
+                        ),
+                    ],
+                    false
+                )
+            );
         }
-        told.AddRange(old.Select(one => new ContentRowView([.. repeat.Fields.Select(column => Tell(column, one.Row, earlier!, []))], true)));
+        told.AddRange(
+            old.Select(one => new ContentRowView(
+                [.. repeat.Fields.Select(column => Tell(column, one.Row, earlier!, []))],
+                true
+            ))
+        );
         return told;
     }
 
-    private static JsonElement[] RowsAt(Field repeat, Round? round) => round?.At(repeat.Id) is { ValueKind: JsonValueKind.Array } rows ? [.. rows.EnumerateArray()] : [];
+    private static JsonElement[] RowsAt(Field repeat, Round? round) =>
+        round?.At(repeat.Id) is { ValueKind: JsonValueKind.Array } rows ? [.. rows.EnumerateArray()] : [];
 
-    private string Heading() => @case.Subject.Kind switch
-    {
-        Subject.OrganisationKind => context.Say("Tổ chức được xét", "The organisation"),
-        Subject.Member => context.Say("Đảng viên được xét", "The member"),
-        _ => context.Say("Người được xét", "The person"),
-    };
+    private string Heading() =>
+        @case.Subject.Kind switch
+        {
+            Subject.OrganisationKind => context.Say("Tổ chức được xét", "The organisation"),
+            Subject.Member => context.Say("Đảng viên được xét", "The member"),
+            _ => context.Say("Người được xét", "The person"),
+        };
 
     /// <summary>What the register says and the opening form does not say again.</summary>
     private IReadOnlyList<ContentFieldView> Register(RecordedStep? opening)
@@ -128,9 +263,22 @@ internal sealed class ContentViews(Recorded recorded, CaseState @case, ViewConte
         var facts = @case.Subject.Facts;
         (string Id, string Label, DateOnly? Day)[] days =
         [
-            ("birthDate", context.Say("Ngày sinh", "Date of birth"), facts.BirthDate), ("joinDate", context.Say("Ngày vào Đảng", "Joined"), facts.JoinDate),
-            ("probationEnd", context.Say("Ngày hết dự bị", "Probation ends"), facts.ProbationEnd), ("officialDate", context.Say("Ngày chính thức", "Official since"), facts.OfficialDate),
+            ("birthDate", context.Say("Ngày sinh", "Date of birth"), facts.BirthDate),
+            ("joinDate", context.Say("Ngày vào Đảng", "Joined"), facts.JoinDate),
+            ("probationEnd", context.Say("Ngày hết dự bị", "Probation ends"), facts.ProbationEnd),
+            ("officialDate", context.Say("Ngày chính thức", "Official since"), facts.OfficialDate),
         ];
-        return [.. days.Where(day => day.Day is not null && opening?.Last.At(day.Id) is null).Select(day => new ContentFieldView(day.Id, "date", day.Label, new ContentValueView(context.Day(day.Day!.Value), null, []), [], []))];
+        return
+        [
+            .. days.Where(day => day.Day is not null && opening?.Last.At(day.Id) is null)
+                .Select(day => new ContentFieldView(
+                    day.Id,
+                    "date",
+                    day.Label,
+                    new ContentValueView(context.Day(day.Day!.Value), null, []),
+                    [],
+                    []
+                )),
+        ];
     }
 }

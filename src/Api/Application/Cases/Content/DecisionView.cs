@@ -6,7 +6,17 @@ namespace Procedures.Api.Application.Cases.Content;
 /// <param name="Subject">whom it is about, with the form that opened the case</param>
 /// <param name="Told">what was typed at the steps whose results matter, the newest first</param>
 /// <param name="Way">the last steps in one line</param>
-public sealed record DecisionView(IReadOnlyList<KeyFactView> Facts, IReadOnlyList<SaidView> Said, IReadOnlyList<PaperView> Papers, IReadOnlyList<ContentFileView> Files, int DossierChecked, int DossierRequired, ContentSubjectView Subject, IReadOnlyList<ContentStepView> Told, string Way);
+public sealed record DecisionView(
+    IReadOnlyList<KeyFactView> Facts,
+    IReadOnlyList<SaidView> Said,
+    IReadOnlyList<PaperView> Papers,
+    IReadOnlyList<ContentFileView> Files,
+    int DossierChecked,
+    int DossierRequired,
+    ContentSubjectView Subject,
+    IReadOnlyList<ContentStepView> Told,
+    string Way
+);
 
 /// <summary>What was filled in before somebody goes on with a case.</summary>
 /// <param name="Told">the newest first</param>

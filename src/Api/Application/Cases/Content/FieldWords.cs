@@ -11,42 +11,70 @@ namespace Procedures.Api.Application.Cases.Content;
 /// <summary>Recorded values as sentences show them: people, organisations and rows of earlier steps by their names.</summary>
 /// <param name="people">names of members who hold no post</param>
 /// <param name="case">who has work in it needs what is private</param>
-internal sealed class FieldWords(Recorded recorded, ViewContext context, IReadOnlyDictionary<PersonId, string> people, CaseState @case)
+internal sealed class FieldWords(
+    Recorded recorded,
+    ViewContext context,
+    IReadOnlyDictionary<PersonId, string> people,
+    CaseState @case
+)
 {
     private const int Told = 4;
 
     /// <summary>Empty when nothing stands there.</summary>
     public string Of(Field field, JsonElement data, Round round)
     {
-        if (data.ValueKind != JsonValueKind.Object || !data.TryGetProperty(field.Id, out var value) || value.ValueKind is JsonValueKind.Null) return "";
-        if (field.Type == FieldType.Member && Value.From(value).Number is { } id) return people.GetValueOrDefault(new PersonId((int)id)) ?? context.NameOf(new PersonId((int)id));
-        if (field.OptionsFrom is { } from && Chosen(from, value, round) is { } chosen) return chosen;
+        if (
+            data.ValueKind != JsonValueKind.Object
+            || !data.TryGetProperty(field.Id, out var value)
+            || value.ValueKind is JsonValueKind.Null
+        )
+            return "";
+        if (field.Type == FieldType.Member && Value.From(value).Number is { } id)
+            return people.GetValueOrDefault(new PersonId((int)id)) ?? context.NameOf(new PersonId((int)id));
+        if (field.OptionsFrom is { } from && Chosen(from, value, round) is { } chosen)
+            return chosen;
         var words = FieldViews.Of([field], FormSources.None with { Values = data }, context)[0].ValueWords ?? "";
-        return field.Private && !PrivateFields.MaySee(context.Viewer.Person, round.Entry.Person, @case) ? Masked(words) : words;
+        return field.Private && !PrivateFields.MaySee(context.Viewer.Person, round.Entry.Person, @case)
+            ? Masked(words)
+            : words;
     }
 
     /// <summary>Enough to tell two papers apart: "••••0014".</summary>
-    private static string Masked(string words) => words.Length == 0 ? "" : words.Length > 2 * Told ? $"••••{words[^Told..]}" : "••••";
+    private static string Masked(string words) =>
+        words.Length == 0 ? ""
+        : words.Length > 2 * Told ? $"••••{words[^Told..]}"
+        : "••••";
 
     /// <summary>The members whom it may have to name and whom the directory does not know.</summary>
     public static IReadOnlyCollection<PersonId> Strangers(Recorded recorded, ViewContext context) =>
         Strangers(recorded.Steps.SelectMany(step => step.Rounds).Select(round => (round.Fields, round.Data)), context);
 
-    public static IReadOnlyCollection<PersonId> Strangers(IEnumerable<(ImmutableArray<Field> Fields, JsonElement Data)> forms, ViewContext context)
+    public static IReadOnlyCollection<PersonId> Strangers(
+        IEnumerable<(ImmutableArray<Field> Fields, JsonElement Data)> forms,
+        ViewContext context
+    )
     {
         var found = new HashSet<PersonId>();
-        foreach (var (fields, data) in forms) Gather(fields, data);
+        foreach (var (fields, data) in forms)
+            Gather(fields, data);
         return found;
 
         void Gather(ImmutableArray<Field> fields, JsonElement data)
         {
-            if (data.ValueKind != JsonValueKind.Object) return;
+            if (data.ValueKind != JsonValueKind.Object)
+                return;
             foreach (var field in fields)
                 if (field.Type is FieldType.Member or FieldType.Repeat && data.TryGetProperty(field.Id, out var value))
                 {
-                    if (field.Type == FieldType.Member && Value.From(value).Number is { } id && context.Organisations.NameOf(new PersonId((int)id)) is null) found.Add(new PersonId((int)id));
+                    if (
+                        field.Type == FieldType.Member
+                        && Value.From(value).Number is { } id
+                        && context.Organisations.NameOf(new PersonId((int)id)) is null
+                    )
+                        found.Add(new PersonId((int)id));
                     if (field.Type == FieldType.Repeat && value.ValueKind == JsonValueKind.Array)
-                        foreach (var row in value.EnumerateArray()) Gather(field.Fields, row);
+                        foreach (var row in value.EnumerateArray())
+                            Gather(field.Fields, row);
                 }
         }
     }
@@ -55,12 +83,29 @@ internal sealed class FieldWords(Recorded recorded, ViewContext context, IReadOn
     private string? Chosen(string from, JsonElement value, Round round)
     {
         var id = Value.From(value).Print();
-        if (from == "dossier-codes") return context.Say(round.Drawn.DossierLine(id)?.Name ?? new Text("Giấy tờ khác", "Another paper"));
-        if (from.Split('.') is not [var step, var repeat] || !int.TryParse(id, CultureInfo.InvariantCulture, out var number)) return null;
-        if (step == "from") step = round.From ?? "";
-        var source = recorded.Steps.SelectMany(one => one.Rounds).Where(one => one.Step == step && one.Entry.Number < round.Entry.Number).MaxBy(one => one.Entry.Number);
-        if (source?.At(repeat) is not { ValueKind: JsonValueKind.Array } rows || number < 1 || number > rows.GetArrayLength()) return null;
+        if (from == "dossier-codes")
+            return context.Say(round.Drawn.DossierLine(id)?.Name ?? new Text("Giấy tờ khác", "Another paper"));
+        if (
+            from.Split('.') is not [var step, var repeat]
+            || !int.TryParse(id, CultureInfo.InvariantCulture, out var number)
+        )
+            return null;
+        if (step == "from")
+            step = round.From ?? "";
+        var source = recorded
+            .Steps.SelectMany(one => one.Rounds)
+            .Where(one => one.Step == step && one.Entry.Number < round.Entry.Number)
+            .MaxBy(one => one.Entry.Number);
+        if (
+            source?.At(repeat) is not { ValueKind: JsonValueKind.Array } rows
+            || number < 1
+            || number > rows.GetArrayLength()
+        )
+            return null;
         var columns = source.Fields.FirstOrDefault(field => field.Id == repeat)?.Fields ?? [];
-        return string.Join(" – ", columns.Select(column => Of(column, rows[number - 1], source)).Where(words => words.Length > 0).Take(2));
+        return string.Join(
+            " – ",
+            columns.Select(column => Of(column, rows[number - 1], source)).Where(words => words.Length > 0).Take(2)
+        );
     }
 }

@@ -10,34 +10,85 @@ internal static class KeyFacts
     private const int Shown = 3;
 
     /// <param name="deciding">the step that is being decided</param>
-    public static IReadOnlyList<KeyFactView> Of(Recorded recorded, CaseState @case, string deciding, FieldWords words, ViewContext context)
+    public static IReadOnlyList<KeyFactView> Of(
+        Recorded recorded,
+        CaseState @case,
+        string deciding,
+        FieldWords words,
+        ViewContext context
+    )
     {
-        RecordedStep[] steps = [.. recorded.Steps.Reverse().Where(step => step.Last.Node is not null && step.Last.Step != deciding && @case.Visits.GetValueOrDefault(step.Last.Step) is not { Lapsed: true }).DistinctBy(step => step.Last.Step)];
+        RecordedStep[] steps =
+        [
+            .. recorded
+                .Steps.Reverse()
+                .Where(step =>
+                    step.Last.Node is not null
+                    && step.Last.Step != deciding
+                    && @case.Visits.GetValueOrDefault(step.Last.Step) is not { Lapsed: true }
+                )
+                .DistinctBy(step => step.Last.Step),
+        ];
         KeyFactView[] marked = [.. steps.SelectMany(step => Marked(step.Last, words, context)).Take(Shown)];
-        return marked.Length > 0 ? marked : [.. steps.Where(step => step.Last.Node is { Opens: false }).Select(step => Result(step.Last, context)).OfType<KeyFactView>().Take(Shown)];
+        return marked.Length > 0
+            ? marked
+            :
+            [
+                .. steps
+                    .Where(step => step.Last.Node is { Opens: false })
+                    .Select(step => Result(step.Last, context))
+                    .OfType<KeyFactView>()
+                    .Take(Shown),
+            ];
     }
 
     private static IEnumerable<KeyFactView> Marked(Round round, FieldWords words, ViewContext context)
     {
-        if (round.Node is { Key: true } && Result(round, context) is { } result) yield return result;
+        if (round.Node is { Key: true } && Result(round, context) is { } result)
+            yield return result;
         foreach (var asked in round.Fields.Where(one => one is { Key: true, Private: false, Identity: false }))
-            if ((asked.Type == FieldType.Repeat ? Counted(asked, round, words) : words.Of(asked, round.Data, round)) is { Length: > 0 } said) yield return new(context.Say(asked.Label), said, Name(round, context));
+            if (
+                (asked.Type == FieldType.Repeat ? Counted(asked, round, words) : words.Of(asked, round.Data, round)) is
+                { Length: > 0 } said
+            )
+                yield return new(context.Say(asked.Label), said, Name(round, context));
     }
 
-    private static KeyFactView? Result(Round round, ViewContext context) => round.Ended is not { } outcome ? null
-        : new(Name(round, context), round.Vote is { } vote ? $"{context.Say(outcome.Label)} {vote.For}/{vote.Base}" : outcome.Computed && round.Explanation is { } found ? Short(context.Say(found)) : context.Say(outcome.Label), context.Day(round.Entry.At.Day));
+    private static KeyFactView? Result(Round round, ViewContext context) =>
+        round.Ended is not { } outcome
+            ? null
+            : new(
+                Name(round, context),
+                round.Vote is { } vote ? $"{context.Say(outcome.Label)} {vote.For}/{vote.Base}"
+                    : outcome.Computed && round.Explanation is { } found ? Short(context.Say(found))
+                    : context.Say(outcome.Label),
+                context.Day(round.Entry.At.Day)
+            );
 
     /// <summary>"Trúng cử 3/3: Nguyễn Văn An 16, …" without the arithmetic and its source, which stand in brackets.</summary>
-    private static string Short(string found) => found.IndexOf(" (", StringComparison.Ordinal) is > 0 and var end ? found[..end] : found;
+    private static string Short(string found) =>
+        found.IndexOf(" (", StringComparison.Ordinal) is > 0 and var end ? found[..end] : found;
 
     /// <summary>The rows of a repeat by what was answered in them: "3/3 Rõ", "2 Tán thành, 1 Ý kiến khác"; of a list of people their names.</summary>
     private static string Counted(Field repeat, Round round, FieldWords words)
     {
-        if (round.At(repeat.Id) is not { ValueKind: JsonValueKind.Array } rows || rows.GetArrayLength() == 0) return "";
-        if (repeat.Fields.LastOrDefault(column => column is { Type: FieldType.Choice, Options.IsEmpty: false }) is not { } answer)
-            return repeat.Fields is [{ Type: FieldType.Member } member] ? string.Join(", ", rows.EnumerateArray().Select(row => words.Of(member, row, round))) : $"{rows.GetArrayLength()}";
-        var answers = rows.EnumerateArray().CountBy(row => words.Of(answer, row, round)).Where(pair => pair.Key.Length > 0).OrderByDescending(pair => pair.Value).ToArray();
-        return answers is [var all] ? $"{all.Value}/{rows.GetArrayLength()} {all.Key}" : string.Join(", ", answers.Select(pair => $"{pair.Value} {pair.Key}"));
+        if (round.At(repeat.Id) is not { ValueKind: JsonValueKind.Array } rows || rows.GetArrayLength() == 0)
+            return "";
+        if (
+            repeat.Fields.LastOrDefault(column => column is { Type: FieldType.Choice, Options.IsEmpty: false })
+            is not { } answer
+        )
+            return repeat.Fields is [{ Type: FieldType.Member } member]
+                ? string.Join(", ", rows.EnumerateArray().Select(row => words.Of(member, row, round)))
+                : $"{rows.GetArrayLength()}";
+        var answers = rows.EnumerateArray()
+            .CountBy(row => words.Of(answer, row, round))
+            .Where(pair => pair.Key.Length > 0)
+            .OrderByDescending(pair => pair.Value)
+            .ToArray();
+        return answers is [var all]
+            ? $"{all.Value}/{rows.GetArrayLength()} {all.Key}"
+            : string.Join(", ", answers.Select(pair => $"{pair.Value} {pair.Key}"));
     }
 
     private static string Name(Round round, ViewContext context) => Words.Step(round.Step, round.Drawn, context).Name;

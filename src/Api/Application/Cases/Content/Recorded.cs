@@ -19,24 +19,37 @@ internal sealed record Round(CaseEntry Entry, int? WorkItem, string Step, JsonEl
     public string? From { get; init; }
     public bool OnBehalf { get; init; }
     public VoteRecord? Vote { get; init; }
+
     /// <summary>The result with its arithmetic.</summary>
     public Text? Explanation { get; init; }
 
     public HumanStep? Node => Drawn.Nodes.GetValueOrDefault(Step) as HumanStep;
     public ImmutableArray<Field> Fields => PaperWriter.FieldsOf(Drawn, Step);
     public Outcome? Ended => Outcome is { } id ? Node?.Outcome(id) : null;
+
     /// <summary>The outcome that a drawing names first is the straight way.</summary>
     public bool Straight => Node?.Outcomes is not [var first, ..] || first.Id == Outcome;
 
-    public JsonElement? At(string field) => Data.ValueKind == JsonValueKind.Object && Data.TryGetProperty(field, out var value) && value.ValueKind is not (JsonValueKind.Null or JsonValueKind.Undefined) ? value : null;
+    public JsonElement? At(string field) =>
+        Data.ValueKind == JsonValueKind.Object
+        && Data.TryGetProperty(field, out var value)
+        && value.ValueKind is not (JsonValueKind.Null or JsonValueKind.Undefined)
+            ? value
+            : null;
 }
 
 /// <summary>A step with its rounds, first to last. A form that comes again begins with what stood in it, so its rounds are one record and its corrections; every meeting and every paper is one of its own.</summary>
 internal sealed record RecordedStep(string Id, ImmutableArray<Round> Rounds)
 {
     public Round Last => Rounds[^1];
+
     /// <summary>Whether anybody typed anything.</summary>
-    public bool Says => Rounds.Any(round => round.Comment is { Length: > 0 } || round.Explanation is not null || round.Fields.Any(asked => round.At(asked.Id) is not null));
+    public bool Says =>
+        Rounds.Any(round =>
+            round.Comment is { Length: > 0 }
+            || round.Explanation is not null
+            || round.Fields.Any(asked => round.At(asked.Id) is not null)
+        );
 }
 
 /// <summary>Words that belong to no form: a remark in the case, a second teller's objection.</summary>
@@ -52,24 +65,41 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
         var rounds = new List<Round>();
         var remarks = ImmutableArray.CreateBuilder<Remark>();
         foreach (var entry in entries)
-            foreach (var @event in entry.Events)
+        foreach (var @event in entry.Events)
+        {
+            if (HistorySentences.VersionIn(@event) is { } version)
+                drawn = versions(version) ?? drawn;
+            switch (@event)
             {
-                if (HistorySentences.VersionIn(@event) is { } version) drawn = versions(version) ?? drawn;
-                switch (@event)
-                {
-                    case WorkItemCompleted done:
-                        rounds.Add(new Round(entry, done.WorkItem, done.Step, done.Data, drawn)
+                case WorkItemCompleted done:
+                    rounds.Add(
+                        new Round(entry, done.WorkItem, done.Step, done.Data, drawn)
                         {
-                            Outcome = done.Outcome, Comment = done.Comment, ReturnTo = done.ReturnTo, From = done.From, OnBehalf = done.How == Holder.OnBehalf, Vote = done.Vote, Explanation = done.Explanation,
-                        });
-                        break;
-                    case InterruptRaised raised: rounds.Add(new Round(entry, null, raised.Interrupt, raised.Data, drawn)); break;
-                    // what was taken back has not been said
-                    case TakenBack taken: rounds.RemoveAll(round => round.Entry.Number > taken.Before.Version); break;
-                    case CommentAdded comment: remarks.Add(new Remark(entry, comment.Text)); break;
-                    case SheetDisputed disputed: remarks.Add(new Remark(entry, disputed.Reason)); break;
-                }
+                            Outcome = done.Outcome,
+                            Comment = done.Comment,
+                            ReturnTo = done.ReturnTo,
+                            From = done.From,
+                            OnBehalf = done.How == Holder.OnBehalf,
+                            Vote = done.Vote,
+                            Explanation = done.Explanation,
+                        }
+                    );
+                    break;
+                case InterruptRaised raised:
+                    rounds.Add(new Round(entry, null, raised.Interrupt, raised.Data, drawn));
+                    break;
+                // what was taken back has not been said
+                case TakenBack taken:
+                    rounds.RemoveAll(round => round.Entry.Number > taken.Before.Version);
+                    break;
+                case CommentAdded comment:
+                    remarks.Add(new Remark(entry, comment.Text));
+                    break;
+                case SheetDisputed disputed:
+                    remarks.Add(new Remark(entry, disputed.Reason));
+                    break;
             }
+        }
         return new Recorded(Together(rounds), remarks.ToImmutable());
     }
 

@@ -9,11 +9,31 @@ namespace Procedures.Api.Application.Cases.Content;
 /// <param name="By">who said it: the person with his post, or who stands in the row</param>
 /// <param name="Agrees">the verdict is the one that the drawing names first</param>
 /// <param name="Own">a comment given with an outcome; else a field that asks for words</param>
-internal sealed record Saying(RecordedStep? Step, CaseEntry Entry, string By, string? Verdict, bool Agrees, string? Words, bool Own)
+internal sealed record Saying(
+    RecordedStep? Step,
+    CaseEntry Entry,
+    string By,
+    string? Verdict,
+    bool Agrees,
+    string? Words,
+    bool Own
+)
 {
     /// <summary>All of a case, the newest first. Private fields are left out.</summary>
     public static IEnumerable<Saying> In(Recorded recorded, FieldWords words, ViewContext context) =>
-        recorded.Steps.SelectMany(step => Of(step, words, context)).Concat(recorded.Remarks.Select(remark => new Saying(null, remark.Entry, Author(remark.Entry, context), null, true, remark.Words, true)))
+        recorded
+            .Steps.SelectMany(step => Of(step, words, context))
+            .Concat(
+                recorded.Remarks.Select(remark => new Saying(
+                    null,
+                    remark.Entry,
+                    Author(remark.Entry, context),
+                    null,
+                    true,
+                    remark.Words,
+                    true
+                ))
+            )
             .OrderByDescending(saying => saying.Entry.Number);
 
     private static IEnumerable<Saying> Of(RecordedStep step, FieldWords words, ViewContext context)
@@ -21,13 +41,37 @@ internal sealed record Saying(RecordedStep? Step, CaseEntry Entry, string By, st
         foreach (var round in step.Rounds.Reverse())
         {
             var verdict = round.Ended is { } outcome ? context.Say(outcome.Label) : null;
-            if (round.Comment is { Length: > 0 } comment) yield return new(step, round.Entry, Author(round.Entry, context), verdict, round.Straight, comment, true);
-            if (round != step.Last) continue;
+            if (round.Comment is { Length: > 0 } comment)
+                yield return new(
+                    step,
+                    round.Entry,
+                    Author(round.Entry, context),
+                    verdict,
+                    round.Straight,
+                    comment,
+                    true
+                );
+            if (round != step.Last)
+                continue;
             foreach (var field in round.Fields.Where(field => field is { Private: false, Identity: false }))
-                if (field.Type == FieldType.LongText && words.Of(field, round.Data, round) is { Length: > 0 } said) yield return new(step, round.Entry, Author(round.Entry, context), verdict, round.Straight, said, false);
+                if (field.Type == FieldType.LongText && words.Of(field, round.Data, round) is { Length: > 0 } said)
+                    yield return new(
+                        step,
+                        round.Entry,
+                        Author(round.Entry, context),
+                        verdict,
+                        round.Straight,
+                        said,
+                        false
+                    );
                 else if (field.Type == FieldType.Repeat && Opinion(field.Fields) is var (asked, free))
-                    foreach (var row in round.At(field.Id) is { ValueKind: JsonValueKind.Array } rows ? rows.EnumerateArray() : [])
-                        if (OfRow(field.Fields, asked, free, row, step, words) is { } saying) yield return saying;
+                    foreach (
+                        var row in round.At(field.Id) is { ValueKind: JsonValueKind.Array } rows
+                            ? rows.EnumerateArray()
+                            : []
+                    )
+                        if (OfRow(field.Fields, asked, free, row, step, words) is { } saying)
+                            yield return saying;
         }
     }
 
@@ -35,19 +79,45 @@ internal sealed record Saying(RecordedStep? Step, CaseEntry Entry, string By, st
     private static (int Asked, int Free)? Opinion(ImmutableArray<Field> columns)
     {
         var free = columns.ToList().FindIndex(column => column is { Type: FieldType.LongText, Private: false });
-        var asked = free < 0 ? -1 : columns.ToList().FindLastIndex(free, column => column is { Type: FieldType.Choice, Options.IsEmpty: false });
+        var asked =
+            free < 0
+                ? -1
+                : columns
+                    .ToList()
+                    .FindLastIndex(free, column => column is { Type: FieldType.Choice, Options.IsEmpty: false });
         return asked < 0 ? null : (asked, free);
     }
 
-    private static Saying? OfRow(ImmutableArray<Field> columns, int asked, int free, JsonElement row, RecordedStep step, FieldWords words)
+    private static Saying? OfRow(
+        ImmutableArray<Field> columns,
+        int asked,
+        int free,
+        JsonElement row,
+        RecordedStep step,
+        FieldWords words
+    )
     {
         var round = step.Last;
-        var agrees = row.TryGetProperty(columns[asked].Id, out var chosen) && chosen.ToString() == columns[asked].Options[0].Id;
+        var agrees =
+            row.TryGetProperty(columns[asked].Id, out var chosen) && chosen.ToString() == columns[asked].Options[0].Id;
         var said = words.Of(columns[free], row, round);
-        if (agrees && said.Length == 0) return null;
-        var by = columns[..asked].Where(column => column is { Type: not FieldType.Date, Private: false }).Select(column => words.Of(column, row, round)).Where(name => name.Length > 0);
-        return new(step, round.Entry, string.Join(", ", by), words.Of(columns[asked], row, round), agrees, said.Length > 0 ? said : null, false);
+        if (agrees && said.Length == 0)
+            return null;
+        var by = columns[..asked]
+            .Where(column => column is { Type: not FieldType.Date, Private: false })
+            .Select(column => words.Of(column, row, round))
+            .Where(name => name.Length > 0);
+        return new(
+            step,
+            round.Entry,
+            string.Join(", ", by),
+            words.Of(columns[asked], row, round),
+            agrees,
+            said.Length > 0 ? said : null,
+            false
+        );
     }
 
-    private static string Author(CaseEntry entry, ViewContext context) => entry.Role is { } role ? $"{entry.PersonName}, {context.RoleWithin(role)}" : entry.PersonName;
+    private static string Author(CaseEntry entry, ViewContext context) =>
+        entry.Role is { } role ? $"{entry.PersonName}, {context.RoleWithin(role)}" : entry.PersonName;
 }

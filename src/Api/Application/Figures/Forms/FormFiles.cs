@@ -15,22 +15,51 @@ namespace Procedures.Api.Application.Figures.Forms;
 public sealed class FormFiles(FormQueries forms, IDatabase database, ReferenceDataCache register, CaseClock clock)
 {
     /// <returns>the name of the file, or why there is none</returns>
-    public async Task<(string? Name, Refusal? Refusal)> WriteAsync(Viewer viewer, OrganisationId unit, FigurePeriod period, Stream to, CancellationToken cancel = default)
+    public async Task<(string? Name, Refusal? Refusal)> WriteAsync(
+        Viewer viewer,
+        OrganisationId unit,
+        FigurePeriod period,
+        Stream to,
+        CancellationToken cancel = default
+    )
     {
         // they are sent as they stand, whatever language the viewer reads
-        if (await forms.OfAsync(viewer, unit, period, Language.Vietnamese, cancel) is not { } found) return (null, Refusals.NotFound);
+        if (await forms.OfAsync(viewer, unit, period, Language.Vietnamese, cancel) is not { } found)
+            return (null, Refusals.NotFound);
         var (tree, now) = (register.Current.Directory, clock.Now);
         FormWorkbook.Write(to, found, HeadingOf(unit, tree, now));
-        await database.RunAsync(async session =>
-        {
-            var number = await AuditLog.NextAsync(session);
-            await session.CommitAsync([AuditLog.Adding(number, now, viewer.Person, viewer.Name, TakenLists.Act, new(Other: "biểu thống kê", Detail: $"{tree.NameOf(unit)}, {period.Name.Vi}"))]);
-            return number;
-        }, alone: true, cancel);
-        var name = string.Concat(Folded.Of(tree.NameOf(unit)).Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : '-'));
-        return (string.Create(CultureInfo.InvariantCulture, $"bieu-thong-ke_{name}_{FormPeriods.IdOf(period)}.xlsx"), null);
+        await database.RunAsync(
+            async session =>
+            {
+                var number = await AuditLog.NextAsync(session);
+                await session.CommitAsync([
+                    AuditLog.Adding(
+                        number,
+                        now,
+                        viewer.Person,
+                        viewer.Name,
+                        TakenLists.Act,
+                        new(Other: "biểu thống kê", Detail: $"{tree.NameOf(unit)}, {period.Name.Vi}")
+                    ),
+                ]);
+                return number;
+            },
+            alone: true,
+            cancel
+        );
+        var name = string.Concat(
+            Folded.Of(tree.NameOf(unit)).Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : '-')
+        );
+        return (
+            string.Create(CultureInfo.InvariantCulture, $"bieu-thong-ke_{name}_{FormPeriods.IdOf(period)}.xlsx"),
+            null
+        );
     }
 
-    internal static FormHeading HeadingOf(OrganisationId unit, OrganisationDirectory tree, Instant now) => new(
-        tree.AncestorsAt(unit, now.Day) is [var above, ..] ? CommitteeNames.Of(tree.NameOf(above)) : null, CommitteeNames.Of(tree.NameOf(unit)), CommitteeNames.PlaceOf(unit, tree, now.Day, now));
+    internal static FormHeading HeadingOf(OrganisationId unit, OrganisationDirectory tree, Instant now) =>
+        new(
+            tree.AncestorsAt(unit, now.Day) is [var above, ..] ? CommitteeNames.Of(tree.NameOf(above)) : null,
+            CommitteeNames.Of(tree.NameOf(unit)),
+            CommitteeNames.PlaceOf(unit, tree, now.Day, now)
+        );
 }

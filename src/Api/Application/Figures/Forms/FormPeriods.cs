@@ -9,30 +9,48 @@ public static class FormPeriods
     /// <summary>For so many days after its end a period is the one that is worked on.</summary>
     private const int Reported = 45;
 
-    public static string IdOf(FigurePeriod period) => period.IsYear ? $"{period.First.Year}"
-        : period == FigurePeriod.HalfYear(period.First.Year, 1) ? $"{period.First.Year}-H1" : period == FigurePeriod.HalfYear(period.First.Year, 2) ? $"{period.First.Year}-H2"
+    public static string IdOf(FigurePeriod period) =>
+        period.IsYear ? $"{period.First.Year}"
+        : period == FigurePeriod.HalfYear(period.First.Year, 1) ? $"{period.First.Year}-H1"
+        : period == FigurePeriod.HalfYear(period.First.Year, 2) ? $"{period.First.Year}-H2"
         : string.Create(CultureInfo.InvariantCulture, $"{period.First:yyyy-MM-dd}..{period.Last:yyyy-MM-dd}");
 
     /// <summary>Null: it is none.</summary>
     public static FigurePeriod? Parse(string id) =>
-        id.Split("..") is [var first, var last] && DayOf(first) is { } from && DayOf(last) is { } to ? FigurePeriod.Of(from, to)
-        : id is [_, _, _, _, ..] && int.TryParse(id.AsSpan(0, 4), NumberStyles.None, CultureInfo.InvariantCulture, out var year) && year is > 1900 and < 9999 ? id[4..] switch
-        {
-            "" => FigurePeriod.Year(year),
-            "-H1" => FigurePeriod.HalfYear(year, 1),
-            "-H2" => FigurePeriod.HalfYear(year, 2),
-            _ => null,
-        } : null;
+        id.Split("..") is [var first, var last] && DayOf(first) is { } from && DayOf(last) is { } to
+            ? FigurePeriod.Of(from, to)
+        : id is [_, _, _, _, ..]
+        && int.TryParse(id.AsSpan(0, 4), NumberStyles.None, CultureInfo.InvariantCulture, out var year)
+        && year is > 1900 and < 9999
+            ? id[4..] switch
+            {
+                "" => FigurePeriod.Year(year),
+                "-H1" => FigurePeriod.HalfYear(year, 1),
+                "-H2" => FigurePeriod.HalfYear(year, 2),
+                _ => null,
+            }
+        : null;
 
     /// <summary>What is reported next, or has just ended: the first half of a year, then the whole of it.</summary>
-    public static FigurePeriod Current(DateOnly today) => today.AddDays(-Reported) is { Month: <= 6, Year: var half } ? FigurePeriod.HalfYear(half, 1) : FigurePeriod.Year(today.AddDays(-Reported).Year);
+    public static FigurePeriod Current(DateOnly today) =>
+        today.AddDays(-Reported) is { Month: <= 6, Year: var half }
+            ? FigurePeriod.HalfYear(half, 1)
+            : FigurePeriod.Year(today.AddDays(-Reported).Year);
 
     /// <summary>The period that has just ended; null between two reports.</summary>
-    public static FigurePeriod? Due(DateOnly today) => Current(today) is var period && period.Last < today ? period : null;
+    public static FigurePeriod? Due(DateOnly today) =>
+        Current(today) is var period && period.Last < today ? period : null;
 
     /// <summary>What is offered beside it: the halves and years that are near, the latest first.</summary>
     public static IEnumerable<FigurePeriod> Near(DateOnly today) =>
-        new[] { today.Year, today.Year - 1 }.SelectMany(year => new[] { FigurePeriod.Year(year), FigurePeriod.HalfYear(year, 2), FigurePeriod.HalfYear(year, 1) }).Where(period => period.First <= today);
+        new[] { today.Year, today.Year - 1 }
+            .SelectMany(year =>
+                new[] { FigurePeriod.Year(year), FigurePeriod.HalfYear(year, 2), FigurePeriod.HalfYear(year, 1) }
+            )
+            .Where(period => period.First <= today);
 
-    private static DateOnly? DayOf(string text) => DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
+    private static DateOnly? DayOf(string text) =>
+        DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+            ? day
+            : null;
 }

@@ -17,58 +17,141 @@ public sealed class FormQueries(FormReports reports, FigureLockStore locks, Refe
     private const string SmallGroup = "stats.small-group";
 
     /// <summary>Which organisation's forms somebody sees when he names none; null: he sees none that has forms.</summary>
-    public OrganisationId? UnitOf(Viewer viewer, FigurePeriod period) => viewer.Posts.OrderBy(post => post.Path.Length).ThenBy(post => post.Organisation.Value)
-        .Select(post => post.Organisation).Where(unit => ReportingUnits.Reports(unit, register.Current.Directory, period.Last)).Select(unit => (OrganisationId?)unit).FirstOrDefault();
+    public OrganisationId? UnitOf(Viewer viewer, FigurePeriod period) =>
+        viewer
+            .Posts.OrderBy(post => post.Path.Length)
+            .ThenBy(post => post.Organisation.Value)
+            .Select(post => post.Organisation)
+            .Where(unit => ReportingUnits.Reports(unit, register.Current.Directory, period.Last))
+            .Select(unit => (OrganisationId?)unit)
+            .FirstOrDefault();
 
     /// <returns>null where there is no such organisation, or none that he sees</returns>
-    public async Task<FormsView?> OfAsync(Viewer viewer, OrganisationId unit, FigurePeriod period, Language language, CancellationToken cancel = default)
+    public async Task<FormsView?> OfAsync(
+        Viewer viewer,
+        OrganisationId unit,
+        FigurePeriod period,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
         var context = views.Context(viewer, language);
         var tree = context.Organisations;
-        if (tree.Find(unit) is null || !viewer.Sees(tree.PathAt(unit, context.Today)) || !ReportingUnits.Reports(unit, tree, period.Last)) return null;
-        var (now, before) = (await reports.BookAsync(period, cancel), await reports.BookAsync(period.YearBefore, cancel));
+        if (
+            tree.Find(unit) is null
+            || !viewer.Sees(tree.PathAt(unit, context.Today))
+            || !ReportingUnits.Reports(unit, tree, period.Last)
+        )
+            return null;
+        var (now, before) = (
+            await reports.BookAsync(period, cancel),
+            await reports.BookAsync(period.YearBefore, cancel)
+        );
         var (locked, below) = (await locks.OfAsync(unit, period, cancel), await locks.AllAsync(period, cancel));
         var mayKeep = ReportingUnits.MayKeep(unit, viewer.Person, tree, context.Today);
         var balance = MovementBalance.Of(now.Of(unit));
         return new(
-            context.Organisation(unit), FormPeriods.IdOf(period), context.Say(period.Name), period.First, period.Last, context.Now.InVietnam, DueLocks.DayOf(unit, period, context), locked?.At.InVietnam, locked is null ? null : context.NameOf(locked.By),
-            [.. now.Below(unit).Select(one => new ReportingUnitView(context.Organisation(one), now.IsLocked(one), below.GetValueOrDefault(one)?.At.InVietnam)).OrderBy(one => one.IsLocked)],
-            context.Say(balance.Words), balance.Off == 0, mayKeep, Forms(now, before, unit, period, context, mayKeep));
+            context.Organisation(unit),
+            FormPeriods.IdOf(period),
+            context.Say(period.Name),
+            period.First,
+            period.Last,
+            context.Now.InVietnam,
+            DueLocks.DayOf(unit, period, context),
+            locked?.At.InVietnam,
+            locked is null ? null : context.NameOf(locked.By),
+            [
+                .. now.Below(unit)
+                    .Select(one => new ReportingUnitView(
+                        context.Organisation(one),
+                        now.IsLocked(one),
+                        below.GetValueOrDefault(one)?.At.InVietnam
+                    ))
+                    .OrderBy(one => one.IsLocked),
+            ],
+            context.Say(balance.Words),
+            balance.Off == 0,
+            mayKeep,
+            Forms(now, before, unit, period, context, mayKeep)
+        );
     }
 
-    private ImmutableArray<ReportFormView> Forms(ReportBook now, ReportBook before, OrganisationId unit, FigurePeriod period, ViewContext context, bool mayKeep)
+    private ImmutableArray<ReportFormView> Forms(
+        ReportBook now,
+        ReportBook before,
+        OrganisationId unit,
+        FigurePeriod period,
+        ViewContext context,
+        bool mayKeep
+    )
     {
         var (figures, then) = (now.Of(unit), before.Of(unit));
-        var look = new FormLook(FormBands.On(context.Rules, period.Last, register.Current.Province), FormReports.Grades(register.Current, period),
-            figures.Concat(then).Where(one => one.Value.N is not (null or 0)).Select(one => one.Key).ToHashSet());
+        var look = new FormLook(
+            FormBands.On(context.Rules, period.Last, register.Current.Province),
+            FormReports.Grades(register.Current, period),
+            figures.Concat(then).Where(one => one.Value.N is not (null or 0)).Select(one => one.Key).ToHashSet()
+        );
         var least = context.Rules.At(SmallGroup, context.Today, register.Current.Province).Count;
-        var told = SanctionRights.Of(unit, context.Viewer.Person, context.Organisations, context.Today) != SanctionsTold.Nothing;
-        return [.. ReportForm.All.Select(form => new ReportFormView(form.Number, form.Code, context.Say(form.Name), [.. form.Rows(look).Select(Line)]))];
+        var told =
+            SanctionRights.Of(unit, context.Viewer.Person, context.Organisations, context.Today)
+            != SanctionsTold.Nothing;
+        return
+        [
+            .. ReportForm.All.Select(form => new ReportFormView(
+                form.Number,
+                form.Code,
+                context.Say(form.Name),
+                [.. form.Rows(look).Select(Line)]
+            )),
+        ];
 
         FormLineView Line(FormRow row)
         {
             var (one, other) = (row.In(figures), row.In(then));
             // whoever may not know of an expulsion reads what the list of members tells him, too
-            var name = row.Figure == MovementForm.Expelled && !told && (one.N ?? 0) < least && (other.N ?? 0) < least ? new(MemberStates.NameOf(MemberStates.Out), MemberStates.NameOf(MemberStates.Out, true)) : row.Name;
-            return new(row.Figure, row.Mark, context.Say(name), row.Level, Shown(row, one), Shown(row, other), row.IsMean || row.Figure is null ? null : Share(one, other),
-                row is { Figure: { } figure, IsMean: false, Sum.IsEmpty: true } ? now.Later(unit, figure) : null, row.Figure is { } typed ? now.Typed(unit, typed)?.Source : null)
+            var name =
+                row.Figure == MovementForm.Expelled && !told && (one.N ?? 0) < least && (other.N ?? 0) < least
+                    ? new(MemberStates.NameOf(MemberStates.Out), MemberStates.NameOf(MemberStates.Out, true))
+                    : row.Name;
+            return new(
+                row.Figure,
+                row.Mark,
+                context.Say(name),
+                row.Level,
+                Shown(row, one),
+                Shown(row, other),
+                row.IsMean || row.Figure is null ? null : Share(one, other),
+                row is { Figure: { } figure, IsMean: false, Sum.IsEmpty: true } ? now.Later(unit, figure) : null,
+                row.Figure is { } typed ? now.Typed(unit, typed)?.Source : null
+            )
             {
-                IsMean = row.IsMean, MayType = mayKeep && MayType(now, unit, row), MayTypeBefore = mayKeep && MayType(before, unit, row),
+                IsMean = row.IsMean,
+                MayType = mayKeep && MayType(now, unit, row),
+                MayTypeBefore = mayKeep && MayType(before, unit, row),
             };
         }
     }
 
     /// <summary>Where the register cannot know: it began later, or keeps no such thing.</summary>
-    internal static bool MayType(ReportBook book, OrganisationId unit, FormRow row) => row is { Figure: { } figure, IsMean: false, IsRare: false, Sum.IsEmpty: true } && !book.IsLocked(unit)
-        && (!book.Register.Of(unit).GetValueOrDefault(figure).IsKnown || MovementForm.IsPart(figure) && !book.Register.Of(unit).GetValueOrDefault(MovementForm.Opening).IsKnown);
+    internal static bool MayType(ReportBook book, OrganisationId unit, FormRow row) =>
+        row is { Figure: { } figure, IsMean: false, IsRare: false, Sum.IsEmpty: true }
+        && !book.IsLocked(unit)
+        && (
+            !book.Register.Of(unit).GetValueOrDefault(figure).IsKnown
+            || MovementForm.IsPart(figure) && !book.Register.Of(unit).GetValueOrDefault(MovementForm.Opening).IsKnown
+        );
 
-    private static decimal? Shown(FormRow row, FigureNumber number) => !number.IsKnown ? null
-        : !row.IsMean ? number.N : number.Of is > 0 and var of ? decimal.Truncate(number.N!.Value * 10m / of) / 10 : null;
+    private static decimal? Shown(FormRow row, FigureNumber number) =>
+        !number.IsKnown ? null
+        : !row.IsMean ? number.N
+        : number.Of is > 0 and var of ? decimal.Truncate(number.N!.Value * 10m / of) / 10
+        : null;
 
-    private static string? Share(FigureNumber now, FigureNumber before) => (now.N, before.N) switch
-    {
-        (null, _) or (_, null) => null,
-        (_, 0) => "–",
-        ({ } part, { } whole) => Percent.InFull(part, whole),
-    };
+    private static string? Share(FigureNumber now, FigureNumber before) =>
+        (now.N, before.N) switch
+        {
+            (null, _) or (_, null) => null,
+            (_, 0) => "–",
+            ({ } part, { } whole) => Percent.InFull(part, whole),
+        };
 }

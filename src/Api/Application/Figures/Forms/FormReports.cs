@@ -10,25 +10,57 @@ using Procedures.Rules;
 namespace Procedures.Api.Application.Figures.Forms;
 
 /// <summary>Brings together what the forms of a period are made of: the register, what was locked, and what people wrote down.</summary>
-public sealed class FormReports(FigureEntryStore entries, MemberBookCache members, FigureLockStore locks, FormFactStore noted, ReferenceDataCache register, CaseClock clock)
+public sealed class FormReports(
+    FigureEntryStore entries,
+    MemberBookCache members,
+    FigureLockStore locks,
+    FormFactStore noted,
+    ReferenceDataCache register,
+    CaseClock clock
+)
 {
     /// <summary>What every organisation reports for a period, as it stands now.</summary>
     public async Task<ReportBook> BookAsync(FigurePeriod period, CancellationToken cancel = default)
     {
         var (book, current) = (await members.CurrentAsync(cancel), register.Current);
         var on = period.Until(clock.Today).Last;
-        var facts = new PeriodFacts(period, on, book, current.Directory, FormBands.On(current.Rules, on, current.Province))
+        var facts = new PeriodFacts(
+            period,
+            on,
+            book,
+            current.Directory,
+            FormBands.On(current.Rules, on, current.Province)
+        )
         {
-            Grades = Grades(current, period), Noted = await noted.OfAsync(period, cancel),
-            Admissions = await noted.AdmissionsAsync(book.Moves(period).Where(move => move.Kind == MemberMoves.Admitted).Select(move => move.Person), cancel),
+            Grades = Grades(current, period),
+            Noted = await noted.OfAsync(period, cancel),
+            Admissions = await noted.AdmissionsAsync(
+                book.Moves(period).Where(move => move.Kind == MemberMoves.Admitted).Select(move => move.Person),
+                cancel
+            ),
         };
         var locked = await locks.AllAsync(period, cancel);
         var typed = await entries.TypedAsync(period, cancel);
-        return new(new PeriodBook(facts), new(
-            locked.ToDictionary(one => one.Key, one => one.Value.Figures), typed.Where(one => one.Value.Number is not null).ToLookup(one => one.Key.Organisation, one => one.Value), await locks.ClosedBeforeAsync(period.First, cancel)));
+        return new(
+            new PeriodBook(facts),
+            new(
+                locked.ToDictionary(one => one.Key, one => one.Value.Figures),
+                typed
+                    .Where(one => one.Value.Number is not null)
+                    .ToLookup(one => one.Key.Organisation, one => one.Value),
+                await locks.ClosedBeforeAsync(period.First, cancel)
+            )
+        );
     }
 
     /// <summary>That the ratings which a period reports may have ended with.</summary>
     public static ImmutableArray<(string Id, Text Name)> Grades(ReferenceData current, FigurePeriod period) =>
-        current.Rules.TryAt("rating.grades", new DateOnly(RatingForm.YearOf(period), 12, 31), out var rule, current.Province) && rule.Content is GradesRule grades ? [.. grades.Grades.Select(grade => (grade.Id, grade.Short))] : [];
+        current.Rules.TryAt(
+            "rating.grades",
+            new DateOnly(RatingForm.YearOf(period), 12, 31),
+            out var rule,
+            current.Province
+        ) && rule.Content is GradesRule grades
+            ? [.. grades.Grades.Select(grade => (grade.Id, grade.Short))]
+            : [];
 }

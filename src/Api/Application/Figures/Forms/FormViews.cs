@@ -8,11 +8,22 @@ namespace Procedures.Api.Application.Figures.Forms;
 /// <param name="Percent">the period in per cent of the same one a year earlier; "–" where there was nothing</param>
 /// <param name="Later">how much was entered since it was locked</param>
 /// <param name="Source">where a number comes from that a person wrote down</param>
-public sealed record FormLineView(string? Figure, string Mark, string Name, int Level, decimal? Now, decimal? Before, string? Percent, long? Later, string? Source)
+public sealed record FormLineView(
+    string? Figure,
+    string Mark,
+    string Name,
+    int Level,
+    decimal? Now,
+    decimal? Before,
+    string? Percent,
+    long? Later,
+    string? Source
+)
 {
     /// <summary>Whether somebody may write the number down, because the register cannot know it.</summary>
     public bool MayType { get; init; }
     public bool MayTypeBefore { get; init; }
+
     /// <summary>An average: it has a decimal.</summary>
     public bool IsMean { get; init; }
 }
@@ -31,8 +42,21 @@ public sealed record ReportingUnitView(OrganisationReference Unit, bool IsLocked
 /// <param name="Balance">the members of the period added up, in words</param>
 /// <param name="MayKeep">whether the viewer locks it and writes numbers down</param>
 public sealed record FormsView(
-    OrganisationReference Unit, string Period, string Name, DateOnly First, DateOnly Last, DateTimeOffset At, DateOnly LockBy, DateTimeOffset? LockedAt, string? LockedBy, IReadOnlyList<ReportingUnitView> Below, string Balance, bool AddsUp, bool MayKeep,
-    IReadOnlyList<ReportFormView> Forms)
+    OrganisationReference Unit,
+    string Period,
+    string Name,
+    DateOnly First,
+    DateOnly Last,
+    DateTimeOffset At,
+    DateOnly LockBy,
+    DateTimeOffset? LockedAt,
+    string? LockedBy,
+    IReadOnlyList<ReportingUnitView> Below,
+    string Balance,
+    bool AddsUp,
+    bool MayKeep,
+    IReadOnlyList<ReportFormView> Forms
+)
 {
     public bool IsOver => DateOnly.FromDateTime(At.DateTime) > Last;
     public int LockedBelow => Below.Count(one => one.IsLocked);

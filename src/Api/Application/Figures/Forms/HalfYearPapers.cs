@@ -16,36 +16,81 @@ public sealed class HalfYearPapers(BoardFigures board, PaperPress press, Referen
     private const string SmallGroup = "stats.small-group";
 
     /// <returns>null where there is no such organisation, or none that he sees</returns>
-    public async Task<string?> PrintAsync(Viewer viewer, OrganisationId unit, FigurePeriod period, CancellationToken cancel = default)
+    public async Task<string?> PrintAsync(
+        Viewer viewer,
+        OrganisationId unit,
+        FigurePeriod period,
+        CancellationToken cancel = default
+    )
     {
         var (current, now) = (register.Current, clock.Now);
         var tree = current.Directory;
-        if (tree.Find(unit) is null || !viewer.Sees(tree.PathAt(unit, now.Day))) return null;
-        var lines = (await board.LinesAsync(unit, period, cancel)).Where(line => line.Figure.Id != Figure.Disciplined || MayTell(line, viewer, unit, current, now.Day));
-        var groups = FigureSentences.Of([.. lines]).Select(part => new Dictionary<string, object?>
-        {
-            ["name"] = part.Name, ["lines"] = part.Sentences.Select(words => new Dictionary<string, object?> { ["words"] = words }).ToList(),
-        }).ToList();
-        return press.On(current.Own, now.Day).Print(Template, new Dictionary<string, object?> { ["period"] = period.Name.Vi, ["groups"] = groups, ["paper"] = OfPaper(unit, tree, now) });
+        if (tree.Find(unit) is null || !viewer.Sees(tree.PathAt(unit, now.Day)))
+            return null;
+        var lines = (await board.LinesAsync(unit, period, cancel)).Where(line =>
+            line.Figure.Id != Figure.Disciplined || MayTell(line, viewer, unit, current, now.Day)
+        );
+        var groups = FigureSentences
+            .Of([.. lines])
+            .Select(part => new Dictionary<string, object?>
+            {
+                ["name"] = part.Name,
+                ["lines"] = part
+                    .Sentences.Select(words => new Dictionary<string, object?> { ["words"] = words })
+                    .ToList(),
+            })
+            .ToList();
+        return press
+            .On(current.Own, now.Day)
+            .Print(
+                Template,
+                new Dictionary<string, object?>
+                {
+                    ["period"] = period.Name.Vi,
+                    ["groups"] = groups,
+                    ["paper"] = OfPaper(unit, tree, now),
+                }
+            );
     }
 
     /// <summary>Discipline is told to who is told of sanctions; to others over the whole province alone, and only where so many cannot be somebody.</summary>
-    private static bool MayTell(FigureLine line, Viewer viewer, OrganisationId unit, ReferenceData current, DateOnly today) =>
+    private static bool MayTell(
+        FigureLine line,
+        Viewer viewer,
+        OrganisationId unit,
+        ReferenceData current,
+        DateOnly today
+    ) =>
         SanctionRights.Of(unit, viewer.Person, current.Directory, today) != SanctionsTold.Nothing
-            || unit == current.Directory.Root && new[] { line.Now.N, line.Before.N }.All(number => number is null or 0 || number >= current.Rules.At(SmallGroup, today, current.Province).Count);
+        || unit == current.Directory.Root
+            && new[] { line.Now.N, line.Before.N }.All(number =>
+                number is null or 0 || number >= current.Rules.At(SmallGroup, today, current.Province).Count
+            );
 
     private static Dictionary<string, object?> OfPaper(OrganisationId unit, OrganisationDirectory tree, Instant now)
     {
-        var (heading, cell) = (FormFiles.HeadingOf(unit, tree, now), OrganisationTypes.IsCell(tree.TypeAt(unit, now.Day)));
-        var signs = tree.Holders(cell ? Roles.CellSecretary : Roles.CommitteeSecretary, unit, now.Day).FirstOrDefault(one => one.How != Holder.OnBehalf && one.Organisation == unit);
+        var (heading, cell) = (
+            FormFiles.HeadingOf(unit, tree, now),
+            OrganisationTypes.IsCell(tree.TypeAt(unit, now.Day))
+        );
+        var signs = tree.Holders(cell ? Roles.CellSecretary : Roles.CommitteeSecretary, unit, now.Day)
+            .FirstOrDefault(one => one.How != Holder.OnBehalf && one.Organisation == unit);
         var words = new Dictionary<string, object?>
         {
-            ["issuer"] = heading.Issuer.ToUpperInvariant(), ["place"] = heading.Place, ["series"] = cell ? "BC/CB" : $"BC/{tree.Get(unit).Symbol ?? (unit == tree.Root ? "TU" : "ĐU")}",
-            ["date"] = string.Create(CultureInfo.InvariantCulture, $"ngày {now.Day:dd} tháng {(now.Day.Month < 3 ? "0" : "")}{now.Day.Month} năm {now.Day.Year}"),
-            ["body"] = cell ? "T/M CHI BỘ" : "T/M BAN THƯỜNG VỤ", ["post"] = signs?.Role is Roles.CellDeputy or Roles.StandingDeputySecretary ? "PHÓ BÍ THƯ" : "BÍ THƯ",
+            ["issuer"] = heading.Issuer.ToUpperInvariant(),
+            ["place"] = heading.Place,
+            ["series"] = cell ? "BC/CB" : $"BC/{tree.Get(unit).Symbol ?? (unit == tree.Root ? "TU" : "ĐU")}",
+            ["date"] = string.Create(
+                CultureInfo.InvariantCulture,
+                $"ngày {now.Day:dd} tháng {(now.Day.Month < 3 ? "0" : "")}{now.Day.Month} năm {now.Day.Year}"
+            ),
+            ["body"] = cell ? "T/M CHI BỘ" : "T/M BAN THƯỜNG VỤ",
+            ["post"] = signs?.Role is Roles.CellDeputy or Roles.StandingDeputySecretary ? "PHÓ BÍ THƯ" : "BÍ THƯ",
         };
-        if (heading.Above is { } above) words["above"] = above.ToUpperInvariant();
-        if (signs is not null) words["signer"] = PersonNames.Written(signs.Name);
+        if (heading.Above is { } above)
+            words["above"] = above.ToUpperInvariant();
+        if (signs is not null)
+            words["signer"] = PersonNames.Written(signs.Name);
         return words;
     }
 }

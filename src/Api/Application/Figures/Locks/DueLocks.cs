@@ -11,26 +11,52 @@ namespace Procedures.Api.Application.Figures.Locks;
 /// <summary>Figures that somebody is to lock.</summary>
 /// <param name="Address">the page where he does</param>
 /// <param name="Below">how many of those below have locked, of all</param>
-public sealed record DueLockView(OrganisationReference Unit, string Period, DateOnly LockBy, bool IsLate, string Address, (int Locked, int All) Below);
+public sealed record DueLockView(
+    OrganisationReference Unit,
+    string Period,
+    DateOnly LockBy,
+    bool IsLate,
+    string Address,
+    (int Locked, int All) Below
+);
 
 /// <summary>Tells who keeps the figures of an organisation that a reporting day has come. Nobody is told between two of them.</summary>
 public sealed class DueLocks(FigureLockStore locks, Views views)
 {
-    private const string HalfYearRule = "figures.lock", YearRule = "figures.year-lock";
+    private const string HalfYearRule = "figures.lock",
+        YearRule = "figures.year-lock";
 
     public async Task<DueLockView?> OfAsync(Viewer viewer, Language language, CancellationToken cancel = default)
     {
         var context = views.Context(viewer, language);
-        if (FormPeriods.Due(context.Today) is not { } period) return null;
+        if (FormPeriods.Due(context.Today) is not { } period)
+            return null;
         var tree = context.Organisations;
-        var own = viewer.Posts.OrderBy(post => post.Path.Length).Select(post => (OrganisationId?)post.Organisation)
-            .FirstOrDefault(unit => ReportingUnits.Reports(unit!.Value, tree, period.Last) && ReportingUnits.MayKeep(unit.Value, viewer.Person, tree, context.Today));
-        if (own is not { } unit || await locks.OfAsync(unit, period, cancel) is not null) return null;
+        var own = viewer
+            .Posts.OrderBy(post => post.Path.Length)
+            .Select(post => (OrganisationId?)post.Organisation)
+            .FirstOrDefault(unit =>
+                ReportingUnits.Reports(unit!.Value, tree, period.Last)
+                && ReportingUnits.MayKeep(unit.Value, viewer.Person, tree, context.Today)
+            );
+        if (own is not { } unit || await locks.OfAsync(unit, period, cancel) is not null)
+            return null;
         var day = DayOf(unit, period, context);
-        return new(context.Organisation(unit), context.Say(period.Name), day, context.Today > day, $"/figures/forms?unit={unit.Value}&period={FormPeriods.IdOf(period)}", await locks.BelowAsync(unit, period, cancel));
+        return new(
+            context.Organisation(unit),
+            context.Say(period.Name),
+            day,
+            context.Today > day,
+            $"/figures/forms?unit={unit.Value}&period={FormPeriods.IdOf(period)}",
+            await locks.BelowAsync(unit, period, cancel)
+        );
     }
 
     /// <summary>The last day on which the figures of a period are locked in time.</summary>
     public static DateOnly DayOf(OrganisationId unit, FigurePeriod period, ViewContext context) =>
-        DeadlineArithmetic.Due(period.Last, context.Rules.At(period.IsYear ? YearRule : HalfYearRule, period.Last).Duration.Duration, context.CalendarOf(unit));
+        DeadlineArithmetic.Due(
+            period.Last,
+            context.Rules.At(period.IsYear ? YearRule : HalfYearRule, period.Last).Duration.Duration,
+            context.CalendarOf(unit)
+        );
 }

@@ -15,76 +15,162 @@ namespace Procedures.Api.Application.Figures.Locks;
 /// <summary>Locks the figures of a period, and opens them again while nobody above has built on them. One act at a time over all hosts; each leaves an entry in the protocol.</summary>
 public sealed class LockCommands(IDatabase database, ReferenceDataCache register, CaseClock clock, FormReports reports)
 {
-    public const string Locked = "figures-locked", Reopened = "figures-reopened";
+    public const string Locked = "figures-locked",
+        Reopened = "figures-reopened";
 
-    private static readonly Refusal BuiltOn = new("built-on", "Cấp trên đã chốt số liệu kỳ này nên không mở lại được.", "The organisation above has locked this period, so it cannot be opened again."),
+    private static readonly Refusal BuiltOn =
+            new(
+                "built-on",
+                "Cấp trên đã chốt số liệu kỳ này nên không mở lại được.",
+                "The organisation above has locked this period, so it cannot be opened again."
+            ),
         NotLocked = new("not-locked", "Số liệu kỳ này chưa chốt.", "The figures of this period are not locked.");
 
     /// <param name="forThoseBelow">whoever below has not locked is locked with it</param>
     /// <returns>how many organisations were locked, or why none was</returns>
-    public async Task<(int Units, Refusal? Refusal)> LockAsync(Viewer by, OrganisationId unit, FigurePeriod period, bool forThoseBelow, Idempotency? idempotency = null, CancellationToken cancel = default)
+    public async Task<(int Units, Refusal? Refusal)> LockAsync(
+        Viewer by,
+        OrganisationId unit,
+        FigurePeriod period,
+        bool forThoseBelow,
+        Idempotency? idempotency = null,
+        CancellationToken cancel = default
+    )
     {
-        if (RefusalOf(by, unit) is { } refusal) return (0, refusal);
+        if (RefusalOf(by, unit) is { } refusal)
+            return (0, refusal);
         while (true)
         {
             // the counting takes a while, so nobody waits for it; who has locked meanwhile is counted anew
             var book = await reports.BookAsync(period, cancel);
             var decision = FigureLocking.Decide(book, unit, forThoseBelow, clock.Today);
-            if (decision.Refusal is null && await WriteAsync(by, unit, period, book, decision, idempotency) is { } written) return (written, null);
-            if (decision.Refusal is not null) return (0, await WasAnsweredAsync(idempotency) ? null : decision.Refusal);
+            if (
+                decision.Refusal is null
+                && await WriteAsync(by, unit, period, book, decision, idempotency) is { } written
+            )
+                return (written, null);
+            if (decision.Refusal is not null)
+                return (0, await WasAnsweredAsync(idempotency) ? null : decision.Refusal);
         }
     }
 
     /// <summary>Takes a lock back.</summary>
-    public async Task<Refusal?> ReopenAsync(Viewer by, OrganisationId unit, FigurePeriod period, string? reason, Idempotency? idempotency = null)
+    public async Task<Refusal?> ReopenAsync(
+        Viewer by,
+        OrganisationId unit,
+        FigurePeriod period,
+        string? reason,
+        Idempotency? idempotency = null
+    )
     {
-        if (RefusalOf(by, unit) is { } refusal) return refusal;
-        if (string.IsNullOrWhiteSpace(reason)) return Refusal.At("reason", "required", Refusal.ReasonMissing.Sentence);
-        return await database.RunAsync(async session =>
-        {
-            var (number, now, tree) = (await AuditLog.NextAsync(session), clock.Now, register.Current.Directory);
-            var (locked, answered) = (await FigureLockStore.WhoAsync(period, session.ReadAsync), false);
-            if (idempotency is not null) await session.ReadAsync(AuditLog.Answered(idempotency, (_, _, _) => answered = true));
-            if (answered) return null;
-            if (!locked.Contains(unit)) return NotLocked;
-            if (tree.AncestorsAt(unit, period.Last).Any(locked.Contains)) return BuiltOn;
-            await session.CommitAsync([FigureLockStore.Undoing(unit, period, now, by.Person), Entry(number, now, by, Reopened, unit, period, null, reason.Trim(), idempotency)]);
-            return (Refusal?)null;
-        }, alone: true);
+        if (RefusalOf(by, unit) is { } refusal)
+            return refusal;
+        if (string.IsNullOrWhiteSpace(reason))
+            return Refusal.At("reason", "required", Refusal.ReasonMissing.Sentence);
+        return await database.RunAsync(
+            async session =>
+            {
+                var (number, now, tree) = (await AuditLog.NextAsync(session), clock.Now, register.Current.Directory);
+                var (locked, answered) = (await FigureLockStore.WhoAsync(period, session.ReadAsync), false);
+                if (idempotency is not null)
+                    await session.ReadAsync(AuditLog.Answered(idempotency, (_, _, _) => answered = true));
+                if (answered)
+                    return null;
+                if (!locked.Contains(unit))
+                    return NotLocked;
+                if (tree.AncestorsAt(unit, period.Last).Any(locked.Contains))
+                    return BuiltOn;
+                await session.CommitAsync([
+                    FigureLockStore.Undoing(unit, period, now, by.Person),
+                    Entry(number, now, by, Reopened, unit, period, null, reason.Trim(), idempotency),
+                ]);
+                return (Refusal?)null;
+            },
+            alone: true
+        );
     }
 
     private Refusal? RefusalOf(Viewer by, OrganisationId unit)
     {
         var tree = register.Current.Directory;
-        return tree.Find(unit) is null || !by.Sees(tree.PathAt(unit, by.Today)) ? Refusals.NotFound : ReportingUnits.MayKeep(unit, by.Person, tree, by.Today) ? null : Refusal.NotAllowed;
+        return tree.Find(unit) is null || !by.Sees(tree.PathAt(unit, by.Today)) ? Refusals.NotFound
+            : ReportingUnits.MayKeep(unit, by.Person, tree, by.Today) ? null
+            : Refusal.NotAllowed;
     }
 
     /// <returns>null: somebody has locked or opened something since it was counted</returns>
-    private Task<int?> WriteAsync(Viewer by, OrganisationId unit, FigurePeriod period, ReportBook book, LockDecision decision, Idempotency? idempotency) => database.RunAsync<int?>(async session =>
-    {
-        var (number, now, answered) = (await AuditLog.NextAsync(session), clock.Now, false);
-        if (idempotency is not null) await session.ReadAsync(AuditLog.Answered(idempotency, (_, _, _) => answered = true));
-        if (answered) return 0;
-        if (!(await FigureLockStore.WhoAsync(period, session.ReadAsync)).SetEquals(book.Locked)) return null;
-        var (tree, others) = (book.Register.Tree, decision.Units.Length - 1);
-        var named = decision.Units.Take(others).Take(10).Select(one => tree.NameOf(one.Unit)).ToArray();
-        var detail = others == 0 ? null : $"chốt thay {Written.Number(others)} đơn vị: {string.Join(", ", named)}{(others > named.Length ? "…" : "")}";
-        await session.CommitAsync(
-        [
-            .. decision.Units.SelectMany(one => book.MergedInto(one.Unit)).Select(merged => FigureLockStore.Undoing(merged, period, now, by.Person)),
-            .. decision.Units.Select(one => FigureLockStore.Locking(one.Unit, period, now, by.Person, one.Figures)),
-            Entry(number, now, by, Locked, unit, period, detail, null, idempotency),
-        ]);
-        return decision.Units.Length;
-    }, alone: true);
+    private Task<int?> WriteAsync(
+        Viewer by,
+        OrganisationId unit,
+        FigurePeriod period,
+        ReportBook book,
+        LockDecision decision,
+        Idempotency? idempotency
+    ) =>
+        database.RunAsync<int?>(
+            async session =>
+            {
+                var (number, now, answered) = (await AuditLog.NextAsync(session), clock.Now, false);
+                if (idempotency is not null)
+                    await session.ReadAsync(AuditLog.Answered(idempotency, (_, _, _) => answered = true));
+                if (answered)
+                    return 0;
+                if (!(await FigureLockStore.WhoAsync(period, session.ReadAsync)).SetEquals(book.Locked))
+                    return null;
+                var (tree, others) = (book.Register.Tree, decision.Units.Length - 1);
+                var named = decision.Units.Take(others).Take(10).Select(one => tree.NameOf(one.Unit)).ToArray();
+                var detail =
+                    others == 0
+                        ? null
+                        : $"chốt thay {Written.Number(others)} đơn vị: {string.Join(", ", named)}{(others > named.Length ? "…" : "")}";
+                await session.CommitAsync([
+                    .. decision
+                        .Units.SelectMany(one => book.MergedInto(one.Unit))
+                        .Select(merged => FigureLockStore.Undoing(merged, period, now, by.Person)),
+                    .. decision.Units.Select(one =>
+                        FigureLockStore.Locking(one.Unit, period, now, by.Person, one.Figures)
+                    ),
+                    Entry(number, now, by, Locked, unit, period, detail, null, idempotency),
+                ]);
+                return decision.Units.Length;
+            },
+            alone: true
+        );
 
     private async Task<bool> WasAnsweredAsync(Idempotency? idempotency)
     {
         var answered = false;
-        if (idempotency is not null) await database.ReadAsync(default, AuditLog.Answered(idempotency, (_, _, _) => answered = true));
+        if (idempotency is not null)
+            await database.ReadAsync(default, AuditLog.Answered(idempotency, (_, _, _) => answered = true));
         return answered;
     }
 
-    private Call Entry(int number, Instant now, Viewer by, string act, OrganisationId unit, FigurePeriod period, string? detail, string? reason, Idempotency? idempotency) => AuditLog.Adding(
-        number, now, by.Person, by.Name, act, new(PersonName: register.Current.Directory.NameOf(unit), Organisation: unit, First: period.First, Last: period.Last, Other: period.Name.Vi, Reason: reason, Detail: detail), idempotency);
+    private Call Entry(
+        int number,
+        Instant now,
+        Viewer by,
+        string act,
+        OrganisationId unit,
+        FigurePeriod period,
+        string? detail,
+        string? reason,
+        Idempotency? idempotency
+    ) =>
+        AuditLog.Adding(
+            number,
+            now,
+            by.Person,
+            by.Name,
+            act,
+            new(
+                PersonName: register.Current.Directory.NameOf(unit),
+                Organisation: unit,
+                First: period.First,
+                Last: period.Last,
+                Other: period.Name.Vi,
+                Reason: reason,
+                Detail: detail
+            ),
+            idempotency
+        );
 }

@@ -11,7 +11,12 @@ namespace Procedures.Api.Application.Figures.Statistics;
 /// <summary>How many members were disciplined in a half-year, in words: a small figure is not said, nor what would give it away.</summary>
 /// <param name="Forms">"Khai trừ", and how many</param>
 /// <param name="StruckOff">another thing, and in no sum with them</param>
-public sealed record DisciplineHalfYear(string Name, IReadOnlyList<DisciplineFigure> Forms, string Total, string StruckOff);
+public sealed record DisciplineHalfYear(
+    string Name,
+    IReadOnlyList<DisciplineFigure> Forms,
+    string Total,
+    string StruckOff
+);
 
 public sealed record DisciplineFigure(string Form, string Members);
 
@@ -22,10 +27,20 @@ public sealed record DisciplineFigure(string Form, string Members);
 public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCache register, Views views)
 {
     private const int Shown = 4;
-    private static readonly string[] Grades = [Sanctions.Expulsion, Sanctions.Removal, Sanctions.Warning, Sanctions.Reprimand];
+    private static readonly string[] Grades =
+    [
+        Sanctions.Expulsion,
+        Sanctions.Removal,
+        Sanctions.Warning,
+        Sanctions.Reprimand,
+    ];
 
     /// <summary>The latest first; half-years in which nothing was decided are left out.</summary>
-    public async Task<IReadOnlyList<DisciplineHalfYear>> OfProvinceAsync(Viewer viewer, Language language, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<DisciplineHalfYear>> OfProvinceAsync(
+        Viewer viewer,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
         var context = views.Context(viewer, language);
         // the first day of the half-year that runs
@@ -33,19 +48,50 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
         int HalfOf(DateOnly day) => ((end.Year - day.Year) * 12 + end.Month - day.Month + 5) / 6;
         var begin = end.AddMonths(-6 * Shown);
         var decided = await discipline.CountAsync(begin, end, cancel);
-        var sanctions = decided.AggregateBy(day => (HalfOf(day.On), day.Grade), 0, (sum, day) => sum + day.Count).ToDictionary();
+        var sanctions = decided
+            .AggregateBy(day => (HalfOf(day.On), day.Grade), 0, (sum, day) => sum + day.Count)
+            .ToDictionary();
         var struckOff = (await discipline.StruckOffAsync(begin, end, cancel)).CountBy(HalfOf).ToDictionary();
         var least = register.Current.Rules.At("stats.small-group", context.Today, register.Current.Province).Count;
         var told = new List<DisciplineHalfYear>();
         for (var half = 1; half <= Shown; half++)
         {
             int[] counted = [.. Grades.Select(grade => sanctions.GetValueOrDefault((half, grade)))];
-            if (counted.Sum() + struckOff.GetValueOrDefault(half) == 0) continue;
+            if (counted.Sum() + struckOff.GetValueOrDefault(half) == 0)
+                continue;
             // each by itself: what was said of one stays as it was when the next is added
-            var (figures, others) = (SmallGroups.Tell([.. counted.Select(count => (int[])[count])], least), SmallGroups.Tell([[struckOff.GetValueOrDefault(half)]], least));
+            var (figures, others) = (
+                SmallGroups.Tell([.. counted.Select(count => (int[])[count])], least),
+                SmallGroups.Tell(
+                    [
+                        [struckOff.GetValueOrDefault(half)],
+                    ],
+                    least
+                )
+            );
             var first = end.AddMonths(-6 * half);
-            told.Add(new(context.Say(string.Create(CultureInfo.InvariantCulture, $"6 tháng {(first.Month == 1 ? "đầu" : "cuối")} năm {first.Year}"), string.Create(CultureInfo.InvariantCulture, $"{(first.Month == 1 ? "First" : "Second")} half of {first.Year}")),
-                [.. Grades.Select((grade, at) => new DisciplineFigure(context.Say(Sanctions.NameOf(grade)), Words(figures.Rows[at][0])))], Words(figures.Total), Words(others.Total)));
+            told.Add(
+                new(
+                    context.Say(
+                        string.Create(
+                            CultureInfo.InvariantCulture,
+                            $"6 tháng {(first.Month == 1 ? "đầu" : "cuối")} năm {first.Year}"
+                        ),
+                        string.Create(
+                            CultureInfo.InvariantCulture,
+                            $"{(first.Month == 1 ? "First" : "Second")} half of {first.Year}"
+                        )
+                    ),
+                    [
+                        .. Grades.Select(
+                            (grade, at) =>
+                                new DisciplineFigure(context.Say(Sanctions.NameOf(grade)), Words(figures.Rows[at][0]))
+                        ),
+                    ],
+                    Words(figures.Total),
+                    Words(others.Total)
+                )
+            );
         }
         return told;
 

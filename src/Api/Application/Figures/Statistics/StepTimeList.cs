@@ -12,19 +12,55 @@ internal sealed class StepTimeList(StepStatistics statistics, ProcedureQueries p
     public Text Lines { get; } = new("bước", "steps");
     public Text Name { get; } = new("thời gian xử lý các bước", "table of how long steps take");
 
-    public async ValueTask<TakenList?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel)
+    public async ValueTask<TakenList?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
     {
         string Say(string vi, string en) => language == Language.English ? en : vi;
         // without one: the first, as on the page
-        if ((filter["procedure"] ?? procedures.List(viewer, language).Select(one => one.Id).FirstOrDefault()) is not { } procedure || await statistics.OfAsync(viewer, procedure, filter["version"], language, cancel) is not { } found) return null;
-        return new(new(found.Name),
+        if (
+            (filter["procedure"] ?? procedures.List(viewer, language).Select(one => one.Id).FirstOrDefault())
+                is not { } procedure
+            || await statistics.OfAsync(viewer, procedure, filter["version"], language, cancel) is not { } found
+        )
+            return null;
+        return new(
+            new(found.Name),
             [
-                new(Say("Bước", "Step"), 50), new(Say("Số lần đã xong", "Done"), 12), new(Say("Đang mở", "Open"), 12), new(Say("Trung vị (ngày làm việc)", "Median (working days)"), 14), new(Say("P90 (ngày làm việc)", "P90 (working days)"), 14),
-                new(Say("Trễ hạn", "Late"), 12), new(Say("Trễ hạn (%)", "Late (%)"), 12),
-            ], found.Steps.ToAsyncEnumerable().Select<StepTimeView, SheetValue[]>(step =>
-                [step.Name, step.Done, step.Open, step.MedianWorkingDays, step.NineOfTenWorkingDays, step.Late, SheetValue.Share(step.Late, step.Done + step.Open)]))
+                new(Say("Bước", "Step"), 50),
+                new(Say("Số lần đã xong", "Done"), 12),
+                new(Say("Đang mở", "Open"), 12),
+                new(Say("Trung vị (ngày làm việc)", "Median (working days)"), 14),
+                new(Say("P90 (ngày làm việc)", "P90 (working days)"), 14),
+                new(Say("Trễ hạn", "Late"), 12),
+                new(Say("Trễ hạn (%)", "Late (%)"), 12),
+            ],
+            found
+                .Steps.ToAsyncEnumerable()
+                .Select<StepTimeView, SheetValue[]>(step =>
+                    [
+                        step.Name,
+                        step.Done,
+                        step.Open,
+                        step.MedianWorkingDays,
+                        step.NineOfTenWorkingDays,
+                        step.Late,
+                        SheetValue.Share(step.Late, step.Done + step.Open),
+                    ]
+                )
+        )
         {
-            Title = new("Thời gian xử lý các bước", "How long steps take"), Narrowed = [new($"phiên bản {found.Version}, tính trên {found.Cases} hồ sơ gần nhất", $"version {found.Version}, over the latest {found.Cases} cases")],
+            Title = new("Thời gian xử lý các bước", "How long steps take"),
+            Narrowed =
+            [
+                new(
+                    $"phiên bản {found.Version}, tính trên {found.Cases} hồ sơ gần nhất",
+                    $"version {found.Version}, over the latest {found.Cases} cases"
+                ),
+            ],
         };
     }
 }

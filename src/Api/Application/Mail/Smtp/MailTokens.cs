@@ -13,20 +13,29 @@ internal sealed class MailTokens(SmtpOAuth settings, TimeProvider time) : IDispo
     /// <summary>One that ends while it is being used is of no use.</summary>
     private static readonly TimeSpan Margin = TimeSpan.FromMinutes(2);
 
-    private readonly HttpClient http = new(new SocketsHttpHandler { AllowAutoRedirect = false }) { Timeout = TimeSpan.FromSeconds(30) };
+    private readonly HttpClient http = new(new SocketsHttpHandler { AllowAutoRedirect = false })
+    {
+        Timeout = TimeSpan.FromSeconds(30),
+    };
     private volatile Token? token;
 
     /// <exception cref="AuthenticationException">the token endpoint refuses</exception>
     public async Task<string> CurrentAsync(CancellationToken cancellation)
     {
-        if (token is { } current && time.GetUtcNow() < current.Until) return current.Text;
+        if (token is { } current && time.GetUtcNow() < current.Until)
+            return current.Text;
         using var form = new FormUrlEncodedContent([
-            new("grant_type", "client_credentials"), new("client_id", settings.ClientId!), new("client_secret", settings.ClientSecret!), new("scope", settings.Scope!),
+            new("grant_type", "client_credentials"),
+            new("client_id", settings.ClientId!),
+            new("client_secret", settings.ClientSecret!),
+            new("scope", settings.Scope!),
         ]);
         using var response = await http.PostAsync(new Uri(settings.TokenEndpoint!), form, cancellation);
         var answer = await ReadAsync(response, cancellation);
         if (!response.IsSuccessStatusCode || answer.AccessToken is not { Length: > 0 } text)
-            throw new AuthenticationException($"{settings.TokenEndpoint}: {(int)response.StatusCode} {answer.Error} {answer.ErrorDescription}".TrimEnd());
+            throw new AuthenticationException(
+                $"{settings.TokenEndpoint}: {(int)response.StatusCode} {answer.Error} {answer.ErrorDescription}".TrimEnd()
+            );
         token = new Token(text, time.GetUtcNow() + TimeSpan.FromSeconds(answer.ExpiresIn) - Margin);
         return text;
     }
@@ -51,9 +60,14 @@ internal sealed class MailTokens(SmtpOAuth settings, TimeProvider time) : IDispo
 
     private sealed record Answer
     {
-        [System.Text.Json.Serialization.JsonPropertyName("access_token")] public string? AccessToken { get; init; }
-        [System.Text.Json.Serialization.JsonPropertyName("expires_in")] public int ExpiresIn { get; init; }
+        [System.Text.Json.Serialization.JsonPropertyName("access_token")]
+        public string? AccessToken { get; init; }
+
+        [System.Text.Json.Serialization.JsonPropertyName("expires_in")]
+        public int ExpiresIn { get; init; }
         public string? Error { get; init; }
-        [System.Text.Json.Serialization.JsonPropertyName("error_description")] public string? ErrorDescription { get; init; }
+
+        [System.Text.Json.Serialization.JsonPropertyName("error_description")]
+        public string? ErrorDescription { get; init; }
     }
 }

@@ -13,7 +13,11 @@ internal static class MimeMail
 {
     public static MimeMessage Of(MailMessage mail)
     {
-        var mime = new MimeMessage([Address(mail.From)], mail.To.Select(Address), OneLine(mail.Subject), Body(mail)) { Date = mail.Date.InVietnam, MessageId = mail.MessageId };
+        var mime = new MimeMessage([Address(mail.From)], mail.To.Select(Address), OneLine(mail.Subject), Body(mail))
+        {
+            Date = mail.Date.InVietnam,
+            MessageId = mail.MessageId,
+        };
         if (mail.References is [.., var answered])
         {
             mime.InReplyTo = answered;
@@ -21,36 +25,48 @@ internal static class MimeMail
         }
         mime.Headers.Add("Auto-Submitted", mail.AutoSubmitted);
         // Exchange does not look at Auto-Submitted before it sends an absence notice
-        if (mail.AutoSubmitted != "no") mime.Headers.Add("X-Auto-Response-Suppress", "All");
+        if (mail.AutoSubmitted != "no")
+            mime.Headers.Add("X-Auto-Response-Suppress", "All");
         return mime;
     }
 
-    public static MailboxAddress Address(Mailbox mailbox) => new(mailbox.Name is { } name ? OneLine(name) : null, mailbox.WireAddress);
+    public static MailboxAddress Address(Mailbox mailbox) =>
+        new(mailbox.Name is { } name ? OneLine(name) : null, mailbox.WireAddress);
 
     private static MimeEntity Body(MailMessage mail)
     {
         var parts = ImmutableArray.Create<MimeEntity>(Text("plain", mail.TextBody));
-        if (mail.HtmlBody is { } html) parts = parts.Add(Text("html", html));
+        if (mail.HtmlBody is { } html)
+            parts = parts.Add(Text("html", html));
         if (mail.Calendar is { } calendar)
         {
             var meeting = Text("calendar", calendar.Text);
             meeting.ContentType.Parameters.Add("method", calendar.Method);
             parts = parts.Add(meeting);
         }
-        if (parts is [var only]) return only;
-        var all = new MultipartAlternative { Boundary = "=_" + Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes(mail.MessageId)))[..24] };
-        foreach (var part in parts) all.Add(part);
+        if (parts is [var only])
+            return only;
+        var all = new MultipartAlternative
+        {
+            Boundary = "=_" + Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes(mail.MessageId)))[..24],
+        };
+        foreach (var part in parts)
+            all.Add(part);
         return all;
     }
 
     private static TextPart Text(string kind, string text)
     {
         // what is English stays readable on its way; Vietnamese is shorter in base64
-        var part = new TextPart(kind) { ContentTransferEncoding = Ascii.IsValid(text) ? ContentEncoding.QuotedPrintable : ContentEncoding.Base64 };
+        var part = new TextPart(kind)
+        {
+            ContentTransferEncoding = Ascii.IsValid(text) ? ContentEncoding.QuotedPrintable : ContentEncoding.Base64,
+        };
         part.SetText(Encoding.UTF8, text);
         return part;
     }
 
     /// <summary>Control characters and all kinds of line ends become blanks: a subject or a name never begins a header of its own.</summary>
-    private static string OneLine(string text) => new string([.. text.Select(c => char.IsControl(c) || c is '\u2028' or '\u2029' ? ' ' : c)]).Trim();
+    private static string OneLine(string text) =>
+        new string([.. text.Select(c => char.IsControl(c) || c is '\u2028' or '\u2029' ? ' ' : c)]).Trim();
 }

@@ -7,11 +7,24 @@ internal sealed class NoMailServer : IMailTransport
 {
     public bool IsConfigured => false;
 
-    public async IAsyncEnumerable<MailResult> SendAsync(IReadOnlyList<MailMessage> batch, [EnumeratorCancellation] CancellationToken cancellation)
+    public async IAsyncEnumerable<MailResult> SendAsync(
+        IReadOnlyList<MailMessage> batch,
+        [EnumeratorCancellation] CancellationToken cancellation
+    )
     {
         await Task.CompletedTask;
         foreach (var message in batch)
-            yield return new(message.MessageId,
-                [.. message.To.Select(to => new RecipientResult(to.Address, MailVerdict.NotConfigured, MailStage.Connect, 0, "Chưa cấu hình máy chủ thư (Smtp:Host)."))]);
+            yield return new(
+                message.MessageId,
+                [
+                    .. message.To.Select(to => new RecipientResult(
+                        to.Address,
+                        MailVerdict.NotConfigured,
+                        MailStage.Connect,
+                        0,
+                        "Chưa cấu hình máy chủ thư (Smtp:Host)."
+                    )),
+                ]
+            );
     }
 }

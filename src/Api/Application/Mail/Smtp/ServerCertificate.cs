@@ -9,17 +9,29 @@ internal static class ServerCertificate
     /// <param name="file">a PEM file with the customer's own authorities: then only what these have issued is trusted. Null: those of this machine</param>
     public static RemoteCertificateValidationCallback TrustedBy(string? file)
     {
-        if (file is null) return (_, _, _, errors) => errors == SslPolicyErrors.None;
+        if (file is null)
+            return (_, _, _, errors) => errors == SslPolicyErrors.None;
         var authorities = new X509Certificate2Collection();
         authorities.ImportFromPemFile(file);
-        return (_, certificate, chain, errors) => certificate is not null && (errors & ~SslPolicyErrors.RemoteCertificateChainErrors) == SslPolicyErrors.None && IsIssued(certificate, chain, authorities);
+        return (_, certificate, chain, errors) =>
+            certificate is not null
+            && (errors & ~SslPolicyErrors.RemoteCertificateChainErrors) == SslPolicyErrors.None
+            && IsIssued(certificate, chain, authorities);
     }
 
     private static bool IsIssued(X509Certificate certificate, X509Chain? sent, X509Certificate2Collection authorities)
     {
-        using var chain = new X509Chain { ChainPolicy = new() { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck } };
+        using var chain = new X509Chain
+        {
+            ChainPolicy = new()
+            {
+                TrustMode = X509ChainTrustMode.CustomRootTrust,
+                RevocationMode = X509RevocationMode.NoCheck,
+            },
+        };
         chain.ChainPolicy.CustomTrustStore.AddRange(authorities);
-        if (sent is not null) chain.ChainPolicy.ExtraStore.AddRange(sent.ChainPolicy.ExtraStore);
+        if (sent is not null)
+            chain.ChainPolicy.ExtraStore.AddRange(sent.ChainPolicy.ExtraStore);
         using var own = new X509Certificate2(certificate);
         return chain.Build(own);
     }

@@ -14,21 +14,56 @@ internal sealed record SmtpFault(MailVerdict Verdict, MailStage Stage, int Code,
     public static SmtpFault Of(MailStage stage, SmtpResponse reply) => Of(stage, reply.StatusCode, reply.Response);
 
     /// <summary>Null for what is no fault of the server or the net, but ours.</summary>
-    public static SmtpFault? Of(Exception fault, MailStage stage, TimeSpan patience) => fault switch
-    {
-        SmtpCommandException refused => Of(stage, refused.StatusCode, refused.Message),
-        // the settings lack a sign-in that the server wants: no fault of this mail
-        ServiceNotAuthenticatedException => new(MailVerdict.Permanent, MailStage.SignIn, (int)SmtpStatusCode.AuthenticationRequired, fault.Message),
-        AuthenticationException { InnerException: SmtpCommandException refused } => Of(MailStage.SignIn, refused.StatusCode, refused.Message),
-        AuthenticationException => new(MailVerdict.Permanent, MailStage.SignIn, 0, fault.Message),
-        SslHandshakeException { InnerException: IOException or SocketException } => new(MailVerdict.Temporary, MailStage.Secure, 0, fault.InnerException.Message),
-        SslHandshakeException => new(MailVerdict.Permanent, MailStage.Secure, 0, fault.InnerException?.Message ?? fault.Message),
-        NotSupportedException when stage == MailStage.Connect => new(MailVerdict.Permanent, MailStage.Secure, 0, "The server offers no STARTTLS."),
-        NotSupportedException => new(MailVerdict.Permanent, stage, 0, fault.Message),
-        OperationCanceledException or TimeoutException => new(MailVerdict.Temporary, stage, 0, $"The server did not answer within {patience.TotalSeconds:0.#} seconds."),
-        ProtocolException or IOException or SocketException or HttpRequestException => new(MailVerdict.Temporary, stage, 0, fault.Message),
-        _ => null,
-    };
+    public static SmtpFault? Of(Exception fault, MailStage stage, TimeSpan patience) =>
+        fault switch
+        {
+            SmtpCommandException refused => Of(stage, refused.StatusCode, refused.Message),
+            // the settings lack a sign-in that the server wants: no fault of this mail
+            ServiceNotAuthenticatedException => new(
+                MailVerdict.Permanent,
+                MailStage.SignIn,
+                (int)SmtpStatusCode.AuthenticationRequired,
+                fault.Message
+            ),
+            AuthenticationException { InnerException: SmtpCommandException refused } => Of(
+                MailStage.SignIn,
+                refused.StatusCode,
+                refused.Message
+            ),
+            AuthenticationException => new(MailVerdict.Permanent, MailStage.SignIn, 0, fault.Message),
+            SslHandshakeException { InnerException: IOException or SocketException } => new(
+                MailVerdict.Temporary,
+                MailStage.Secure,
+                0,
+                fault.InnerException.Message
+            ),
+            SslHandshakeException => new(
+                MailVerdict.Permanent,
+                MailStage.Secure,
+                0,
+                fault.InnerException?.Message ?? fault.Message
+            ),
+            NotSupportedException when stage == MailStage.Connect => new(
+                MailVerdict.Permanent,
+                MailStage.Secure,
+                0,
+                "The server offers no STARTTLS."
+            ),
+            NotSupportedException => new(MailVerdict.Permanent, stage, 0, fault.Message),
+            OperationCanceledException or TimeoutException => new(
+                MailVerdict.Temporary,
+                stage,
+                0,
+                $"The server did not answer within {patience.TotalSeconds:0.#} seconds."
+            ),
+            ProtocolException or IOException or SocketException or HttpRequestException => new(
+                MailVerdict.Temporary,
+                stage,
+                0,
+                fault.Message
+            ),
+            _ => null,
+        };
 
     private static SmtpFault Of(MailStage stage, SmtpStatusCode code, string text) =>
         new((int)code is >= 500 and < 600 ? MailVerdict.Permanent : MailVerdict.Temporary, stage, (int)code, text);

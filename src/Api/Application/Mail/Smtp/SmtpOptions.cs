@@ -6,8 +6,10 @@ public enum SmtpSecurity
 {
     /// <summary>Plain at first, TLS before anything else (port 587). A server that does not offer it is refused.</summary>
     StartTls,
+
     /// <summary>TLS from the first octet (port 465).</summary>
     Tls,
+
     /// <summary>No protection: only to a server on this very machine, and never with a password.</summary>
     None,
 }
@@ -45,23 +47,56 @@ public sealed record SmtpOptions
     /// <summary>What is wrong, in one sentence each; empty when the settings hold together.</summary>
     public IEnumerable<string> Problems()
     {
-        if (!IsConfigured) yield break;
-        if (!Enum.IsDefined(Security)) yield return Both("Smtp:Security: đề nghị ghi StartTls, Tls hoặc None.", "Smtp:Security: write StartTls, Tls or None.");
-        if (Port is < 1 or > 65535) yield return Both($"Smtp:Port là {Port}; cổng phải từ 1 đến 65535.", $"Smtp:Port is {Port}; a port lies between 1 and 65535.");
+        if (!IsConfigured)
+            yield break;
+        if (!Enum.IsDefined(Security))
+            yield return Both(
+                "Smtp:Security: đề nghị ghi StartTls, Tls hoặc None.",
+                "Smtp:Security: write StartTls, Tls or None."
+            );
+        if (Port is < 1 or > 65535)
+            yield return Both(
+                $"Smtp:Port là {Port}; cổng phải từ 1 đến 65535.",
+                $"Smtp:Port is {Port}; a port lies between 1 and 65535."
+            );
         if (!Mailbox.IsAddress(From))
-            yield return Both("Smtp:From phải là địa chỉ thư điện tử của người gửi, ví dụ quytrinh@tinhuy.example.", "Smtp:From must be the e-mail address that sends, for example quytrinh@tinhuy.example.");
+            yield return Both(
+                "Smtp:From phải là địa chỉ thư điện tử của người gửi, ví dụ quytrinh@tinhuy.example.",
+                "Smtp:From must be the e-mail address that sends, for example quytrinh@tinhuy.example."
+            );
         if (Security == SmtpSecurity.None && !IsLoopback(Host!))
-            yield return Both("Smtp:Security None chỉ dùng cho máy chủ thư trên chính máy này; đề nghị ghi StartTls hoặc Tls.", "Smtp:Security None is only allowed to a mail server on this machine; use StartTls or Tls.");
+            yield return Both(
+                "Smtp:Security None chỉ dùng cho máy chủ thư trên chính máy này; đề nghị ghi StartTls hoặc Tls.",
+                "Smtp:Security None is only allowed to a mail server on this machine; use StartTls or Tls."
+            );
         if (Security == SmtpSecurity.None && UserName is not null)
-            yield return Both("Smtp:UserName cần Smtp:Security StartTls hoặc Tls: mật khẩu không được gửi đi khi chưa mã hóa.", "Smtp:UserName needs Smtp:Security StartTls or Tls: a password is not sent in the clear.");
-        if (OAuth is { } oauth) foreach (var problem in oauth.Problems(this)) yield return problem;
-        else if (UserName is null != Password is null) yield return Both("Smtp:UserName và Smtp:Password phải đi cùng nhau.", "Smtp:UserName and Smtp:Password belong together.");
-        if (TrustedCertificate is not null && !File.Exists(TrustedCertificate)) yield return Both($"Smtp:TrustedCertificate: không có tệp {TrustedCertificate}.", $"Smtp:TrustedCertificate: there is no file {TrustedCertificate}.");
-        if (Timeout <= TimeSpan.Zero || Timeout > Longest) yield return Both("Smtp:Timeout: đề nghị ghi như 00:01:00 (một phút).", "Smtp:Timeout: write it as 00:01:00 (a minute).");
+            yield return Both(
+                "Smtp:UserName cần Smtp:Security StartTls hoặc Tls: mật khẩu không được gửi đi khi chưa mã hóa.",
+                "Smtp:UserName needs Smtp:Security StartTls or Tls: a password is not sent in the clear."
+            );
+        if (OAuth is { } oauth)
+            foreach (var problem in oauth.Problems(this))
+                yield return problem;
+        else if (UserName is null != Password is null)
+            yield return Both(
+                "Smtp:UserName và Smtp:Password phải đi cùng nhau.",
+                "Smtp:UserName and Smtp:Password belong together."
+            );
+        if (TrustedCertificate is not null && !File.Exists(TrustedCertificate))
+            yield return Both(
+                $"Smtp:TrustedCertificate: không có tệp {TrustedCertificate}.",
+                $"Smtp:TrustedCertificate: there is no file {TrustedCertificate}."
+            );
+        if (Timeout <= TimeSpan.Zero || Timeout > Longest)
+            yield return Both(
+                "Smtp:Timeout: đề nghị ghi như 00:01:00 (một phút).",
+                "Smtp:Timeout: write it as 00:01:00 (a minute)."
+            );
     }
 
     internal static bool IsLoopback(string host) =>
-        host.Equals("localhost", StringComparison.OrdinalIgnoreCase) || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
+        host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
+        || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
 
     internal static string Both(string vi, string en) => $"{vi}\n{en}";
 }
@@ -77,11 +112,28 @@ public sealed record SmtpOAuth
 
     internal IEnumerable<string> Problems(SmtpOptions smtp)
     {
-        if (!Uri.TryCreate(TokenEndpoint, UriKind.Absolute, out var endpoint) || endpoint.Scheme != Uri.UriSchemeHttps && !(endpoint.Scheme == Uri.UriSchemeHttp && endpoint.IsLoopback))
-            yield return SmtpOptions.Both("Smtp:OAuth:TokenEndpoint phải là địa chỉ https cấp mã truy cập.", "Smtp:OAuth:TokenEndpoint must be the https address that gives out access tokens.");
+        if (
+            !Uri.TryCreate(TokenEndpoint, UriKind.Absolute, out var endpoint)
+            || endpoint.Scheme != Uri.UriSchemeHttps && !(endpoint.Scheme == Uri.UriSchemeHttp && endpoint.IsLoopback)
+        )
+            yield return SmtpOptions.Both(
+                "Smtp:OAuth:TokenEndpoint phải là địa chỉ https cấp mã truy cập.",
+                "Smtp:OAuth:TokenEndpoint must be the https address that gives out access tokens."
+            );
         if (string.IsNullOrWhiteSpace(ClientId) || string.IsNullOrWhiteSpace(ClientSecret))
-            yield return SmtpOptions.Both("Smtp:OAuth:ClientId và Smtp:OAuth:ClientSecret phải đi cùng nhau.", "Smtp:OAuth:ClientId and Smtp:OAuth:ClientSecret belong together.");
-        if (string.IsNullOrWhiteSpace(smtp.UserName)) yield return SmtpOptions.Both("Smtp:OAuth cần Smtp:UserName là địa chỉ hộp thư gửi đi.", "Smtp:OAuth needs Smtp:UserName, the address of the mailbox that sends.");
-        if (smtp.Password is not null) yield return SmtpOptions.Both("Smtp:Password và Smtp:OAuth loại trừ nhau: đề nghị bỏ một.", "Smtp:Password and Smtp:OAuth exclude each other: leave one out.");
+            yield return SmtpOptions.Both(
+                "Smtp:OAuth:ClientId và Smtp:OAuth:ClientSecret phải đi cùng nhau.",
+                "Smtp:OAuth:ClientId and Smtp:OAuth:ClientSecret belong together."
+            );
+        if (string.IsNullOrWhiteSpace(smtp.UserName))
+            yield return SmtpOptions.Both(
+                "Smtp:OAuth cần Smtp:UserName là địa chỉ hộp thư gửi đi.",
+                "Smtp:OAuth needs Smtp:UserName, the address of the mailbox that sends."
+            );
+        if (smtp.Password is not null)
+            yield return SmtpOptions.Both(
+                "Smtp:Password và Smtp:OAuth loại trừ nhau: đề nghị bỏ một.",
+                "Smtp:Password and Smtp:OAuth exclude each other: leave one out."
+            );
     }
 }

@@ -38,21 +38,33 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     {
         try
         {
-            await ConnectAsync(await ReachAsync(cancellation), options.Host!, options.Port, options.Security switch
-            {
-                SmtpSecurity.StartTls => SecureSocketOptions.StartTls,
-                SmtpSecurity.Tls => SecureSocketOptions.SslOnConnect,
-                SmtpSecurity.None => SecureSocketOptions.None,
-            }, cancellation);
+            await ConnectAsync(
+                await ReachAsync(cancellation),
+                options.Host!,
+                options.Port,
+                options.Security switch
+                {
+                    SmtpSecurity.StartTls => SecureSocketOptions.StartTls,
+                    SmtpSecurity.Tls => SecureSocketOptions.SslOnConnect,
+                    SmtpSecurity.None => SecureSocketOptions.None,
+                },
+                cancellation
+            );
             stage = MailStage.SignIn;
-            if (tokens is not null) await AuthenticateAsync(new SaslMechanismOAuth2(options.UserName!, await tokens.CurrentAsync(cancellation)), cancellation);
-            else if (options.UserName is { } userName) await AuthenticateAsync(Encoding.UTF8, new NetworkCredential(userName, options.Password), cancellation);
+            if (tokens is not null)
+                await AuthenticateAsync(
+                    new SaslMechanismOAuth2(options.UserName!, await tokens.CurrentAsync(cancellation)),
+                    cancellation
+                );
+            else if (options.UserName is { } userName)
+                await AuthenticateAsync(Encoding.UTF8, new NetworkCredential(userName, options.Password), cancellation);
             return null;
         }
         catch (Exception e) when (FaultOf(e, cancellation) is { } fault)
         {
             // the server may have taken the token back before its time
-            if (fault.Stage == MailStage.SignIn) tokens?.Forget();
+            if (fault.Stage == MailStage.SignIn)
+                tokens?.Forget();
             return fault;
         }
     }
@@ -78,13 +90,33 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     /// <summary>Hands one mail over. The server's and the net's faults are answers; after a broken connection <see cref="MailService.IsConnected"/> is false.</summary>
     public async Task<ImmutableArray<RecipientResult>> SendAsync(MailMessage mail, CancellationToken cancellation)
     {
-        if ((mail.From.NeedsSmtpUtf8 || mail.To.Any(one => one.NeedsSmtpUtf8)) && !Capabilities.HasFlag(SmtpCapabilities.UTF8))
-            return [.. mail.To.Select(new SmtpFault(MailVerdict.Permanent, MailStage.Recipient, 0, "The server takes no international addresses (SMTPUTF8).").For)];
+        if (
+            (mail.From.NeedsSmtpUtf8 || mail.To.Any(one => one.NeedsSmtpUtf8))
+            && !Capabilities.HasFlag(SmtpCapabilities.UTF8)
+        )
+            return
+            [
+                .. mail.To.Select(
+                    new SmtpFault(
+                        MailVerdict.Permanent,
+                        MailStage.Recipient,
+                        0,
+                        "The server takes no international addresses (SMTPUTF8)."
+                    ).For
+                ),
+            ];
         (to, settled, stage) = (mail.To, new RecipientResult?[mail.To.Length], MailStage.Sender);
         Wait(options.Timeout);
         try
         {
-            var answer = await SendAsync(FormatOptions.Default, MimeMail.Of(mail), MimeMail.Address(mail.From), mail.To.Select(MimeMail.Address), cancellation, this);
+            var answer = await SendAsync(
+                FormatOptions.Default,
+                MimeMail.Of(mail),
+                MimeMail.Address(mail.From),
+                mail.To.Select(MimeMail.Address),
+                cancellation,
+                this
+            );
             Settle(new(MailVerdict.Accepted, MailStage.Content, (int)SmtpStatusCode.Ok, answer));
         }
         catch (Exception e) when (FaultOf(e, cancellation) is { } fault)
@@ -102,9 +134,14 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     }
 
     /// <summary>Not told beforehand: it would be written twice for that, and no server finds a reminder too large.</summary>
-    protected override Task<long> GetSizeAsync(FormatOptions options, MimeMessage message, CancellationToken cancellationToken) => Task.FromResult(-1L);
+    protected override Task<long> GetSizeAsync(
+        FormatOptions options,
+        MimeMessage message,
+        CancellationToken cancellationToken
+    ) => Task.FromResult(-1L);
 
-    protected override void OnSenderAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response) => stage = MailStage.Recipient;
+    protected override void OnSenderAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response) =>
+        stage = MailStage.Recipient;
 
     protected override void OnSenderNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
     {
@@ -114,8 +151,11 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     }
 
     /// <summary>The others get the mail all the same.</summary>
-    protected override void OnRecipientNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response) =>
-        Settle(SmtpFault.Of(MailStage.Recipient, response), mailbox.Address);
+    protected override void OnRecipientNotAccepted(
+        MimeMessage message,
+        MailboxAddress mailbox,
+        SmtpResponse response
+    ) => Settle(SmtpFault.Of(MailStage.Recipient, response), mailbox.Address);
 
     void ITransferProgress.Report(long bytesTransferred) => Begun();
 
@@ -124,7 +164,8 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     /// <summary>The content is on its way: from now on the server may have the mail, whatever comes.</summary>
     private void Begun()
     {
-        if (stage == MailStage.Content) return;
+        if (stage == MailStage.Content)
+            return;
         stage = MailStage.Content;
         Wait(ForTheWholeMail);
     }
@@ -138,6 +179,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     private void Settle(SmtpFault fate, string? address = null)
     {
         for (var i = 0; i < to.Length; i++)
-            if (address is null || to[i].WireAddress == address) settled[i] ??= fate.For(to[i]);
+            if (address is null || to[i].WireAddress == address)
+                settled[i] ??= fate.For(to[i]);
     }
 }

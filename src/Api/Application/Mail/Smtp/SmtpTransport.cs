@@ -12,7 +12,10 @@ internal sealed class SmtpTransport(SmtpOptions options, TimeProvider time) : IM
 
     public bool IsConfigured => true;
 
-    public async IAsyncEnumerable<MailResult> SendAsync(IReadOnlyList<MailMessage> batch, [EnumeratorCancellation] CancellationToken cancellation)
+    public async IAsyncEnumerable<MailResult> SendAsync(
+        IReadOnlyList<MailMessage> batch,
+        [EnumeratorCancellation] CancellationToken cancellation
+    )
     {
         SmtpSession? session = null;
         SmtpFault? unreachable = null;
@@ -22,7 +25,8 @@ internal sealed class SmtpTransport(SmtpOptions options, TimeProvider time) : IM
         {
             foreach (var message in batch)
             {
-                if (cancellation.IsCancellationRequested) yield break;
+                if (cancellation.IsCancellationRequested)
+                    yield break;
                 if (unreachable is null && session is not { IsConnected: true })
                 {
                     session?.Dispose();
@@ -30,8 +34,10 @@ internal sealed class SmtpTransport(SmtpOptions options, TimeProvider time) : IM
                     unreachable = await session.OpenAsync(end.Token);
                 }
                 // a server that let nobody in is not asked again for each mail of the batch
-                if (unreachable is not null) yield return new(message.MessageId, [.. message.To.Select(unreachable.For)]);
-                else yield return new(message.MessageId, await session!.SendAsync(message, end.Token));
+                if (unreachable is not null)
+                    yield return new(message.MessageId, [.. message.To.Select(unreachable.For)]);
+                else
+                    yield return new(message.MessageId, await session!.SendAsync(message, end.Token));
             }
         }
         finally

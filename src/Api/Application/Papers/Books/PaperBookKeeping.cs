@@ -11,7 +11,14 @@ namespace Procedures.Api.Application.Papers.Books;
 /// <summary>A book as one act finds it, and what the act writes.</summary>
 /// <param name="entry">number of the act's entry in the protocol</param>
 /// <param name="isOpen">papers of today go into it</param>
-internal sealed class PaperBookKeeping(ITransaction session, PaperLedger ledger, DateOnly? term, DateOnly today, int entry, bool isOpen)
+internal sealed class PaperBookKeeping(
+    ITransaction session,
+    PaperLedger ledger,
+    DateOnly? term,
+    DateOnly today,
+    int entry,
+    bool isOpen
+)
 {
     private readonly List<Call> calls = [];
     private (string Act, string Number, string? Detail, string? Reason)? said;
@@ -23,29 +30,58 @@ internal sealed class PaperBookKeeping(ITransaction session, PaperLedger ledger,
 
     /// <summary>The numbers that it was about, as they are printed.</summary>
     public List<string> Named { get; } = [];
+
     /// <summary>What is refused to nobody.</summary>
     public List<Text> Odd { get; } = [];
 
-    public static async Task<PaperBookKeeping> ReadAsync(ITransaction session, PaperPlace place, DateOnly? term, DateOnly today, int entry)
+    public static async Task<PaperBookKeeping> ReadAsync(
+        ITransaction session,
+        PaperPlace place,
+        DateOnly? term,
+        DateOnly today,
+        int entry
+    )
     {
         var open = (await PaperBookStore.OpenAsync(session.ReadAsync, place.Issuer, place.Series, today, term)).Book;
         var book = place.Book is { } begins ? open with { Begins = begins } : open;
-        return new(session, await PaperLedgerStore.ReadAsync(session.ReadAsync, book), term, today, entry, book == open);
+        return new(
+            session,
+            await PaperLedgerStore.ReadAsync(session.ReadAsync, book),
+            term,
+            today,
+            entry,
+            book == open
+        );
     }
 
     /// <summary>The book into which a paper of a day goes.</summary>
-    public async Task<PaperBook> OnAsync(DateOnly day) => (await PaperBookStore.OpenAsync(session.ReadAsync, ledger.Book.Issuer, ledger.Book.Series, day, term)).Book;
+    public async Task<PaperBook> OnAsync(DateOnly day) =>
+        (await PaperBookStore.OpenAsync(session.ReadAsync, ledger.Book.Issuer, ledger.Book.Series, day, term)).Book;
 
     /// <summary>A line of the book; what only a circle may know is not there.</summary>
-    public async Task<PaperRow?> FindAsync(string number) => await PaperLedgerStore.FindAsync(session.ReadAsync, ledger.Book, number) is { } row && (row.CaseId is null || row.Paper is not null) ? row : null;
+    public async Task<PaperRow?> FindAsync(string number) =>
+        await PaperLedgerStore.FindAsync(session.ReadAsync, ledger.Book, number) is { } row
+        && (row.CaseId is null || row.Paper is not null)
+            ? row
+            : null;
 
     /// <summary>Another paper of the issuer by its whole number, of whatever series: the latest one that has it.</summary>
     public async Task<PaperRow?> OtherAsync(string written)
     {
-        var series = written.SkipWhile(char.IsAsciiDigit).SkipWhile(letter => letter is '-' or ' ').ToArray() is { Length: > 0 } rest ? new string(rest) : ledger.Book.Series;
-        var book = series == ledger.Book.Series ? ledger.Book : (await PaperBookStore.OpenAsync(session.ReadAsync, ledger.Book.Issuer, series, today, term)).Book;
+        var series = written.SkipWhile(char.IsAsciiDigit).SkipWhile(letter => letter is '-' or ' ').ToArray()
+            is { Length: > 0 } rest
+            ? new string(rest)
+            : ledger.Book.Series;
+        var book =
+            series == ledger.Book.Series
+                ? ledger.Book
+                : (await PaperBookStore.OpenAsync(session.ReadAsync, ledger.Book.Issuer, series, today, term)).Book;
         var there = book == ledger.Book ? ledger : await PaperLedgerStore.ReadAsync(session.ReadAsync, book);
-        return BookNumber.Read(written, series) is [var number] && there.Find(number) is { State: PaperStates.Issued or PaperStates.Outside, Of: not null } found ? await PaperLedgerStore.FindAsync(session.ReadAsync, book, found.Number) : null;
+        return
+            BookNumber.Read(written, series) is [var number]
+            && there.Find(number) is { State: PaperStates.Issued or PaperStates.Outside, Of: not null } found
+            ? await PaperLedgerStore.FindAsync(session.ReadAsync, book, found.Number)
+            : null;
     }
 
     public void Add(IEnumerable<Call> more) => calls.AddRange(more);
@@ -53,7 +89,9 @@ internal sealed class PaperBookKeeping(ITransaction session, PaperLedger ledger,
     public void Says(string act, IReadOnlyCollection<BookNumber> numbers, string? detail, string? reason)
     {
         Named.AddRange(numbers.Select(number => number.In(ledger.Book.Series)));
-        var all = numbers.All(number => number.Letter.Length == 0) ? NumberRange.Written(NumberRange.Of(numbers.Select(number => number.Serial))) : string.Join(", ", Named);
+        var all = numbers.All(number => number.Letter.Length == 0)
+            ? NumberRange.Written(NumberRange.Of(numbers.Select(number => number.Serial)))
+            : string.Join(", ", Named);
         said = (act, numbers.Count == 1 ? Named[0] : $"{all} ({ledger.Book.Series})", detail, reason);
     }
 
@@ -64,8 +102,21 @@ internal sealed class PaperBookKeeping(ITransaction session, PaperLedger ledger,
     }
 
     public IEnumerable<Call> Calls(Instant at, Viewer by, Idempotency? idempotency) =>
-    [
-        .. calls,
-        AuditLog.Adding(entry, at, by.Person, by.Name, said!.Value.Act, new(Organisation: ledger.Book.Issuer, Other: said.Value.Number, Reason: string.IsNullOrWhiteSpace(said.Value.Reason) ? null : said.Value.Reason.Trim(), Detail: said.Value.Detail), idempotency),
-    ];
+        [
+            .. calls,
+            AuditLog.Adding(
+                entry,
+                at,
+                by.Person,
+                by.Name,
+                said!.Value.Act,
+                new(
+                    Organisation: ledger.Book.Issuer,
+                    Other: said.Value.Number,
+                    Reason: string.IsNullOrWhiteSpace(said.Value.Reason) ? null : said.Value.Reason.Trim(),
+                    Detail: said.Value.Detail
+                ),
+                idempotency
+            ),
+        ];
 }

@@ -21,74 +21,191 @@ namespace Procedures.Api.Application.Papers.Books;
 /// Acts on registers of papers. One follows the other over all hosts; a number that a case takes at the same moment goes to one of the two, and the other is asked again.
 /// The line and its entry in the protocol are one commit.
 /// </summary>
-public sealed partial class PaperCommands(IDatabase database, ReferenceDataCache register, CaseCommands cases, PaperSummaries summaries, PaperRegisterQueries queries, FileStore files, CaseClock clock)
+public sealed partial class PaperCommands(
+    IDatabase database,
+    ReferenceDataCache register,
+    CaseCommands cases,
+    PaperSummaries summaries,
+    PaperRegisterQueries queries,
+    FileStore files,
+    CaseClock clock
+)
 {
     /// <summary>For how long a number is held: a rule value.</summary>
     public const string HoldRule = "papers.hold";
 
     private const int MostTries = 12;
 
-    private static readonly Refusal NoSuchNumber = new("not-found", "Không có số này trong sổ.", "There is no such number in the register.");
+    private static readonly Refusal NoSuchNumber = new(
+        "not-found",
+        "Không có số này trong sổ.",
+        "There is no such number in the register."
+    );
 
-    public async Task<(PaperActAnswer? Answer, Refusal? Refusal)> NoteAsync(Viewer viewer, PaperPlace place, PaperNote note, Idempotency? idempotency = null)
+    public async Task<(PaperActAnswer? Answer, Refusal? Refusal)> NoteAsync(
+        Viewer viewer,
+        PaperPlace place,
+        PaperNote note,
+        Idempotency? idempotency = null
+    )
     {
-        if (!viewer.KeepsPapersOf(place.Issuer, register.Current.Directory)) return (null, Refusals.NotFound);
+        if (!viewer.KeepsPapersOf(place.Issuer, register.Current.Directory))
+            return (null, Refusals.NotFound);
         // a series begins with its first paper; one that is there is not begun again in small letters
-        if ((await queries.SeriesAsync(place.Issuer)).FirstOrDefault(one => string.Equals(one, place.Series, StringComparison.OrdinalIgnoreCase)) is { } there) place = place with { Series = there };
-        else if (!Symbol().IsMatch(place.Series)) return (null, Refusal.At("series", "invalid", new("Đề nghị ghi ký hiệu của sổ, ví dụ CV/ĐU.", "Give the series, e.g. CV/ĐU.")));
+        if (
+            (await queries.SeriesAsync(place.Issuer)).FirstOrDefault(one =>
+                string.Equals(one, place.Series, StringComparison.OrdinalIgnoreCase)
+            ) is
+            { } there
+        )
+            place = place with { Series = there };
+        else if (!Symbol().IsMatch(place.Series))
+            return (
+                null,
+                Refusal.At(
+                    "series",
+                    "invalid",
+                    new("Đề nghị ghi ký hiệu của sổ, ví dụ CV/ĐU.", "Give the series, e.g. CV/ĐU.")
+                )
+            );
         return await WriteAsync(viewer, place, note.Numbers, idempotency, async book =>
         {
             var numbers = BookNumber.Read(note.Numbers, place.Series);
-            if (note.State == PaperNote.Before) return Begin(book, numbers);
-            if (note.Wrong(book.Today) is { } wrong) return wrong;
-            if (book.Ledger.Notes(numbers, note.State, note.IsSure) is { } refusal) return refusal;
+            if (note.State == PaperNote.Before)
+                return Begin(book, numbers);
+            if (note.Wrong(book.Today) is { } wrong)
+                return wrong;
+            if (book.Ledger.Notes(numbers, note.State, note.IsSure) is { } refusal)
+                return refusal;
             var day = note.State == PaperStates.Outside ? note.Date!.Value : book.Today;
             if (note.State == PaperStates.Outside && await book.OnAsync(day) != book.Ledger.Book)
-                return Refusal.At("date", "invalid", new($"Văn bản ngày {day:dd/MM/yyyy} thuộc sổ khác của {place.Series}.", $"A paper of {day:dd/MM/yyyy} belongs into another book of {place.Series}."));
+                return Refusal.At(
+                    "date",
+                    "invalid",
+                    new(
+                        $"Văn bản ngày {day:dd/MM/yyyy} thuộc sổ khác của {place.Series}.",
+                        $"A paper of {day:dd/MM/yyyy} belongs into another book of {place.Series}."
+                    )
+                );
             foreach (var number in numbers)
             {
                 var row = new PaperRow
                 {
-                    Issuer = place.Issuer, Series = place.Series, Book = book.Ledger.Book.Begins, Number = number.In(place.Series), Serial = number.Serial, Code = "", Step = "", PaperDate = day, State = note.State,
-                    Kind = Tidy(note.Kind), About = Tidy(note.About), Signer = Tidy(note.Signer), Recipients = Tidy(note.Recipients), KeptAt = Tidy(note.KeptAt), Remark = Tidy(note.Remark), Entry = book.Entry,
+                    Issuer = place.Issuer,
+                    Series = place.Series,
+                    Book = book.Ledger.Book.Begins,
+                    Number = number.In(place.Series),
+                    Serial = number.Serial,
+                    Code = "",
+                    Step = "",
+                    PaperDate = day,
+                    State = note.State,
+                    Kind = Tidy(note.Kind),
+                    About = Tidy(note.About),
+                    Signer = Tidy(note.Signer),
+                    Recipients = Tidy(note.Recipients),
+                    KeptAt = Tidy(note.KeptAt),
+                    Remark = Tidy(note.Remark),
+                    Entry = book.Entry,
                 };
                 book.Add(PaperLedgerStore.Noting(row));
                 var booked = new BookedNumber(row.Number, row.Serial, note.State, day, new(""));
-                if (book.Ledger.OutOfOrder(booked) is { } odd) book.Odd.Add(odd);
+                if (book.Ledger.OutOfOrder(booked) is { } odd)
+                    book.Odd.Add(odd);
             }
-            book.Says(PaperWords.Noted, numbers, $"{PaperStates.NameOf(note.State).Vi}{(note.About is { Length: > 0 } about ? $": {Tidy(about)}" : "")}", note.Remark);
+            book.Says(
+                PaperWords.Noted,
+                numbers,
+                $"{PaperStates.NameOf(note.State).Vi}{(note.About is { Length: > 0 } about ? $": {Tidy(about)}" : "")}",
+                note.Remark
+            );
             return null;
         });
     }
 
     /// <summary>Keeps the next number for a paper that is to come.</summary>
-    public Task<(PaperActAnswer? Answer, Refusal? Refusal)> HoldAsync(Viewer viewer, PaperPlace place, string? reason, Idempotency? idempotency = null) => WriteAsync(viewer, place, null, idempotency, book =>
-    {
-        if (string.IsNullOrWhiteSpace(reason)) return Task.FromResult<Refusal?>(ReasonMissing);
-        if (book.Ledger.Shut is { } shut) return Task.FromResult<Refusal?>(shut);
-        var (now, number) = (register.Current, new BookNumber(book.Ledger.Next));
-        var until = DeadlineArithmetic.Due(book.Today, ((DurationRule)now.Rules.At(HoldRule, book.Today, now.Province).Content).Duration, now.CalendarOf(place.Issuer, book.Today));
-        book.Add(PaperLedgerStore.Noting(new PaperRow
+    public Task<(PaperActAnswer? Answer, Refusal? Refusal)> HoldAsync(
+        Viewer viewer,
+        PaperPlace place,
+        string? reason,
+        Idempotency? idempotency = null
+    ) => WriteAsync(viewer, place, null, idempotency, book =>
         {
-            Issuer = place.Issuer, Series = place.Series, Book = book.Ledger.Book.Begins, Number = number.In(place.Series), Serial = number.Serial, Code = "", Step = "", PaperDate = book.Today, State = PaperStates.Held,
-            Remark = Tidy(reason), HeldUntil = until, Entry = book.Entry,
-        }));
-        book.Says(PaperWords.Held, [number], $"Đến hết ngày {until:dd/MM/yyyy}", reason);
-        return Task.FromResult<Refusal?>(null);
-    });
+            if (string.IsNullOrWhiteSpace(reason))
+                return Task.FromResult<Refusal?>(ReasonMissing);
+            if (book.Ledger.Shut is { } shut)
+                return Task.FromResult<Refusal?>(shut);
+            var (now, number) = (register.Current, new BookNumber(book.Ledger.Next));
+            var until = DeadlineArithmetic.Due(
+                book.Today,
+                ((DurationRule)now.Rules.At(HoldRule, book.Today, now.Province).Content).Duration,
+                now.CalendarOf(place.Issuer, book.Today)
+            );
+            book.Add(
+                PaperLedgerStore.Noting(
+                    new PaperRow
+                    {
+                        Issuer = place.Issuer,
+                        Series = place.Series,
+                        Book = book.Ledger.Book.Begins,
+                        Number = number.In(place.Series),
+                        Serial = number.Serial,
+                        Code = "",
+                        Step = "",
+                        PaperDate = book.Today,
+                        State = PaperStates.Held,
+                        Remark = Tidy(reason),
+                        HeldUntil = until,
+                        Entry = book.Entry,
+                    }
+                )
+            );
+            book.Says(PaperWords.Held, [number], $"Đến hết ngày {until:dd/MM/yyyy}", reason);
+            return Task.FromResult<Refusal?>(null);
+        });
 
     /// <summary>A paper that has not gone out is given up. In its case the step that issued it is due again.</summary>
-    public async Task<(PaperActAnswer? Answer, Refusal? Refusal)> CancelAsync(Viewer viewer, PaperPlace place, string number, string? reason, Idempotency? idempotency = null)
+    public async Task<(PaperActAnswer? Answer, Refusal? Refusal)> CancelAsync(
+        Viewer viewer,
+        PaperPlace place,
+        string number,
+        string? reason,
+        Idempotency? idempotency = null
+    )
     {
-        if (!viewer.KeepsPapersOf(place.Issuer, register.Current.Directory)) return (null, Refusals.NotFound);
-        if (string.IsNullOrWhiteSpace(reason)) return (null, ReasonMissing);
+        if (!viewer.KeepsPapersOf(place.Issuer, register.Current.Directory))
+            return (null, Refusals.NotFound);
+        if (string.IsNullOrWhiteSpace(reason))
+            return (null, ReasonMissing);
         var query = new PaperQuery(place.Issuer.Value, place.Series, place.Book);
-        if (await queries.OneAsync(viewer, query, number, Language.Vietnamese) is not var (line, _) || line.IsRestricted) return (null, NoSuchNumber);
-        if (line is { State: PaperStates.Issued } && await queries.ChosenAsync(viewer, query) is { } chosen && await PaperLedgerStore.FindAsync(Read, chosen, number) is { CaseId: { } @case } issued
-            && (await cases.DoAsync(viewer, @case, by => new CancelPaper(issued.Code, issued.Number, reason) { By = by }, _ => true)).Refusal is { } no && no.Code != Refusal.AlreadyDone.Code) return (null, no);
+        if (
+            await queries.OneAsync(viewer, query, number, Language.Vietnamese) is not var (line, _)
+            || line.IsRestricted
+        )
+            return (null, NoSuchNumber);
+        if (
+            line is { State: PaperStates.Issued }
+            && await queries.ChosenAsync(viewer, query) is { } chosen
+            && await PaperLedgerStore.FindAsync(Read, chosen, number) is { CaseId: { } @case } issued
+            && (
+                await cases.DoAsync(
+                    viewer,
+                    @case,
+                    by => new CancelPaper(issued.Code, issued.Number, reason) { By = by },
+                    _ => true
+                )
+            ).Refusal
+                is { } no
+            && no.Code != Refusal.AlreadyDone.Code
+        )
+            return (null, no);
         return await ChangeAsync(viewer, place, number, null, idempotency, (book, row) =>
         {
-            if (row.State is PaperStates.Cancelled or PaperStates.Unused or PaperStates.Held || row.RevokedBy is not null) return (row, Refusal.AlreadyDone);
+            if (
+                row.State is PaperStates.Cancelled or PaperStates.Unused or PaperStates.Held
+                || row.RevokedBy is not null
+            )
+                return (row, Refusal.AlreadyDone);
             book.Says(PaperWords.Cancelled, row.Number, row.About, reason);
             return (row with { State = PaperStates.Cancelled, Remark = Tidy(reason) }, null);
         });
@@ -96,100 +213,242 @@ public sealed partial class PaperCommands(IDatabase database, ReferenceDataCache
 
     /// <summary>Whether a paper has not gone out yet, as far as its case knows.</summary>
     public async Task<bool> MayCancelAsync(Viewer viewer, PaperPlace place, string number) =>
-        await PaperLedgerStore.FindAsync(Read, new(place.Issuer, place.Series, place.Book ?? 0), number) is not { CaseId: { } @case } issued || await cases.CheckAsync(viewer, @case, by => new CancelPaper(issued.Code, issued.Number, "–") { By = by }, _ => true) is null;
+        await PaperLedgerStore.FindAsync(Read, new(place.Issuer, place.Series, place.Book ?? 0), number)
+            is not { CaseId: { } @case } issued
+        || await cases.CheckAsync(
+            viewer,
+            @case,
+            by => new CancelPaper(issued.Code, issued.Number, "–") { By = by },
+            _ => true
+        )
+            is null;
 
     /// <param name="version">of the line as it was shown; null skips the check</param>
-    public Task<(PaperActAnswer? Answer, Refusal? Refusal)> CorrectAsync(Viewer viewer, PaperPlace place, string number, PaperCorrection correction, int? version = null, Idempotency? idempotency = null) =>
-        ChangeAsync(viewer, place, number, version, idempotency, (book, row) =>
+    public Task<(PaperActAnswer? Answer, Refusal? Refusal)> CorrectAsync(
+        Viewer viewer,
+        PaperPlace place,
+        string number,
+        PaperCorrection correction,
+        int? version = null,
+        Idempotency? idempotency = null
+    ) => ChangeAsync(viewer, place, number, version, idempotency, (book, row) =>
         {
-            if (string.IsNullOrWhiteSpace(correction.Reason)) return (row, ReasonMissing);
-            if (TooLong(("about", correction.About), ("recipients", correction.Recipients), ("keptAt", correction.KeptAt), ("reason", correction.Reason)) is { } longer) return (row, longer);
-            var corrected = row with { About = Tidy(correction.About), Recipients = Tidy(correction.Recipients), KeptAt = Tidy(correction.KeptAt) };
-            if (corrected.About is null && row.About is not null) return (row, Refusal.At("about", "required", new("Đề nghị ghi trích yếu.", "Say what the paper is about.")));
-            var changes = new[] { ("Trích yếu", row.About, corrected.About), ("Nơi nhận", row.Recipients, corrected.Recipients), ("Nơi lưu", row.KeptAt, corrected.KeptAt) }
-                .Where(one => one.Item2 != one.Item3).Select(one => $"{one.Item1}: {one.Item2 ?? "–"} → {one.Item3 ?? "–"}").ToArray();
-            if (changes.Length == 0) return (row, new Refusal("nothing-changed", "Chưa có gì thay đổi.", "Nothing was changed."));
+            if (string.IsNullOrWhiteSpace(correction.Reason))
+                return (row, ReasonMissing);
+            if (
+                TooLong(
+                    ("about", correction.About),
+                    ("recipients", correction.Recipients),
+                    ("keptAt", correction.KeptAt),
+                    ("reason", correction.Reason)
+                ) is
+                { } longer
+            )
+                return (row, longer);
+            var corrected = row with
+            {
+                About = Tidy(correction.About),
+                Recipients = Tidy(correction.Recipients),
+                KeptAt = Tidy(correction.KeptAt),
+            };
+            if (corrected.About is null && row.About is not null)
+                return (
+                    row,
+                    Refusal.At("about", "required", new("Đề nghị ghi trích yếu.", "Say what the paper is about."))
+                );
+            var changes = new[]
+            {
+                ("Trích yếu", row.About, corrected.About),
+                ("Nơi nhận", row.Recipients, corrected.Recipients),
+                ("Nơi lưu", row.KeptAt, corrected.KeptAt),
+            }
+                .Where(one => one.Item2 != one.Item3)
+                .Select(one => $"{one.Item1}: {one.Item2 ?? "–"} → {one.Item3 ?? "–"}")
+                .ToArray();
+            if (changes.Length == 0)
+                return (row, new Refusal("nothing-changed", "Chưa có gì thay đổi.", "Nothing was changed."));
             book.Says(PaperWords.Corrected, row.Number, string.Join("; ", changes), correction.Reason);
             return (corrected, null);
         });
 
     /// <summary>Another paper takes its force; both name each other.</summary>
     /// <param name="by">number of the other paper, as it is printed</param>
-    public Task<(PaperActAnswer? Answer, Refusal? Refusal)> RevokeAsync(Viewer viewer, PaperPlace place, string number, string? by, Idempotency? idempotency = null) => WriteAsync(viewer, place, number, idempotency, async book =>
-    {
-        if (await book.FindAsync(number) is not { } row) return NoSuchNumber;
-        if (PaperLedgerStore.StateOf(row.State, row.Lapsed, row.RevokedBy) is not (PaperStates.Issued or PaperStates.Outside)) return Refusal.AlreadyDone;
-        if (await book.OtherAsync(by?.Trim() ?? "") is not { } other || other == row)
-            return Refusal.At("by", "invalid", new("Đề nghị ghi đủ số, ký hiệu của văn bản bãi bỏ đã có trong sổ, ví dụ 31-QĐ/ĐU.", "Give the whole number of the paper that revokes it, as the register has it, e.g. 31-QĐ/ĐU."));
-        var (one, another) = (PaperNumbers.InFull(row.Number, row.Series), PaperNumbers.InFull(other.Number, other.Series));
-        book.Add([PaperLedgerStore.Changing(row with { RevokedBy = another, Entry = book.Entry }), PaperLedgerStore.Changing(other with { Revokes = one, Entry = book.Entry })]);
-        book.Says(PaperWords.Revoked, row.Number, $"Bãi bỏ bằng {another}", null);
-        return null;
-    });
+    public Task<(PaperActAnswer? Answer, Refusal? Refusal)> RevokeAsync(
+        Viewer viewer,
+        PaperPlace place,
+        string number,
+        string? by,
+        Idempotency? idempotency = null
+    ) => WriteAsync(viewer, place, number, idempotency, async book =>
+        {
+            if (await book.FindAsync(number) is not { } row)
+                return NoSuchNumber;
+            if (
+                PaperLedgerStore.StateOf(row.State, row.Lapsed, row.RevokedBy)
+                is not (PaperStates.Issued or PaperStates.Outside)
+            )
+                return Refusal.AlreadyDone;
+            if (await book.OtherAsync(by?.Trim() ?? "") is not { } other || other == row)
+                return Refusal.At(
+                    "by",
+                    "invalid",
+                    new(
+                        "Đề nghị ghi đủ số, ký hiệu của văn bản bãi bỏ đã có trong sổ, ví dụ 31-QĐ/ĐU.",
+                        "Give the whole number of the paper that revokes it, as the register has it, e.g. 31-QĐ/ĐU."
+                    )
+                );
+            var (one, another) = (
+                PaperNumbers.InFull(row.Number, row.Series),
+                PaperNumbers.InFull(other.Number, other.Series)
+            );
+            book.Add([
+                PaperLedgerStore.Changing(row with { RevokedBy = another, Entry = book.Entry }),
+                PaperLedgerStore.Changing(other with { Revokes = one, Entry = book.Entry }),
+            ]);
+            book.Says(PaperWords.Revoked, row.Number, $"Bãi bỏ bằng {another}", null);
+            return null;
+        });
 
     /// <summary>A line that was written by mistake goes; its number is as if it had never been written.</summary>
-    public Task<(PaperActAnswer? Answer, Refusal? Refusal)> DropAsync(Viewer viewer, PaperPlace place, string number, string? reason, Idempotency? idempotency = null) => WriteAsync(viewer, place, number, idempotency, async book =>
-    {
-        if (string.IsNullOrWhiteSpace(reason)) return ReasonMissing;
-        if (await book.FindAsync(number) is not { } row) return NoSuchNumber;
-        if (row.CaseId is not null || row.State == PaperStates.Cancelled || row.RevokedBy is not null || row.Revokes is not null)
-            return new Refusal("line-stays", "Dòng này phải giữ trong sổ. Đề nghị sửa hoặc hủy số.", "This line stays in the register. Correct it, or cancel the number.");
-        book.Add([PaperLedgerStore.Dropping(row)]);
-        book.Says(PaperWords.Dropped, row.Number, string.Join(' ', new[] { PaperStates.NameOf(row.State!).Vi, row.About }.OfType<string>()), reason);
-        return null;
-    });
+    public Task<(PaperActAnswer? Answer, Refusal? Refusal)> DropAsync(
+        Viewer viewer,
+        PaperPlace place,
+        string number,
+        string? reason,
+        Idempotency? idempotency = null
+    ) => WriteAsync(viewer, place, number, idempotency, async book =>
+        {
+            if (string.IsNullOrWhiteSpace(reason))
+                return ReasonMissing;
+            if (await book.FindAsync(number) is not { } row)
+                return NoSuchNumber;
+            if (
+                row.CaseId is not null
+                || row.State == PaperStates.Cancelled
+                || row.RevokedBy is not null
+                || row.Revokes is not null
+            )
+                return new Refusal(
+                    "line-stays",
+                    "Dòng này phải giữ trong sổ. Đề nghị sửa hoặc hủy số.",
+                    "This line stays in the register. Correct it, or cancel the number."
+                );
+            book.Add([PaperLedgerStore.Dropping(row)]);
+            book.Says(
+                PaperWords.Dropped,
+                row.Number,
+                string.Join(' ', new[] { PaperStates.NameOf(row.State!).Vi, row.About }.OfType<string>()),
+                reason
+            );
+            return null;
+        });
 
     /// <summary>Keeps the scan of a signed paper from elsewhere. Those of cases stand with their case.</summary>
     /// <param name="file">as it was uploaded by the same person</param>
-    public Task<(PaperActAnswer? Answer, Refusal? Refusal)> AttachAsync(Viewer viewer, PaperPlace place, string number, string? file, Idempotency? idempotency = null) => WriteAsync(viewer, place, number, idempotency, async book =>
-    {
-        if (await book.FindAsync(number) is not { } row) return NoSuchNumber;
-        if (row.CaseId is not null || row.State != PaperStates.Outside || row.File is not null) return new Refusal("scan-stays", "Bản chụp của số này đã có, hoặc nằm trong hồ sơ. Bản đã ký không thay được.", "There is a scan already, or it stands in the case. A signed paper is not replaced.");
-        if (file is null || await files.FindAsync(viewer.ForReads(), file) is not { } scan) return Refusal.At("file", "invalid", new("Đề nghị chọn tệp bản chụp.", "Choose the file of the scan."));
-        book.Add([PaperLedgerStore.Attaching(row, scan.Id, book.Entry)]);
-        book.Says(PaperWords.Scanned, row.Number, $"SHA-256 {scan.Sha256}", null);
-        return null;
-    });
+    public Task<(PaperActAnswer? Answer, Refusal? Refusal)> AttachAsync(
+        Viewer viewer,
+        PaperPlace place,
+        string number,
+        string? file,
+        Idempotency? idempotency = null
+    ) => WriteAsync(viewer, place, number, idempotency, async book =>
+        {
+            if (await book.FindAsync(number) is not { } row)
+                return NoSuchNumber;
+            if (row.CaseId is not null || row.State != PaperStates.Outside || row.File is not null)
+                return new Refusal(
+                    "scan-stays",
+                    "Bản chụp của số này đã có, hoặc nằm trong hồ sơ. Bản đã ký không thay được.",
+                    "There is a scan already, or it stands in the case. A signed paper is not replaced."
+                );
+            if (file is null || await files.FindAsync(viewer.ForReads(), file) is not { } scan)
+                return Refusal.At("file", "invalid", new("Đề nghị chọn tệp bản chụp.", "Choose the file of the scan."));
+            book.Add([PaperLedgerStore.Attaching(row, scan.Id, book.Entry)]);
+            book.Says(PaperWords.Scanned, row.Number, $"SHA-256 {scan.Sha256}", null);
+            return null;
+        });
 
-    public Task<(PaperActAnswer? Answer, Refusal? Refusal)> CloseAsync(Viewer viewer, PaperPlace place, Idempotency? idempotency = null) => WriteAsync(viewer, place, null, idempotency, book =>
-    {
-        if (book.Ledger.Closes(book.Today, book.IsOpen) is { } refusal) return Task.FromResult<Refusal?>(refusal);
-        book.Add([PaperLedgerStore.Closing(book.Ledger.Book, clock.Now, viewer.Name)]);
-        book.Says(PaperWords.BookClosed, PaperRegisterQueries.NameOf(book.Ledger.Book, register.Current.Directory.Get(place.Issuer), Language.Vietnamese), book.Ledger.InAll().Vi, null);
-        return Task.FromResult<Refusal?>(null);
-    });
+    public Task<(PaperActAnswer? Answer, Refusal? Refusal)> CloseAsync(
+        Viewer viewer,
+        PaperPlace place,
+        Idempotency? idempotency = null
+    ) => WriteAsync(viewer, place, null, idempotency, book =>
+        {
+            if (book.Ledger.Closes(book.Today, book.IsOpen) is { } refusal)
+                return Task.FromResult<Refusal?>(refusal);
+            book.Add([PaperLedgerStore.Closing(book.Ledger.Book, clock.Now, viewer.Name)]);
+            book.Says(
+                PaperWords.BookClosed,
+                PaperRegisterQueries.NameOf(
+                    book.Ledger.Book,
+                    register.Current.Directory.Get(place.Issuer),
+                    Language.Vietnamese
+                ),
+                book.Ledger.InAll().Vi,
+                null
+            );
+            return Task.FromResult<Refusal?>(null);
+        });
 
     private static Refusal? Begin(PaperBookKeeping book, ImmutableArray<BookNumber> numbers)
     {
-        if (numbers.IsDefaultOrEmpty) return book.Ledger.Notes(numbers, PaperStates.Unused, isSure: true);
+        if (numbers.IsDefaultOrEmpty)
+            return book.Ledger.Notes(numbers, PaperStates.Unused, isSure: true);
         var last = numbers.Max(number => number.Serial);
-        if (book.Ledger.BeginsAfter(last) is { } refusal) return refusal;
+        if (book.Ledger.BeginsAfter(last) is { } refusal)
+            return refusal;
         book.Add([PaperBookStore.Setting(book.Ledger.Book, last)]);
         book.Says(PaperWords.BookBegun, numbers, null, null);
         return null;
     }
 
-    private async Task<(PaperActAnswer? Answer, Refusal? Refusal)> ChangeAsync(Viewer viewer, PaperPlace place, string number, int? version, Idempotency? idempotency, Func<PaperBookKeeping, PaperRow, (PaperRow Row, Refusal? Refusal)> change) =>
-        await WriteAsync(viewer, place, number, idempotency, async book =>
+    private async Task<(PaperActAnswer? Answer, Refusal? Refusal)> ChangeAsync(
+        Viewer viewer,
+        PaperPlace place,
+        string number,
+        int? version,
+        Idempotency? idempotency,
+        Func<PaperBookKeeping, PaperRow, (PaperRow Row, Refusal? Refusal)> change
+    ) => await WriteAsync(viewer, place, number, idempotency, async book =>
         {
-            if (await book.FindAsync(number) is not { } row) return NoSuchNumber;
-            if (version is { } shown && shown != (row.Entry ?? 0)) return Refusal.StaleVersion;
-            if (book.Ledger.Shut is { } shut) return shut;
+            if (await book.FindAsync(number) is not { } row)
+                return NoSuchNumber;
+            if (version is { } shown && shown != (row.Entry ?? 0))
+                return Refusal.StaleVersion;
+            if (book.Ledger.Shut is { } shut)
+                return shut;
             var (changed, refusal) = change(book, row);
-            if (refusal is null) book.Add([PaperLedgerStore.Changing(changed with { Entry = book.Entry })]);
+            if (refusal is null)
+                book.Add([PaperLedgerStore.Changing(changed with { Entry = book.Entry })]);
             return refusal;
         });
 
     /// <param name="number">what it is about; null: the book</param>
-    private async Task<(PaperActAnswer? Answer, Refusal? Refusal)> WriteAsync(Viewer viewer, PaperPlace place, string? number, Idempotency? idempotency, Func<PaperBookKeeping, Task<Refusal?>> act)
+    private async Task<(PaperActAnswer? Answer, Refusal? Refusal)> WriteAsync(
+        Viewer viewer,
+        PaperPlace place,
+        string? number,
+        Idempotency? idempotency,
+        Func<PaperBookKeeping, Task<Refusal?>> act
+    )
     {
-        if (!viewer.KeepsPapersOf(place.Issuer, register.Current.Directory)) return (null, Refusals.NotFound);
+        if (!viewer.KeepsPapersOf(place.Issuer, register.Current.Directory))
+            return (null, Refusals.NotFound);
         // whoever asks for a number that is taken hears by which paper
-        if (number is not null) await summaries.WriteAsync(place.Book is { } begins ? new(place.Issuer, place.Series, begins) : await queries.OpenAsync(place.Issuer, place.Series), number);
+        if (number is not null)
+            await summaries.WriteAsync(
+                place.Book is { } begins
+                    ? new(place.Issuer, place.Series, begins)
+                    : await queries.OpenAsync(place.Issuer, place.Series),
+                number
+            );
         for (var tries = 1; ; tries++)
             try
             {
-                return await database.RunAsync(session => OnceAsync(session, viewer, place, idempotency, act), alone: true);
+                return await database.RunAsync(
+                    session => OnceAsync(session, viewer, place, idempotency, act),
+                    alone: true
+                );
             }
             catch (LostRace) when (tries < MostTries)
             {
@@ -197,24 +456,41 @@ public sealed partial class PaperCommands(IDatabase database, ReferenceDataCache
             }
     }
 
-    private async Task<(PaperActAnswer?, Refusal?)> OnceAsync(ITransaction session, Viewer viewer, PaperPlace place, Idempotency? idempotency, Func<PaperBookKeeping, Task<Refusal?>> act)
+    private async Task<(PaperActAnswer?, Refusal?)> OnceAsync(
+        ITransaction session,
+        Viewer viewer,
+        PaperPlace place,
+        Idempotency? idempotency,
+        Func<PaperBookKeeping, Task<Refusal?>> act
+    )
     {
         var entry = await AuditLog.NextAsync(session);
         if (idempotency is not null)
         {
             bool? same = null;
-            await session.ReadAsync(AuditLog.Answered(idempotency, (hash, _, _) => same = hash == idempotency.BodyHash));
-            if (same is { } repeats) return repeats ? (new([], [], Repeated: true), null) : (null, Idempotency.KeyReused);
+            await session.ReadAsync(
+                AuditLog.Answered(idempotency, (hash, _, _) => same = hash == idempotency.BodyHash)
+            );
+            if (same is { } repeats)
+                return repeats ? (new([], [], Repeated: true), null) : (null, Idempotency.KeyReused);
         }
-        var book = await PaperBookKeeping.ReadAsync(session, place, register.Current.Directory.Find(place.Issuer)?.Term?.From, clock.Today, entry);
-        if (await act(book) is { } refusal) return (null, refusal);
+        var book = await PaperBookKeeping.ReadAsync(
+            session,
+            place,
+            register.Current.Directory.Find(place.Issuer)?.Term?.From,
+            clock.Today,
+            entry
+        );
+        if (await act(book) is { } refusal)
+            return (null, refusal);
         await session.CommitAsync(book.Calls(clock.Now, viewer, idempotency));
         return (new([.. book.Named], [.. book.Odd.Select(odd => odd.Vi)]), null);
     }
 
     private Task Read(Query[] read) => database.ReadAsync(default, read);
 
-    private static Refusal ReasonMissing { get; } = Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
+    private static Refusal ReasonMissing { get; } =
+        Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
 
     [GeneratedRegex(@"^\p{L}{1,6}(/[\p{L}\d.-]{1,12})?$", RegexOptions.CultureInvariant)]
     private static partial Regex Symbol();

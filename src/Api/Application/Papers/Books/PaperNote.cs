@@ -12,7 +12,18 @@ public sealed record PaperPlace(OrganisationId Issuer, string Series, int? Book 
 /// <param name="Numbers">as they are typed: "30", "19–21"</param>
 /// <param name="State">outside, cancelled, unused, or <see cref="Before"/></param>
 /// <param name="IsSure">a number far ahead is meant</param>
-public sealed record PaperNote(string Numbers, string State, DateOnly? Date, string? Kind, string? About, string? Signer, string? Recipients, string? KeptAt, string? Remark, bool IsSure = false)
+public sealed record PaperNote(
+    string Numbers,
+    string State,
+    DateOnly? Date,
+    string? Kind,
+    string? About,
+    string? Signer,
+    string? Recipients,
+    string? KeptAt,
+    string? Remark,
+    bool IsSure = false
+)
 {
     /// <summary>They were used before the program numbered in the book.</summary>
     public const string Before = "before";
@@ -21,16 +32,42 @@ public sealed record PaperNote(string Numbers, string State, DateOnly? Date, str
     public Refusal? Wrong(DateOnly today)
     {
         var errors = ImmutableSortedDictionary<string, ImmutableArray<Text>>.Empty;
-        if (State is not (PaperStates.Outside or PaperStates.Cancelled or PaperStates.Unused)) errors = errors.Add("state", [new("Đề nghị chọn số này đã dùng thế nào.", "Say what became of the number.")]);
+        if (State is not (PaperStates.Outside or PaperStates.Cancelled or PaperStates.Unused))
+            errors = errors.Add(
+                "state",
+                [new("Đề nghị chọn số này đã dùng thế nào.", "Say what became of the number.")]
+            );
         if (State == PaperStates.Outside)
         {
-            if (Date is null) errors = errors.Add("date", [new("Đề nghị ghi ngày của văn bản.", "Give the day of the paper.")]);
-            else if (Date > today) errors = errors.Add("date", [new($"Ngày {Date:dd/MM/yyyy} ở sau hôm nay ({today:dd/MM/yyyy}).", $"{Date:dd/MM/yyyy} is after today ({today:dd/MM/yyyy}).")]);
-            if (string.IsNullOrWhiteSpace(Kind)) errors = errors.Add("kind", [new("Đề nghị ghi loại văn bản.", "Say what kind of paper it is.")]);
-            if (string.IsNullOrWhiteSpace(About)) errors = errors.Add("about", [new("Đề nghị ghi trích yếu.", "Say what the paper is about.")]);
+            if (Date is null)
+                errors = errors.Add("date", [new("Đề nghị ghi ngày của văn bản.", "Give the day of the paper.")]);
+            else if (Date > today)
+                errors = errors.Add(
+                    "date",
+                    [
+                        new(
+                            $"Ngày {Date:dd/MM/yyyy} ở sau hôm nay ({today:dd/MM/yyyy}).",
+                            $"{Date:dd/MM/yyyy} is after today ({today:dd/MM/yyyy})."
+                        ),
+                    ]
+                );
+            if (string.IsNullOrWhiteSpace(Kind))
+                errors = errors.Add("kind", [new("Đề nghị ghi loại văn bản.", "Say what kind of paper it is.")]);
+            if (string.IsNullOrWhiteSpace(About))
+                errors = errors.Add("about", [new("Đề nghị ghi trích yếu.", "Say what the paper is about.")]);
         }
-        if (State == PaperStates.Cancelled && string.IsNullOrWhiteSpace(Remark)) errors = errors.Add("remark", [Refusal.ReasonMissing.Sentence]);
-        return errors.IsEmpty ? PaperWriting.TooLong(("kind", Kind), ("about", About), ("signer", Signer), ("recipients", Recipients), ("keptAt", KeptAt), ("remark", Remark)) : Refusal.Invalid(errors);
+        if (State == PaperStates.Cancelled && string.IsNullOrWhiteSpace(Remark))
+            errors = errors.Add("remark", [Refusal.ReasonMissing.Sentence]);
+        return errors.IsEmpty
+            ? PaperWriting.TooLong(
+                ("kind", Kind),
+                ("about", About),
+                ("signer", Signer),
+                ("recipients", Recipients),
+                ("keptAt", KeptAt),
+                ("remark", Remark)
+            )
+            : Refusal.Invalid(errors);
     }
 }
 
@@ -43,8 +80,20 @@ internal static class PaperWriting
     private const int LongestText = 500;
 
     public static Refusal? TooLong(params (string Path, string? Text)[] typed) =>
-        typed.FirstOrDefault(one => one.Text?.Length > LongestText) is { Path: { } path } ? Refusal.At(path, "invalid", new($"Dài quá {LongestText} chữ. Đề nghị viết gọn lại.", $"More than {LongestText} letters. Make it shorter.")) : null;
+        typed.FirstOrDefault(one => one.Text?.Length > LongestText) is { Path: { } path }
+            ? Refusal.At(
+                path,
+                "invalid",
+                new(
+                    $"Dài quá {LongestText} chữ. Đề nghị viết gọn lại.",
+                    $"More than {LongestText} letters. Make it shorter."
+                )
+            )
+            : null;
 
     /// <summary>Without what nobody sees; null: nothing was written.</summary>
-    public static string? Tidy(string? text) => string.IsNullOrWhiteSpace(text) ? null : string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    public static string? Tidy(string? text) =>
+        string.IsNullOrWhiteSpace(text)
+            ? null
+            : string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 }

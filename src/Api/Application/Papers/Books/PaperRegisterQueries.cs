@@ -17,13 +17,35 @@ namespace Procedures.Api.Application.Papers.Books;
 
 /// <param name="Organisation">whose register; null: that of the reader's highest post</param>
 /// <param name="Book">null: the one into which papers of today go</param>
-public sealed record PaperQuery(int? Organisation = null, string? Series = null, int? Book = null, string? State = null, string? Q = null, DateOnly? From = null, DateOnly? To = null);
+public sealed record PaperQuery(
+    int? Organisation = null,
+    string? Series = null,
+    int? Book = null,
+    string? State = null,
+    string? Q = null,
+    DateOnly? From = null,
+    DateOnly? To = null
+);
 
 /// <summary>Registers of papers as those read them who keep them.</summary>
-public sealed class PaperRegisterQueries(IDatabase database, ReferenceDataCache register, PaperLineStore lines, PaperSummaries summaries, PaperBookCommands begun, UserStore protocol, PaperQueries papers, FileStore files, CaseClock clock)
+public sealed class PaperRegisterQueries(
+    IDatabase database,
+    ReferenceDataCache register,
+    PaperLineStore lines,
+    PaperSummaries summaries,
+    PaperBookCommands begun,
+    UserStore protocol,
+    PaperQueries papers,
+    FileStore files,
+    CaseClock clock
+)
 {
     /// <summary>Whose registers he keeps: his own, and those of the cells for which his office enters.</summary>
-    public async Task<IReadOnlyList<PaperIssuerView>> IssuersAsync(Viewer viewer, Language language, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<PaperIssuerView>> IssuersAsync(
+        Viewer viewer,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
         var directory = register.Current.Directory;
         var own = viewer.OwnIssuers();
@@ -33,7 +55,11 @@ public sealed class PaperRegisterQueries(IDatabase database, ReferenceDataCache 
     }
 
     /// <summary>The books of an issuer, open ones first, and the fullest of them. Where nothing is numbered yet, those that the procedures in force will begin.</summary>
-    public async Task<IReadOnlyList<PaperBookName>> BooksAsync(OrganisationId issuer, Language language, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<PaperBookName>> BooksAsync(
+        OrganisationId issuer,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
         var organisation = register.Current.Directory.Get(issuer);
         var stored = await lines.BooksAsync(issuer, cancel);
@@ -41,9 +67,28 @@ public sealed class PaperRegisterQueries(IDatabase database, ReferenceDataCache 
         foreach (var series in stored.Count > 0 ? stored.Keys.Select(book => book.Series).Distinct() : Drawn(issuer))
         {
             var open = await OpenAsync(issuer, series, cancel);
-            names.AddRange(stored.Keys.Where(book => book.Series == series).Append(open).Distinct().Select(book => (new PaperBookName(series, book.Begins, NameOf(book, organisation, language), book == open), stored.GetValueOrDefault(book))));
+            names.AddRange(
+                stored
+                    .Keys.Where(book => book.Series == series)
+                    .Append(open)
+                    .Distinct()
+                    .Select(book =>
+                        (
+                            new PaperBookName(series, book.Begins, NameOf(book, organisation, language), book == open),
+                            stored.GetValueOrDefault(book)
+                        )
+                    )
+            );
         }
-        return [.. names.OrderByDescending(one => one.Name.IsOpen).ThenByDescending(one => one.Numbers).ThenBy(one => one.Name.Series, StringComparer.Ordinal).ThenByDescending(one => one.Name.Begins).Select(one => one.Name)];
+        return
+        [
+            .. names
+                .OrderByDescending(one => one.Name.IsOpen)
+                .ThenByDescending(one => one.Numbers)
+                .ThenBy(one => one.Name.Series, StringComparer.Ordinal)
+                .ThenByDescending(one => one.Name.Begins)
+                .Select(one => one.Name),
+        ];
     }
 
     /// <summary>The series that an issuer has, and those that the procedures in force know.</summary>
@@ -53,106 +98,265 @@ public sealed class PaperRegisterQueries(IDatabase database, ReferenceDataCache 
     private IEnumerable<string> Drawn(OrganisationId issuer) => begun.SeriesOf(issuer).Select(drawn => drawn.Key);
 
     /// <summary>A page of a book; null where there is none that he may read.</summary>
-    public async Task<PaperBookPage?> PageAsync(Viewer viewer, PaperQuery query, string? cursor, int size, Language language, CancellationToken cancel = default)
+    public async Task<PaperBookPage?> PageAsync(
+        Viewer viewer,
+        PaperQuery query,
+        string? cursor,
+        int size,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
-        if (await ChosenAsync(viewer, query, cancel) is not { } book) return null;
+        if (await ChosenAsync(viewer, query, cancel) is not { } book)
+            return null;
         await summaries.WriteAsync(book, whole: !FilterOf(query).IsAny || cursor is not null, cancel);
         var ledger = await LedgerAsync(book, cancel);
         var (found, more) = await lines.PageAsync(viewer.ForReads(), book, FilterOf(query), cursor, size, cancel);
         var organisation = register.Current.Directory.Get(book.Issuer);
-        return new(Issuer(book.Issuer, language), new(book.Series, book.Begins, NameOf(book, organisation, language), book == await OpenAsync(book.Issuer, book.Series, cancel)),
-            PaperNumbers.Written(ledger.Next, book.Series), [.. ledger.Gaps(viewer.Today).Select(gap => gap.ToString())], ledger.InAll().In(language), ledger.ClosedOn,
-            [.. found.Select(line => View(line, ledger, viewer.Today, language))], more);
+        return new(
+            Issuer(book.Issuer, language),
+            new(
+                book.Series,
+                book.Begins,
+                NameOf(book, organisation, language),
+                book == await OpenAsync(book.Issuer, book.Series, cancel)
+            ),
+            PaperNumbers.Written(ledger.Next, book.Series),
+            [.. ledger.Gaps(viewer.Today).Select(gap => gap.ToString())],
+            ledger.InAll().In(language),
+            ledger.ClosedOn,
+            [.. found.Select(line => View(line, ledger, viewer.Today, language))],
+            more
+        );
     }
 
     /// <summary>Every number of a book from the first to the last, as it is printed.</summary>
-    public async IAsyncEnumerable<PaperLineView> AllAsync(Viewer viewer, PaperQuery query, bool descending, Language language, [EnumeratorCancellation] CancellationToken cancel = default)
+    public async IAsyncEnumerable<PaperLineView> AllAsync(
+        Viewer viewer,
+        PaperQuery query,
+        bool descending,
+        Language language,
+        [EnumeratorCancellation] CancellationToken cancel = default
+    )
     {
-        if (await ChosenAsync(viewer, query, cancel) is not { } book) yield break;
+        if (await ChosenAsync(viewer, query, cancel) is not { } book)
+            yield break;
         await summaries.WriteAsync(book, whole: true, cancel);
         var ledger = await LedgerAsync(book, cancel);
-        await foreach (var line in lines.AllAsync(viewer.ForReads(), book, FilterOf(query), descending, cancel)) yield return View(line, ledger, viewer.Today, language);
+        await foreach (var line in lines.AllAsync(viewer.ForReads(), book, FilterOf(query), descending, cancel))
+            yield return View(line, ledger, viewer.Today, language);
     }
 
     /// <summary>One number with what was done to it; null: there is none, or none for him.</summary>
-    public async Task<(PaperLineView Line, IReadOnlyList<PaperEntryView> Entries)?> OneAsync(Viewer viewer, PaperQuery query, string number, Language language, CancellationToken cancel = default)
+    public async Task<(PaperLineView Line, IReadOnlyList<PaperEntryView> Entries)?> OneAsync(
+        Viewer viewer,
+        PaperQuery query,
+        string number,
+        Language language,
+        CancellationToken cancel = default
+    )
     {
-        if (await ChosenAsync(viewer, query, cancel) is not { } book) return null;
+        if (await ChosenAsync(viewer, query, cancel) is not { } book)
+            return null;
         await summaries.WriteAsync(book, number, cancel);
-        if (await lines.FindAsync(viewer.ForReads(), book, number, cancel) is not { } line) return null;
-        var entries = line.IsRestricted ? [] : await protocol.PaperActsAsync(book.Issuer, PaperNumbers.InFull(number, book.Series), cancel);
+        if (await lines.FindAsync(viewer.ForReads(), book, number, cancel) is not { } line)
+            return null;
+        var entries = line.IsRestricted
+            ? []
+            : await protocol.PaperActsAsync(book.Issuer, PaperNumbers.InFull(number, book.Series), cancel);
         var view = View(line, await LedgerAsync(book, cancel), viewer.Today, language);
-        return (view with { Scans = [.. view.Scans, .. await ScansAsync(viewer, line, language, cancel)] }, [.. entries.Select(row => new PaperEntryView(row.At.Day, row.ByName, PaperWords.Of(row.Act).In(language), row.Detail, row.Reason))]);
+        return (
+            view with
+            {
+                Scans = [.. view.Scans, .. await ScansAsync(viewer, line, language, cancel)],
+            },
+            [
+                .. entries.Select(row => new PaperEntryView(
+                    row.At.Day,
+                    row.ByName,
+                    PaperWords.Of(row.Act).In(language),
+                    row.Detail,
+                    row.Reason
+                )),
+            ]
+        );
     }
 
     /// <summary>Those that lie with the paper in its case.</summary>
-    private async Task<IReadOnlyList<PaperScanView>> ScansAsync(Viewer viewer, BookLine line, Language language, CancellationToken cancel)
+    private async Task<IReadOnlyList<PaperScanView>> ScansAsync(
+        Viewer viewer,
+        BookLine line,
+        Language language,
+        CancellationToken cancel
+    )
     {
-        if (line is not { Case: var (id, _), Row.Paper: { } paper } || await papers.OneAsync(viewer, id, paper, language) is not { } printed) return [];
+        if (
+            line is not { Case: var (id, _), Row.Paper: { } paper }
+            || await papers.OneAsync(viewer, id, paper, language) is not { } printed
+        )
+            return [];
         var scans = new List<PaperScanView>();
         foreach (var scan in printed.Scans)
-            if (await files.FindAsync(viewer.ForReads(), scan.Id, cancel) is { } file) scans.Add(new(file.Name, file.Sha256, $"/files/{file.Id}"));
+            if (await files.FindAsync(viewer.ForReads(), scan.Id, cancel) is { } file)
+                scans.Add(new(file.Name, file.Sha256, $"/files/{file.Id}"));
         return scans;
     }
 
-    private static string ScanAddress(PaperRow row) => Addresses.With("/papers/scan",
-        ("organisation", row.Issuer.ToString()), ("series", row.Series), ("book", row.Book.ToString(CultureInfo.InvariantCulture)), ("number", row.Number));
+    private static string ScanAddress(PaperRow row) =>
+        Addresses.With(
+            "/papers/scan",
+            ("organisation", row.Issuer.ToString()),
+            ("series", row.Series),
+            ("book", row.Book.ToString(CultureInfo.InvariantCulture)),
+            ("number", row.Number)
+        );
 
     /// <summary>The scan of a paper from elsewhere; null: there is none, or none for him.</summary>
-    public async Task<StoredFile?> ScanAsync(Viewer viewer, PaperQuery query, string number, CancellationToken cancel = default) =>
-        await ChosenAsync(viewer, query, cancel) is { } book && await lines.FindAsync(viewer.ForReads(), book, number, cancel) is { IsRestricted: false, Row: { CaseId: null, File: { } file } } ? await files.OfRegisterAsync(file, cancel) : null;
+    public async Task<StoredFile?> ScanAsync(
+        Viewer viewer,
+        PaperQuery query,
+        string number,
+        CancellationToken cancel = default
+    ) =>
+        await ChosenAsync(viewer, query, cancel) is { } book
+        && await lines.FindAsync(viewer.ForReads(), book, number, cancel)
+            is { IsRestricted: false, Row: { CaseId: null, File: { } file } }
+            ? await files.OfRegisterAsync(file, cancel)
+            : null;
 
     /// <summary>The book that is asked for, of those that he keeps.</summary>
     public async Task<PaperBook?> ChosenAsync(Viewer viewer, PaperQuery query, CancellationToken cancel = default)
     {
         var own = viewer.OwnIssuers();
-        if ((query.Organisation is { } asked ? new OrganisationId(asked) : own.Length > 0 ? own[0] : (OrganisationId?)null) is not { } issuer || !viewer.KeepsPapersOf(issuer, register.Current.Directory)) return null;
-        if (query.Series is { Length: > 0 } series) return query.Book is { } begins ? new(issuer, series, begins) : await OpenAsync(issuer, series, cancel);
-        if (await BooksAsync(issuer, Language.Vietnamese, cancel) is [var first, ..]) return new(issuer, first.Series, first.Begins);
+        if (
+            (
+                query.Organisation is { } asked ? new OrganisationId(asked)
+                : own.Length > 0 ? own[0]
+                : (OrganisationId?)null
+            )
+                is not { } issuer
+            || !viewer.KeepsPapersOf(issuer, register.Current.Directory)
+        )
+            return null;
+        if (query.Series is { Length: > 0 } series)
+            return query.Book is { } begins ? new(issuer, series, begins) : await OpenAsync(issuer, series, cancel);
+        if (await BooksAsync(issuer, Language.Vietnamese, cancel) is [var first, ..])
+            return new(issuer, first.Series, first.Begins);
         // an office whose procedures number nothing begins with its decisions
         var directory = register.Current.Directory;
-        return await OpenAsync(issuer, $"QĐ/{directory.Get(issuer).Symbol ?? (OrganisationTypes.IsCell(directory.TypeAt(issuer, viewer.Today)) ? "CB" : "ĐU")}", cancel);
+        return await OpenAsync(
+            issuer,
+            $"QĐ/{directory.Get(issuer).Symbol ?? (OrganisationTypes.IsCell(directory.TypeAt(issuer, viewer.Today)) ? "CB" : "ĐU")}",
+            cancel
+        );
     }
 
     public async Task<PaperBook> OpenAsync(OrganisationId issuer, string series, CancellationToken cancel = default) =>
-        (await PaperBookStore.OpenAsync(queries => database.ReadAsync(cancel, queries), issuer, series, clock.Today, register.Current.Directory.Find(issuer)?.Term?.From)).Book;
+        (
+            await PaperBookStore.OpenAsync(
+                queries => database.ReadAsync(cancel, queries),
+                issuer,
+                series,
+                clock.Today,
+                register.Current.Directory.Find(issuer)?.Term?.From
+            )
+        ).Book;
 
-    private Task<PaperLedger> LedgerAsync(PaperBook book, CancellationToken cancel) => PaperLedgerStore.ReadAsync(queries => database.ReadAsync(cancel, queries), book);
+    private Task<PaperLedger> LedgerAsync(PaperBook book, CancellationToken cancel) =>
+        PaperLedgerStore.ReadAsync(queries => database.ReadAsync(cancel, queries), book);
 
     private PaperIssuerView Issuer(OrganisationId id, Language language) =>
-        new(id.Value, language == Language.English ? register.Current.Directory.NameOf(id, english: true) : CommitteeNames.Of(register.Current.Directory.NameOf(id)));
+        new(
+            id.Value,
+            language == Language.English
+                ? register.Current.Directory.NameOf(id, english: true)
+                : CommitteeNames.Of(register.Current.Directory.NameOf(id))
+        );
 
     public static string NameOf(PaperBook book, Organisation organisation, Language language) =>
         $"{(book.Series.Length > 0 ? $"{book.Series}, " : "")}{TimeOf(book, organisation).In(language)}";
 
-    private static Text TimeOf(PaperBook book, Organisation organisation) => book switch
-    {
-        { IsOfTerm: false } => new($"năm {book.Begins}", $"year {book.Begins}"),
-        _ when organisation.Term is { } term && PaperBook.Of(term.From) == book.Begins => new($"nhiệm kỳ {term.Name}", $"term {term.Name}"),
-        _ => new($"nhiệm kỳ từ {DateOnly.ParseExact(book.Begins.ToString(CultureInfo.InvariantCulture), "yyyyMMdd", CultureInfo.InvariantCulture):dd/MM/yyyy}", $"term from {DateOnly.ParseExact(book.Begins.ToString(CultureInfo.InvariantCulture), "yyyyMMdd", CultureInfo.InvariantCulture):dd/MM/yyyy}"),
-    };
+    private static Text TimeOf(PaperBook book, Organisation organisation) =>
+        book switch
+        {
+            { IsOfTerm: false } => new($"năm {book.Begins}", $"year {book.Begins}"),
+            _ when organisation.Term is { } term && PaperBook.Of(term.From) == book.Begins => new(
+                $"nhiệm kỳ {term.Name}",
+                $"term {term.Name}"
+            ),
+            _ => new(
+                $"nhiệm kỳ từ {DateOnly.ParseExact(book.Begins.ToString(CultureInfo.InvariantCulture), "yyyyMMdd", CultureInfo.InvariantCulture):dd/MM/yyyy}",
+                $"term from {DateOnly.ParseExact(book.Begins.ToString(CultureInfo.InvariantCulture), "yyyyMMdd", CultureInfo.InvariantCulture):dd/MM/yyyy}"
+            ),
+        };
 
-    public static PaperFilter FilterOf(PaperQuery query) => new(PaperStates.All.Contains(query.State) ? query.State : null, query.Q, query.From, query.To);
+    public static PaperFilter FilterOf(PaperQuery query) =>
+        new(PaperStates.All.Contains(query.State) ? query.State : null, query.Q, query.From, query.To);
 
     private static PaperLineView View(BookLine line, PaperLedger ledger, DateOnly today, Language language)
     {
         var (row, written) = (line.Row, PaperNumbers.InFull(line.Row.Number, line.Row.Series));
         if (line.IsRestricted)
-            return new(row.Number, written, null, null, PaperBookCommands.Restricted.In(language), null, null, null, null, null, PaperStates.Issued, PaperStates.NameOf(PaperStates.Issued).In(language), null, null, null, null, 0) { IsRestricted = true };
+            return new(
+                row.Number,
+                written,
+                null,
+                null,
+                PaperBookCommands.Restricted.In(language),
+                null,
+                null,
+                null,
+                null,
+                null,
+                PaperStates.Issued,
+                PaperStates.NameOf(PaperStates.Issued).In(language),
+                null,
+                null,
+                null,
+                null,
+                0
+            )
+            {
+                IsRestricted = true,
+            };
         var state = PaperLedgerStore.StateOf(row.State, row.Lapsed, row.RevokedBy);
-        return new(row.Number, written, state is PaperStates.Unused ? null : row.PaperDate, row.Kind, row.About, row.Signer, row.Recipients, line.Case is var (id, number) ? new(id.ToString(), number, row.Paper) : null, row.KeptAt, row.Remark,
-            state, PaperStates.NameOf(state).In(language), NoteOf(line, ledger, today)?.In(language), row.HeldUntil, row.RevokedBy, row.Revokes, row.Entry ?? 0)
+        return new(
+            row.Number,
+            written,
+            state is PaperStates.Unused ? null : row.PaperDate,
+            row.Kind,
+            row.About,
+            row.Signer,
+            row.Recipients,
+            line.Case is var (id, number) ? new(id.ToString(), number, row.Paper) : null,
+            row.KeptAt,
+            row.Remark,
+            state,
+            PaperStates.NameOf(state).In(language),
+            NoteOf(line, ledger, today)?.In(language),
+            row.HeldUntil,
+            row.RevokedBy,
+            row.Revokes,
+            row.Entry ?? 0
+        )
         {
             Scans = line.Scan is var (name, sha256) ? [new(name, sha256, ScanAddress(row))] : [],
         };
     }
 
-    private static Text? NoteOf(BookLine line, PaperLedger ledger, DateOnly today) => line.Row switch
-    {
-        { RevokedBy: { } by } => new($"Bãi bỏ bằng văn bản số {by}.", $"Revoked by {by}."),
-        { State: PaperStates.Held, HeldUntil: { } until } when until < today => new($"Hết hạn giữ từ ngày {until:dd/MM/yyyy}.", $"Held until {until:dd/MM/yyyy} only."),
-        { State: PaperStates.Held, HeldUntil: { } until } => new($"Giữ đến hết ngày {until:dd/MM/yyyy}.", $"Held until {until:dd/MM/yyyy}."),
-        { Revokes: { } other } => new($"Bãi bỏ văn bản số {other}.", $"Revokes {other}."),
-        var row => ledger.Line(row.Number) is { } there ? ledger.OutOfOrder(there) : null,
-    };
+    private static Text? NoteOf(BookLine line, PaperLedger ledger, DateOnly today) =>
+        line.Row switch
+        {
+            { RevokedBy: { } by } => new($"Bãi bỏ bằng văn bản số {by}.", $"Revoked by {by}."),
+            { State: PaperStates.Held, HeldUntil: { } until } when until < today => new(
+                $"Hết hạn giữ từ ngày {until:dd/MM/yyyy}.",
+                $"Held until {until:dd/MM/yyyy} only."
+            ),
+            { State: PaperStates.Held, HeldUntil: { } until } => new(
+                $"Giữ đến hết ngày {until:dd/MM/yyyy}.",
+                $"Held until {until:dd/MM/yyyy}."
+            ),
+            { Revokes: { } other } => new($"Bãi bỏ văn bản số {other}.", $"Revokes {other}."),
+            var row => ledger.Line(row.Number) is { } there ? ledger.OutOfOrder(there) : null,
+        };
 }

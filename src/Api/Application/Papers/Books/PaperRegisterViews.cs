@@ -29,11 +29,28 @@ public sealed record PaperScanView(string Name, string Sha256, string Address);
 /// <param name="Note">what is odd about it, and what became of it</param>
 /// <param name="Version">of the row; whoever changes it gives it back</param>
 public sealed record PaperLineView(
-    string Number, string Written, DateOnly? Date, string? Kind, string? About, string? Signer, string? Recipients, PaperCaseView? Case, string? KeptAt, string? Remark, string State, string StateWords, string? Note,
-    DateOnly? HeldUntil, string? RevokedBy, string? Revokes, int Version)
+    string Number,
+    string Written,
+    DateOnly? Date,
+    string? Kind,
+    string? About,
+    string? Signer,
+    string? Recipients,
+    PaperCaseView? Case,
+    string? KeptAt,
+    string? Remark,
+    string State,
+    string StateWords,
+    string? Note,
+    DateOnly? HeldUntil,
+    string? RevokedBy,
+    string? Revokes,
+    int Version
+)
 {
     /// <summary>Of a paper from elsewhere; those of a case are read when its line is opened.</summary>
     public IReadOnlyList<PaperScanView> Scans { get; init; } = [];
+
     /// <summary>Only a circle may know what stands there.</summary>
     public bool IsRestricted { get; init; }
 }
@@ -43,7 +60,16 @@ public sealed record PaperLineView(
 /// <param name="Gaps">numbers of which nobody has said what became of them</param>
 /// <param name="InAll">"Sổ này có 37 số, từ 01 đến 37; hủy 2 số: 14, 19."</param>
 /// <param name="Next">cursor of the next page; null on the last</param>
-public sealed record PaperBookPage(PaperIssuerView Issuer, PaperBookName Book, string NextNumber, IReadOnlyList<string> Gaps, string InAll, DateOnly? ClosedOn, IReadOnlyList<PaperLineView> Items, string? Next);
+public sealed record PaperBookPage(
+    PaperIssuerView Issuer,
+    PaperBookName Book,
+    string NextNumber,
+    IReadOnlyList<string> Gaps,
+    string InAll,
+    DateOnly? ClosedOn,
+    IReadOnlyList<PaperLineView> Items,
+    string? Next
+);
 
 /// <summary>What somebody did to a number, the latest first.</summary>
 public sealed record PaperEntryView(DateOnly On, string By, string Words, string? Detail, string? Reason);

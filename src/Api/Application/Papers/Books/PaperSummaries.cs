@@ -16,7 +16,15 @@ namespace Procedures.Api.Application.Papers.Books;
 /// Writes into the register what papers of cases say of themselves: type, what they are about, who signed, who gets them. Read from the paper as somebody reads it who
 /// sees the whole province and belongs to no circle, once, when the register is opened; the step that issues a paper does not wait for it.
 /// </summary>
-public sealed class PaperSummaries(IDatabase database, PaperLineStore lines, CaseStore cases, PaperQueries papers, Views views, ReferenceDataCache register, CaseClock clock)
+public sealed class PaperSummaries(
+    IDatabase database,
+    PaperLineStore lines,
+    CaseStore cases,
+    PaperQueries papers,
+    Views views,
+    ReferenceDataCache register,
+    CaseClock clock
+)
 {
     /// <summary>What a page shows: nobody waits for more.</summary>
     private const int Page = 50;
@@ -24,11 +32,13 @@ public sealed class PaperSummaries(IDatabase database, PaperLineStore lines, Cas
     /// <param name="whole">the whole book is looked through, not its latest page</param>
     public async Task WriteAsync(PaperBook book, bool whole = false, CancellationToken cancel = default)
     {
-        for (var below = int.MaxValue; ;)
+        for (var below = int.MaxValue; ; )
         {
             var untold = await lines.UntoldAsync(book, below, Page, cancel);
-            if (untold.Count > 0) await WriteAsync(untold, cancel);
-            if (!whole || untold.Count < Page) return;
+            if (untold.Count > 0)
+                await WriteAsync(untold, cancel);
+            if (!whole || untold.Count < Page)
+                return;
             below = untold[^1].Serial;
         }
     }
@@ -37,29 +47,59 @@ public sealed class PaperSummaries(IDatabase database, PaperLineStore lines, Cas
     public async Task WriteAsync(PaperBook book, string number, CancellationToken cancel = default)
     {
         // "28a" lies beside "28"
-        if (await lines.UntoldAsync(book, PaperNumbers.SerialOf(number) + 1, 2, cancel) is { Count: > 0 } untold) await WriteAsync(untold, cancel);
+        if (await lines.UntoldAsync(book, PaperNumbers.SerialOf(number) + 1, 2, cancel) is { Count: > 0 } untold)
+            await WriteAsync(untold, cancel);
     }
 
     private async Task WriteAsync(List<UnsummarisedPaper> untold, CancellationToken cancel)
     {
         var root = register.Current.Directory.Root;
-        var anybody = new Viewer("", default, "", "", [new ViewerPost("", root, OrganisationDirectory.Everywhere)], false, clock.Today) { Now = clock.Now };
+        var anybody = new Viewer(
+            "",
+            default,
+            "",
+            "",
+            [new ViewerPost("", root, OrganisationDirectory.Everywhere)],
+            false,
+            clock.Today
+        )
+        {
+            Now = clock.Now,
+        };
         var calls = new List<Call>();
         foreach (var one in untold)
-            if (await ReadAsync(anybody, one, cancel) is { } row) calls.Add(PaperLedgerStore.Describing(row));
-        if (calls.Count > 0) await database.WriteAsync(calls, cancel);
+            if (await ReadAsync(anybody, one, cancel) is { } row)
+                calls.Add(PaperLedgerStore.Describing(row));
+        if (calls.Count > 0)
+            await database.WriteAsync(calls, cancel);
     }
 
     private async Task<PaperRow?> ReadAsync(Viewer anybody, UnsummarisedPaper one, CancellationToken cancel)
     {
-        if (await cases.FindAsync(anybody.ForReads(), one.Case, cancel) is not { } found) return null;
-        var drawn = CasePapers.Of(found.Entries, found.Drawing, views.Context(anybody, Language.Vietnamese)).LastOrDefault(paper => paper.Number == one.Number && paper.Drawn.Code == one.Code && paper.Step == one.Step);
-        if (drawn is null || await papers.OneAsync(anybody, one.Case, drawn.Id, Language.Vietnamese) is not { } printed) return null;
+        if (await cases.FindAsync(anybody.ForReads(), one.Case, cancel) is not { } found)
+            return null;
+        var drawn = CasePapers
+            .Of(found.Entries, found.Drawing, views.Context(anybody, Language.Vietnamese))
+            .LastOrDefault(paper =>
+                paper.Number == one.Number && paper.Drawn.Code == one.Code && paper.Step == one.Step
+            );
+        if (drawn is null || await papers.OneAsync(anybody, one.Case, drawn.Id, Language.Vietnamese) is not { } printed)
+            return null;
         var says = PaperSummary.Of(printed.Html);
         return new PaperRow
         {
-            Issuer = one.Book.Issuer, Series = one.Book.Series, Book = one.Book.Begins, Number = one.Number, Code = one.Code, Step = one.Step, Paper = drawn.Id,
-            Kind = says.Kind ?? drawn.Drawn.Name.Vi, About = AboutOf(says.About ?? drawn.Drawn.Name.Vi, drawn, found.State), Signer = says.Signer, Recipients = says.Recipients, KeptAt = says.KeptAt,
+            Issuer = one.Book.Issuer,
+            Series = one.Book.Series,
+            Book = one.Book.Begins,
+            Number = one.Number,
+            Code = one.Code,
+            Step = one.Step,
+            Paper = drawn.Id,
+            Kind = says.Kind ?? drawn.Drawn.Name.Vi,
+            About = AboutOf(says.About ?? drawn.Drawn.Name.Vi, drawn, found.State),
+            Signer = says.Signer,
+            Recipients = says.Recipients,
+            KeptAt = says.KeptAt,
         };
     }
 
@@ -67,6 +107,8 @@ public sealed class PaperSummaries(IDatabase database, PaperLineStore lines, Cas
     private static string AboutOf(string about, CasePaper paper, CaseState state)
     {
         var name = PersonNames.Written(state.Name);
-        return paper.Drawn.List || about.Contains(name, StringComparison.OrdinalIgnoreCase) ? about : $"{about}: {name}";
+        return paper.Drawn.List || about.Contains(name, StringComparison.OrdinalIgnoreCase)
+            ? about
+            : $"{about}: {name}";
     }
 }

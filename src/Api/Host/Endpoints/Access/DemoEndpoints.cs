@@ -10,8 +10,19 @@ namespace Procedures.Api.Host.Endpoints.Access;
 /// <summary>What exists in demo mode alone: the list of accounts. Elsewhere these addresses are not found.</summary>
 internal static class DemoEndpoints
 {
-    public static void MapDemo(this IEndpointRouteBuilder routes) => routes.MapGet("/api/demo/accounts", AccountsOf).Describe("ListDemoAccounts", "The accounts of a demo").AllowAnonymous().WithTags("Demo");
+    public static void MapDemo(this IEndpointRouteBuilder routes) =>
+        routes
+            .MapGet("/api/demo/accounts", AccountsOf)
+            .Describe("ListDemoAccounts", "The accounts of a demo")
+            .AllowAnonymous()
+            .WithTags("Demo");
 
-    private static async Task<Results<Ok<Page<DemoAccountView>>, ProblemHttpResult>> AccountsOf(DemoMode demo, DemoChoices choices, HttpContext http) =>
-        demo.On ? TypedResults.Ok(new Page<DemoAccountView>(await choices.AccountsAsync( http.Language()), null)) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<Page<DemoAccountView>>, ProblemHttpResult>> AccountsOf(
+        DemoMode demo,
+        DemoChoices choices,
+        HttpContext http
+    ) =>
+        demo.On
+            ? TypedResults.Ok(new Page<DemoAccountView>(await choices.AccountsAsync(http.Language()), null))
+            : Problems.Of(Refusals.NotFound, http);
 }

@@ -19,30 +19,85 @@ internal static class PostEndpoints
 
     /// <param name="Password">shown this once</param>
     /// <param name="Fault">why his mail did not go out</param>
-    public sealed record HandedOutView(int Person, string Name, string? UserName, string? Password, string Role, OrganisationReference Organisation, string? Fault);
+    public sealed record HandedOutView(
+        int Person,
+        string Name,
+        string? UserName,
+        string? Password,
+        string Role,
+        OrganisationReference Organisation,
+        string? Fault
+    );
 
     /// <param name="LastDay">until when the passwords are good</param>
     /// <param name="Kept">who had chosen a password already: nothing was changed about his account</param>
-    public sealed record HandOutAnswer(IReadOnlyList<HandedOutView> Items, DateOnly LastDay, IReadOnlyList<string> Kept, bool Repeated);
+    public sealed record HandOutAnswer(
+        IReadOnlyList<HandedOutView> Items,
+        DateOnly LastDay,
+        IReadOnlyList<string> Kept,
+        bool Repeated
+    );
 
     public static void MapPosts(this IEndpointRouteBuilder routes)
     {
         var posts = routes.MapGroup("/api/posts").RequireAuthorization(Policies.Administrator).WithTags("Users");
-        posts.MapGet("", async (Asking asking, PostQueries reads, int? organisation, string? state, string? cursor) =>
-            TypedResults.Ok(await reads.ListAsync(asking.Viewer, new PostQuery(organisation, state, cursor), asking.Language))).Describe("ListPosts", "Posts with their holders");
+        posts
+            .MapGet("", async (Asking asking, PostQueries reads, int? organisation, string? state, string? cursor) =>
+                TypedResults.Ok(
+                    await reads.ListAsync(asking.Viewer, new PostQuery(organisation, state, cursor), asking.Language)
+                )
+            )
+            .Describe("ListPosts", "Posts with their holders");
         posts.MapPost("accounts", HandOut).Describe("HandOutAccounts", "Give posts and accounts to many people");
     }
 
-    private static async Task<Results<Ok<HandOutAnswer>, ProblemHttpResult>> HandOut(HandOutRequest request, Asking asking, AccountsInBulk bulk, PostQueries reads, Views views, HttpContext http)
+    private static async Task<Results<Ok<HandOutAnswer>, ProblemHttpResult>> HandOut(
+        HandOutRequest request,
+        Asking asking,
+        AccountsInBulk bulk,
+        PostQueries reads,
+        Views views,
+        HttpContext http
+    )
     {
-        var rows = request is { Rows: null, All: { } all } ? await reads.HoldersAsync(asking.Viewer, all)
-            : [.. (request.Rows ?? []).Select(row => new PostHolder(new(row.Person ?? 0), row.Role ?? "", new(row.Organisation ?? 0)))];
-        var result = await bulk.HandOutAsync(ActingUser.Of(asking.Viewer), request.Way ?? "", rows, http.IdempotencyOf(asking.Viewer));
-        if (result.Refusal is { } refusal) return Problems.Of(refusal, http);
+        var rows = request is { Rows: null, All: { } all }
+            ? await reads.HoldersAsync(asking.Viewer, all)
+            :
+            [
+                .. (request.Rows ?? []).Select(row => new PostHolder(
+                    new(row.Person ?? 0),
+                    row.Role ?? "",
+                    new(row.Organisation ?? 0)
+                )),
+            ];
+        var result = await bulk.HandOutAsync(
+            ActingUser.Of(asking.Viewer),
+            request.Way ?? "",
+            rows,
+            http.IdempotencyOf(asking.Viewer)
+        );
+        if (result.Refusal is { } refusal)
+            return Problems.Of(refusal, http);
         // passwords that are in the answer stay out of every cache on the way
         http.Response.Headers.CacheControl = "no-store";
         var context = views.Context(asking.Viewer, asking.Language);
-        return TypedResults.Ok(new HandOutAnswer(
-            [.. result.People.Select(one => new HandedOutView(one.Person.Value, one.Name, one.UserName, one.Password, one.Role, context.Organisation(one.Organisation), one.Fault))], result.LastDay, result.Kept, result.Repeated));
+        return TypedResults.Ok(
+            new HandOutAnswer(
+                [
+                    .. result.People.Select(one => new HandedOutView(
+                        one.Person.Value,
+                        one.Name,
+                        one.UserName,
+                        one.Password,
+                        one.Role,
+                        context.Organisation(one.Organisation),
+                        one.Fault
+                    )),
+                ],
+                result.LastDay,
+                result.Kept,
+                result.Repeated
+            )
+        );
     }
 }

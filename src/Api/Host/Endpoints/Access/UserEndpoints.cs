@@ -12,66 +12,294 @@ namespace Procedures.Api.Host.Endpoints.Access;
 internal static class UserEndpoints
 {
     public sealed record CreateRequest(int? Person, string? UserName);
+
     public sealed record UserReasonRequest(string? Reason);
+
     public sealed record SubjectLinkRequest(string? Issuer, string? Sub);
+
     public sealed record PostRequest(string? Role, int? Organisation, DateOnly? From);
+
     public sealed record EndRequest(DateOnly? To);
+
     public sealed record AbsenceRequest(DateOnly? From, DateOnly? To, int? Substitute);
+
     public sealed record PasswordRequest(string? Old, string? New);
 
     /// <summary>The person as he stands after the act, what should have been known before, and a password that is shown this once.</summary>
-    public sealed record ActAnswer(UserView User, IReadOnlyList<string> Warnings, string? OneTimePassword, bool Repeated);
+    public sealed record ActAnswer(
+        UserView User,
+        IReadOnlyList<string> Warnings,
+        string? OneTimePassword,
+        bool Repeated
+    );
+
     public sealed record SessionAnswer(string AccessToken, int ExpiresIn);
 
     public static void MapUsers(this IEndpointRouteBuilder routes)
     {
         var users = routes.MapGroup("/api/users").RequireAuthorization(Policies.Administrator).WithTags("Users");
-        users.MapGet("", async (Asking asking, UserQueries reads, string? q, string? state, string? cursor) => TypedResults.Ok(await reads.SearchAsync(asking.Viewer, new UserQuery(q, state, cursor), asking.Language))).Describe("ListUsers", "Accounts");
-        users.MapPost("search", async (UserQuery query, Asking asking, UserQueries reads) => TypedResults.Ok(await reads.SearchAsync(asking.Viewer, query, asking.Language))).Describe("SearchUsers", "Search accounts");
-        users.MapGet("protocol", async (Asking asking, UserQueries reads, int? person, string? act, string? cursor) =>
-            TypedResults.Ok(await reads.ProtocolAsync(asking.Viewer, person is { } id ? new PersonId(id) : null, cursor, asking.Language, act))).Describe("ListAuditLog", "The audit log, the newest first");
+        users
+            .MapGet("", async (Asking asking, UserQueries reads, string? q, string? state, string? cursor) =>
+                TypedResults.Ok(
+                    await reads.SearchAsync(asking.Viewer, new UserQuery(q, state, cursor), asking.Language)
+                )
+            )
+            .Describe("ListUsers", "Accounts");
+        users
+            .MapPost("search", async (UserQuery query, Asking asking, UserQueries reads) =>
+                TypedResults.Ok(await reads.SearchAsync(asking.Viewer, query, asking.Language))
+            )
+            .Describe("SearchUsers", "Search accounts");
+        users
+            .MapGet("protocol", async (Asking asking, UserQueries reads, int? person, string? act, string? cursor) =>
+                TypedResults.Ok(
+                    await reads.ProtocolAsync(
+                        asking.Viewer,
+                        person is { } id ? new PersonId(id) : null,
+                        cursor,
+                        asking.Language,
+                        act
+                    )
+                )
+            )
+            .Describe("ListAuditLog", "The audit log, the newest first");
         users.MapGet("{person:int}", One).Describe("GetUser", "A person's account, posts and absences");
-        users.MapPost("", (CreateRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new CreateAccount(new PersonId(request.Person ?? 0), request.UserName), asking, acts, reads, http)).Describe("CreateAccount", "Create an account");
-        users.MapPost("{person:int}/disable", (int person, UserReasonRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new DisableAccount(new(person), request.Reason ?? ""), asking, acts, reads, http)).Describe("DisableAccount", "Disable an account");
-        users.MapPost("{person:int}/enable", (int person, UserReasonRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new EnableAccount(new(person), request.Reason ?? ""), asking, acts, reads, http)).Describe("EnableAccount", "Enable an account");
-        users.MapPost("{person:int}/one-time-password", (int person, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new GiveOneTimePassword(new(person)), asking, acts, reads, http)).Describe("GiveOneTimePassword", "Give a one-time password");
-        users.MapPost("{person:int}/subject", (int person, SubjectLinkRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new LinkSubject(new(person), request.Issuer, request.Sub), asking, acts, reads, http)).Describe("LinkAccount", "Link an account to the identity provider");
-        users.MapPost("{person:int}/posts", (int person, PostRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) =>
-            DoAsync(new GivePost(new(person), request.Role ?? "", new(request.Organisation ?? 0), request.From ?? default), asking, acts, reads, http)).Describe("GivePost", "Give a post");
-        users.MapPost("{person:int}/posts/{post:int}/end", (int person, int post, EndRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new EndPost(new(person), post, request.To ?? default), asking, acts, reads, http)).Describe("EndPost", "End a post");
-        users.MapPost("{person:int}/absences", (int person, AbsenceRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(Absence(new(person), request), asking, acts, reads, http)).Describe("NoteAbsence", "Note somebody's absence");
-        users.MapPost("{person:int}/absences/{from}/end", (int person, DateOnly from, EndRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new EndAbsence(new(person), from, request.To ?? default), asking, acts, reads, http)).Describe("EndAbsence", "End somebody's absence");
+        users
+            .MapPost(
+                "",
+                (CreateRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) =>
+                    DoAsync(
+                        new CreateAccount(new PersonId(request.Person ?? 0), request.UserName),
+                        asking,
+                        acts,
+                        reads,
+                        http
+                    )
+            )
+            .Describe("CreateAccount", "Create an account");
+        users
+            .MapPost(
+                "{person:int}/disable",
+                (
+                    int person,
+                    UserReasonRequest request,
+                    Asking asking,
+                    UserCommands acts,
+                    UserQueries reads,
+                    HttpContext http
+                ) => DoAsync(new DisableAccount(new(person), request.Reason ?? ""), asking, acts, reads, http)
+            )
+            .Describe("DisableAccount", "Disable an account");
+        users
+            .MapPost(
+                "{person:int}/enable",
+                (
+                    int person,
+                    UserReasonRequest request,
+                    Asking asking,
+                    UserCommands acts,
+                    UserQueries reads,
+                    HttpContext http
+                ) => DoAsync(new EnableAccount(new(person), request.Reason ?? ""), asking, acts, reads, http)
+            )
+            .Describe("EnableAccount", "Enable an account");
+        users
+            .MapPost(
+                "{person:int}/one-time-password",
+                (int person, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) =>
+                    DoAsync(new GiveOneTimePassword(new(person)), asking, acts, reads, http)
+            )
+            .Describe("GiveOneTimePassword", "Give a one-time password");
+        users
+            .MapPost(
+                "{person:int}/subject",
+                (
+                    int person,
+                    SubjectLinkRequest request,
+                    Asking asking,
+                    UserCommands acts,
+                    UserQueries reads,
+                    HttpContext http
+                ) => DoAsync(new LinkSubject(new(person), request.Issuer, request.Sub), asking, acts, reads, http)
+            )
+            .Describe("LinkAccount", "Link an account to the identity provider");
+        users
+            .MapPost(
+                "{person:int}/posts",
+                (
+                    int person,
+                    PostRequest request,
+                    Asking asking,
+                    UserCommands acts,
+                    UserQueries reads,
+                    HttpContext http
+                ) =>
+                    DoAsync(
+                        new GivePost(
+                            new(person),
+                            request.Role ?? "",
+                            new(request.Organisation ?? 0),
+                            request.From ?? default
+                        ),
+                        asking,
+                        acts,
+                        reads,
+                        http
+                    )
+            )
+            .Describe("GivePost", "Give a post");
+        users
+            .MapPost(
+                "{person:int}/posts/{post:int}/end",
+                (
+                    int person,
+                    int post,
+                    EndRequest request,
+                    Asking asking,
+                    UserCommands acts,
+                    UserQueries reads,
+                    HttpContext http
+                ) => DoAsync(new EndPost(new(person), post, request.To ?? default), asking, acts, reads, http)
+            )
+            .Describe("EndPost", "End a post");
+        users
+            .MapPost(
+                "{person:int}/absences",
+                (
+                    int person,
+                    AbsenceRequest request,
+                    Asking asking,
+                    UserCommands acts,
+                    UserQueries reads,
+                    HttpContext http
+                ) => DoAsync(Absence(new(person), request), asking, acts, reads, http)
+            )
+            .Describe("NoteAbsence", "Note somebody's absence");
+        users
+            .MapPost(
+                "{person:int}/absences/{from}/end",
+                (
+                    int person,
+                    DateOnly from,
+                    EndRequest request,
+                    Asking asking,
+                    UserCommands acts,
+                    UserQueries reads,
+                    HttpContext http
+                ) => DoAsync(new EndAbsence(new(person), from, request.To ?? default), asking, acts, reads, http)
+            )
+            .Describe("EndAbsence", "End somebody's absence");
 
         var own = routes.MapGroup("/api/account").RequireAuthorization(Policies.SignedIn).WithTags("Account");
-        own.MapGet("", async (Asking asking, UserQueries reads, HttpContext http) => await One(asking.Viewer.Person.Value, asking, reads, http)).Describe("GetOwnAccount", "One's own account, posts and absences");
-        own.MapPost("absences", (AbsenceRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(Absence(asking.Viewer.Person, request), asking, acts, reads, http)).Describe("NoteOwnAbsence", "Note one's own absence");
-        own.MapPost("absences/{from}/end", (DateOnly from, EndRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new EndAbsence(asking.Viewer.Person, from, request.To ?? default), asking, acts, reads, http)).Describe("EndOwnAbsence", "End one's own absence");
-        own.MapPost("sign-out-everywhere", (Asking asking, UserCommands acts, AccessTokens tokens, HttpContext http) => AnewAsync(new SignOutEverywhere(asking.Viewer.Person), asking, acts, tokens, http)).Describe("SignOutEverywhere", "End all of one's own sessions");
-        routes.MapPost("/api/account/password", (PasswordRequest request, Asking asking, UserCommands acts, AccessTokens tokens, HttpContext http) =>
-            AnewAsync(new ChangePassword(asking.Viewer.Person, request.Old ?? "", request.New ?? ""), asking, acts, tokens, http)).Describe("ChangePassword", "Change one's own password").RequireAuthorization(Policies.Account).WithTags("Account");
+        own.MapGet("", async (Asking asking, UserQueries reads, HttpContext http) =>
+                await One(asking.Viewer.Person.Value, asking, reads, http)
+            )
+            .Describe("GetOwnAccount", "One's own account, posts and absences");
+        own.MapPost(
+                "absences",
+                (AbsenceRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) =>
+                    DoAsync(Absence(asking.Viewer.Person, request), asking, acts, reads, http)
+            )
+            .Describe("NoteOwnAbsence", "Note one's own absence");
+        own.MapPost(
+                "absences/{from}/end",
+                (
+                    DateOnly from,
+                    EndRequest request,
+                    Asking asking,
+                    UserCommands acts,
+                    UserQueries reads,
+                    HttpContext http
+                ) =>
+                    DoAsync(
+                        new EndAbsence(asking.Viewer.Person, from, request.To ?? default),
+                        asking,
+                        acts,
+                        reads,
+                        http
+                    )
+            )
+            .Describe("EndOwnAbsence", "End one's own absence");
+        own.MapPost("sign-out-everywhere", (Asking asking, UserCommands acts, AccessTokens tokens, HttpContext http) =>
+                AnewAsync(new SignOutEverywhere(asking.Viewer.Person), asking, acts, tokens, http)
+            )
+            .Describe("SignOutEverywhere", "End all of one's own sessions");
+        routes
+            .MapPost(
+                "/api/account/password",
+                (PasswordRequest request, Asking asking, UserCommands acts, AccessTokens tokens, HttpContext http) =>
+                    AnewAsync(
+                        new ChangePassword(asking.Viewer.Person, request.Old ?? "", request.New ?? ""),
+                        asking,
+                        acts,
+                        tokens,
+                        http
+                    )
+            )
+            .Describe("ChangePassword", "Change one's own password")
+            .RequireAuthorization(Policies.Account)
+            .WithTags("Account");
     }
 
-    private static async Task<Results<Ok<UserView>, ProblemHttpResult>> One(int person, Asking asking, UserQueries reads, HttpContext http) =>
-        await reads.OneAsync(asking.Viewer, new PersonId(person), asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<UserView>, ProblemHttpResult>> One(
+        int person,
+        Asking asking,
+        UserQueries reads,
+        HttpContext http
+    ) =>
+        await reads.OneAsync(asking.Viewer, new PersonId(person), asking.Language) is { } found
+            ? TypedResults.Ok(found)
+            : Problems.Of(Refusals.NotFound, http);
 
     private static NoteAbsence Absence(PersonId person, AbsenceRequest request) =>
-        new(person, request.From ?? default, request.To ?? default, request.Substitute is { } substitute ? new PersonId(substitute) : null);
+        new(
+            person,
+            request.From ?? default,
+            request.To ?? default,
+            request.Substitute is { } substitute ? new PersonId(substitute) : null
+        );
 
-    private static async Task<Results<Ok<ActAnswer>, ProblemHttpResult>> DoAsync(UserAct act, Asking asking, UserCommands acts, UserQueries reads, HttpContext http)
+    private static async Task<Results<Ok<ActAnswer>, ProblemHttpResult>> DoAsync(
+        UserAct act,
+        Asking asking,
+        UserCommands acts,
+        UserQueries reads,
+        HttpContext http
+    )
     {
         var result = await acts.DoAsync(ActingUser.Of(asking.Viewer), act, http.IdempotencyOf(asking.Viewer));
-        if (result.Refusal is { } refusal) return Problems.Of(refusal, http);
+        if (result.Refusal is { } refusal)
+            return Problems.Of(refusal, http);
         // a password that is in the answer stays out of every cache on the way
         http.Response.Headers.CacheControl = "no-store";
-        return TypedResults.Ok(new ActAnswer((await reads.OneAsync(asking.Viewer, act.Person, asking.Language))!, [.. result.Warnings.Select(warning => warning.In(asking.Language))], result.OneTimePassword, result.Repeated));
+        return TypedResults.Ok(
+            new ActAnswer(
+                (await reads.OneAsync(asking.Viewer, act.Person, asking.Language))!,
+                [.. result.Warnings.Select(warning => warning.In(asking.Language))],
+                result.OneTimePassword,
+                result.Repeated
+            )
+        );
     }
 
     /// <summary>An act that ends all sessions answers with a new one for whoever did it.</summary>
-    private static async Task<Results<Ok<SessionAnswer>, ProblemHttpResult>> AnewAsync(UserAct act, Asking asking, UserCommands acts, AccessTokens tokens, HttpContext http)
+    private static async Task<Results<Ok<SessionAnswer>, ProblemHttpResult>> AnewAsync(
+        UserAct act,
+        Asking asking,
+        UserCommands acts,
+        AccessTokens tokens,
+        HttpContext http
+    )
     {
         var result = await acts.DoAsync(ActingUser.Of(asking.Viewer), act);
-        if (result.Refusal is { } refusal) return Problems.Of(refusal, http);
+        if (result.Refusal is { } refusal)
+            return Problems.Of(refusal, http);
         http.Response.Headers.CacheControl = "no-store";
-        return TypedResults.Ok(new SessionAnswer(tokens.Issue(result.Account!.UserName, result.Account.Name, result.Account.Stamp), (int)AccessTokens.Lifetime.TotalSeconds));
+        return TypedResults.Ok(
+            new SessionAnswer(
+                tokens.Issue(result.Account!.UserName, result.Account.Name, result.Account.Stamp),
+                (int)AccessTokens.Lifetime.TotalSeconds
+            )
+        );
     }
 }

@@ -23,11 +23,39 @@ internal static class CampaignEndpoints
         campaigns.MapGet("{id}", Board).Describe("GetBoard", "The board of a campaign");
         campaigns.MapGet("{id}/cases", SubCases).Describe("ListSubCases", "The cases behind a number of the board");
         campaigns.MapGet("{id}/excel", Excel).Describe("ExportBoard", "The board as a workbook");
-        campaigns.MapPost("{id}/stop", (string id, string? step, Asking asking, CampaignCommands acts, CampaignQueries reads, HttpContext http) => Stop(id, step, true, asking, acts, reads, http)).Describe("StopCampaign", "Stop opening the cases of a campaign");
-        campaigns.MapPost("{id}/resume", (string id, string? step, Asking asking, CampaignCommands acts, CampaignQueries reads, HttpContext http) => Stop(id, step, false, asking, acts, reads, http)).Describe("ResumeCampaign", "Go on opening the cases of a campaign");
+        campaigns
+            .MapPost(
+                "{id}/stop",
+                (
+                    string id,
+                    string? step,
+                    Asking asking,
+                    CampaignCommands acts,
+                    CampaignQueries reads,
+                    HttpContext http
+                ) => Stop(id, step, true, asking, acts, reads, http)
+            )
+            .Describe("StopCampaign", "Stop opening the cases of a campaign");
+        campaigns
+            .MapPost(
+                "{id}/resume",
+                (
+                    string id,
+                    string? step,
+                    Asking asking,
+                    CampaignCommands acts,
+                    CampaignQueries reads,
+                    HttpContext http
+                ) => Stop(id, step, false, asking, acts, reads, http)
+            )
+            .Describe("ResumeCampaign", "Go on opening the cases of a campaign");
         campaigns.MapPost("{id}/milestones", Move).Describe("MoveMilestone", "Move a milestone to another day");
-        campaigns.MapGet("{id}/reminders", Reminders).Describe("PreviewReminders", "The reminders that units would get");
-        campaigns.MapPost("{id}/reminders", Remind).Describe("SendReminders", "Remind units of what they have not reached");
+        campaigns
+            .MapGet("{id}/reminders", Reminders)
+            .Describe("PreviewReminders", "The reminders that units would get");
+        campaigns
+            .MapPost("{id}/reminders", Remind)
+            .Describe("SendReminders", "Remind units of what they have not reached");
     }
 
     /// <param name="Milestone">its id</param>
@@ -35,48 +63,212 @@ internal static class CampaignEndpoints
 
     /// <param name="Units">organisations, each of which gets one mail</param>
     public sealed record RemindRequest(int[]? Units, string? Note);
+
     public sealed record RemindAnswer(int Sent);
 
-    private static async Task<Results<Ok<Page<CampaignReminderView>>, ProblemHttpResult>> Reminders(string id, string? step, int[]? unit, Asking asking, CampaignReminders reminders, HttpContext http) =>
-        Guid.TryParse(id, out var found) && await reminders.PreviewAsync(asking.Viewer, new CaseId(found), step, unit ?? [], asking.Language, http.RequestAborted) is { } letters
-            ? TypedResults.Ok(new Page<CampaignReminderView>(letters, null)) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<Page<CampaignReminderView>>, ProblemHttpResult>> Reminders(
+        string id,
+        string? step,
+        int[]? unit,
+        Asking asking,
+        CampaignReminders reminders,
+        HttpContext http
+    ) =>
+        Guid.TryParse(id, out var found)
+        && await reminders.PreviewAsync(
+            asking.Viewer,
+            new CaseId(found),
+            step,
+            unit ?? [],
+            asking.Language,
+            http.RequestAborted
+        )
+            is { } letters
+            ? TypedResults.Ok(new Page<CampaignReminderView>(letters, null))
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<Ok<RemindAnswer>, ProblemHttpResult>> Remind(string id, string? step, RemindRequest request, Asking asking, CampaignReminders reminders, HttpContext http)
+    private static async Task<Results<Ok<RemindAnswer>, ProblemHttpResult>> Remind(
+        string id,
+        string? step,
+        RemindRequest request,
+        Asking asking,
+        CampaignReminders reminders,
+        HttpContext http
+    )
     {
-        if (!Guid.TryParse(id, out var found)) return Problems.Of(Refusals.NotFound, http);
-        var (sent, refusal) = await reminders.SendAsync(asking.Viewer, new CaseId(found), step, request.Units ?? [], request.Note, http.RequestAborted);
+        if (!Guid.TryParse(id, out var found))
+            return Problems.Of(Refusals.NotFound, http);
+        var (sent, refusal) = await reminders.SendAsync(
+            asking.Viewer,
+            new CaseId(found),
+            step,
+            request.Units ?? [],
+            request.Note,
+            http.RequestAborted
+        );
         return refusal is null ? TypedResults.Ok(new RemindAnswer(sent)) : Problems.Of(refusal, http);
     }
 
-    private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(OpenCaseRequest request, Asking asking, CampaignCommands acts, CaseQueries reads, HttpContext http)
+    private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(
+        OpenCaseRequest request,
+        Asking asking,
+        CampaignCommands acts,
+        CaseQueries reads,
+        HttpContext http
+    )
     {
-        var result = await acts.OpenAsync(asking.Viewer, request, http.IdempotencyOf(asking.Viewer), http.RequestAborted);
-        if (result.Refusal is { } refusal) return Problems.Of(refusal, http, result.Other is { } other && await reads.CaseAsync(asking.Viewer, other, asking.Language) is { } open ? new Dictionary<string, object?> { ["case"] = new { open.Id, open.Number, open.Title } } : null);
-        return await reads.CaseAsync(asking.Viewer, result.Case!.Value, asking.Language) is { } opened ? TypedResults.Created($"/api/campaigns/{opened.Id}", opened) : Problems.Of(Refusals.NotFound, http);
+        var result = await acts.OpenAsync(
+            asking.Viewer,
+            request,
+            http.IdempotencyOf(asking.Viewer),
+            http.RequestAborted
+        );
+        if (result.Refusal is { } refusal)
+            return Problems.Of(
+                refusal,
+                http,
+                result.Other is { } other && await reads.CaseAsync(asking.Viewer, other, asking.Language) is { } open
+                    ? new Dictionary<string, object?>
+                    {
+                        ["case"] = new
+                        {
+                            open.Id,
+                            open.Number,
+                            open.Title,
+                        },
+                    }
+                    : null
+            );
+        return await reads.CaseAsync(asking.Viewer, result.Case!.Value, asking.Language) is { } opened
+            ? TypedResults.Created($"/api/campaigns/{opened.Id}", opened)
+            : Problems.Of(Refusals.NotFound, http);
     }
 
-    private static async Task<Ok<Page<CampaignListView>>> List(Asking asking, CampaignQueries reads, string? cursor, HttpContext http) =>
-        TypedResults.Ok(await reads.ListAsync(asking.Viewer, cursor, asking.Language, http.RequestAborted));
+    private static async Task<Ok<Page<CampaignListView>>> List(
+        Asking asking,
+        CampaignQueries reads,
+        string? cursor,
+        HttpContext http
+    ) => TypedResults.Ok(await reads.ListAsync(asking.Viewer, cursor, asking.Language, http.RequestAborted));
 
-    private static async Task<Results<Ok<BoardView>, ProblemHttpResult>> Board(string id, string? step, int? unit, string? cursor, string? kind, string? area, string? mark, string? only, string? procedure, Asking asking, CampaignQueries reads, HttpContext http) =>
-        Guid.TryParse(id, out var found) && await reads.BoardAsync(asking.Viewer, new CaseId(found), step, unit, cursor, asking.Language, new UnitFilter(kind, area, mark) { Only = only, Procedure = procedure }, http.RequestAborted) is { } board ? TypedResults.Ok(board) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<BoardView>, ProblemHttpResult>> Board(
+        string id,
+        string? step,
+        int? unit,
+        string? cursor,
+        string? kind,
+        string? area,
+        string? mark,
+        string? only,
+        string? procedure,
+        Asking asking,
+        CampaignQueries reads,
+        HttpContext http
+    ) =>
+        Guid.TryParse(id, out var found)
+        && await reads.BoardAsync(
+            asking.Viewer,
+            new CaseId(found),
+            step,
+            unit,
+            cursor,
+            asking.Language,
+            new UnitFilter(kind, area, mark) { Only = only, Procedure = procedure },
+            http.RequestAborted
+        )
+            is { } board
+            ? TypedResults.Ok(board)
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<Ok<Page<SubCaseView>>, ProblemHttpResult>> SubCases(string id, string? step, int? unit, string? show, string? cursor, string? kind, string? area, string? mark, string? only, string? procedure, Asking asking, CampaignQueries reads, HttpContext http) =>
-        Guid.TryParse(id, out var found) && await reads.SubCasesAsync(asking.Viewer, new CaseId(found), step, unit, new SubCaseFilter(show ?? SubCaseFilter.All, cursor, new(kind, area, mark) { Only = only, Procedure = procedure }), asking.Language, http.RequestAborted) is { } page
-            ? TypedResults.Ok(page) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<Page<SubCaseView>>, ProblemHttpResult>> SubCases(
+        string id,
+        string? step,
+        int? unit,
+        string? show,
+        string? cursor,
+        string? kind,
+        string? area,
+        string? mark,
+        string? only,
+        string? procedure,
+        Asking asking,
+        CampaignQueries reads,
+        HttpContext http
+    ) =>
+        Guid.TryParse(id, out var found)
+        && await reads.SubCasesAsync(
+            asking.Viewer,
+            new CaseId(found),
+            step,
+            unit,
+            new SubCaseFilter(
+                show ?? SubCaseFilter.All,
+                cursor,
+                new(kind, area, mark) { Only = only, Procedure = procedure }
+            ),
+            asking.Language,
+            http.RequestAborted
+        )
+            is { } page
+            ? TypedResults.Ok(page)
+            : Problems.Of(Refusals.NotFound, http);
 
     /// <summary>The board's first address; it is <c>/api/lists/campaign/excel</c> like every other list.</summary>
-    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> Excel(string id, string? purpose, Asking asking, TakenLists lists, HttpContext http) =>
-        ListEndpoints.AnswerAsync(BoardList.Campaign, new([KeyValuePair.Create(BoardList.Campaign, (string?)id), .. http.Request.Query.Select(one => KeyValuePair.Create(one.Key, (string?)one.Value.ToString()))]), purpose, asking, lists, http);
+    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> Excel(
+        string id,
+        string? purpose,
+        Asking asking,
+        TakenLists lists,
+        HttpContext http
+    ) =>
+        ListEndpoints.AnswerAsync(
+            BoardList.Campaign,
+            new([
+                KeyValuePair.Create(BoardList.Campaign, (string?)id),
+                .. http.Request.Query.Select(one => KeyValuePair.Create(one.Key, (string?)one.Value.ToString())),
+            ]),
+            purpose,
+            asking,
+            lists,
+            http
+        );
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Move(string id, string? step, MilestoneMoveRequest request, Asking asking, CampaignCommands acts, HttpContext http) =>
+    private static async Task<Results<NoContent, ProblemHttpResult>> Move(
+        string id,
+        string? step,
+        MilestoneMoveRequest request,
+        Asking asking,
+        CampaignCommands acts,
+        HttpContext http
+    ) =>
         !Guid.TryParse(id, out var found) ? Problems.Of(Refusals.NotFound, http)
-            : await acts.MoveAsync(asking.Viewer, new CaseId(found), step, request.Milestone, request.To, request.Reason, http.RequestAborted) is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent();
+        : await acts.MoveAsync(
+            asking.Viewer,
+            new CaseId(found),
+            step,
+            request.Milestone,
+            request.To,
+            request.Reason,
+            http.RequestAborted
+        )
+            is { } refusal
+            ? Problems.Of(refusal, http)
+        : TypedResults.NoContent();
 
-    private static async Task<Results<Ok<BoardView>, ProblemHttpResult>> Stop(string id, string? step, bool stop, Asking asking, CampaignCommands acts, CampaignQueries reads, HttpContext http)
+    private static async Task<Results<Ok<BoardView>, ProblemHttpResult>> Stop(
+        string id,
+        string? step,
+        bool stop,
+        Asking asking,
+        CampaignCommands acts,
+        CampaignQueries reads,
+        HttpContext http
+    )
     {
-        if (!Guid.TryParse(id, out var found)) return Problems.Of(Refusals.NotFound, http);
-        if (await acts.StopAsync(asking.Viewer, new CaseId(found), step, stop, http.RequestAborted) is { } refusal) return Problems.Of(refusal, http);
+        if (!Guid.TryParse(id, out var found))
+            return Problems.Of(Refusals.NotFound, http);
+        if (await acts.StopAsync(asking.Viewer, new CaseId(found), step, stop, http.RequestAborted) is { } refusal)
+            return Problems.Of(refusal, http);
         return await Board(id, step, null, null, null, null, null, null, null, asking, reads, http);
     }
 }

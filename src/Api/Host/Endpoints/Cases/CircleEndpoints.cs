@@ -14,17 +14,41 @@ internal static class CircleEndpoints
 
     public static void MapCircle(this RouteGroupBuilder cases)
     {
-        cases.MapGet("{id}/circle", One).Describe("GetCircle", "Who may know a need-to-know case, and who has looked at it");
+        cases
+            .MapGet("{id}/circle", One)
+            .Describe("GetCircle", "Who may know a need-to-know case, and who has looked at it");
         cases.MapPost("{id}/circle", Ask).Describe("ChangeCircle", "Change who may know a need-to-know case");
     }
 
-    private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> One(string id, string? cursor, Asking asking, CircleQueries circles, HttpContext http) =>
-        CaseEndpoints.Id(id) is { } @case && await circles.FindAsync(asking.Viewer, @case, cursor, asking.Language) is { } circle ? TypedResults.Ok(circle) : Problems.Of(Refusal.NoSuchCase, http);
+    private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> One(
+        string id,
+        string? cursor,
+        Asking asking,
+        CircleQueries circles,
+        HttpContext http
+    ) =>
+        CaseEndpoints.Id(id) is { } @case
+        && await circles.FindAsync(asking.Viewer, @case, cursor, asking.Language) is { } circle
+            ? TypedResults.Ok(circle)
+            : Problems.Of(Refusal.NoSuchCase, http);
 
-    private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> Ask(string id, AskRequest request, Asking asking, CircleQueries circles, HttpContext http)
+    private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> Ask(
+        string id,
+        AskRequest request,
+        Asking asking,
+        CircleQueries circles,
+        HttpContext http
+    )
     {
-        if (CaseEndpoints.Id(id) is not { } @case) return Problems.Of(Refusal.NoSuchCase, http);
-        if ((await circles.AskAsync(asking.Viewer, @case, request.Reason, http.IdempotencyOf(asking.Viewer))).Refusal is { } refusal) return Problems.Of(refusal, http);
-        return await circles.FindAsync(asking.Viewer, @case, null, asking.Language) is { } circle ? TypedResults.Ok(circle) : Problems.Of(Refusal.NoSuchCase, http);
+        if (CaseEndpoints.Id(id) is not { } @case)
+            return Problems.Of(Refusal.NoSuchCase, http);
+        if (
+            (await circles.AskAsync(asking.Viewer, @case, request.Reason, http.IdempotencyOf(asking.Viewer))).Refusal is
+            { } refusal
+        )
+            return Problems.Of(refusal, http);
+        return await circles.FindAsync(asking.Viewer, @case, null, asking.Language) is { } circle
+            ? TypedResults.Ok(circle)
+            : Problems.Of(Refusal.NoSuchCase, http);
     }
 }

@@ -20,21 +20,49 @@ internal static class DesignerEndpoints
 {
     public static void MapDesigner(this IEndpointRouteBuilder routes)
     {
-        var designer = routes.MapGroup("/api/designer").RequireAuthorization(Policies.Administrator).WithTags("Designer");
+        var designer = routes
+            .MapGroup("/api/designer")
+            .RequireAuthorization(Policies.Administrator)
+            .WithTags("Designer");
         designer.MapGet("vocabulary", Words).Describe("GetVocabulary", "Everything that a drawing may choose from");
-        designer.MapGet("patterns", (Patterns patterns) => TypedResults.Ok(new Page<PatternView>(patterns.All, null))).Describe("ListPatterns", "Patterns to begin a procedure from");
-        designer.MapPost("procedures/{id}/stop", async (string id, StopRequest request, Asking asking, Retiring retiring, HttpContext http) => Answer(await retiring.StopAsync(id, request.Reason, ActingUser.Of(asking.Viewer)), http)).Describe("RetireProcedure", "Stop using a procedure");
-        designer.MapPost("procedures/{id}/use-again", async (string id, Asking asking, Retiring retiring, HttpContext http) => Answer(await retiring.UseAgainAsync(id, ActingUser.Of(asking.Viewer)), http)).Describe("UseProcedureAgain", "Take a procedure back into use");
+        designer
+            .MapGet("patterns", (Patterns patterns) => TypedResults.Ok(new Page<PatternView>(patterns.All, null)))
+            .Describe("ListPatterns", "Patterns to begin a procedure from");
+        designer
+            .MapPost(
+                "procedures/{id}/stop",
+                async (string id, StopRequest request, Asking asking, Retiring retiring, HttpContext http) =>
+                    Answer(await retiring.StopAsync(id, request.Reason, ActingUser.Of(asking.Viewer)), http)
+            )
+            .Describe("RetireProcedure", "Stop using a procedure");
+        designer
+            .MapPost(
+                "procedures/{id}/use-again",
+                async (string id, Asking asking, Retiring retiring, HttpContext http) =>
+                    Answer(await retiring.UseAgainAsync(id, ActingUser.Of(asking.Viewer)), http)
+            )
+            .Describe("UseProcedureAgain", "Take a procedure back into use");
         designer.MapEditing();
         designer.MapPublishing();
     }
 
-    private static Results<NoContent, ProblemHttpResult> Answer(Refusal? refusal, HttpContext http) => refusal is null ? TypedResults.NoContent() : Problems.Of(refusal, http);
+    private static Results<NoContent, ProblemHttpResult> Answer(Refusal? refusal, HttpContext http) =>
+        refusal is null ? TypedResults.NoContent() : Problems.Of(refusal, http);
 
     private static IResult Words(ReferenceDataCache register, CaseClock clock, HttpContext http)
     {
-        var (bytes, tag) = Vocabulary.Of(register.Current.Directory.Known, register.Current.Rules, register.Current.Competence, register.Current.Definitions.Drawn, TemplateTrials.Named(register.Current, clock.Today), clock.Today).Write();
-        if (http.Request.Headers.IfNoneMatch.ToString() == tag) return TypedResults.StatusCode(StatusCodes.Status304NotModified);
+        var (bytes, tag) = Vocabulary
+            .Of(
+                register.Current.Directory.Known,
+                register.Current.Rules,
+                register.Current.Competence,
+                register.Current.Definitions.Drawn,
+                TemplateTrials.Named(register.Current, clock.Today),
+                clock.Today
+            )
+            .Write();
+        if (http.Request.Headers.IfNoneMatch.ToString() == tag)
+            return TypedResults.StatusCode(StatusCodes.Status304NotModified);
         http.Response.Headers.ETag = tag;
         http.Response.Headers.CacheControl = "private, no-cache";
         return TypedResults.Bytes(bytes, "application/json; charset=utf-8");

@@ -21,14 +21,30 @@ namespace Procedures.Api.Host.Endpoints.Designing;
 internal static class EditingEndpoints
 {
     public sealed record UnitView(int Id, string Name, string Path, string Type);
+
     public sealed record PlaceView(int Id, string Name);
+
     public sealed record HolderView(string Name, string Post, string How);
+
     /// <param name="At">where the post is looked for; null: the unit has no such place</param>
     /// <param name="Units">how many units would run the procedure</param>
     /// <param name="Without">in how many of them nobody holds the post itself</param>
-    public sealed record PostsView(PlaceView Unit, PlaceView? At, IReadOnlyList<HolderView> Holders, int Units, int Without);
+    public sealed record PostsView(
+        PlaceView Unit,
+        PlaceView? At,
+        IReadOnlyList<HolderView> Holders,
+        int Units,
+        int Without
+    );
+
     /// <summary>A deadline as it is drawn, with what is tried: the day it starts, and values of the case by their paths.</summary>
-    public sealed record DeadlineRequest(string? Rule, JsonElement? Due, DateOnly? Start, string? Ladder, bool? Statutory)
+    public sealed record DeadlineRequest(
+        string? Rule,
+        JsonElement? Due,
+        DateOnly? Start,
+        string? Ladder,
+        bool? Statutory
+    )
     {
         public JsonElement? Lasts { get; init; }
         public JsonElement? From { get; init; }
@@ -37,11 +53,20 @@ internal static class EditingEndpoints
     }
 
     public sealed record ReminderView(DateOnly On, TextView To);
+
     /// <param name="Due">null while a value is missing</param>
     /// <param name="Asks">paths of the case on which the day rests</param>
-    public sealed record DeadlinePreview(DateOnly? Due, TextView Explanation, IReadOnlyList<ReminderView> Reminders, IReadOnlyList<string> Asks);
+    public sealed record DeadlinePreview(
+        DateOnly? Due,
+        TextView Explanation,
+        IReadOnlyList<ReminderView> Reminders,
+        IReadOnlyList<string> Asks
+    );
+
     public sealed record LockRequest(bool TakeOver = false);
+
     public sealed record LockHolder(string Name);
+
     public sealed record LockView(LockHolder Holder, bool Mine, DateTimeOffset Until);
 
     private const int PageSize = 50;
@@ -52,70 +77,187 @@ internal static class EditingEndpoints
         designer.MapGet("posts", Posts).Describe("ListDesignerPosts", "Who holds the posts that a drawing names");
         designer.MapPost("deadline", Preview).Describe("TryDeadline", "Count a deadline on real dates");
         var procedure = designer.MapGroup("procedures/{id}");
-        procedure.MapPut("lock", async (string id, LockRequest? request, Asking asking, DefinitionLockStore locks) => TypedResults.Ok(Of(await locks.TakeAsync(id, asking.Viewer.Person, asking.Viewer.Name, request?.TakeOver == true)))).Describe("LockProcedure", "Take or renew the lock for editing");
-        procedure.MapDelete("lock", async (string id, Asking asking, DefinitionLockStore locks) =>
-        {
-            await locks.ReleaseAsync(id, asking.Viewer.Person);
-            return TypedResults.NoContent();
-        }).Describe("UnlockProcedure", "Give the lock for editing back");
+        procedure
+            .MapPut("lock", async (string id, LockRequest? request, Asking asking, DefinitionLockStore locks) =>
+                TypedResults.Ok(
+                    Of(await locks.TakeAsync(id, asking.Viewer.Person, asking.Viewer.Name, request?.TakeOver == true))
+                )
+            )
+            .Describe("LockProcedure", "Take or renew the lock for editing");
+        procedure
+            .MapDelete("lock", async (string id, Asking asking, DefinitionLockStore locks) =>
+            {
+                await locks.ReleaseAsync(id, asking.Viewer.Person);
+                return TypedResults.NoContent();
+            })
+            .Describe("UnlockProcedure", "Give the lock for editing back");
     }
 
     private static LockView Of(DefinitionLock held) => new(new LockHolder(held.Name), held.Mine, held.Until.InVietnam);
 
     /// <summary>Units by words of their names, marks left out; without words all, in the order of the tree.</summary>
-    private static Ok<Page<UnitView>> Units(Asking asking, ReferenceDataCache register, Views views, string? q, string? cursor)
+    private static Ok<Page<UnitView>> Units(
+        Asking asking,
+        ReferenceDataCache register,
+        Views views,
+        string? q,
+        string? cursor
+    )
     {
         var directory = register.Current.Directory;
         var context = views.Context(asking.Viewer, asking.Language);
         var words = Folded.Of(q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        var found = directory.WithinAt(directory.Root, context.Today).Where(id => words.Length == 0 || Folded.Of($"{directory.NameOf(id)} {directory.Get(id).Code}") is var name && words.All(word => name.Contains(word, StringComparison.Ordinal)));
+        var found = directory
+            .WithinAt(directory.Root, context.Today)
+            .Where(id =>
+                words.Length == 0
+                || Folded.Of($"{directory.NameOf(id)} {directory.Get(id).Code}") is var name
+                    && words.All(word => name.Contains(word, StringComparison.Ordinal))
+            );
         var (page, next) = OrganisationQueries.PageAfter(found, cursor, PageSize, directory, context.Today);
-        return TypedResults.Ok(new Page<UnitView>([.. page.Select(id => new UnitView(id.Value, directory.NameOf(id, context.English), context.OrganisationWords(id), directory.TypeAt(id, context.Today)))], next));
+        return TypedResults.Ok(
+            new Page<UnitView>(
+                [
+                    .. page.Select(id => new UnitView(
+                        id.Value,
+                        directory.NameOf(id, context.English),
+                        context.OrganisationWords(id),
+                        directory.TypeAt(id, context.Today)
+                    )),
+                ],
+                next
+            )
+        );
     }
 
-    private static Results<Ok<PostsView>, ProblemHttpResult> Posts(Asking asking, ReferenceDataCache register, Views views, HttpContext http, string? role, string? of, int? unit, string? matter)
+    private static Results<Ok<PostsView>, ProblemHttpResult> Posts(
+        Asking asking,
+        ReferenceDataCache register,
+        Views views,
+        HttpContext http,
+        string? role,
+        string? of,
+        int? unit,
+        string? matter
+    )
     {
         var current = register.Current;
         var directory = current.Directory;
         var context = views.Context(asking.Viewer, asking.Language);
-        if (role is null || !directory.Roles.IsKnown(role)) return Problems.Of(Refusal.At("role", "unknown-role", new("Không có chức danh này.", "There is no such post.")), http);
-        if (of is not null && !Places.IsKnown(of)) return Problems.Of(Refusal.At("of", "unknown-place", new("Không có nơi này.", "There is no such place.")), http);
-        OrganisationId[] cells = [.. directory.WithinAt(directory.Root, context.Today).Where(id => OrganisationTypes.IsCell(directory.TypeAt(id, context.Today)))];
-        if (cells.Length == 0 || (unit is { } asked && directory.Find(new OrganisationId(asked)) is null)) return Problems.Of(Refusals.NotFound, http);
+        if (role is null || !directory.Roles.IsKnown(role))
+            return Problems.Of(
+                Refusal.At("role", "unknown-role", new("Không có chức danh này.", "There is no such post.")),
+                http
+            );
+        if (of is not null && !Places.IsKnown(of))
+            return Problems.Of(
+                Refusal.At("of", "unknown-place", new("Không có nơi này.", "There is no such place.")),
+                http
+            );
+        OrganisationId[] cells =
+        [
+            .. directory
+                .WithinAt(directory.Root, context.Today)
+                .Where(id => OrganisationTypes.IsCell(directory.TypeAt(id, context.Today))),
+        ];
+        if (cells.Length == 0 || (unit is { } asked && directory.Find(new OrganisationId(asked)) is null))
+            return Problems.Of(Refusals.NotFound, http);
         var shown = unit is { } one ? new OrganisationId(one) : cells[0];
         var held = new Dictionary<OrganisationId, bool>();
         var place = PlaceAt(of ?? Places.Cell, shown);
         // a person of the case is nobody's post: the case names him
-        var without = directory.Roles.IsCasePerson(role) ? 0 : cells.Select(cell => PlaceAt(of ?? Places.Cell, cell)).Count(at => at is not { } there || !Held(there));
-        return TypedResults.Ok(new PostsView(new PlaceView(shown.Value, directory.NameOf(shown, context.English)), place is { } here ? new PlaceView(here.Value, directory.NameOf(here, context.English)) : null,
-            place is { } where ? [.. directory.Holders(role, where, context.Today).Select(holder => new HolderView(holder.Name, context.Role(holder.Role), holder.How))] : [], cells.Length, without));
+        var without = directory.Roles.IsCasePerson(role)
+            ? 0
+            : cells.Select(cell => PlaceAt(of ?? Places.Cell, cell)).Count(at => at is not { } there || !Held(there));
+        return TypedResults.Ok(
+            new PostsView(
+                new PlaceView(shown.Value, directory.NameOf(shown, context.English)),
+                place is { } here ? new PlaceView(here.Value, directory.NameOf(here, context.English)) : null,
+                place is { } where
+                    ?
+                    [
+                        .. directory
+                            .Holders(role, where, context.Today)
+                            .Select(holder => new HolderView(holder.Name, context.Role(holder.Role), holder.How)),
+                    ]
+                    : [],
+                cells.Length,
+                without
+            )
+        );
 
-        OrganisationId? PlaceAt(string word, OrganisationId cell) => word switch
-        {
-            Places.Decider => Competent(cell)?.Decider,
-            Places.Proposer => Competent(cell)?.Proposer,
-            _ => directory.Place(word, cell, context.Today),
-        };
+        OrganisationId? PlaceAt(string word, OrganisationId cell) =>
+            word switch
+            {
+                Places.Decider => Competent(cell)?.Decider,
+                Places.Proposer => Competent(cell)?.Proposer,
+                _ => directory.Place(word, cell, context.Today),
+            };
 
-        Competence? Competent(OrganisationId cell) => matter is not null && OrganisationTypes.IsCell(directory.TypeAt(cell, context.Today)) ? current.Competence.Find(matter, cell, context.Today, directory, CompetenceTargets.IsUsual) : null;
+        Competence? Competent(OrganisationId cell) =>
+            matter is not null && OrganisationTypes.IsCell(directory.TypeAt(cell, context.Today))
+                ? current.Competence.Find(matter, cell, context.Today, directory, CompetenceTargets.IsUsual)
+                : null;
 
-        bool Held(OrganisationId at) => held.TryGetValue(at, out var known) ? known : held[at] = directory.Holders(role, at, context.Today).Any(holder => holder.How is Holder.AsHolder or Holder.AsSubstitute);
+        bool Held(OrganisationId at) =>
+            held.TryGetValue(at, out var known)
+                ? known
+                : held[at] = directory
+                    .Holders(role, at, context.Today)
+                    .Any(holder => holder.How is Holder.AsHolder or Holder.AsSubstitute);
     }
 
     /// <summary>When a deadline would fall, and whom it would remind when.</summary>
-    private static Results<Ok<DeadlinePreview>, ProblemHttpResult> Preview(DeadlineRequest request, ReferenceDataCache register, CaseClock clock, HttpContext http)
+    private static Results<Ok<DeadlinePreview>, ProblemHttpResult> Preview(
+        DeadlineRequest request,
+        ReferenceDataCache register,
+        CaseClock clock,
+        HttpContext http
+    )
     {
         var current = register.Current;
-        var (tried, refusal) = TriedDeadline.Of(JsonSerializer.SerializeToElement(request, JsonSerializerOptions.Web), request.Start ?? clock.Today, request.Given ?? ImmutableSortedDictionary<string, JsonElement>.Empty, current.Rules, current.Calendars.Province, current.Province);
-        return tried is null ? Problems.Of(refusal!, http)
-            : TypedResults.Ok(new DeadlinePreview(tried.Due, TextView.Of(tried.Explanation), [.. tried.Reminders.Select(reminder => new ReminderView(reminder.On, TextView.Of(new Text(To(reminder.Rung, current.Directory.Roles, english: false), To(reminder.Rung, current.Directory.Roles, english: true)))))], tried.Asks));
+        var (tried, refusal) = TriedDeadline.Of(
+            JsonSerializer.SerializeToElement(request, JsonSerializerOptions.Web),
+            request.Start ?? clock.Today,
+            request.Given ?? ImmutableSortedDictionary<string, JsonElement>.Empty,
+            current.Rules,
+            current.Calendars.Province,
+            current.Province
+        );
+        return tried is null
+            ? Problems.Of(refusal!, http)
+            : TypedResults.Ok(
+                new DeadlinePreview(
+                    tried.Due,
+                    TextView.Of(tried.Explanation),
+                    [
+                        .. tried.Reminders.Select(reminder => new ReminderView(
+                            reminder.On,
+                            TextView.Of(
+                                new Text(
+                                    To(reminder.Rung, current.Directory.Roles, english: false),
+                                    To(reminder.Rung, current.Directory.Roles, english: true)
+                                )
+                            )
+                        )),
+                    ],
+                    tried.Asks
+                )
+            );
     }
 
-    private static string To(LadderRung rung, Roles roles, bool english) => string.Join(", ", rung.To.Select(to => to switch
-    {
-        "handler" => english ? "who handles it" : "người xử lý",
-        "head" => english ? "the head of the unit" : "người đứng đầu đơn vị xử lý",
-        _ when to.Split('@') is [var role, var of] => $"{roles.NameOf(role, english)} ({(Places.All.FirstOrDefault(place => place.Id == of).Name is { } name ? english ? name.En : name.Vi : of)})",
-        _ => roles.NameOf(to, english),
-    }));
+    private static string To(LadderRung rung, Roles roles, bool english) =>
+        string.Join(
+            ", ",
+            rung.To.Select(to =>
+                to switch
+                {
+                    "handler" => english ? "who handles it" : "người xử lý",
+                    "head" => english ? "the head of the unit" : "người đứng đầu đơn vị xử lý",
+                    _ when to.Split('@') is [var role, var of] =>
+                        $"{roles.NameOf(role, english)} ({(Places.All.FirstOrDefault(place => place.Id == of).Name is { } name ? english ? name.En : name.Vi : of)})",
+                    _ => roles.NameOf(to, english),
+                }
+            )
+        );
 }

@@ -14,15 +14,37 @@ internal static class ProcedureEndpoints
 {
     public static void MapProcedures(this IEndpointRouteBuilder routes)
     {
-        var procedures = routes.MapGroup("/api/procedures").RequireAuthorization(Policies.SignedIn).WithTags("Procedures");
-        procedures.MapGet("", (Asking asking, ProcedureQueries reads) => TypedResults.Ok(new Page<ProcedureRowView>(reads.List(asking.Viewer, asking.Language), null))).Describe("ListProcedures", "The procedures in force");
+        var procedures = routes
+            .MapGroup("/api/procedures")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Procedures");
+        procedures
+            .MapGet("", (Asking asking, ProcedureQueries reads) =>
+                TypedResults.Ok(new Page<ProcedureRowView>(reads.List(asking.Viewer, asking.Language), null))
+            )
+            .Describe("ListProcedures", "The procedures in force");
         procedures.MapGet("{id}", One).Describe("GetProcedure", "A procedure, and whether the caller may start it");
         procedures.MapGet("{id}/flowchart", Drawing).Describe("GetProcedureFlowchart", "A procedure as it is drawn");
     }
 
-    private static async Task<Results<Ok<ProcedureView>, ProblemHttpResult>> One(string id, Asking asking, ProcedureQueries reads, int? organisation, HttpContext http) =>
-        await reads.OneAsync(asking.Viewer, id, asking.Language, organisation) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<ProcedureView>, ProblemHttpResult>> One(
+        string id,
+        Asking asking,
+        ProcedureQueries reads,
+        int? organisation,
+        HttpContext http
+    ) =>
+        await reads.OneAsync(asking.Viewer, id, asking.Language, organisation) is { } found
+            ? TypedResults.Ok(found)
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static Results<Ok<FlowchartView>, ProblemHttpResult> Drawing(string id, Asking asking, ProcedureQueries reads, HttpContext http) =>
-        reads.Flowchart(asking.Viewer, id, asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
+    private static Results<Ok<FlowchartView>, ProblemHttpResult> Drawing(
+        string id,
+        Asking asking,
+        ProcedureQueries reads,
+        HttpContext http
+    ) =>
+        reads.Flowchart(asking.Viewer, id, asking.Language) is { } found
+            ? TypedResults.Ok(found)
+            : Problems.Of(Refusals.NotFound, http);
 }

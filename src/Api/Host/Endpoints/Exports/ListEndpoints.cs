@@ -21,33 +21,96 @@ internal static class ListEndpoints
 
     public static void MapLists(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost("/api/lists/{list}/excel", OfApi).Describe("ExportList", "A list as a workbook").RequireAuthorization(Policies.SignedIn).WithTags("Lists");
-        routes.MapPost("/lists/{list}/excel/file", OfPage).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+        routes
+            .MapPost("/api/lists/{list}/excel", OfApi)
+            .Describe("ExportList", "A list as a workbook")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Lists");
+        routes
+            .MapPost("/lists/{list}/excel/file", OfPage)
+            .RequireAuthorization(Policies.SignedIn)
+            .ExcludeFromDescription();
     }
 
-    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> OfApi(string list, TakeListRequest request, Asking asking, TakenLists lists, HttpContext http) =>
-        AnswerAsync(list, new(request.Filter?.Select(one => KeyValuePair.Create(one.Key, one.Value.ValueKind == JsonValueKind.Null ? null : (string?)one.Value.ToString())) ?? []), request.Purpose, asking, lists, http);
+    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> OfApi(
+        string list,
+        TakeListRequest request,
+        Asking asking,
+        TakenLists lists,
+        HttpContext http
+    ) =>
+        AnswerAsync(
+            list,
+            new(
+                request.Filter?.Select(one =>
+                    KeyValuePair.Create(
+                        one.Key,
+                        one.Value.ValueKind == JsonValueKind.Null ? null : (string?)one.Value.ToString()
+                    )
+                )
+                    ?? []
+            ),
+            request.Purpose,
+            asking,
+            lists,
+            http
+        );
 
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> AnswerAsync(string list, ListFilter filter, string? purpose, Asking asking, TakenLists lists, HttpContext http)
+    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> AnswerAsync(
+        string list,
+        ListFilter filter,
+        string? purpose,
+        Asking asking,
+        TakenLists lists,
+        HttpContext http
+    )
     {
         var (file, refusal) = await MakeAsync(list, filter, purpose, asking, lists, http);
         return file is not null ? file : Problems.Of(refusal!, http);
     }
 
     /// <summary>The filter stands in the address, as on the list's own page; what is missing is asked for on a page between.</summary>
-    private static async Task<IResult> OfPage(string list, [FromForm] string? purpose, Asking asking, TakenLists lists, SealedWords words, HttpContext http)
+    private static async Task<IResult> OfPage(
+        string list,
+        [FromForm] string? purpose,
+        Asking asking,
+        TakenLists lists,
+        SealedWords words,
+        HttpContext http
+    )
     {
         var (file, refusal) = await MakeAsync(list, http.Request.Query.FilterOf(words), purpose, asking, lists, http);
-        if (file is not null) return file;
-        if (refusal == Refusals.NotFound) return TypedResults.NotFound();
+        if (file is not null)
+            return file;
+        if (refusal == Refusals.NotFound)
+            return TypedResults.NotFound();
         // whoever has not been asked yet has done nothing wrong
         var wrong = refusal == TakenLists.PurposeMissing && purpose is null ? null : refusal!.Code;
-        return TypedResults.LocalRedirect(Addresses.With($"/lists/{Uri.EscapeDataString(list)}/excel", [.. http.Request.Query.Where(one => one.Key != ListAddresses.Wrong).Select(one => (one.Key, (string?)one.Value.ToString())), (ListAddresses.Wrong, wrong)]));
+        return TypedResults.LocalRedirect(
+            Addresses.With(
+                $"/lists/{Uri.EscapeDataString(list)}/excel",
+                [
+                    .. http
+                        .Request.Query.Where(one => one.Key != ListAddresses.Wrong)
+                        .Select(one => (one.Key, (string?)one.Value.ToString())),
+                    (ListAddresses.Wrong, wrong),
+                ]
+            )
+        );
     }
 
-    private static Task<(FileStreamHttpResult? File, Refusal? Refusal)> MakeAsync(string list, ListFilter filter, string? purpose, Asking asking, TakenLists lists, HttpContext http)
+    private static Task<(FileStreamHttpResult? File, Refusal? Refusal)> MakeAsync(
+        string list,
+        ListFilter filter,
+        string? purpose,
+        Asking asking,
+        TakenLists lists,
+        HttpContext http
+    )
     {
         http.Response.Headers.CacheControl = "private, no-store";
-        return SheetAnswers.DownloadAsync(to => lists.WriteAsync(asking.Viewer, list, filter, purpose, asking.Language, to, http.RequestAborted));
+        return SheetAnswers.DownloadAsync(to =>
+            lists.WriteAsync(asking.Viewer, list, filter, purpose, asking.Language, to, http.RequestAborted)
+        );
     }
 }

@@ -9,9 +9,18 @@ internal static class SheetAnswers
 {
     /// <summary>Written to a file of its own first, which goes with the answer: a workbook is complete only at its end, and a large one does not belong into memory.</summary>
     /// <param name="write">gives the file's name, or why there is none</param>
-    public static async Task<(FileStreamHttpResult? File, Refusal? Refusal)> DownloadAsync(Func<Stream, Task<(string? Name, Refusal? Refusal)>> write)
+    public static async Task<(FileStreamHttpResult? File, Refusal? Refusal)> DownloadAsync(
+        Func<Stream, Task<(string? Name, Refusal? Refusal)>> write
+    )
     {
-        var file = new FileStream(Path.Combine(Path.GetTempPath(), Path.GetRandomFileName()), FileMode.CreateNew, FileAccess.ReadWrite, FileShare.None, 65_536, FileOptions.DeleteOnClose);
+        var file = new FileStream(
+            Path.Combine(Path.GetTempPath(), Path.GetRandomFileName()),
+            FileMode.CreateNew,
+            FileAccess.ReadWrite,
+            FileShare.None,
+            65_536,
+            FileOptions.DeleteOnClose
+        );
         var (name, refusal) = ((string?)null, (Refusal?)null);
         try
         {
@@ -21,7 +30,8 @@ internal static class SheetAnswers
         }
         finally
         {
-            if (name is null) await file.DisposeAsync();
+            if (name is null)
+                await file.DisposeAsync();
         }
     }
 }

@@ -16,7 +16,14 @@ internal static class FigureEndpoints
     /// <param name="Period">2027, 2027-H1, 2027-01-01..2027-11-20</param>
     /// <param name="Number">null takes back what stands there</param>
     /// <param name="Source">where it comes from</param>
-    public sealed record FigureEntryRequest(int Unit, string Kind, string Figure, string Period, long? Number, string? Source);
+    public sealed record FigureEntryRequest(
+        int Unit,
+        string Kind,
+        string Figure,
+        string Period,
+        long? Number,
+        string? Source
+    );
 
     public static void MapFigures(this IEndpointRouteBuilder routes)
     {
@@ -24,21 +31,85 @@ internal static class FigureEndpoints
         figures.MapGet("", Board).Describe("GetFigures", "The board of figures of an organisation");
         figures.MapGet("list/{figure}", List).Describe("ListBehindFigure", "What a figure counts, one by one");
         figures.MapPost("entries", Write).Describe("EnterFigure", "Enter a target or a number");
-        routes.MapGet("/api/home", Home).Describe("GetHome", "The first page of a leader").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
+        routes
+            .MapGet("/api/home", Home)
+            .Describe("GetHome", "The first page of a leader")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Figures");
     }
 
-    private static async Task<Results<Ok<FigureBoardView>, ProblemHttpResult>> Board(int? unit, string? period, string? by, Asking asking, FigureQueries figures, HttpContext http) =>
-        await figures.BoardAsync(asking.Viewer, new FigureQuery(unit, period, by), asking.Language, http.RequestAborted) is { } board ? TypedResults.Ok(board) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<FigureBoardView>, ProblemHttpResult>> Board(
+        int? unit,
+        string? period,
+        string? by,
+        Asking asking,
+        FigureQueries figures,
+        HttpContext http
+    ) =>
+        await figures.BoardAsync(asking.Viewer, new FigureQuery(unit, period, by), asking.Language, http.RequestAborted)
+            is { } board
+            ? TypedResults.Ok(board)
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<Ok<FigureListView>, ProblemHttpResult>> List(string figure, int? unit, string? period, bool? missing, string? cursor, Asking asking, FigureLists lists, HttpContext http) =>
-        await lists.OfAsync(asking.Viewer, figure, unit, period, missing == true, cursor, asking.Language, cancel: http.RequestAborted) is { } list ? TypedResults.Ok(list) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<FigureListView>, ProblemHttpResult>> List(
+        string figure,
+        int? unit,
+        string? period,
+        bool? missing,
+        string? cursor,
+        Asking asking,
+        FigureLists lists,
+        HttpContext http
+    ) =>
+        await lists.OfAsync(
+            asking.Viewer,
+            figure,
+            unit,
+            period,
+            missing == true,
+            cursor,
+            asking.Language,
+            cancel: http.RequestAborted
+        )
+            is { } list
+            ? TypedResults.Ok(list)
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<Ok<HomeView>, ProblemHttpResult>> Home(Asking asking, HomeQueries home, HttpContext http) =>
-        await home.OfAsync(asking.Viewer, asking.Language, http.RequestAborted) is { } view ? TypedResults.Ok(view) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<HomeView>, ProblemHttpResult>> Home(
+        Asking asking,
+        HomeQueries home,
+        HttpContext http
+    ) =>
+        await home.OfAsync(asking.Viewer, asking.Language, http.RequestAborted) is { } view
+            ? TypedResults.Ok(view)
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Write(FigureEntryRequest request, Asking asking, FigureEntries entries, HttpContext http)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Write(
+        FigureEntryRequest request,
+        Asking asking,
+        FigureEntries entries,
+        HttpContext http
+    )
     {
-        if (request.Kind is not (FigureEntry.Target or FigureEntry.Typed) || FormPeriods.Parse(request.Period) is not { } period || request.Figure is not { Length: > 0 and <= 60 }) return Problems.Of(Refusals.BadRequest, http);
-        return await entries.AddAsync(asking.Viewer, new(request.Unit), request.Kind, request.Figure, period, request.Number, request.Source ?? "", http.RequestAborted) is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent();
+        if (
+            request.Kind is not (FigureEntry.Target or FigureEntry.Typed)
+            || FormPeriods.Parse(request.Period) is not { } period
+            || request.Figure is not { Length: > 0 and <= 60 }
+        )
+            return Problems.Of(Refusals.BadRequest, http);
+        return
+            await entries.AddAsync(
+                asking.Viewer,
+                new(request.Unit),
+                request.Kind,
+                request.Figure,
+                period,
+                request.Number,
+                request.Source ?? "",
+                http.RequestAborted
+            )
+                is { } refusal
+            ? Problems.Of(refusal, http)
+            : TypedResults.NoContent();
     }
 }

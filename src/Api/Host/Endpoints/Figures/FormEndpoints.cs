@@ -24,7 +24,10 @@ internal static class FormEndpoints
         forms.MapPost("lock", Lock).Describe("LockFigures", "Lock the figures of a period");
         forms.MapPost("reopen", Reopen).Describe("ReopenFigures", "Reopen locked figures");
         // whoever takes it is noted: a link that a browser follows by itself takes nothing
-        routes.MapPost("/figures/forms/file", ExcelOfPage).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+        routes
+            .MapPost("/figures/forms/file", ExcelOfPage)
+            .RequireAuthorization(Policies.SignedIn)
+            .ExcludeFromDescription();
         routes.MapGet("/figures/half-year/file", Word).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
     }
 
@@ -32,48 +35,120 @@ internal static class FormEndpoints
     /// <param name="Period">2026, 2026-H1, 2026-01-01..2026-11-20</param>
     /// <param name="ForThoseBelow">also for organisations below that have not locked themselves</param>
     public sealed record FormLockRequest(int? Unit, string Period, bool ForThoseBelow = false);
+
     public sealed record FormFileRequest(int? Unit = null, string? Period = null);
+
     public sealed record ReopenRequest(int? Unit, string Period, string? Reason);
 
     /// <param name="Organisations">how many were locked</param>
     public sealed record LockAnswer(int Organisations);
 
-    private static async Task<Results<Ok<FormsView>, ProblemHttpResult>> One(int? unit, string? period, Asking asking, FormQueries forms, HttpContext http) =>
-        Asked(unit, period, asking, forms) is var (at, of) && await forms.OfAsync(asking.Viewer, at, of, asking.Language, http.RequestAborted) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<FormsView>, ProblemHttpResult>> One(
+        int? unit,
+        string? period,
+        Asking asking,
+        FormQueries forms,
+        HttpContext http
+    ) =>
+        Asked(unit, period, asking, forms) is var (at, of)
+        && await forms.OfAsync(asking.Viewer, at, of, asking.Language, http.RequestAborted) is { } found
+            ? TypedResults.Ok(found)
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelOfApi(FormFileRequest request, Asking asking, FormQueries forms, FormFiles files, HttpContext http) =>
-        ExcelAsync(request.Unit, request.Period, asking, forms, files, http);
+    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelOfApi(
+        FormFileRequest request,
+        Asking asking,
+        FormQueries forms,
+        FormFiles files,
+        HttpContext http
+    ) => ExcelAsync(request.Unit, request.Period, asking, forms, files, http);
 
-    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelOfPage([FromForm] int? unit, [FromForm] string? period, Asking asking, FormQueries forms, FormFiles files, HttpContext http) =>
-        ExcelAsync(unit, period, asking, forms, files, http);
+    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelOfPage(
+        [FromForm] int? unit,
+        [FromForm] string? period,
+        Asking asking,
+        FormQueries forms,
+        FormFiles files,
+        HttpContext http
+    ) => ExcelAsync(unit, period, asking, forms, files, http);
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelAsync(int? unit, string? period, Asking asking, FormQueries forms, FormFiles files, HttpContext http)
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelAsync(
+        int? unit,
+        string? period,
+        Asking asking,
+        FormQueries forms,
+        FormFiles files,
+        HttpContext http
+    )
     {
-        if (Asked(unit, period, asking, forms) is not var (at, of)) return Problems.Of(Refusals.NotFound, http);
+        if (Asked(unit, period, asking, forms) is not var (at, of))
+            return Problems.Of(Refusals.NotFound, http);
         http.Response.Headers.CacheControl = "private, no-store";
-        var (file, refusal) = await SheetAnswers.DownloadAsync(to => files.WriteAsync(asking.Viewer, at, of, to, http.RequestAborted));
+        var (file, refusal) = await SheetAnswers.DownloadAsync(to =>
+            files.WriteAsync(asking.Viewer, at, of, to, http.RequestAborted)
+        );
         return file is not null ? file : Problems.Of(refusal!, http);
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Word(int? unit, string? period, Asking asking, FormQueries forms, HalfYearPapers papers, HttpContext http) =>
-        Asked(unit, period, asking, forms) is var (at, of) && await papers.PrintAsync(asking.Viewer, at, of, http.RequestAborted) is { } html
-            ? WordAnswers.Download(http, $"Số liệu {of.Name.Vi}", [new(html)]) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Word(
+        int? unit,
+        string? period,
+        Asking asking,
+        FormQueries forms,
+        HalfYearPapers papers,
+        HttpContext http
+    ) =>
+        Asked(unit, period, asking, forms) is var (at, of)
+        && await papers.PrintAsync(asking.Viewer, at, of, http.RequestAborted) is { } html
+            ? WordAnswers.Download(http, $"Số liệu {of.Name.Vi}", [new(html)])
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<Ok<LockAnswer>, ProblemHttpResult>> Lock(FormLockRequest request, Asking asking, FormQueries forms, LockCommands acts, HttpContext http)
+    private static async Task<Results<Ok<LockAnswer>, ProblemHttpResult>> Lock(
+        FormLockRequest request,
+        Asking asking,
+        FormQueries forms,
+        LockCommands acts,
+        HttpContext http
+    )
     {
-        if (Asked(request.Unit, request.Period, asking, forms) is not var (at, of)) return Problems.Of(Refusals.NotFound, http);
-        var (units, refusal) = await acts.LockAsync(asking.Viewer, at, of, request.ForThoseBelow, http.IdempotencyOf(asking.Viewer), http.RequestAborted);
+        if (Asked(request.Unit, request.Period, asking, forms) is not var (at, of))
+            return Problems.Of(Refusals.NotFound, http);
+        var (units, refusal) = await acts.LockAsync(
+            asking.Viewer,
+            at,
+            of,
+            request.ForThoseBelow,
+            http.IdempotencyOf(asking.Viewer),
+            http.RequestAborted
+        );
         return refusal is null ? TypedResults.Ok(new LockAnswer(units)) : Problems.Of(refusal, http);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Reopen(ReopenRequest request, Asking asking, FormQueries forms, LockCommands acts, HttpContext http) =>
+    private static async Task<Results<NoContent, ProblemHttpResult>> Reopen(
+        ReopenRequest request,
+        Asking asking,
+        FormQueries forms,
+        LockCommands acts,
+        HttpContext http
+    ) =>
         Asked(request.Unit, request.Period, asking, forms) is not var (at, of) ? Problems.Of(Refusals.NotFound, http)
-            : await acts.ReopenAsync(asking.Viewer, at, of, request.Reason, http.IdempotencyOf(asking.Viewer)) is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent();
+        : await acts.ReopenAsync(asking.Viewer, at, of, request.Reason, http.IdempotencyOf(asking.Viewer))
+            is { } refusal
+            ? Problems.Of(refusal, http)
+        : TypedResults.NoContent();
 
     /// <summary>Whose forms of which period; null where there are none.</summary>
-    private static (OrganisationId Unit, FigurePeriod Period)? Asked(int? unit, string? period, Asking asking, FormQueries forms)
+    private static (OrganisationId Unit, FigurePeriod Period)? Asked(
+        int? unit,
+        string? period,
+        Asking asking,
+        FormQueries forms
+    )
     {
-        if ((period is null ? FormPeriods.Current(asking.Viewer.Today) : FormPeriods.Parse(period)) is not { } of) return null;
-        return unit is { } given ? (new(given), of) : forms.UnitOf(asking.Viewer, of) is { } own ? (own, of) : null;
+        if ((period is null ? FormPeriods.Current(asking.Viewer.Today) : FormPeriods.Parse(period)) is not { } of)
+            return null;
+        return unit is { } given ? (new(given), of)
+            : forms.UnitOf(asking.Viewer, of) is { } own ? (own, of)
+            : null;
     }
 }

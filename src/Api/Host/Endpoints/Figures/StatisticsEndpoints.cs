@@ -13,12 +13,29 @@ internal static class StatisticsEndpoints
 {
     public static void MapStatistics(this IEndpointRouteBuilder routes)
     {
-        var statistics = routes.MapGroup("/api/statistics").RequireAuthorization(Policies.SignedIn).WithTags("Statistics");
+        var statistics = routes
+            .MapGroup("/api/statistics")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Statistics");
         statistics.MapGet("steps", Steps).Describe("GetStepStatistics", "How long the steps of a procedure take");
-        statistics.MapGet("discipline", async (Asking asking, DisciplineFigures figures, HttpContext http) =>
-            new Page<DisciplineHalfYear>(await figures.OfProvinceAsync(asking.Viewer, asking.Language, http.RequestAborted), null)).Describe("GetDisciplineFigures", "Sanctions of the province by half-year");
+        statistics
+            .MapGet("discipline", async (Asking asking, DisciplineFigures figures, HttpContext http) =>
+                new Page<DisciplineHalfYear>(
+                    await figures.OfProvinceAsync(asking.Viewer, asking.Language, http.RequestAborted),
+                    null
+                )
+            )
+            .Describe("GetDisciplineFigures", "Sanctions of the province by half-year");
     }
 
-    private static async Task<Results<Ok<StepStatisticsView>, ProblemHttpResult>> Steps(string procedure, string? version, Asking asking, StepStatistics reads, HttpContext http) =>
-        await reads.OfAsync(asking.Viewer, procedure, version, asking.Language, http.RequestAborted) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<StepStatisticsView>, ProblemHttpResult>> Steps(
+        string procedure,
+        string? version,
+        Asking asking,
+        StepStatistics reads,
+        HttpContext http
+    ) =>
+        await reads.OfAsync(asking.Viewer, procedure, version, asking.Language, http.RequestAborted) is { } found
+            ? TypedResults.Ok(found)
+            : Problems.Of(Refusals.NotFound, http);
 }

@@ -16,9 +16,14 @@ namespace Procedures.Api.Host.Endpoints.Imports;
 /// <summary>Lists on their way into the register, over HTTP: upload, look, answer, confirm, undo.</summary>
 internal static class ImportEndpoints
 {
-    private static readonly Refusal UnknownKind = Refusal.At("kind", "invalid", new("Loại danh sách là organisations hoặc members.", "The kind is organisations or members."));
+    private static readonly Refusal UnknownKind = Refusal.At(
+        "kind",
+        "invalid",
+        new("Loại danh sách là organisations hoặc members.", "The kind is organisations or members.")
+    );
 
     public sealed record AnswersRequest(Dictionary<string, string>? Answers);
+
     /// <param name="Version">of the preview that was looked at; another one is refused</param>
     public sealed record ConfirmRequest(int? Version);
 
@@ -26,51 +31,175 @@ internal static class ImportEndpoints
     {
         var imports = routes.MapGroup("/api/imports").RequireAuthorization(Policies.SignedIn).WithTags("Imports");
         imports.MapGet("", List).Describe("ListImports", "Imports, the newest first");
-        imports.MapPost("", Upload).Describe("UploadImport", "Upload a list of members or organisations").WithMetadata(new NoServerLimit()).Accepts<Stream>("application/octet-stream");
+        imports
+            .MapPost("", Upload)
+            .Describe("UploadImport", "Upload a list of members or organisations")
+            .WithMetadata(new NoServerLimit())
+            .Accepts<Stream>("application/octet-stream");
         imports.MapGet("{number:int}", One).Describe("GetImport", "An import with its preview");
         imports.MapGet("{number:int}/rows", Rows).Describe("ListImportRows", "The lines of an import");
-        imports.MapGet("{number:int}/errors", Errors).Describe("DownloadImportErrors", "The lines that could not be taken, as a workbook");
-        routes.MapGet("/imports/{number:int}/errors", Errors).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
-        imports.MapPost("{number:int}/answers", async (int number, AnswersRequest request, Asking asking, ImportCommands acts, ImportQueries reads, HttpContext http) =>
-            await AnswerAsync(number, await acts.AnswerAsync(asking.Viewer, number, request.Answers ?? []), asking, reads, http)).Describe("AnswerImport", "Answer the questions of an import");
-        imports.MapPost("{number:int}/confirm", async (int number, ConfirmRequest request, Asking asking, ImportCommands acts, ImportQueries reads, HttpContext http) =>
-            await AnswerAsync(number, (await acts.ConfirmAsync(asking.Viewer, number, request.Version)).Refusal, asking, reads, http)).Describe("ConfirmImport", "Write an import into the register");
-        imports.MapPost("{number:int}/undo", async (int number, Asking asking, ImportCommands acts, ImportQueries reads, HttpContext http) =>
-            await AnswerAsync(number, (await acts.UndoAsync(asking.Viewer, number)).Refusal, asking, reads, http)).Describe("UndoImport", "Take a confirmed import back");
-        imports.MapPost("{number:int}/leave", async (int number, Asking asking, ImportCommands acts, ImportQueries reads, HttpContext http) =>
-            await AnswerAsync(number, await acts.LeaveAsync(asking.Viewer, number), asking, reads, http)).Describe("LeaveImport", "Give an import up");
+        imports
+            .MapGet("{number:int}/errors", Errors)
+            .Describe("DownloadImportErrors", "The lines that could not be taken, as a workbook");
+        routes
+            .MapGet("/imports/{number:int}/errors", Errors)
+            .RequireAuthorization(Policies.SignedIn)
+            .ExcludeFromDescription();
+        imports
+            .MapPost(
+                "{number:int}/answers",
+                async (
+                    int number,
+                    AnswersRequest request,
+                    Asking asking,
+                    ImportCommands acts,
+                    ImportQueries reads,
+                    HttpContext http
+                ) =>
+                    await AnswerAsync(
+                        number,
+                        await acts.AnswerAsync(asking.Viewer, number, request.Answers ?? []),
+                        asking,
+                        reads,
+                        http
+                    )
+            )
+            .Describe("AnswerImport", "Answer the questions of an import");
+        imports
+            .MapPost(
+                "{number:int}/confirm",
+                async (
+                    int number,
+                    ConfirmRequest request,
+                    Asking asking,
+                    ImportCommands acts,
+                    ImportQueries reads,
+                    HttpContext http
+                ) =>
+                    await AnswerAsync(
+                        number,
+                        (await acts.ConfirmAsync(asking.Viewer, number, request.Version)).Refusal,
+                        asking,
+                        reads,
+                        http
+                    )
+            )
+            .Describe("ConfirmImport", "Write an import into the register");
+        imports
+            .MapPost(
+                "{number:int}/undo",
+                async (int number, Asking asking, ImportCommands acts, ImportQueries reads, HttpContext http) =>
+                    await AnswerAsync(
+                        number,
+                        (await acts.UndoAsync(asking.Viewer, number)).Refusal,
+                        asking,
+                        reads,
+                        http
+                    )
+            )
+            .Describe("UndoImport", "Take a confirmed import back");
+        imports
+            .MapPost(
+                "{number:int}/leave",
+                async (int number, Asking asking, ImportCommands acts, ImportQueries reads, HttpContext http) =>
+                    await AnswerAsync(number, await acts.LeaveAsync(asking.Viewer, number), asking, reads, http)
+            )
+            .Describe("LeaveImport", "Give an import up");
     }
 
-    private static async Task<Results<Ok<Page<ImportView>>, ProblemHttpResult>> List(string? kind, Asking asking, ImportCommands acts, ImportQueries reads, HttpContext http) =>
+    private static async Task<Results<Ok<Page<ImportView>>, ProblemHttpResult>> List(
+        string? kind,
+        Asking asking,
+        ImportCommands acts,
+        ImportQueries reads,
+        HttpContext http
+    ) =>
         KindOf(kind) is not { } asked ? Problems.Of(UnknownKind, http)
-        : !acts.May(asking.Viewer, asked) ? Problems.Of(Refusal.NotAllowed, http) : TypedResults.Ok(new Page<ImportView>([.. await reads.ListAsync(asking.Viewer, asked, asking.Language)], null));
+        : !acts.May(asking.Viewer, asked) ? Problems.Of(Refusal.NotAllowed, http)
+        : TypedResults.Ok(
+            new Page<ImportView>([.. await reads.ListAsync(asking.Viewer, asked, asking.Language)], null)
+        );
 
-    private static async Task<Results<Created<ImportView>, ProblemHttpResult>> Upload(string? kind, string? name, Asking asking, ImportCommands acts, ImportQueries reads, HttpContext http)
+    private static async Task<Results<Created<ImportView>, ProblemHttpResult>> Upload(
+        string? kind,
+        string? name,
+        Asking asking,
+        ImportCommands acts,
+        ImportQueries reads,
+        HttpContext http
+    )
     {
-        if (KindOf(kind) is not { } asked) return Problems.Of(UnknownKind, http);
-        if (http.Request.ContentLength > ListFiles.MaxBytes) return Problems.Of(Refusals.TooLarge, http);
-        var (number, refusal) = await acts.UploadAsync(asking.Viewer, asked, http.Request.Body, name ?? "tep", http.RequestAborted);
-        return refusal is not null ? Problems.Of(refusal, http) : TypedResults.Created($"/api/imports/{number}", (await reads.OneAsync(asking.Viewer, number, asking.Language))!);
+        if (KindOf(kind) is not { } asked)
+            return Problems.Of(UnknownKind, http);
+        if (http.Request.ContentLength > ListFiles.MaxBytes)
+            return Problems.Of(Refusals.TooLarge, http);
+        var (number, refusal) = await acts.UploadAsync(
+            asking.Viewer,
+            asked,
+            http.Request.Body,
+            name ?? "tep",
+            http.RequestAborted
+        );
+        return refusal is not null
+            ? Problems.Of(refusal, http)
+            : TypedResults.Created(
+                $"/api/imports/{number}",
+                (await reads.OneAsync(asking.Viewer, number, asking.Language))!
+            );
     }
 
-    private static Task<Results<Ok<ImportView>, ProblemHttpResult>> One(int number, Asking asking, ImportQueries reads, HttpContext http) => AnswerAsync(number, null, asking, reads, http);
+    private static Task<Results<Ok<ImportView>, ProblemHttpResult>> One(
+        int number,
+        Asking asking,
+        ImportQueries reads,
+        HttpContext http
+    ) => AnswerAsync(number, null, asking, reads, http);
 
-    private static async Task<Results<Ok<Page<ImportRowView>>, ProblemHttpResult>> Rows(int number, string? state, string? cursor, Asking asking, ImportQueries reads, HttpContext http) =>
-        await reads.RowsAsync(asking.Viewer, number, state, cursor, asking.Language) is { } page ? TypedResults.Ok(page) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<Page<ImportRowView>>, ProblemHttpResult>> Rows(
+        int number,
+        string? state,
+        string? cursor,
+        Asking asking,
+        ImportQueries reads,
+        HttpContext http
+    ) =>
+        await reads.RowsAsync(asking.Viewer, number, state, cursor, asking.Language) is { } page
+            ? TypedResults.Ok(page)
+            : Problems.Of(Refusals.NotFound, http);
 
     /// <summary>The lines with errors as a workbook, to be mended and dropped again.</summary>
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Errors(int number, Asking asking, ImportCommands acts, HttpContext http)
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Errors(
+        int number,
+        Asking asking,
+        ImportCommands acts,
+        HttpContext http
+    )
     {
         using var made = new MemoryStream();
-        if (!await acts.WriteErrorsAsync(asking.Viewer, number, made, asking.Language, http.RequestAborted)) return Problems.Of(Refusals.NotFound, http);
+        if (!await acts.WriteErrorsAsync(asking.Viewer, number, made, asking.Language, http.RequestAborted))
+            return Problems.Of(Refusals.NotFound, http);
         http.Response.Headers.CacheControl = "private, no-store";
         return TypedResults.File(made.ToArray(), SheetWriter.ContentType, $"dong-loi-{number}.xlsx");
     }
 
-    private static async Task<Results<Ok<ImportView>, ProblemHttpResult>> AnswerAsync(int number, Refusal? refusal, Asking asking, ImportQueries reads, HttpContext http) =>
-        refusal is not null ? Problems.Of(refusal, http) : await reads.OneAsync(asking.Viewer, number, asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<ImportView>, ProblemHttpResult>> AnswerAsync(
+        int number,
+        Refusal? refusal,
+        Asking asking,
+        ImportQueries reads,
+        HttpContext http
+    ) =>
+        refusal is not null ? Problems.Of(refusal, http)
+        : await reads.OneAsync(asking.Viewer, number, asking.Language) is { } found ? TypedResults.Ok(found)
+        : Problems.Of(Refusals.NotFound, http);
 
-    private static ListKind? KindOf(string? kind) => kind switch { "organisations" => ListKind.Organisations, "members" => ListKind.Members, _ => null };
+    private static ListKind? KindOf(string? kind) =>
+        kind switch
+        {
+            "organisations" => ListKind.Organisations,
+            "members" => ListKind.Members,
+            _ => null,
+        };
 
     private sealed class NoServerLimit : IRequestSizeLimitMetadata
     {

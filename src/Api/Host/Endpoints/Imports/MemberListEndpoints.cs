@@ -12,10 +12,36 @@ namespace Procedures.Api.Host.Endpoints.Imports;
 internal static class MemberListEndpoints
 {
     /// <param name="Purpose">what a list of many people is for</param>
-    public sealed record MemberListRequest(int? Organisation = null, string? State = null, string? Q = null, string? Purpose = null);
+    public sealed record MemberListRequest(
+        int? Organisation = null,
+        string? State = null,
+        string? Q = null,
+        string? Purpose = null
+    );
 
-    public static void MapMemberLists(this IEndpointRouteBuilder routes) => routes.MapPost("/api/members/excel", Take).Describe("ExportMembers", "Members as a workbook").RequireAuthorization(Policies.SignedIn).WithTags("Members");
+    public static void MapMemberLists(this IEndpointRouteBuilder routes) =>
+        routes
+            .MapPost("/api/members/excel", Take)
+            .Describe("ExportMembers", "Members as a workbook")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Members");
 
-    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> Take(MemberListRequest request, Asking asking, TakenLists lists, HttpContext http) => ListEndpoints.AnswerAsync(
-        MemberList.Members, new([new("organisation", request.Organisation?.ToString(CultureInfo.InvariantCulture)), new("state", request.State), new(ListFilter.Words, request.Q)]), request.Purpose, asking, lists, http);
+    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> Take(
+        MemberListRequest request,
+        Asking asking,
+        TakenLists lists,
+        HttpContext http
+    ) =>
+        ListEndpoints.AnswerAsync(
+            MemberList.Members,
+            new([
+                new("organisation", request.Organisation?.ToString(CultureInfo.InvariantCulture)),
+                new("state", request.State),
+                new(ListFilter.Words, request.Q),
+            ]),
+            request.Purpose,
+            asking,
+            lists,
+            http
+        );
 }

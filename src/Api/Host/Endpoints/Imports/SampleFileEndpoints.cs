@@ -13,14 +13,24 @@ internal static class SampleFileEndpoints
 {
     public static void MapSampleFiles(this IEndpointRouteBuilder routes)
     {
-        var templates = routes.MapGroup("/imports/templates").RequireAuthorization(Policies.SignedIn).WithTags("Imports");
-        templates.MapGet("members", () => Download("mau-danh-sach-dang-vien.xlsx", ListKind.Members)).Describe("DownloadMemberSample", "A sample file for importing members");
-        templates.MapGet("organisations", () => Download("mau-danh-sach-to-chuc-dang.xlsx", ListKind.Organisations)).Describe("DownloadOrganisationSample", "A sample file for importing organisations");
+        var templates = routes
+            .MapGroup("/imports/templates")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Imports");
+        templates
+            .MapGet("members", () => Download("mau-danh-sach-dang-vien.xlsx", ListKind.Members))
+            .Describe("DownloadMemberSample", "A sample file for importing members");
+        templates
+            .MapGet("organisations", () => Download("mau-danh-sach-to-chuc-dang.xlsx", ListKind.Organisations))
+            .Describe("DownloadOrganisationSample", "A sample file for importing organisations");
     }
 
-    private static async Task<FileStreamHttpResult> Download(string name, ListKind kind) => (await SheetAnswers.DownloadAsync(to =>
-    {
-        SampleFiles.Write(to, kind);
-        return Task.FromResult<(string?, Refusal?)>((name, null));
-    })).File!;
+    private static async Task<FileStreamHttpResult> Download(string name, ListKind kind) =>
+        (
+            await SheetAnswers.DownloadAsync(to =>
+            {
+                SampleFiles.Write(to, kind);
+                return Task.FromResult<(string?, Refusal?)>((name, null));
+            })
+        ).File!;
 }

@@ -13,7 +13,11 @@ internal static class DigestEndpoints
     public static void MapDigest(this IEndpointRouteBuilder routes)
     {
         var digest = routes.MapGroup("/api/digest").RequireAuthorization(Policies.SignedIn).WithTags("Mail");
-        digest.MapGet("", async (Asking asking, DigestQueries digests) => TypedResults.Ok(await digests.ViewAsync(asking.Viewer, asking.Language))).Describe("GetDigest", "A leader's digest of today");
+        digest
+            .MapGet("", async (Asking asking, DigestQueries digests) =>
+                TypedResults.Ok(await digests.ViewAsync(asking.Viewer, asking.Language))
+            )
+            .Describe("GetDigest", "A leader's digest of today");
         digest.MapPut("", SwitchAsync).Describe("SwitchDigest", "Switch one's own digest on or off");
     }
 

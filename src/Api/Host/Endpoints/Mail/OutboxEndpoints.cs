@@ -9,7 +9,17 @@ namespace Procedures.Api.Host.Endpoints.Mail;
 /// <summary>The outbox over HTTP, for administrators.</summary>
 internal static class OutboxEndpoints
 {
-    public static void MapOutbox(this IEndpointRouteBuilder routes) => routes.MapGet("/api/outbox", List).Describe("ListOutbox", "The envelopes of mails, without their text").RequireAuthorization(Policies.Administrator).WithTags("Mail");
+    public static void MapOutbox(this IEndpointRouteBuilder routes) =>
+        routes
+            .MapGet("/api/outbox", List)
+            .Describe("ListOutbox", "The envelopes of mails, without their text")
+            .RequireAuthorization(Policies.Administrator)
+            .WithTags("Mail");
 
-    private static async Task<Ok<Page<EnvelopeView>>> List(Asking asking, OutboxQueries outbox, string? state, string? cursor) => TypedResults.Ok(await outbox.EnvelopesAsync(asking.Viewer, state, cursor));
+    private static async Task<Ok<Page<EnvelopeView>>> List(
+        Asking asking,
+        OutboxQueries outbox,
+        string? state,
+        string? cursor
+    ) => TypedResults.Ok(await outbox.EnvelopesAsync(asking.Viewer, state, cursor));
 }

@@ -9,9 +9,28 @@ namespace Procedures.Api.Host.Endpoints.Meetings;
 internal static class MeetingEndpoints
 {
     public static void MapMeetings(this IEndpointRouteBuilder routes) =>
-        routes.MapGroup("/api/meetings").RequireAuthorization(Policies.SignedIn).WithTags("Meetings").MapGet("figures", Figures).Describe("GetMeetingFigures", "How cells keep their meetings");
+        routes
+            .MapGroup("/api/meetings")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Meetings")
+            .MapGet("figures", Figures)
+            .Describe("GetMeetingFigures", "How cells keep their meetings");
 
     /// <param name="year">the year of the case clock when it is not given</param>
-    private static async Task<Ok<MeetingFiguresView>> Figures(int? year, int? organisation, Asking asking, MeetingFigures figures, HttpContext http) =>
-        TypedResults.Ok(await figures.OfAsync(asking.Viewer, Math.Clamp(year ?? asking.Viewer.Today.Year, 1, 9998), asking.Language, organisation is { } unit ? new OrganisationId(unit) : null, http.RequestAborted));
+    private static async Task<Ok<MeetingFiguresView>> Figures(
+        int? year,
+        int? organisation,
+        Asking asking,
+        MeetingFigures figures,
+        HttpContext http
+    ) =>
+        TypedResults.Ok(
+            await figures.OfAsync(
+                asking.Viewer,
+                Math.Clamp(year ?? asking.Viewer.Today.Year, 1, 9998),
+                asking.Language,
+                organisation is { } unit ? new OrganisationId(unit) : null,
+                http.RequestAborted
+            )
+        );
 }

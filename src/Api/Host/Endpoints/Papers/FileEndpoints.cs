@@ -19,23 +19,45 @@ internal static class FileEndpoints
     {
         var files = routes.MapGroup("/api/files").RequireAuthorization(Policies.SignedIn).WithTags("Files");
         // the limit is Files:MaxBytes, checked while the body is read; the server's own general limit would come first
-        files.MapPost("", Upload).Describe("UploadFile", "Upload a file for a step to name").WithMetadata(new NoServerLimit()).Accepts<Stream>("application/octet-stream");
+        files
+            .MapPost("", Upload)
+            .Describe("UploadFile", "Upload a file for a step to name")
+            .WithMetadata(new NoServerLimit())
+            .Accepts<Stream>("application/octet-stream");
         files.MapGet("{id}", Download).Describe("DownloadFile", "A file of a case");
         routes.MapGet("/files/{id}", Download).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
     }
 
-    private static async Task<Results<Created<StoredFile>, ProblemHttpResult>> Upload(Asking asking, FileCommands files, HttpContext http, string? name)
+    private static async Task<Results<Created<StoredFile>, ProblemHttpResult>> Upload(
+        Asking asking,
+        FileCommands files,
+        HttpContext http,
+        string? name
+    )
     {
-        if (http.Request.ContentLength > files.MaxBytes) return Problems.Of(Refusals.TooLarge, http);
-        if (http.Request.ContentLength == 0) return Problems.Of(Empty, http);
-        var asked = name ?? (http.Request.Headers["X-File-Name"].ToString() is { Length: > 0 } header ? Uri.UnescapeDataString(header) : "tep");
+        if (http.Request.ContentLength > files.MaxBytes)
+            return Problems.Of(Refusals.TooLarge, http);
+        if (http.Request.ContentLength == 0)
+            return Problems.Of(Empty, http);
+        var asked = name
+            ?? (
+                http.Request.Headers["X-File-Name"].ToString() is { Length: > 0 } header
+                    ? Uri.UnescapeDataString(header)
+                    : "tep"
+            );
         var (file, refusal) = await files.SaveAsync(asking.Viewer, http.Request.Body, asked, http.RequestAborted);
         return file is null ? Problems.Of(refusal!, http) : TypedResults.Created($"/api/files/{file.Id}", file);
     }
 
-    private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Download(string id, Asking asking, FileStore files, HttpContext http)
+    private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Download(
+        string id,
+        Asking asking,
+        FileStore files,
+        HttpContext http
+    )
     {
-        if (await files.FindAsync(asking.Viewer.ForReads(), id) is not { } file) return Problems.Of(Refusals.NotFound, http);
+        if (await files.FindAsync(asking.Viewer.ForReads(), id) is not { } file)
+            return Problems.Of(Refusals.NotFound, http);
         http.Response.Headers.CacheControl = "private, no-store";
         http.Response.Headers.ContentSecurityPolicy = "sandbox; default-src 'none'";
         http.Response.ContentLength = file.Size;

@@ -16,10 +16,39 @@ internal static class PaperRegisterEndpoints
 {
     /// <param name="Numbers">"30", "28a" or "19–21"</param>
     /// <param name="State">outside, cancelled, unused or before</param>
-    public sealed record NoteRequest(int Organisation, string? Series, int? Book, string? Numbers, string? State, DateOnly? Date, string? Kind, string? About, string? Signer, string? Recipients, string? KeptAt, string? Remark, bool Sure = false);
+    public sealed record NoteRequest(
+        int Organisation,
+        string? Series,
+        int? Book,
+        string? Numbers,
+        string? State,
+        DateOnly? Date,
+        string? Kind,
+        string? About,
+        string? Signer,
+        string? Recipients,
+        string? KeptAt,
+        string? Remark,
+        bool Sure = false
+    );
+
     public sealed record HoldRequest(int Organisation, string? Series, string? Reason);
+
     /// <param name="Version">of the line as it was shown; without it nobody looks whether it has changed</param>
-    public sealed record NumberRequest(int Organisation, string? Series, int? Book, string? Number, string? Reason, int? Version = null, string? About = null, string? Recipients = null, string? KeptAt = null, string? By = null, string? File = null);
+    public sealed record NumberRequest(
+        int Organisation,
+        string? Series,
+        int? Book,
+        string? Number,
+        string? Reason,
+        int? Version = null,
+        string? About = null,
+        string? Recipients = null,
+        string? KeptAt = null,
+        string? By = null,
+        string? File = null
+    );
+
     public sealed record CloseRequest(int Organisation, string? Series, int? Book);
 
     public static void MapPaperRegister(this IEndpointRouteBuilder routes)
@@ -27,28 +56,173 @@ internal static class PaperRegisterEndpoints
         var papers = routes.MapGroup("/api/papers").RequireAuthorization(Policies.SignedIn).WithTags("Papers");
         papers.MapGet("", Page).Describe("ListPapers", "A page of a book of papers");
         papers.MapGet("books", Books).Describe("ListPaperBooks", "The books of papers of an issuer");
-        papers.MapPost("note", (NoteRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.NoteAsync(asking.Viewer, Place(of.Organisation, of.Series, of.Book),
-            new(of.Numbers ?? "", of.State ?? "", of.Date, of.Kind, of.About, of.Signer, of.Recipients, of.KeptAt, of.Remark, of.Sure), http.IdempotencyOf(asking.Viewer)), http)).Describe("NotePaper", "Note what became of numbers");
-        papers.MapPost("hold", (HoldRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.HoldAsync(asking.Viewer, Place(of.Organisation, of.Series, null), of.Reason, http.IdempotencyOf(asking.Viewer)), http)).Describe("HoldPaperNumber", "Hold the next number");
-        papers.MapPost("cancel", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.CancelAsync(asking.Viewer, Place(of), of.Number ?? "", of.Reason, http.IdempotencyOf(asking.Viewer)), http)).Describe("CancelPaper", "Cancel a paper that has not gone out");
-        papers.MapPost("correct", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
-            AnswerAsync(acts.CorrectAsync(asking.Viewer, Place(of), of.Number ?? "", new(of.About, of.Recipients, of.KeptAt, of.Reason), of.Version, http.IdempotencyOf(asking.Viewer)), http)).Describe("CorrectPaperLine", "Correct a line of a book");
-        papers.MapPost("revoke", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.RevokeAsync(asking.Viewer, Place(of), of.Number ?? "", of.By, http.IdempotencyOf(asking.Viewer)), http)).Describe("RevokePaper", "Note that another paper revokes one");
-        papers.MapPost("drop", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.DropAsync(asking.Viewer, Place(of), of.Number ?? "", of.Reason, http.IdempotencyOf(asking.Viewer)), http)).Describe("DropPaperLine", "Drop a line that was written by mistake");
-        papers.MapPost("scan", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.AttachAsync(asking.Viewer, Place(of), of.Number ?? "", of.File, http.IdempotencyOf(asking.Viewer)), http)).Describe("AttachPaperScan", "Attach the scan of a paper from elsewhere");
+        papers
+            .MapPost("note", (NoteRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
+                AnswerAsync(
+                    acts.NoteAsync(
+                        asking.Viewer,
+                        Place(of.Organisation, of.Series, of.Book),
+                        new(
+                            of.Numbers ?? "",
+                            of.State ?? "",
+                            of.Date,
+                            of.Kind,
+                            of.About,
+                            of.Signer,
+                            of.Recipients,
+                            of.KeptAt,
+                            of.Remark,
+                            of.Sure
+                        ),
+                        http.IdempotencyOf(asking.Viewer)
+                    ),
+                    http
+                )
+            )
+            .Describe("NotePaper", "Note what became of numbers");
+        papers
+            .MapPost("hold", (HoldRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
+                AnswerAsync(
+                    acts.HoldAsync(
+                        asking.Viewer,
+                        Place(of.Organisation, of.Series, null),
+                        of.Reason,
+                        http.IdempotencyOf(asking.Viewer)
+                    ),
+                    http
+                )
+            )
+            .Describe("HoldPaperNumber", "Hold the next number");
+        papers
+            .MapPost("cancel", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
+                AnswerAsync(
+                    acts.CancelAsync(
+                        asking.Viewer,
+                        Place(of),
+                        of.Number ?? "",
+                        of.Reason,
+                        http.IdempotencyOf(asking.Viewer)
+                    ),
+                    http
+                )
+            )
+            .Describe("CancelPaper", "Cancel a paper that has not gone out");
+        papers
+            .MapPost("correct", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
+                AnswerAsync(
+                    acts.CorrectAsync(
+                        asking.Viewer,
+                        Place(of),
+                        of.Number ?? "",
+                        new(of.About, of.Recipients, of.KeptAt, of.Reason),
+                        of.Version,
+                        http.IdempotencyOf(asking.Viewer)
+                    ),
+                    http
+                )
+            )
+            .Describe("CorrectPaperLine", "Correct a line of a book");
+        papers
+            .MapPost("revoke", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
+                AnswerAsync(
+                    acts.RevokeAsync(
+                        asking.Viewer,
+                        Place(of),
+                        of.Number ?? "",
+                        of.By,
+                        http.IdempotencyOf(asking.Viewer)
+                    ),
+                    http
+                )
+            )
+            .Describe("RevokePaper", "Note that another paper revokes one");
+        papers
+            .MapPost("drop", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
+                AnswerAsync(
+                    acts.DropAsync(
+                        asking.Viewer,
+                        Place(of),
+                        of.Number ?? "",
+                        of.Reason,
+                        http.IdempotencyOf(asking.Viewer)
+                    ),
+                    http
+                )
+            )
+            .Describe("DropPaperLine", "Drop a line that was written by mistake");
+        papers
+            .MapPost("scan", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
+                AnswerAsync(
+                    acts.AttachAsync(
+                        asking.Viewer,
+                        Place(of),
+                        of.Number ?? "",
+                        of.File,
+                        http.IdempotencyOf(asking.Viewer)
+                    ),
+                    http
+                )
+            )
+            .Describe("AttachPaperScan", "Attach the scan of a paper from elsewhere");
         papers.MapGet("scan", Scan).Describe("DownloadPaperScan", "The scan of a paper from elsewhere");
         routes.MapGet("/papers/scan", Scan).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         routes.MapGet("/papers/print/word", Printed).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
-        papers.MapPost("close", (CloseRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.CloseAsync(asking.Viewer, Place(of.Organisation, of.Series, of.Book), http.IdempotencyOf(asking.Viewer)), http)).Describe("ClosePaperBook", "Close a book of papers");
+        papers
+            .MapPost("close", (CloseRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
+                AnswerAsync(
+                    acts.CloseAsync(
+                        asking.Viewer,
+                        Place(of.Organisation, of.Series, of.Book),
+                        http.IdempotencyOf(asking.Viewer)
+                    ),
+                    http
+                )
+            )
+            .Describe("ClosePaperBook", "Close a book of papers");
     }
 
     private static async Task<Results<Ok<PaperBookPage>, ProblemHttpResult>> Page(
-        int? organisation, string? series, int? book, string? state, string? q, DateOnly? from, DateOnly? to, string? cursor, int? size, Asking asking, PaperRegisterQueries reads, HttpContext http) =>
-        await reads.PageAsync(asking.Viewer, new(organisation, series, book, state, q, from, to), cursor, size ?? 50, asking.Language, http.RequestAborted) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
+        int? organisation,
+        string? series,
+        int? book,
+        string? state,
+        string? q,
+        DateOnly? from,
+        DateOnly? to,
+        string? cursor,
+        int? size,
+        Asking asking,
+        PaperRegisterQueries reads,
+        HttpContext http
+    ) =>
+        await reads.PageAsync(
+            asking.Viewer,
+            new(organisation, series, book, state, q, from, to),
+            cursor,
+            size ?? 50,
+            asking.Language,
+            http.RequestAborted
+        )
+            is { } found
+            ? TypedResults.Ok(found)
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Scan(int? organisation, string? series, int? book, string? number, Asking asking, PaperRegisterQueries reads, FileStore files, HttpContext http)
+    private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Scan(
+        int? organisation,
+        string? series,
+        int? book,
+        string? number,
+        Asking asking,
+        PaperRegisterQueries reads,
+        FileStore files,
+        HttpContext http
+    )
     {
-        if (await reads.ScanAsync(asking.Viewer, new(organisation, series, book), number ?? "", http.RequestAborted) is not { } file) return Problems.Of(Refusals.NotFound, http);
+        if (
+            await reads.ScanAsync(asking.Viewer, new(organisation, series, book), number ?? "", http.RequestAborted)
+            is not { } file
+        )
+            return Problems.Of(Refusals.NotFound, http);
         http.Response.Headers.CacheControl = "private, no-store";
         http.Response.Headers.ContentSecurityPolicy = "sandbox; default-src 'none'";
         http.Response.ContentLength = file.Size;
@@ -56,27 +230,72 @@ internal static class PaperRegisterEndpoints
     }
 
     /// <summary>The book as it is printed, as a Word file.</summary>
-    private static async Task<Results<FileStreamHttpResult, NotFound>> Printed(int? organisation, string? series, int? book, string? from, string? to, Asking asking, PaperRegisterQueries reads, HttpContext http)
+    private static async Task<Results<FileStreamHttpResult, NotFound>> Printed(
+        int? organisation,
+        string? series,
+        int? book,
+        string? from,
+        string? to,
+        Asking asking,
+        PaperRegisterQueries reads,
+        HttpContext http
+    )
     {
         var query = new PaperQuery(organisation, series, book);
-        if (await reads.PageAsync(asking.Viewer, query, null, 1, Language.Vietnamese, http.RequestAborted) is not { } found) return TypedResults.NotFound();
+        if (
+            await reads.PageAsync(asking.Viewer, query, null, 1, Language.Vietnamese, http.RequestAborted)
+            is not { } found
+        )
+            return TypedResults.NotFound();
         var (first, last) = (PostedForm.ParseDate(from), PostedForm.ParseDate(to));
-        var lines = await reads.AllAsync(asking.Viewer, query with { From = first, To = last }, descending: false, Language.Vietnamese, http.RequestAborted).ToListAsync(http.RequestAborted);
-        return await WordAnswers.DownloadAsync<PrintedBook>(http, $"Sổ văn bản đi {found.Book.Name}", new()
-        {
-            [nameof(PrintedBook.Book)] = found, [nameof(PrintedBook.Lines)] = lines, [nameof(PrintedBook.Today)] = asking.Viewer.Today, [nameof(PrintedBook.First)] = first, [nameof(PrintedBook.Last)] = last,
-        });
+        var lines = await reads
+            .AllAsync(
+                asking.Viewer,
+                query with
+                {
+                    From = first,
+                    To = last,
+                },
+                descending: false,
+                Language.Vietnamese,
+                http.RequestAborted
+            )
+            .ToListAsync(http.RequestAborted);
+        return await WordAnswers.DownloadAsync<PrintedBook>(
+            http,
+            $"Sổ văn bản đi {found.Book.Name}",
+            new()
+            {
+                [nameof(PrintedBook.Book)] = found,
+                [nameof(PrintedBook.Lines)] = lines,
+                [nameof(PrintedBook.Today)] = asking.Viewer.Today,
+                [nameof(PrintedBook.First)] = first,
+                [nameof(PrintedBook.Last)] = last,
+            }
+        );
     }
 
-    private static async Task<Results<Ok<IReadOnlyList<PaperBookName>>, ProblemHttpResult>> Books(int? organisation, Asking asking, PaperRegisterQueries reads, HttpContext http) =>
-        await reads.ChosenAsync(asking.Viewer, new(organisation), http.RequestAborted) is { } chosen ? TypedResults.Ok(await reads.BooksAsync(chosen.Issuer, asking.Language, http.RequestAborted)) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<IReadOnlyList<PaperBookName>>, ProblemHttpResult>> Books(
+        int? organisation,
+        Asking asking,
+        PaperRegisterQueries reads,
+        HttpContext http
+    ) =>
+        await reads.ChosenAsync(asking.Viewer, new(organisation), http.RequestAborted) is { } chosen
+            ? TypedResults.Ok(await reads.BooksAsync(chosen.Issuer, asking.Language, http.RequestAborted))
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<Ok<PaperActAnswer>, ProblemHttpResult>> AnswerAsync(Task<(PaperActAnswer? Answer, Refusal? Refusal)> act, HttpContext http)
+    private static async Task<Results<Ok<PaperActAnswer>, ProblemHttpResult>> AnswerAsync(
+        Task<(PaperActAnswer? Answer, Refusal? Refusal)> act,
+        HttpContext http
+    )
     {
         var (answer, refusal) = await act;
         return refusal is null ? TypedResults.Ok(answer!) : Problems.Of(refusal, http);
     }
 
     private static PaperPlace Place(NumberRequest of) => Place(of.Organisation, of.Series, of.Book);
-    private static PaperPlace Place(int organisation, string? series, int? book) => new(new(organisation), series?.Trim() ?? "", book);
+
+    private static PaperPlace Place(int organisation, string? series, int? book) =>
+        new(new(organisation), series?.Trim() ?? "", book);
 }

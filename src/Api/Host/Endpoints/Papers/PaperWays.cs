@@ -8,15 +8,26 @@ namespace Procedures.Api.Host.Endpoints.Papers;
 /// <summary>Where the code of a paper leads.</summary>
 internal static class PaperWays
 {
-    public static void MapPaperWays(this IEndpointRouteBuilder routes) => routes.MapGet($"{MailAddresses.PaperCodePath}/{{id}}/{{paper}}", ToStep).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+    public static void MapPaperWays(this IEndpointRouteBuilder routes) =>
+        routes
+            .MapGet($"{MailAddresses.PaperCodePath}/{{id}}/{{paper}}", ToStep)
+            .RequireAuthorization(Policies.SignedIn)
+            .ExcludeFromDescription();
 
     /// <summary>To the step's form while it waits for who asks, else to what was recorded there. Who may not know the case reads what he reads of one that does not exist.</summary>
     private static async Task<IResult> ToStep(string id, string paper, Asking asking, ContentQueries contents)
     {
-        if (CaseEndpoints.Id(id) is not { } @case || await contents.WithCaseAsync(asking.Viewer, @case, asking.Language) is not var (view, content)) return TypedResults.NotFound();
+        if (
+            CaseEndpoints.Id(id) is not { } @case
+            || await contents.WithCaseAsync(asking.Viewer, @case, asking.Language) is not var (view, content)
+        )
+            return TypedResults.NotFound();
         var made = content.Steps.FirstOrDefault(step => step.Papers.Any(one => one.Id == paper));
         var step = made?.Step.Id ?? paper[..Math.Max(paper.LastIndexOf('-'), 0)];
-        return TypedResults.LocalRedirect(view.OpenWorkItems.FirstOrDefault(item => item.Mine && item.Step.Id == step) is { } waiting ? $"/work-items/{waiting.Id}"
-            : $"/cases/{view.Id}?tab=content#told-{made?.Id ?? step}");
+        return TypedResults.LocalRedirect(
+            view.OpenWorkItems.FirstOrDefault(item => item.Mine && item.Step.Id == step) is { } waiting
+                ? $"/work-items/{waiting.Id}"
+                : $"/cases/{view.Id}?tab=content#told-{made?.Id ?? step}"
+        );
     }
 }

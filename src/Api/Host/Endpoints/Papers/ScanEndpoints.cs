@@ -19,13 +19,56 @@ internal static class ScanEndpoints
 
     public static void MapScans(this RouteGroupBuilder cases)
     {
-        cases.MapPost("{id}/scans/{of}", (string id, string of, AddScansRequest body, Asking asking, ScanCommands acts, HttpContext http) =>
-            Done(acts.AddAsync(asking.Viewer, CaseEndpoints.Id(id), of, body.Files ?? [], http.IdempotencyOf(asking.Viewer)), id, asking, http)).Describe("AddScans", "Attach scans to a paper");
-        cases.MapPost("{id}/scans/{of}/take-off", (string id, string of, TakeOffRequest body, Asking asking, ScanCommands acts, HttpContext http) =>
-            Done(acts.TakeOffAsync(asking.Viewer, CaseEndpoints.Id(id), of, body.File ?? "", body.Reason ?? "", http.IdempotencyOf(asking.Viewer)), id, asking, http)).Describe("TakeOffScan", "Take a scan off a paper");
+        cases
+            .MapPost(
+                "{id}/scans/{of}",
+                (string id, string of, AddScansRequest body, Asking asking, ScanCommands acts, HttpContext http) =>
+                    Done(
+                        acts.AddAsync(
+                            asking.Viewer,
+                            CaseEndpoints.Id(id),
+                            of,
+                            body.Files ?? [],
+                            http.IdempotencyOf(asking.Viewer)
+                        ),
+                        id,
+                        asking,
+                        http
+                    )
+            )
+            .Describe("AddScans", "Attach scans to a paper");
+        cases
+            .MapPost(
+                "{id}/scans/{of}/take-off",
+                (string id, string of, TakeOffRequest body, Asking asking, ScanCommands acts, HttpContext http) =>
+                    Done(
+                        acts.TakeOffAsync(
+                            asking.Viewer,
+                            CaseEndpoints.Id(id),
+                            of,
+                            body.File ?? "",
+                            body.Reason ?? "",
+                            http.IdempotencyOf(asking.Viewer)
+                        ),
+                        id,
+                        asking,
+                        http
+                    )
+            )
+            .Describe("TakeOffScan", "Take a scan off a paper");
     }
 
-    private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> Done(Task<ActResult> act, string id, Asking asking, HttpContext http) =>
+    private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> Done(
+        Task<ActResult> act,
+        string id,
+        Asking asking,
+        HttpContext http
+    ) =>
         (await act).Refusal is { } refusal ? Problems.Of(refusal, http)
-        : await http.RequestServices.GetRequiredService<CaseQueries>().CaseAsync(asking.Viewer, CaseEndpoints.Id(id)!.Value, asking.Language) is { } after ? TypedResults.Ok(after) : Problems.Of(Refusal.NoSuchCase, http);
+        : await http
+            .RequestServices.GetRequiredService<CaseQueries>()
+            .CaseAsync(asking.Viewer, CaseEndpoints.Id(id)!.Value, asking.Language)
+            is { } after
+            ? TypedResults.Ok(after)
+        : Problems.Of(Refusal.NoSuchCase, http);
 }

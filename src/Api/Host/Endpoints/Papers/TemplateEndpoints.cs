@@ -16,15 +16,31 @@ internal static class TemplateEndpoints
 {
     public static void MapTemplates(this IEndpointRouteBuilder routes)
     {
-        var templates = routes.MapGroup("/api/rules/template/{key}").RequireAuthorization(Policies.Rules).WithTags("Rules");
+        var templates = routes
+            .MapGroup("/api/rules/template/{key}")
+            .RequireAuthorization(Policies.Rules)
+            .WithTags("Rules");
         templates.MapPost("try", Try).Describe("TryTemplate", "Print a paper with a template that is being written");
-        templates.MapGet("cases", (string key, Asking asking, TemplateTrials trials, HttpContext http) => trials.CasesAsync(asking.Viewer, key, http.RequestAborted)).Describe("ListTemplateCases", "Cases on which a template can be tried");
+        templates
+            .MapGet("cases", (string key, Asking asking, TemplateTrials trials, HttpContext http) =>
+                trials.CasesAsync(asking.Viewer, key, http.RequestAborted)
+            )
+            .Describe("ListTemplateCases", "Cases on which a template can be tried");
     }
 
-    private static async Task<Results<Ok<TemplateTrialView>, ProblemHttpResult>> Try(string key, TemplateTrialRequest request, Asking asking, TemplateTrials trials, HttpContext http)
+    private static async Task<Results<Ok<TemplateTrialView>, ProblemHttpResult>> Try(
+        string key,
+        TemplateTrialRequest request,
+        Asking asking,
+        TemplateTrials trials,
+        HttpContext http
+    )
     {
         CaseId? on = Guid.TryParse(request.Case, out var id) ? new CaseId(id) : null;
-        return on is null && !string.IsNullOrEmpty(request.Case) ? Problems.Of(Refusals.NotFound, http)
-            : TypedResults.Ok(await trials.OfAsync(asking.Viewer, key, request.Text, on, asking.Language, http.RequestAborted));
+        return on is null && !string.IsNullOrEmpty(request.Case)
+            ? Problems.Of(Refusals.NotFound, http)
+            : TypedResults.Ok(
+                await trials.OfAsync(asking.Viewer, key, request.Text, on, asking.Language, http.RequestAborted)
+            );
     }
 }

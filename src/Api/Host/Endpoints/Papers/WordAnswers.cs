@@ -11,10 +11,20 @@ namespace Procedures.Api.Host.Endpoints.Papers;
 internal static partial class WordAnswers
 {
     /// <summary>The papers that a component of the pages shows, as a file.</summary>
-    public static async Task<FileStreamHttpResult> DownloadAsync<T>(HttpContext http, string title, Dictionary<string, object?> parameters) where T : IComponent
+    public static async Task<FileStreamHttpResult> DownloadAsync<T>(
+        HttpContext http,
+        string title,
+        Dictionary<string, object?> parameters
+    )
+        where T : IComponent
     {
-        await using var pages = new HtmlRenderer(http.RequestServices, http.RequestServices.GetRequiredService<ILoggerFactory>());
-        var printed = await pages.Dispatcher.InvokeAsync(async () => (await pages.RenderComponentAsync<T>(ParameterView.FromDictionary(parameters))).ToHtmlString());
+        await using var pages = new HtmlRenderer(
+            http.RequestServices,
+            http.RequestServices.GetRequiredService<ILoggerFactory>()
+        );
+        var printed = await pages.Dispatcher.InvokeAsync(async () =>
+            (await pages.RenderComponentAsync<T>(ParameterView.FromDictionary(parameters))).ToHtmlString()
+        );
         return Download(http, title, WordPaper.On(printed));
     }
 
@@ -23,7 +33,14 @@ internal static partial class WordAnswers
     public static FileStreamHttpResult Download(HttpContext http, string title, IReadOnlyList<WordPaper> papers)
     {
         http.Response.Headers.CacheControl = "private, no-store";
-        var file = new FileStream(Path.Combine(Path.GetTempPath(), Path.GetRandomFileName()), FileMode.CreateNew, FileAccess.ReadWrite, FileShare.None, 65_536, FileOptions.DeleteOnClose);
+        var file = new FileStream(
+            Path.Combine(Path.GetTempPath(), Path.GetRandomFileName()),
+            FileMode.CreateNew,
+            FileAccess.ReadWrite,
+            FileShare.None,
+            65_536,
+            FileOptions.DeleteOnClose
+        );
         try
         {
             WordFile.Write(file, papers, title);
@@ -37,7 +54,10 @@ internal static partial class WordAnswers
         }
     }
 
-    private static string NameOf(string title) => NotInNames().Replace(Folded.Of(title), "-").Trim('-') is { Length: > 0 } name ? Spelling.Cut(name, 100) : "van-ban";
+    private static string NameOf(string title) =>
+        NotInNames().Replace(Folded.Of(title), "-").Trim('-') is { Length: > 0 } name
+            ? Spelling.Cut(name, 100)
+            : "van-ban";
 
     [GeneratedRegex("[^a-z0-9]+", RegexOptions.CultureInvariant)]
     private static partial Regex NotInNames();

@@ -20,15 +20,72 @@ internal static class RatingEndpoints
     }
 
     /// <param name="by">unit, level, kind or area</param>
-    private static async Task<Results<Ok<RatingFiguresView>, ProblemHttpResult>> Figures(int? year, string? @object, int? unit, string? only, string? by, Asking asking, RatingFigures figures, HttpContext http) =>
-        await figures.OfAsync(asking.Viewer, QueryOf(asking, year, @object, unit, only), by ?? RatingFigures.ByUnit, asking.Language, http.RequestAborted) is { } view ? TypedResults.Ok(view) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<RatingFiguresView>, ProblemHttpResult>> Figures(
+        int? year,
+        string? @object,
+        int? unit,
+        string? only,
+        string? by,
+        Asking asking,
+        RatingFigures figures,
+        HttpContext http
+    ) =>
+        await figures.OfAsync(
+            asking.Viewer,
+            QueryOf(asking, year, @object, unit, only),
+            by ?? RatingFigures.ByUnit,
+            asking.Language,
+            http.RequestAborted
+        )
+            is { } view
+            ? TypedResults.Ok(view)
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<Ok<Page<RatingView>>, ProblemHttpResult>> List(int? year, string? @object, int? unit, string? only, string? grade, bool? underReview, string? cursor, Asking asking, RatingLists lists, HttpContext http) =>
-        await lists.OfAsync(asking.Viewer, QueryOf(asking, year, @object, unit, only), grade, underReview ?? false, cursor, asking.Language, http.RequestAborted) is { } page ? TypedResults.Ok(page) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<Page<RatingView>>, ProblemHttpResult>> List(
+        int? year,
+        string? @object,
+        int? unit,
+        string? only,
+        string? grade,
+        bool? underReview,
+        string? cursor,
+        Asking asking,
+        RatingLists lists,
+        HttpContext http
+    ) =>
+        await lists.OfAsync(
+            asking.Viewer,
+            QueryOf(asking, year, @object, unit, only),
+            grade,
+            underReview ?? false,
+            cursor,
+            asking.Language,
+            http.RequestAborted
+        )
+            is { } page
+            ? TypedResults.Ok(page)
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<Ok<Page<DueAwardView>>, ProblemHttpResult>> Due(int? year, int? unit, string? cursor, Asking asking, RatingLists lists, HttpContext http) =>
-        await lists.DueAsync(asking.Viewer, QueryOf(asking, year, null, unit, null), cursor, asking.Language, http.RequestAborted) is { } page ? TypedResults.Ok(page) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<Page<DueAwardView>>, ProblemHttpResult>> Due(
+        int? year,
+        int? unit,
+        string? cursor,
+        Asking asking,
+        RatingLists lists,
+        HttpContext http
+    ) =>
+        await lists.DueAsync(
+            asking.Viewer,
+            QueryOf(asking, year, null, unit, null),
+            cursor,
+            asking.Language,
+            http.RequestAborted
+        )
+            is { } page
+            ? TypedResults.Ok(page)
+            : Problems.Of(Refusals.NotFound, http);
 
     /// <summary>Without a year: that of the case clock.</summary>
-    private static RatingQuery QueryOf(Asking asking, int? year, string? @object, int? unit, string? only) => new(Math.Clamp(year ?? asking.Viewer.Today.Year, 2, 9998), @object ?? RatingQuery.Member, unit, only);
+    private static RatingQuery QueryOf(Asking asking, int? year, string? @object, int? unit, string? only) =>
+        new(Math.Clamp(year ?? asking.Viewer.Today.Year, 2, 9998), @object ?? RatingQuery.Member, unit, only);
 }

@@ -15,28 +15,77 @@ internal static class ProposalEndpoints
 {
     /// <param name="Reason">why it is not followed</param>
     public sealed record DeclineRequest(string? Reason = null);
+
     /// <param name="Detail">what would change, or has changed: old → new</param>
     public sealed record ProposalAnswer(int Person, string Detail);
 
     public static void MapProposals(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost("/api/members/{id:int}/propose", Propose).Describe("ProposeMemberCorrection", "Propose a correction of a member's record").RequireAuthorization(Policies.SignedIn).WithTags("Members");
+        routes
+            .MapPost("/api/members/{id:int}/propose", Propose)
+            .Describe("ProposeMemberCorrection", "Propose a correction of a member's record")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Members");
         var proposals = routes.MapGroup("/api/proposals").RequireAuthorization(Policies.SignedIn).WithTags("Members");
-        proposals.MapGet("", async (Asking asking, ProposalCommands reads) => TypedResults.Ok(new Page<ProposalView>([.. await reads.WaitingAsync(asking.Viewer, asking.Language)], null))).Describe("ListProposals", "Proposed corrections that wait for the caller");
-        proposals.MapPost("{id:long}/accept", async Task<Results<Ok<ProposalAnswer>, ProblemHttpResult>> (long id, Asking asking, ProposalCommands acts, HttpContext http) =>
-            Answer(await acts.AcceptAsync(asking.Viewer, id, http.IdempotencyOf(asking.Viewer)), asking, http)).Describe("AcceptProposal", "Correct the register as proposed");
-        proposals.MapPost("{id:long}/decline", async Task<Results<NoContent, ProblemHttpResult>> (long id, DeclineRequest request, Asking asking, ProposalCommands acts, HttpContext http) =>
-            await acts.DeclineAsync(asking.Viewer, id, request.Reason) is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent()).Describe("DeclineProposal", "Decline a proposed correction");
+        proposals
+            .MapGet("", async (Asking asking, ProposalCommands reads) =>
+                TypedResults.Ok(
+                    new Page<ProposalView>([.. await reads.WaitingAsync(asking.Viewer, asking.Language)], null)
+                )
+            )
+            .Describe("ListProposals", "Proposed corrections that wait for the caller");
+        proposals
+            .MapPost(
+                "{id:long}/accept",
+                async Task<Results<Ok<ProposalAnswer>, ProblemHttpResult>> (
+                    long id,
+                    Asking asking,
+                    ProposalCommands acts,
+                    HttpContext http
+                ) => Answer(await acts.AcceptAsync(asking.Viewer, id, http.IdempotencyOf(asking.Viewer)), asking, http)
+            )
+            .Describe("AcceptProposal", "Correct the register as proposed");
+        proposals
+            .MapPost(
+                "{id:long}/decline",
+                async Task<Results<NoContent, ProblemHttpResult>> (
+                    long id,
+                    DeclineRequest request,
+                    Asking asking,
+                    ProposalCommands acts,
+                    HttpContext http
+                ) =>
+                    await acts.DeclineAsync(asking.Viewer, id, request.Reason) is { } refusal
+                        ? Problems.Of(refusal, http)
+                        : TypedResults.NoContent()
+            )
+            .Describe("DeclineProposal", "Decline a proposed correction");
     }
 
-    private static async Task<Results<Ok<ProposalAnswer>, ProblemHttpResult>> Propose(int id, Dictionary<string, JsonElement> body, Asking asking, ProposalCommands acts, MemberQueries reads, HttpContext http)
+    private static async Task<Results<Ok<ProposalAnswer>, ProblemHttpResult>> Propose(
+        int id,
+        Dictionary<string, JsonElement> body,
+        Asking asking,
+        ProposalCommands acts,
+        MemberQueries reads,
+        HttpContext http
+    )
     {
-        if (await reads.SeenAsync(asking.Viewer, new PersonId(id)) is not { } seen) return Problems.Of(Refusals.NotFound, http);
+        if (await reads.SeenAsync(asking.Viewer, new PersonId(id)) is not { } seen)
+            return Problems.Of(Refusals.NotFound, http);
         var form = new RegisterForm(RegisterEndpoints.Given(body));
         var act = (EditMember)form.Member("correct", seen, asking.Viewer.Today)!;
-        return form.Refusal is { } unread ? Problems.Of(unread, http) : Answer(await acts.ProposeAsync(asking.Viewer, act), asking, http);
+        return form.Refusal is { } unread
+            ? Problems.Of(unread, http)
+            : Answer(await acts.ProposeAsync(asking.Viewer, act), asking, http);
     }
 
-    private static Results<Ok<ProposalAnswer>, ProblemHttpResult> Answer(RegisterActResult result, Asking asking, HttpContext http) =>
-        result.Refusal is { } refusal ? Problems.Of(refusal, http) : TypedResults.Ok(new ProposalAnswer(result.Person?.Value ?? 0, result.Detail.In(asking.Language)));
+    private static Results<Ok<ProposalAnswer>, ProblemHttpResult> Answer(
+        RegisterActResult result,
+        Asking asking,
+        HttpContext http
+    ) =>
+        result.Refusal is { } refusal
+            ? Problems.Of(refusal, http)
+            : TypedResults.Ok(new ProposalAnswer(result.Person?.Value ?? 0, result.Detail.In(asking.Language)));
 }

@@ -20,52 +20,146 @@ internal static class RegisterEndpoints
     /// <param name="Person">whom it was about</param>
     /// <param name="Detail">what changed, old → new</param>
     /// <param name="Repeated">the same request was answered before; nothing was done again</param>
-    public sealed record RegisterActAnswer(int? Person, int? Organisation, string Detail, IReadOnlyList<string> Touches, bool Repeated);
+    public sealed record RegisterActAnswer(
+        int? Person,
+        int? Organisation,
+        string Detail,
+        IReadOnlyList<string> Touches,
+        bool Repeated
+    );
 
     public static void MapRegister(this IEndpointRouteBuilder routes)
     {
-        var organisations = routes.MapGroup("/api/organisations").RequireAuthorization(Policies.SignedIn).WithTags("Organisations");
-        organisations.MapPost("", (Dictionary<string, JsonElement> body, bool? preview, Asking asking, RegisterCommands acts, OrganisationQueries reads, HttpContext http) => OrganisationAsync(0, "add", body, preview, asking, acts, reads, http)).Describe("AddOrganisation", "Add an organisation");
-        organisations.MapPost("{id:int}/{act:regex(^(correct|change|move|end)$)}", OrganisationAsync).Describe("ChangeOrganisation", "Edit, move or end an organisation");
+        var organisations = routes
+            .MapGroup("/api/organisations")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Organisations");
+        organisations
+            .MapPost(
+                "",
+                (
+                    Dictionary<string, JsonElement> body,
+                    bool? preview,
+                    Asking asking,
+                    RegisterCommands acts,
+                    OrganisationQueries reads,
+                    HttpContext http
+                ) => OrganisationAsync(0, "add", body, preview, asking, acts, reads, http)
+            )
+            .Describe("AddOrganisation", "Add an organisation");
+        organisations
+            .MapPost("{id:int}/{act:regex(^(correct|change|move|end)$)}", OrganisationAsync)
+            .Describe("ChangeOrganisation", "Edit, move or end an organisation");
         var members = routes.MapGroup("/api/members").RequireAuthorization(Policies.SignedIn).WithTags("Members");
-        members.MapPost("", (Dictionary<string, JsonElement> body, bool? preview, Asking asking, RegisterCommands acts, MemberStore reads, HttpContext http) => MemberAsync(0, "add", body, preview, asking, acts, reads, http)).Describe("AddMember", "Add a person to the register");
-        members.MapPost("{id:int}/{act:regex(^(correct|change|move|recognise|end)$)}", MemberAsync).Describe("ChangeMember", "Change a member's record");
+        members
+            .MapPost(
+                "",
+                (
+                    Dictionary<string, JsonElement> body,
+                    bool? preview,
+                    Asking asking,
+                    RegisterCommands acts,
+                    MemberStore reads,
+                    HttpContext http
+                ) => MemberAsync(0, "add", body, preview, asking, acts, reads, http)
+            )
+            .Describe("AddMember", "Add a person to the register");
+        members
+            .MapPost("{id:int}/{act:regex(^(correct|change|move|recognise|end)$)}", MemberAsync)
+            .Describe("ChangeMember", "Change a member's record");
     }
 
     private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> OrganisationAsync(
-        int id, string act, Dictionary<string, JsonElement> body, bool? preview, Asking asking, RegisterCommands acts, OrganisationQueries reads, HttpContext http)
+        int id,
+        string act,
+        Dictionary<string, JsonElement> body,
+        bool? preview,
+        Asking asking,
+        RegisterCommands acts,
+        OrganisationQueries reads,
+        HttpContext http
+    )
     {
-        if (act != "add" && reads.One(asking.Viewer, new(id), asking.Language) is null) return Problems.Of(Refusals.NotFound, http);
+        if (act != "add" && reads.One(asking.Viewer, new(id), asking.Language) is null)
+            return Problems.Of(Refusals.NotFound, http);
         var form = new RegisterForm(Given(body));
-        return await AnswerAsync(form.Organisation(act, new(id), act == "add" ? Blank.Organisation : reads.Profile(new(id), asking.Viewer.Today), asking.Viewer.Today)!, form, preview, asking, acts, http);
+        return await AnswerAsync(
+            form.Organisation(
+                act,
+                new(id),
+                act == "add" ? Blank.Organisation : reads.Profile(new(id), asking.Viewer.Today),
+                asking.Viewer.Today
+            )!,
+            form,
+            preview,
+            asking,
+            acts,
+            http
+        );
     }
 
     private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> MemberAsync(
-        int id, string act, Dictionary<string, JsonElement> body, bool? preview, Asking asking, RegisterCommands acts, MemberStore reads, HttpContext http)
+        int id,
+        string act,
+        Dictionary<string, JsonElement> body,
+        bool? preview,
+        Asking asking,
+        RegisterCommands acts,
+        MemberStore reads,
+        HttpContext http
+    )
     {
-        var seen = act == "add" ? Blank.Member : (await reads.FindAsync(asking.Viewer.ForReads(), new(id), asking.Viewer.Today))?.Record;
-        if (seen is null) return Problems.Of(Refusals.NotFound, http);
+        var seen =
+            act == "add"
+                ? Blank.Member
+                : (await reads.FindAsync(asking.Viewer.ForReads(), new(id), asking.Viewer.Today))?.Record;
+        if (seen is null)
+            return Problems.Of(Refusals.NotFound, http);
         var form = new RegisterForm(Given(body));
         return await AnswerAsync(form.Member(act, seen, asking.Viewer.Today)!, form, preview, asking, acts, http);
     }
 
-    private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> AnswerAsync(RegisterAct act, RegisterForm form, bool? preview, Asking asking, RegisterCommands acts, HttpContext http)
+    private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> AnswerAsync(
+        RegisterAct act,
+        RegisterForm form,
+        bool? preview,
+        Asking asking,
+        RegisterCommands acts,
+        HttpContext http
+    )
     {
-        if (form.Refusal is { } unread) return Problems.Of(unread, http);
-        var result = preview == true ? await acts.LookAsync(asking.Viewer, act) : await acts.DoAsync(asking.Viewer, act, http.IdempotencyOf(asking.Viewer));
-        return result.Refusal is { } refusal ? Problems.Of(refusal, http)
-            : TypedResults.Ok(new RegisterActAnswer(Known(result.Person?.Value), Known(result.Organisation?.Value), result.Detail.In(asking.Language), [.. result.Touches.Select(one => one.In(asking.Language))], result.Repeated));
+        if (form.Refusal is { } unread)
+            return Problems.Of(unread, http);
+        var result =
+            preview == true
+                ? await acts.LookAsync(asking.Viewer, act)
+                : await acts.DoAsync(asking.Viewer, act, http.IdempotencyOf(asking.Viewer));
+        return result.Refusal is { } refusal
+            ? Problems.Of(refusal, http)
+            : TypedResults.Ok(
+                new RegisterActAnswer(
+                    Known(result.Person?.Value),
+                    Known(result.Organisation?.Value),
+                    result.Detail.In(asking.Language),
+                    [.. result.Touches.Select(one => one.In(asking.Language))],
+                    result.Repeated
+                )
+            );
     }
 
     private static int? Known(int? id) => id is 0 ? null : id;
 
-    internal static Func<string, string?> Given(Dictionary<string, JsonElement> body) => field => !body.TryGetValue(field, out var value) ? null : value.ValueKind switch
-    {
-        JsonValueKind.Null => "",
-        JsonValueKind.String => value.GetString(),
-        JsonValueKind.Array => string.Join(',', value.EnumerateArray().Select(one => one.ToString())),
-        JsonValueKind.True => "true",
-        JsonValueKind.False => "false",
-        _ => value.GetRawText(),
-    };
+    internal static Func<string, string?> Given(Dictionary<string, JsonElement> body) =>
+        field =>
+            !body.TryGetValue(field, out var value)
+                ? null
+                : value.ValueKind switch
+                {
+                    JsonValueKind.Null => "",
+                    JsonValueKind.String => value.GetString(),
+                    JsonValueKind.Array => string.Join(',', value.EnumerateArray().Select(one => one.ToString())),
+                    JsonValueKind.True => "true",
+                    JsonValueKind.False => "false",
+                    _ => value.GetRawText(),
+                };
 }

@@ -14,33 +14,85 @@ internal static class CalendarEndpoints
     public static void MapCalendars(this IEndpointRouteBuilder routes)
     {
         var calendars = routes.MapGroup("/api/calendars").WithTags("Calendars");
-        calendars.MapGet("", Year).Describe("GetCalendar", "The working calendar").RequireAuthorization(Policies.SignedIn);
-        calendars.MapPost("preview", Preview).Describe("PreviewCalendarChange", "The deadlines that a change of the calendar would move").RequireAuthorization(Policies.Administrator);
-        calendars.MapPost("", Enter).Describe("ChangeCalendarDay", "Enter a day off or a working day").RequireAuthorization(Policies.Administrator);
-        calendars.MapDelete("{day}", Remove).Describe("RemoveCalendarDay", "Remove an entered day").RequireAuthorization(Policies.Administrator);
-        calendars.MapGet("changes/{id}", Change).Describe("GetCalendarChange", "How far the deadlines have followed a change").RequireAuthorization(Policies.Administrator);
+        calendars
+            .MapGet("", Year)
+            .Describe("GetCalendar", "The working calendar")
+            .RequireAuthorization(Policies.SignedIn);
+        calendars
+            .MapPost("preview", Preview)
+            .Describe("PreviewCalendarChange", "The deadlines that a change of the calendar would move")
+            .RequireAuthorization(Policies.Administrator);
+        calendars
+            .MapPost("", Enter)
+            .Describe("ChangeCalendarDay", "Enter a day off or a working day")
+            .RequireAuthorization(Policies.Administrator);
+        calendars
+            .MapDelete("{day}", Remove)
+            .Describe("RemoveCalendarDay", "Remove an entered day")
+            .RequireAuthorization(Policies.Administrator);
+        calendars
+            .MapGet("changes/{id}", Change)
+            .Describe("GetCalendarChange", "How far the deadlines have followed a change")
+            .RequireAuthorization(Policies.Administrator);
     }
 
-    private static async Task<Results<Ok<CalendarView>, ProblemHttpResult>> Year(Asking asking, CalendarCommands calendars, CaseClock clock, HttpContext http, int? year, int? organisation) =>
-        await calendars.YearAsync(asking.Viewer, year ?? clock.Today.Year, organisation, asking.Language) is { } view ? TypedResults.Ok(view) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<CalendarView>, ProblemHttpResult>> Year(
+        Asking asking,
+        CalendarCommands calendars,
+        CaseClock clock,
+        HttpContext http,
+        int? year,
+        int? organisation
+    ) =>
+        await calendars.YearAsync(asking.Viewer, year ?? clock.Today.Year, organisation, asking.Language) is { } view
+            ? TypedResults.Ok(view)
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<Ok<CalendarPreview>, ProblemHttpResult>> Preview(CalendarRequest request, Asking asking, CalendarCommands calendars, HttpContext http)
+    private static async Task<Results<Ok<CalendarPreview>, ProblemHttpResult>> Preview(
+        CalendarRequest request,
+        Asking asking,
+        CalendarCommands calendars,
+        HttpContext http
+    )
     {
         var (preview, refusal) = await calendars.PreviewAsync(asking.Viewer, request, asking.Language);
         return preview is null ? Problems.Of(refusal!, http) : TypedResults.Ok(preview);
     }
 
-    private static async Task<Results<Accepted<CalendarChangeView>, ProblemHttpResult>> Enter(CalendarRequest request, Asking asking, CalendarCommands calendars, HttpContext http) =>
-        Answer(await calendars.EnterAsync(asking.Viewer, request, asking.Language), http);
+    private static async Task<Results<Accepted<CalendarChangeView>, ProblemHttpResult>> Enter(
+        CalendarRequest request,
+        Asking asking,
+        CalendarCommands calendars,
+        HttpContext http
+    ) => Answer(await calendars.EnterAsync(asking.Viewer, request, asking.Language), http);
 
-    private static async Task<Results<Accepted<CalendarChangeView>, ProblemHttpResult>> Remove(string day, int? organisation, string? reason, Asking asking, CalendarCommands calendars, HttpContext http) =>
+    private static async Task<Results<Accepted<CalendarChangeView>, ProblemHttpResult>> Remove(
+        string day,
+        int? organisation,
+        string? reason,
+        Asking asking,
+        CalendarCommands calendars,
+        HttpContext http
+    ) =>
         DateOnly.TryParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var on)
             ? Answer(await calendars.RemoveAsync(asking.Viewer, organisation, on, reason, asking.Language), http)
             : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<Ok<CalendarChangeView>, ProblemHttpResult>> Change(string id, Asking asking, CalendarCommands calendars, HttpContext http) =>
-        await calendars.ChangeAsync(id, asking.Language) is { } change ? TypedResults.Ok(change) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<CalendarChangeView>, ProblemHttpResult>> Change(
+        string id,
+        Asking asking,
+        CalendarCommands calendars,
+        HttpContext http
+    ) =>
+        await calendars.ChangeAsync(id, asking.Language) is { } change
+            ? TypedResults.Ok(change)
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static Results<Accepted<CalendarChangeView>, ProblemHttpResult> Answer((CalendarChangeView? Change, Procedures.Running.Refusal? Refusal) answer, HttpContext http) =>
-        answer.Change is { } change ? TypedResults.Accepted($"/api/calendars/changes/{change.Id}", change) : Problems.Of(answer.Refusal!, http);
+    private static Results<Accepted<CalendarChangeView>, ProblemHttpResult> Answer(
+        (CalendarChangeView? Change, Procedures.Running.Refusal? Refusal) answer,
+        HttpContext http
+    ) =>
+        answer.Change is { } change
+            ? TypedResults.Accepted($"/api/calendars/changes/{change.Id}", change)
+            : Problems.Of(answer.Refusal!, http);
 }

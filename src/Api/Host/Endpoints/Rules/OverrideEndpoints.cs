@@ -29,58 +29,185 @@ internal static class OverrideEndpoints
     public static void MapOverrides(this IEndpointRouteBuilder routes)
     {
         var rules = routes.MapGroup("/api/rules").WithTags("Rules");
-        rules.MapGet("", List).Describe("ListRules", "Rules and other content that an office may override").RequireAuthorization(Policies.SignedIn);
-        rules.MapGet("kinds", (Asking asking, OverrideQueries own) => own.Kinds(asking.Language)).Describe("ListRuleKinds", "The kinds of content that an office may override").RequireAuthorization(Policies.SignedIn);
-        rules.MapGet("changed", (Asking asking, OverrideQueries own) => own.Changed(asking.Viewer, asking.Language)).Describe("ListChangedRules", "Overridden content that a later release has changed").RequireAuthorization(Policies.Rules);
-        rules.MapGet("export", (OverrideExchange exchange) => OverrideFiles.Download(exchange)).Describe("ExportOverrides", "All overrides as one file").RequireAuthorization(Policies.Rules);
-        rules.MapPost("import/preview", Look).Describe("PreviewOverrideImport", "What a file of overrides would bring").RequireAuthorization(Policies.Rules);
-        rules.MapPost("import", Take).Describe("ImportOverrides", "Import a file of overrides").RequireAuthorization(Policies.Rules);
-        rules.MapGet("{kind}/{key}", One).Describe("GetRule", "What holds of one rule, and since when").RequireAuthorization(Policies.SignedIn);
-        rules.MapGet("{kind}/{key}/form", Form).Describe("GetRuleForm", "The form that changes a rule").RequireAuthorization(Policies.Rules);
-        rules.MapPost("{kind}/{key}/preview", Preview).Describe("PreviewOverride", "What an override would change").RequireAuthorization(Policies.Rules);
-        rules.MapPost("{kind}/{key}", Enter).Describe("OverrideRule", "Override a rule from a day on").RequireAuthorization(Policies.Rules);
-        rules.MapPost("{kind}/{key}/keep", Keep).Describe("KeepOverride", "Keep an override although the shipped rule has changed").RequireAuthorization(Policies.Rules);
-        rules.MapPost("{kind}", New).Describe("AddRule", "Add content of the office's own").RequireAuthorization(Policies.Rules);
+        rules
+            .MapGet("", List)
+            .Describe("ListRules", "Rules and other content that an office may override")
+            .RequireAuthorization(Policies.SignedIn);
+        rules
+            .MapGet("kinds", (Asking asking, OverrideQueries own) => own.Kinds(asking.Language))
+            .Describe("ListRuleKinds", "The kinds of content that an office may override")
+            .RequireAuthorization(Policies.SignedIn);
+        rules
+            .MapGet("changed", (Asking asking, OverrideQueries own) => own.Changed(asking.Viewer, asking.Language))
+            .Describe("ListChangedRules", "Overridden content that a later release has changed")
+            .RequireAuthorization(Policies.Rules);
+        rules
+            .MapGet("export", (OverrideExchange exchange) => OverrideFiles.Download(exchange))
+            .Describe("ExportOverrides", "All overrides as one file")
+            .RequireAuthorization(Policies.Rules);
+        rules
+            .MapPost("import/preview", Look)
+            .Describe("PreviewOverrideImport", "What a file of overrides would bring")
+            .RequireAuthorization(Policies.Rules);
+        rules
+            .MapPost("import", Take)
+            .Describe("ImportOverrides", "Import a file of overrides")
+            .RequireAuthorization(Policies.Rules);
+        rules
+            .MapGet("{kind}/{key}", One)
+            .Describe("GetRule", "What holds of one rule, and since when")
+            .RequireAuthorization(Policies.SignedIn);
+        rules
+            .MapGet("{kind}/{key}/form", Form)
+            .Describe("GetRuleForm", "The form that changes a rule")
+            .RequireAuthorization(Policies.Rules);
+        rules
+            .MapPost("{kind}/{key}/preview", Preview)
+            .Describe("PreviewOverride", "What an override would change")
+            .RequireAuthorization(Policies.Rules);
+        rules
+            .MapPost("{kind}/{key}", Enter)
+            .Describe("OverrideRule", "Override a rule from a day on")
+            .RequireAuthorization(Policies.Rules);
+        rules
+            .MapPost("{kind}/{key}/keep", Keep)
+            .Describe("KeepOverride", "Keep an override although the shipped rule has changed")
+            .RequireAuthorization(Policies.Rules);
+        rules
+            .MapPost("{kind}", New)
+            .Describe("AddRule", "Add content of the office's own")
+            .RequireAuthorization(Policies.Rules);
     }
 
-    private static Task<Page<OverrideItemView>> List(Asking asking, OverrideQueries own, string? kind, string? q, string? state, string? only, string? procedure, string? cursor) =>
-        own.ListAsync(asking.Viewer, new(kind, q, state, only, procedure, cursor), asking.Language);
+    private static Task<Page<OverrideItemView>> List(
+        Asking asking,
+        OverrideQueries own,
+        string? kind,
+        string? q,
+        string? state,
+        string? only,
+        string? procedure,
+        string? cursor
+    ) => own.ListAsync(asking.Viewer, new(kind, q, state, only, procedure, cursor), asking.Language);
 
-    private static async Task<Results<Ok<OverrideDetailView>, ProblemHttpResult>> One(string kind, string key, Asking asking, OverrideQueries own, HttpContext http) =>
-        await own.FindAsync(asking.Viewer, kind, key, asking.Language) is { } thing ? TypedResults.Ok(thing) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<OverrideDetailView>, ProblemHttpResult>> One(
+        string kind,
+        string key,
+        Asking asking,
+        OverrideQueries own,
+        HttpContext http
+    ) =>
+        await own.FindAsync(asking.Viewer, kind, key, asking.Language) is { } thing
+            ? TypedResults.Ok(thing)
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static Results<Ok<OverrideFormView>, ProblemHttpResult> Form(string kind, string key, DateOnly? from, Asking asking, OverrideCommands acts, Views views, CaseClock clock, HttpContext http) =>
+    private static Results<Ok<OverrideFormView>, ProblemHttpResult> Form(
+        string kind,
+        string key,
+        DateOnly? from,
+        Asking asking,
+        OverrideCommands acts,
+        Views views,
+        CaseClock clock,
+        HttpContext http
+    ) =>
         OwnKinds.Find(kind) is { } known && acts.Form(known, key, "", from ?? clock.Today) is var (fields, filled)
-            ? TypedResults.Ok(new OverrideFormView(OverrideFields.Of(fields, filled, views.Context(asking.Viewer, asking.Language)), filled)) : Problems.Of(Refusals.NotFound, http);
+            ? TypedResults.Ok(
+                new OverrideFormView(
+                    OverrideFields.Of(fields, filled, views.Context(asking.Viewer, asking.Language)),
+                    filled
+                )
+            )
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<Ok<OverridePreview>, ProblemHttpResult>> Preview(string kind, string key, OverrideRequest request, Asking asking, OverridePreviews previews, HttpContext http)
+    private static async Task<Results<Ok<OverridePreview>, ProblemHttpResult>> Preview(
+        string kind,
+        string key,
+        OverrideRequest request,
+        Asking asking,
+        OverridePreviews previews,
+        HttpContext http
+    )
     {
         var (preview, refusal) = await previews.OfAsync(asking.Viewer, kind, key, "", request, asking.Language);
         return preview is null ? Problems.Of(refusal!, http) : TypedResults.Ok(preview);
     }
 
-    private static async Task<Results<Ok<OverrideDetailView>, ProblemHttpResult>> Enter(string kind, string key, OverrideRequest request, Asking asking, OverrideCommands acts, OverrideQueries own, HttpContext http) =>
-        await acts.EnterAsync(asking.Viewer, kind, key, "", request) is { Refusal: { } refusal } ? Problems.Of(refusal, http) : TypedResults.Ok((await own.FindAsync(asking.Viewer, kind, key, asking.Language))!);
+    private static async Task<Results<Ok<OverrideDetailView>, ProblemHttpResult>> Enter(
+        string kind,
+        string key,
+        OverrideRequest request,
+        Asking asking,
+        OverrideCommands acts,
+        OverrideQueries own,
+        HttpContext http
+    ) =>
+        await acts.EnterAsync(asking.Viewer, kind, key, "", request) is { Refusal: { } refusal }
+            ? Problems.Of(refusal, http)
+            : TypedResults.Ok((await own.FindAsync(asking.Viewer, kind, key, asking.Language))!);
 
     /// <param name="variant">one of the kind's variants, where it has some</param>
-    private static async Task<Results<Created<OverrideDetailView>, ProblemHttpResult>> New(string kind, string? variant, OverrideRequest request, Asking asking, OverrideCommands acts, OverrideQueries own, HttpContext http)
+    private static async Task<Results<Created<OverrideDetailView>, ProblemHttpResult>> New(
+        string kind,
+        string? variant,
+        OverrideRequest request,
+        Asking asking,
+        OverrideCommands acts,
+        OverrideQueries own,
+        HttpContext http
+    )
     {
         var (key, refusal) = await acts.EnterAsync(asking.Viewer, kind, null, variant ?? "", request);
-        return refusal is null ? TypedResults.Created($"/api/rules/{kind}/{Uri.EscapeDataString(key!)}", (await own.FindAsync(asking.Viewer, kind, key!, asking.Language))!) : Problems.Of(refusal, http);
+        return refusal is null
+            ? TypedResults.Created(
+                $"/api/rules/{kind}/{Uri.EscapeDataString(key!)}",
+                (await own.FindAsync(asking.Viewer, kind, key!, asking.Language))!
+            )
+            : Problems.Of(refusal, http);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Keep(string kind, string key, int entry, Asking asking, OverrideCommands acts, HttpContext http) =>
-        await acts.KeepAsync(asking.Viewer, kind, key, entry) is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent();
+    private static async Task<Results<NoContent, ProblemHttpResult>> Keep(
+        string kind,
+        string key,
+        int entry,
+        Asking asking,
+        OverrideCommands acts,
+        HttpContext http
+    ) =>
+        await acts.KeepAsync(asking.Viewer, kind, key, entry) is { } refusal
+            ? Problems.Of(refusal, http)
+            : TypedResults.NoContent();
 
-    private static async Task<Results<Ok<IReadOnlyList<OverrideLineView>>, ProblemHttpResult>> Look(OverrideFileRequest request, Asking asking, OverrideExchange exchange, HttpContext http)
+    private static async Task<Results<Ok<IReadOnlyList<OverrideLineView>>, ProblemHttpResult>> Look(
+        OverrideFileRequest request,
+        Asking asking,
+        OverrideExchange exchange,
+        HttpContext http
+    )
     {
-        var (lines, refusal) = await exchange.LookAsync(asking.Viewer, request.Name ?? "", request.Text ?? "", asking.Language);
+        var (lines, refusal) = await exchange.LookAsync(
+            asking.Viewer,
+            request.Name ?? "",
+            request.Text ?? "",
+            asking.Language
+        );
         return lines is null ? Problems.Of(refusal!, http) : TypedResults.Ok(lines);
     }
 
-    private static async Task<Results<Ok<OverridesImported>, ProblemHttpResult>> Take(OverrideFileRequest request, Asking asking, OverrideExchange exchange, HttpContext http)
+    private static async Task<Results<Ok<OverridesImported>, ProblemHttpResult>> Take(
+        OverrideFileRequest request,
+        Asking asking,
+        OverrideExchange exchange,
+        HttpContext http
+    )
     {
-        var (taken, refusal) = await exchange.TakeAsync(asking.Viewer, request.Name ?? "", request.Text ?? "", request.Chosen, request.Reason);
+        var (taken, refusal) = await exchange.TakeAsync(
+            asking.Viewer,
+            request.Name ?? "",
+            request.Text ?? "",
+            request.Chosen,
+            request.Reason
+        );
         return refusal is null ? TypedResults.Ok(new OverridesImported(taken)) : Problems.Of(refusal, http);
     }
 }

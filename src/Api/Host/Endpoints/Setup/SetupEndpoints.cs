@@ -12,42 +12,112 @@ namespace Procedures.Api.Host.Endpoints.Setup;
 internal static class SetupEndpoints
 {
     public sealed record FirstDayRequest(DateOnly? Day);
+
     public sealed record PaperBooksRequest(IReadOnlyDictionary<string, int> Last);
+
     public sealed record TrialRequest(string? Address);
+
     public sealed record SwitchRequest(IReadOnlyList<string>? Procedures, string? Number, DateOnly? Date);
 
     public static void MapSetup(this IEndpointRouteBuilder routes)
     {
         var begin = routes.MapGroup("/api/begin").RequireAuthorization(Policies.Administrator).WithTags("Begin");
-        begin.MapGet("", async (Asking asking, SetupQueries reads) => TypedResults.Ok(await reads.LinesAsync(asking.Viewer, asking.Language))).Describe("GetSetup", "The steps of the setup, and which are done");
-        begin.MapPost("later", async (SetupQueries reads) => { await reads.GoOnLaterAsync(); return TypedResults.NoContent(); }).Describe("PutSetupOff", "Go on with the setup later");
+        begin
+            .MapGet("", async (Asking asking, SetupQueries reads) =>
+                TypedResults.Ok(await reads.LinesAsync(asking.Viewer, asking.Language))
+            )
+            .Describe("GetSetup", "The steps of the setup, and which are done");
+        begin
+            .MapPost("later", async (SetupQueries reads) =>
+            {
+                await reads.GoOnLaterAsync();
+                return TypedResults.NoContent();
+            })
+            .Describe("PutSetupOff", "Go on with the setup later");
         begin.MapPost("trial-mail", Try).Describe("SendTrialMail", "Send a trial mail");
-        begin.MapGet("first-days/{procedure}", Look).Describe("GetFirstDay", "From which day a procedure opens cases by itself");
+        begin
+            .MapGet("first-days/{procedure}", Look)
+            .Describe("GetFirstDay", "From which day a procedure opens cases by itself");
         begin.MapPost("first-days/{procedure}", Set).Describe("SetFirstDay", "Set the first day of a procedure");
-        begin.MapGet("switches", (Asking asking, SwitchCommands acts) => TypedResults.Ok(acts.List(asking.Language))).Describe("ListSwitches", "Procedures that an order switches on");
+        begin
+            .MapGet("switches", (Asking asking, SwitchCommands acts) => TypedResults.Ok(acts.List(asking.Language)))
+            .Describe("ListSwitches", "Procedures that an order switches on");
         begin.MapPost("switches", SwitchOn).Describe("SwitchProceduresOn", "Switch procedures on");
-        begin.MapGet("paper-books/{organisation:int}", Books).Describe("GetLastPaperNumbers", "The last numbers in an issuer's books of papers");
-        begin.MapPost("paper-books/{organisation:int}", SetBooks).Describe("SetLastPaperNumbers", "Say which numbers an issuer has used already");
+        begin
+            .MapGet("paper-books/{organisation:int}", Books)
+            .Describe("GetLastPaperNumbers", "The last numbers in an issuer's books of papers");
+        begin
+            .MapPost("paper-books/{organisation:int}", SetBooks)
+            .Describe("SetLastPaperNumbers", "Say which numbers an issuer has used already");
     }
 
-    private static async Task<Results<Ok<MailTrialView>, ProblemHttpResult>> Try(TrialRequest request, Asking asking, MailTrial trial, HttpContext http)
+    private static async Task<Results<Ok<MailTrialView>, ProblemHttpResult>> Try(
+        TrialRequest request,
+        Asking asking,
+        MailTrial trial,
+        HttpContext http
+    )
     {
         var (answer, refusal) = await trial.SendAsync(asking.Viewer, request.Address, asking.Language);
         return refusal is null ? TypedResults.Ok(answer!) : Problems.Of(refusal, http);
     }
 
-    private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> Books(int organisation, Asking asking, PaperBookCommands acts, HttpContext http) =>
-        await acts.ListAsync(new(organisation), asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> Books(
+        int organisation,
+        Asking asking,
+        PaperBookCommands acts,
+        HttpContext http
+    ) =>
+        await acts.ListAsync(new(organisation), asking.Language) is { } found
+            ? TypedResults.Ok(found)
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> SetBooks(int organisation, PaperBooksRequest request, Asking asking, PaperBookCommands acts, HttpContext http) =>
-        await acts.SetAsync(ActingUser.Of(asking.Viewer), new(organisation), request.Last ?? new Dictionary<string, int>()) is { } refusal ? Problems.Of(refusal, http) : TypedResults.Ok((await acts.ListAsync(new(organisation), asking.Language))!);
+    private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> SetBooks(
+        int organisation,
+        PaperBooksRequest request,
+        Asking asking,
+        PaperBookCommands acts,
+        HttpContext http
+    ) =>
+        await acts.SetAsync(
+            ActingUser.Of(asking.Viewer),
+            new(organisation),
+            request.Last ?? new Dictionary<string, int>()
+        )
+            is { } refusal
+            ? Problems.Of(refusal, http)
+            : TypedResults.Ok((await acts.ListAsync(new(organisation), asking.Language))!);
 
-    private static async Task<Results<Ok<IReadOnlyList<SwitchView>>, ProblemHttpResult>> SwitchOn(SwitchRequest request, Asking asking, SwitchCommands acts, HttpContext http) =>
-        await acts.SwitchOnAsync(ActingUser.Of(asking.Viewer), request.Procedures ?? [], request.Number, request.Date) is { } refusal ? Problems.Of(refusal, http) : TypedResults.Ok(acts.List(asking.Language));
+    private static async Task<Results<Ok<IReadOnlyList<SwitchView>>, ProblemHttpResult>> SwitchOn(
+        SwitchRequest request,
+        Asking asking,
+        SwitchCommands acts,
+        HttpContext http
+    ) =>
+        await acts.SwitchOnAsync(ActingUser.Of(asking.Viewer), request.Procedures ?? [], request.Number, request.Date)
+            is { } refusal
+            ? Problems.Of(refusal, http)
+            : TypedResults.Ok(acts.List(asking.Language));
 
-    private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Look(string procedure, DateOnly? day, Asking asking, FirstDayCommands acts, HttpContext http) =>
-        await acts.LookAsync(procedure, day, asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Look(
+        string procedure,
+        DateOnly? day,
+        Asking asking,
+        FirstDayCommands acts,
+        HttpContext http
+    ) =>
+        await acts.LookAsync(procedure, day, asking.Language) is { } found
+            ? TypedResults.Ok(found)
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Set(string procedure, FirstDayRequest request, Asking asking, FirstDayCommands acts, HttpContext http) =>
-        await acts.SetAsync(ActingUser.Of(asking.Viewer), procedure, request.Day) is { } refusal ? Problems.Of(refusal, http) : TypedResults.Ok((await acts.LookAsync(procedure, request.Day, asking.Language))!);
+    private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Set(
+        string procedure,
+        FirstDayRequest request,
+        Asking asking,
+        FirstDayCommands acts,
+        HttpContext http
+    ) =>
+        await acts.SetAsync(ActingUser.Of(asking.Viewer), procedure, request.Day) is { } refusal
+            ? Problems.Of(refusal, http)
+            : TypedResults.Ok((await acts.LookAsync(procedure, request.Day, asking.Language))!);
 }

@@ -16,17 +16,48 @@ internal static class SuggestionEndpoints
 
     public static void MapSuggestions(this IEndpointRouteBuilder routes)
     {
-        var suggestions = routes.MapGroup("/api/suggestions").RequireAuthorization(Policies.SignedIn).WithTags("Suggestions");
-        suggestions.MapGet("", async (string? cursor, Asking asking, SuggestedWork reads, HttpContext http) => TypedResults.Ok(await reads.WaitingAsync(asking.Viewer, cursor, asking.Language, cancel: http.RequestAborted))).Describe("ListSuggestions", "Cases that are suggested to the caller");
+        var suggestions = routes
+            .MapGroup("/api/suggestions")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Suggestions");
+        suggestions
+            .MapGet("", async (string? cursor, Asking asking, SuggestedWork reads, HttpContext http) =>
+                TypedResults.Ok(
+                    await reads.WaitingAsync(asking.Viewer, cursor, asking.Language, cancel: http.RequestAborted)
+                )
+            )
+            .Describe("ListSuggestions", "Cases that are suggested to the caller");
         suggestions.MapPost("{id:long}/open", Open).Describe("OpenSuggestion", "Open a suggested case");
-        suggestions.MapPost("{id:long}/dismiss", async Task<Results<NoContent, ProblemHttpResult>> (long id, DismissRequest request, Asking asking, SuggestedWork acts, HttpContext http) =>
-            await acts.DismissAsync(asking.Viewer, id, request.Reason, http.RequestAborted) is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent()).Describe("DismissSuggestion", "Dismiss a suggestion with a reason");
+        suggestions
+            .MapPost(
+                "{id:long}/dismiss",
+                async Task<Results<NoContent, ProblemHttpResult>> (
+                    long id,
+                    DismissRequest request,
+                    Asking asking,
+                    SuggestedWork acts,
+                    HttpContext http
+                ) =>
+                    await acts.DismissAsync(asking.Viewer, id, request.Reason, http.RequestAborted) is { } refusal
+                        ? Problems.Of(refusal, http)
+                        : TypedResults.NoContent()
+            )
+            .Describe("DismissSuggestion", "Dismiss a suggestion with a reason");
     }
 
-    private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(long id, Asking asking, SuggestedWork acts, CaseQueries reads, HttpContext http)
+    private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(
+        long id,
+        Asking asking,
+        SuggestedWork acts,
+        CaseQueries reads,
+        HttpContext http
+    )
     {
         var result = await acts.OpenAsync(asking.Viewer, id, http.IdempotencyOf(asking.Viewer), http.RequestAborted);
-        if (result.Refusal is { } refusal) return Problems.Of(refusal, http);
-        return await reads.CaseAsync(asking.Viewer, result.Case!.Value, asking.Language) is { } opened ? TypedResults.Created($"/api/cases/{opened.Id}", opened) : Problems.Of(Refusals.NotFound, http);
+        if (result.Refusal is { } refusal)
+            return Problems.Of(refusal, http);
+        return await reads.CaseAsync(asking.Viewer, result.Case!.Value, asking.Language) is { } opened
+            ? TypedResults.Created($"/api/cases/{opened.Id}", opened)
+            : Problems.Of(Refusals.NotFound, http);
     }
 }

@@ -18,27 +18,50 @@ namespace Procedures.Api.Host.Endpoints.WorkItems;
 internal static class WorkItemEndpoints
 {
     public sealed record DelegateRequest(JsonElement To, string? Reason);
+
     /// <param name="Part">the entry of a finished part: <c>sheet.finished[].entry</c></param>
     public sealed record VoidRequest(int Part, string? Reason);
+
     /// <summary>As <see cref="InboxQuery"/>, from an address.</summary>
     // properties, not a constructor: what binds requests at compile time cannot name a constructor whose parameters may be null
     public sealed record InboxFilter
     {
-        [FromQuery(Name = "box")] public string? Box { get; init; }
-        [FromQuery(Name = "q")] public string? Q { get; init; }
-        [FromQuery(Name = "only")] public string? Only { get; init; }
-        [FromQuery(Name = "step")] public string? Step { get; init; }
-        [FromQuery(Name = "organisation")] public int? Organisation { get; init; }
-        [FromQuery(Name = "sort")] public string? Sort { get; init; }
-        [FromQuery(Name = "group")] public string? Group { get; init; }
-        [FromQuery(Name = "cursor")] public string? Cursor { get; init; }
-        [FromQuery(Name = "size")] public int? Size { get; init; }
-        [FromQuery(Name = "sheets")] public bool? Sheets { get; init; }
+        [FromQuery(Name = "box")]
+        public string? Box { get; init; }
 
-        internal InboxQuery Query => new(Box, Q, Only, Step, Organisation, Sort, Group, Cursor, Size ?? 50) { Sheets = Sheets ?? false };
+        [FromQuery(Name = "q")]
+        public string? Q { get; init; }
+
+        [FromQuery(Name = "only")]
+        public string? Only { get; init; }
+
+        [FromQuery(Name = "step")]
+        public string? Step { get; init; }
+
+        [FromQuery(Name = "organisation")]
+        public int? Organisation { get; init; }
+
+        [FromQuery(Name = "sort")]
+        public string? Sort { get; init; }
+
+        [FromQuery(Name = "group")]
+        public string? Group { get; init; }
+
+        [FromQuery(Name = "cursor")]
+        public string? Cursor { get; init; }
+
+        [FromQuery(Name = "size")]
+        public int? Size { get; init; }
+
+        [FromQuery(Name = "sheets")]
+        public bool? Sheets { get; init; }
+
+        internal InboxQuery Query =>
+            new(Box, Q, Only, Step, Organisation, Sort, Group, Cursor, Size ?? 50) { Sheets = Sheets ?? false };
     }
 
     public sealed record ConfirmView(string WorkItem, IReadOnlyList<AssigneeView> Assignees);
+
     public sealed record CompleteAnswer(string? Outcome, string? Explanation, CaseView Case, ConfirmView? Confirm)
     {
         /// <summary>Of a meeting: the ticked lines of its agenda whose work stays open.</summary>
@@ -50,10 +73,18 @@ internal static class WorkItemEndpoints
         public static UnrecordedLineView Of(UnrecordedLine line, Language language)
         {
             var refusal = line.Refusal;
-            var sentences = refusal.Errors.IsEmpty ? [refusal.Sentence] : refusal.Errors.SelectMany(error => error.Value).Distinct();
-            return new(line.Work.ToString(), line.Item, refusal.Code, string.Join(' ', sentences.Select(sentence => sentence.In(language))));
+            var sentences = refusal.Errors.IsEmpty
+                ? [refusal.Sentence]
+                : refusal.Errors.SelectMany(error => error.Value).Distinct();
+            return new(
+                line.Work.ToString(),
+                line.Item,
+                refusal.Code,
+                string.Join(' ', sentences.Select(sentence => sentence.In(language)))
+            );
         }
     }
+
     public sealed record DraftAnswer(int Version, DateTimeOffset SavedAt);
 
     public static void MapWorkItems(this IEndpointRouteBuilder routes)
@@ -61,69 +92,217 @@ internal static class WorkItemEndpoints
         var items = routes.MapGroup("/api/work-items").RequireAuthorization(Policies.SignedIn).WithTags("Work items");
         items.MapGet("", Box).Describe("GetInbox", "One tab of the caller's inbox");
         // names are searched for by post, so that they stand in no address
-        items.MapPost("search", async (InboxQuery query, Asking asking, InboxQueries reads) => TypedResults.Ok(await reads.InboxAsync(asking.Viewer, query, asking.Language))).Describe("SearchInbox", "Search the caller's inbox");
+        items
+            .MapPost("search", async (InboxQuery query, Asking asking, InboxQueries reads) =>
+                TypedResults.Ok(await reads.InboxAsync(asking.Viewer, query, asking.Language))
+            )
+            .Describe("SearchInbox", "Search the caller's inbox");
         items.MapBulk();
         items.MapGet("{id}", One).Describe("GetWorkItem", "A work item with its form");
         items.MapPost("{id}/complete", Complete).Describe("CompleteWorkItem", "Complete a work item");
         items.MapPut("{id}/draft", SaveDraft).Describe("SaveDraft", "Save what is typed into a work item");
-        items.MapPost("{id}/claim", (string id, Asking asking, WorkItemCommands acts, WorkItemQueries reads, CaseQueries cases, HttpContext http) =>
-            Act(id, asking, reads, cases, http, (viewer, key, idempotency) => acts.ClaimAsync(viewer, key, idempotency))).Describe("ClaimWorkItem", "Claim a work item");
-        items.MapPost("{id}/release", (string id, Asking asking, WorkItemCommands acts, WorkItemQueries reads, CaseQueries cases, HttpContext http) =>
-            Act(id, asking, reads, cases, http, (viewer, key, idempotency) => acts.ReleaseAsync(viewer, key, idempotency))).Describe("ReleaseWorkItem", "Give a claimed work item back");
-        items.MapPost("{id}/take-back", (string id, Asking asking, WorkItemCommands acts, WorkItemQueries reads, CaseQueries cases, HttpContext http) =>
-            Act(id, asking, reads, cases, http, (viewer, key, idempotency) => acts.TakeBackAsync(viewer, key, idempotency))).Describe("TakeBackWorkItem", "Take back one's own last completion");
-        items.MapPost("{id}/void", (string id, VoidRequest request, Asking asking, WorkItemCommands acts, WorkItemQueries reads, CaseQueries cases, HttpContext http) =>
-            Act(id, asking, reads, cases, http, (viewer, key, idempotency) => acts.VoidPartAsync(viewer, key, request.Part, request.Reason, idempotency))).Describe("VoidPart", "Void a finished part of a step");
-        items.MapPost("{id}/put-off", (string id, PutOffRequest request, Asking asking, WorkItemCommands acts, WorkItemQueries reads, CaseQueries cases, HttpContext http) =>
-            Act(id, asking, reads, cases, http, (viewer, key, idempotency) => acts.PutOffAsync(viewer, key, request, idempotency))).Describe("PutOffWorkItem", "Put a row of a shared sheet off to another day");
+        items
+            .MapPost(
+                "{id}/claim",
+                (
+                    string id,
+                    Asking asking,
+                    WorkItemCommands acts,
+                    WorkItemQueries reads,
+                    CaseQueries cases,
+                    HttpContext http
+                ) =>
+                    Act(id, asking, reads, cases, http, (viewer, key, idempotency) =>
+                        acts.ClaimAsync(viewer, key, idempotency)
+                    )
+            )
+            .Describe("ClaimWorkItem", "Claim a work item");
+        items
+            .MapPost(
+                "{id}/release",
+                (
+                    string id,
+                    Asking asking,
+                    WorkItemCommands acts,
+                    WorkItemQueries reads,
+                    CaseQueries cases,
+                    HttpContext http
+                ) =>
+                    Act(id, asking, reads, cases, http, (viewer, key, idempotency) =>
+                        acts.ReleaseAsync(viewer, key, idempotency)
+                    )
+            )
+            .Describe("ReleaseWorkItem", "Give a claimed work item back");
+        items
+            .MapPost(
+                "{id}/take-back",
+                (
+                    string id,
+                    Asking asking,
+                    WorkItemCommands acts,
+                    WorkItemQueries reads,
+                    CaseQueries cases,
+                    HttpContext http
+                ) =>
+                    Act(id, asking, reads, cases, http, (viewer, key, idempotency) =>
+                        acts.TakeBackAsync(viewer, key, idempotency)
+                    )
+            )
+            .Describe("TakeBackWorkItem", "Take back one's own last completion");
+        items
+            .MapPost(
+                "{id}/void",
+                (
+                    string id,
+                    VoidRequest request,
+                    Asking asking,
+                    WorkItemCommands acts,
+                    WorkItemQueries reads,
+                    CaseQueries cases,
+                    HttpContext http
+                ) =>
+                    Act(id, asking, reads, cases, http, (viewer, key, idempotency) =>
+                        acts.VoidPartAsync(viewer, key, request.Part, request.Reason, idempotency)
+                    )
+            )
+            .Describe("VoidPart", "Void a finished part of a step");
+        items
+            .MapPost(
+                "{id}/put-off",
+                (
+                    string id,
+                    PutOffRequest request,
+                    Asking asking,
+                    WorkItemCommands acts,
+                    WorkItemQueries reads,
+                    CaseQueries cases,
+                    HttpContext http
+                ) =>
+                    Act(id, asking, reads, cases, http, (viewer, key, idempotency) =>
+                        acts.PutOffAsync(viewer, key, request, idempotency)
+                    )
+            )
+            .Describe("PutOffWorkItem", "Put a row of a shared sheet off to another day");
         items.MapGet("sheets/{sheet}", Sheet).Describe("GetSharedSheet", "A shared sheet with its rows");
         items.MapPost("{id}/delegate", Delegate).Describe("DelegateWorkItem", "Lend a work item to a colleague");
     }
 
     /// <summary>A shared sheet with the rows that the viewer has; one without any is not there.</summary>
-    private static async Task<Results<Ok<BulkCompletionView>, ProblemHttpResult>> Sheet(string sheet, Asking asking, BulkCompletionQueries reads, HttpContext http) =>
-        SheetKey.Read(sheet) is { } key && await reads.ReadAsync(asking.Viewer, key, [], asking.Language) is { Rows.Count: > 0 } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<BulkCompletionView>, ProblemHttpResult>> Sheet(
+        string sheet,
+        Asking asking,
+        BulkCompletionQueries reads,
+        HttpContext http
+    ) =>
+        SheetKey.Read(sheet) is { } key
+        && await reads.ReadAsync(asking.Viewer, key, [], asking.Language) is { Rows.Count: > 0 } found
+            ? TypedResults.Ok(found)
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Ok<InboxView>> Box([AsParameters] InboxFilter filter, Asking asking, InboxQueries reads) => TypedResults.Ok(await reads.InboxAsync(asking.Viewer, filter.Query, asking.Language));
+    private static async Task<Ok<InboxView>> Box(
+        [AsParameters] InboxFilter filter,
+        Asking asking,
+        InboxQueries reads
+    ) => TypedResults.Ok(await reads.InboxAsync(asking.Viewer, filter.Query, asking.Language));
 
-    private static async Task<Results<Ok<WorkItemView>, ProblemHttpResult>> One(string id, Asking asking, WorkItemQueries reads, HttpContext http) =>
-        WorkItemKey.TryParse(id, out var key) && await reads.WorkItemAsync(asking.Viewer, key, asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
+    private static async Task<Results<Ok<WorkItemView>, ProblemHttpResult>> One(
+        string id,
+        Asking asking,
+        WorkItemQueries reads,
+        HttpContext http
+    ) =>
+        WorkItemKey.TryParse(id, out var key)
+        && await reads.WorkItemAsync(asking.Viewer, key, asking.Language) is { } found
+            ? TypedResults.Ok(found)
+            : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<Ok<CompleteAnswer>, ProblemHttpResult>> Complete(string id, CompleteRequest request, Asking asking, AgendaCommands agenda, CaseQueries reads, HttpContext http)
+    private static async Task<Results<Ok<CompleteAnswer>, ProblemHttpResult>> Complete(
+        string id,
+        CompleteRequest request,
+        Asking asking,
+        AgendaCommands agenda,
+        CaseQueries reads,
+        HttpContext http
+    )
     {
-        if (!WorkItemKey.TryParse(id, out var key)) return Problems.Of(Refusals.NotFound, http);
-        var (result, unrecorded) = await agenda.CompleteAsync(asking.Viewer, key, request, asking.Language, http.IdempotencyOf(asking.Viewer));
-        if (result.Refusal is { } refusal) return Problems.Of(refusal, http);
-        if (await reads.CaseAsync(asking.Viewer, key.Case, asking.Language) is not { } after) return Problems.Of(Refusals.NotFound, http);
-        var confirm = result.Answer?.ConfirmWorkItem is { } item && after.OpenWorkItems.FirstOrDefault(open => open.Id == new WorkItemKey(key.Case, item).ToString()) is { } waiting
-            ? new ConfirmView(waiting.Id, waiting.Assignees) : null;
-        return TypedResults.Ok(new CompleteAnswer(result.Answer?.Outcome, result.Answer?.Explanation?.In(asking.Language), after, confirm)
-        {
-            Unrecorded = [.. unrecorded.Select(line => UnrecordedLineView.Of(line, asking.Language))],
-        });
+        if (!WorkItemKey.TryParse(id, out var key))
+            return Problems.Of(Refusals.NotFound, http);
+        var (result, unrecorded) = await agenda.CompleteAsync(
+            asking.Viewer,
+            key,
+            request,
+            asking.Language,
+            http.IdempotencyOf(asking.Viewer)
+        );
+        if (result.Refusal is { } refusal)
+            return Problems.Of(refusal, http);
+        if (await reads.CaseAsync(asking.Viewer, key.Case, asking.Language) is not { } after)
+            return Problems.Of(Refusals.NotFound, http);
+        var confirm =
+            result.Answer?.ConfirmWorkItem is { } item
+            && after.OpenWorkItems.FirstOrDefault(open => open.Id == new WorkItemKey(key.Case, item).ToString())
+                is { } waiting
+                ? new ConfirmView(waiting.Id, waiting.Assignees)
+                : null;
+        return TypedResults.Ok(
+            new CompleteAnswer(result.Answer?.Outcome, result.Answer?.Explanation?.In(asking.Language), after, confirm)
+            {
+                Unrecorded = [.. unrecorded.Select(line => UnrecordedLineView.Of(line, asking.Language))],
+            }
+        );
     }
 
-    private static async Task<Results<Ok<DraftAnswer>, ProblemHttpResult>> SaveDraft(string id, DraftRequest request, Asking asking, WorkItemCommands acts, HttpContext http)
+    private static async Task<Results<Ok<DraftAnswer>, ProblemHttpResult>> SaveDraft(
+        string id,
+        DraftRequest request,
+        Asking asking,
+        WorkItemCommands acts,
+        HttpContext http
+    )
     {
-        if (!WorkItemKey.TryParse(id, out var key)) return Problems.Of(Refusals.NotFound, http);
+        if (!WorkItemKey.TryParse(id, out var key))
+            return Problems.Of(Refusals.NotFound, http);
         var saving = await acts.SaveDraftAsync(asking.Viewer, key, request);
-        return saving.Saved is { } saved ? TypedResults.Ok(new DraftAnswer(saved.Version, saved.At.InVietnam)) : Problems.Of(saving.Refusal!, http);
+        return saving.Saved is { } saved
+            ? TypedResults.Ok(new DraftAnswer(saved.Version, saved.At.InVietnam))
+            : Problems.Of(saving.Refusal!, http);
     }
 
     private static async Task<Results<Ok<WorkItemView>, Ok<CaseView>, ProblemHttpResult>> Delegate(
-        string id, DelegateRequest request, Asking asking, WorkItemCommands acts, WorkItemQueries reads, CaseQueries cases, AccountStore accounts, HttpContext http) =>
+        string id,
+        DelegateRequest request,
+        Asking asking,
+        WorkItemCommands acts,
+        WorkItemQueries reads,
+        CaseQueries cases,
+        AccountStore accounts,
+        HttpContext http
+    ) =>
         await People.FindAsync(request.To, accounts) is { } to
-            ? await Act(id, asking, reads, cases, http, (viewer, key, idempotency) => acts.DelegateAsync(viewer, key, to, request.Reason, idempotency))
+            ? await Act(id, asking, reads, cases, http, (viewer, key, idempotency) =>
+                acts.DelegateAsync(viewer, key, to, request.Reason, idempotency)
+            )
             : Problems.Of(People.Unknown, http);
 
     /// <summary>Does it and shows the work item as it stands then; the case when the item is not there any more (taken back).</summary>
     private static async Task<Results<Ok<WorkItemView>, Ok<CaseView>, ProblemHttpResult>> Act(
-        string id, Asking asking, WorkItemQueries reads, CaseQueries cases, HttpContext http, Func<Viewer, WorkItemKey, Idempotency?, Task<ActResult>> act)
+        string id,
+        Asking asking,
+        WorkItemQueries reads,
+        CaseQueries cases,
+        HttpContext http,
+        Func<Viewer, WorkItemKey, Idempotency?, Task<ActResult>> act
+    )
     {
-        if (!WorkItemKey.TryParse(id, out var key)) return Problems.Of(Refusals.NotFound, http);
+        if (!WorkItemKey.TryParse(id, out var key))
+            return Problems.Of(Refusals.NotFound, http);
         var result = await act(asking.Viewer, key, http.IdempotencyOf(asking.Viewer));
-        if (result.Refusal is { } refusal) return Problems.Of(refusal, http);
-        if (await reads.WorkItemAsync(asking.Viewer, key, asking.Language) is { } item) return TypedResults.Ok(item);
-        return await cases.CaseAsync(asking.Viewer, key.Case, asking.Language) is { } @case ? TypedResults.Ok(@case) : Problems.Of(Refusals.NotFound, http);
+        if (result.Refusal is { } refusal)
+            return Problems.Of(refusal, http);
+        if (await reads.WorkItemAsync(asking.Viewer, key, asking.Language) is { } item)
+            return TypedResults.Ok(item);
+        return await cases.CaseAsync(asking.Viewer, key.Case, asking.Language) is { } @case
+            ? TypedResults.Ok(@case)
+            : Problems.Of(Refusals.NotFound, http);
     }
 }

@@ -10,12 +10,20 @@ namespace Procedures.Api.Portal.Papers.Books;
 /// <summary>A page about one book of a register, which its address names.</summary>
 public abstract class PaperPageBase : PortalPage
 {
-    [Inject] internal PaperRegisterQueries Papers { get; set; } = default!;
-    [Inject] internal PaperCommands Acts { get; set; } = default!;
+    [Inject]
+    internal PaperRegisterQueries Papers { get; set; } = default!;
 
-    [SupplyParameterFromQuery] public int? Organisation { get; set; }
-    [SupplyParameterFromQuery] public string? Series { get; set; }
-    [SupplyParameterFromQuery] public int? Book { get; set; }
+    [Inject]
+    internal PaperCommands Acts { get; set; } = default!;
+
+    [SupplyParameterFromQuery]
+    public int? Organisation { get; set; }
+
+    [SupplyParameterFromQuery]
+    public string? Series { get; set; }
+
+    [SupplyParameterFromQuery]
+    public int? Book { get; set; }
 
     private protected PaperQuery Query => new(Organisation, Series, Book);
 
@@ -23,25 +31,38 @@ public abstract class PaperPageBase : PortalPage
     private protected PaperBookPage? Open { get; set; }
 
     private protected (string, string?)[] Place =>
-        [("organisation", Open!.Issuer.Id.ToString(CultureInfo.InvariantCulture)), ("series", Open.Book.Series), ("book", Open.Book.Begins.ToString(CultureInfo.InvariantCulture))];
+        [
+            ("organisation", Open!.Issuer.Id.ToString(CultureInfo.InvariantCulture)),
+            ("series", Open.Book.Series),
+            ("book", Open.Book.Begins.ToString(CultureInfo.InvariantCulture)),
+        ];
 
     private protected PaperPlace Of => new(new OrganisationId(Open!.Issuer.Id), Open.Book.Series, Open.Book.Begins);
 
     private protected string Home => Addresses.With("/papers", Place);
 
-    private protected (string, string)[] Trail => [("/papers", T("Sổ văn bản đi", "Issued papers")), (Home, Open!.Book.Name)];
+    private protected (string, string)[] Trail =>
+        [("/papers", T("Sổ văn bản đi", "Issued papers")), (Home, Open!.Book.Name)];
 
     protected override async Task LoadAsync()
     {
         Open = await Papers.PageAsync(Viewer, Query, null, 1, Language);
-        if (Open is null) NotThere();
+        if (Open is null)
+            NotThere();
     }
 
     /// <summary>Back to the book, or the form again with what is wrong.</summary>
     /// <param name="series">the one whose open book was written into; null: that of the page</param>
     private protected void End((PaperActAnswer? Answer, Refusal? Refusal) done, string? series = null)
     {
-        if (done.Refusal is { } refusal) Refuse(FormErrors.Of(refusal, Language));
-        else Go(Addresses.With("/papers", [.. series is null ? Place : [Place[0], ("series", series)], ("done", "true")]));
+        if (done.Refusal is { } refusal)
+            Refuse(FormErrors.Of(refusal, Language));
+        else
+            Go(
+                Addresses.With(
+                    "/papers",
+                    [.. series is null ? Place : [Place[0], ("series", series)], ("done", "true")]
+                )
+            );
     }
 }

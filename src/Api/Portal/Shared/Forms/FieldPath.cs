@@ -5,7 +5,9 @@ namespace Procedures.Api.Portal.Shared.Forms;
 /// <summary>Where a value stands in a form: "sponsors[0].togetherSince", the same in errors, drafts and input names.</summary>
 public static partial class FieldPath
 {
-    public static string Under(string? prefix, string field) => string.IsNullOrEmpty(prefix) ? field : $"{prefix}.{field}";
+    public static string Under(string? prefix, string field) =>
+        string.IsNullOrEmpty(prefix) ? field : $"{prefix}.{field}";
+
     public static string Row(string path, int row) => $"{path}[{row}]";
 
     /// <summary>The input's name; no other input of a page begins with "f.".</summary>
@@ -18,7 +20,9 @@ public static partial class FieldPath
     public static IEnumerable<object> Parts(string path)
     {
         foreach (Match part in Part().Matches(path))
-            yield return part.Groups[2].Success ? int.Parse(part.Groups[2].Value, System.Globalization.CultureInfo.InvariantCulture) : part.Groups[1].Value;
+            yield return part.Groups[2].Success
+                ? int.Parse(part.Groups[2].Value, System.Globalization.CultureInfo.InvariantCulture)
+                : part.Groups[1].Value;
     }
 
     [GeneratedRegex("[^A-Za-z0-9_]+")]

@@ -10,28 +10,50 @@ public sealed record FormErrors(string Summary, IReadOnlyDictionary<string, IRea
 
     public bool Any => Summary.Length > 0 || ByPath.Count > 0;
 
-    public static FormErrors Of(Refusal refusal, Language language) => new(
-        refusal.Sentence.In(language),
-        refusal.Errors.ToDictionary(error => error.Key, error => (IReadOnlyList<string>)[.. error.Value.Select(sentence => sentence.In(language))]));
+    public static FormErrors Of(Refusal refusal, Language language) =>
+        new(
+            refusal.Sentence.In(language),
+            refusal.Errors.ToDictionary(
+                error => error.Key,
+                error => (IReadOnlyList<string>)[.. error.Value.Select(sentence => sentence.In(language))]
+            )
+        );
 
-    public static FormErrors At(string path, string sentence) => new("", new Dictionary<string, IReadOnlyList<string>> { [path] = [sentence] });
+    public static FormErrors At(string path, string sentence) =>
+        new("", new Dictionary<string, IReadOnlyList<string>> { [path] = [sentence] });
 
-    public FormErrors With(string path, string sentence) => this with { ByPath = new OrderedDictionary<string, IReadOnlyList<string>>(ByPath) { [path] = [.. ByPath.GetValueOrDefault(path, []), sentence] } };
+    public FormErrors With(string path, string sentence) =>
+        this with
+        {
+            ByPath = new OrderedDictionary<string, IReadOnlyList<string>>(ByPath)
+            {
+                [path] = [.. ByPath.GetValueOrDefault(path, []), sentence],
+            },
+        };
 
     /// <summary>As the page has them from top to bottom: the fields, row by row, then the dossier, the outcome and the comment.</summary>
     public FormErrors InOrderOf(IReadOnlyList<FieldView> fields) =>
-        this with { ByPath = new OrderedDictionary<string, IReadOnlyList<string>>(ByPath.OrderBy(error => PlaceOf(fields, error.Key), StringComparer.Ordinal)) };
+        this with
+        {
+            ByPath = new OrderedDictionary<string, IReadOnlyList<string>>(
+                ByPath.OrderBy(error => PlaceOf(fields, error.Key), StringComparer.Ordinal)
+            ),
+        };
 
     private static string PlaceOf(IReadOnlyList<FieldView> fields, string path)
     {
-        var after = Array.FindIndex(AfterFields, part => path == part || path.StartsWith(part + ".", StringComparison.Ordinal));
-        if (after >= 0) return $"b{after}";
+        var after = Array.FindIndex(AfterFields, part =>
+            path == part || path.StartsWith(part + ".", StringComparison.Ordinal)
+        );
+        if (after >= 0)
+            return $"b{after}";
         var place = "a";
         foreach (var part in FieldPath.Parts(path))
         {
             var at = part as int? ?? fields.TakeWhile(field => field.Id != (string)part).Count();
             place += $".{at:0000}";
-            if (part is string) fields = at < fields.Count ? fields[at].Fields ?? [] : [];
+            if (part is string)
+                fields = at < fields.Count ? fields[at].Fields ?? [] : [];
         }
         return place;
     }

@@ -15,11 +15,16 @@ namespace Procedures.Api.Portal.Shared.Forms;
 internal sealed class PostedBack(IDataProtectionProvider protection)
 {
     private const string Cookie = "typed";
+
     /// <summary>Letters of a cookie that every proxy lets through; a longer form is answered without a redirect.</summary>
     private const int Most = 5000;
     private static readonly TimeSpan Kept = TimeSpan.FromHours(2);
 
-    private sealed record Refused(Dictionary<string, string?[]> Typed, string Summary, KeyValuePair<string, IReadOnlyList<string>>[] Errors);
+    private sealed record Refused(
+        Dictionary<string, string?[]> Typed,
+        string Summary,
+        KeyValuePair<string, IReadOnlyList<string>>[] Errors
+    );
 
     private readonly IDataProtector protector = protection.CreateProtector("portal.posted-back");
     private readonly ChunkingCookieManager cookies = new();
@@ -27,11 +32,14 @@ internal sealed class PostedBack(IDataProtectionProvider protection)
     /// <summary>False when it is too long.</summary>
     public bool Keep(HttpContext http, IFormCollection form, string account, FormErrors errors)
     {
-        var typed = form.Where(pair => !pair.Key.StartsWith('_')).ToDictionary(pair => pair.Key, pair => pair.Value.ToArray());
+        var typed = form.Where(pair => !pair.Key.StartsWith('_'))
+            .ToDictionary(pair => pair.Key, pair => pair.Value.ToArray());
         using var packed = new MemoryStream();
-        using (var pack = new DeflateStream(packed, CompressionLevel.SmallestSize)) JsonSerializer.Serialize(pack, new Refused(typed, errors.Summary, [.. errors.ByPath]));
+        using (var pack = new DeflateStream(packed, CompressionLevel.SmallestSize))
+            JsonSerializer.Serialize(pack, new Refused(typed, errors.Summary, [.. errors.ByPath]));
         var text = WebEncoders.Base64UrlEncode(For(http, account).Protect(packed.ToArray()));
-        if (text.Length > Most) return false;
+        if (text.Length > Most)
+            return false;
         cookies.AppendResponseCookie(http, Cookie, text, Options(http));
         return true;
     }
@@ -39,26 +47,45 @@ internal sealed class PostedBack(IDataProtectionProvider protection)
     /// <summary>What was refused on this page last, for who typed it.</summary>
     public (IFormCollection Form, FormErrors Errors)? Read(HttpContext http, string account)
     {
-        if (cookies.GetRequestCookie(http, Cookie) is not { Length: > 0 } text) return null;
+        if (cookies.GetRequestCookie(http, Cookie) is not { Length: > 0 } text)
+            return null;
         try
         {
-            using var pack = new DeflateStream(new MemoryStream(For(http, account).Unprotect(WebEncoders.Base64UrlDecode(text))), CompressionMode.Decompress);
+            using var pack = new DeflateStream(
+                new MemoryStream(For(http, account).Unprotect(WebEncoders.Base64UrlDecode(text))),
+                CompressionMode.Decompress
+            );
             var refused = JsonSerializer.Deserialize<Refused>(pack)!;
-            return (new FormCollection(refused.Typed.ToDictionary(pair => pair.Key, pair => new StringValues(pair.Value))), new FormErrors(refused.Summary, new OrderedDictionary<string, IReadOnlyList<string>>(refused.Errors)));
+            return (
+                new FormCollection(refused.Typed.ToDictionary(pair => pair.Key, pair => new StringValues(pair.Value))),
+                new FormErrors(refused.Summary, new OrderedDictionary<string, IReadOnlyList<string>>(refused.Errors))
+            );
         }
-        catch (Exception unreadable) when (unreadable is CryptographicException or FormatException or InvalidDataException or JsonException) { return null; }
+        catch (Exception unreadable)
+            when (unreadable is CryptographicException or FormatException or InvalidDataException or JsonException)
+        {
+            return null;
+        }
     }
 
     public void Forget(HttpContext http)
     {
-        if (http.Request.Cookies.ContainsKey(Cookie)) cookies.DeleteCookie(http, Cookie, Options(http));
+        if (http.Request.Cookies.ContainsKey(Cookie))
+            cookies.DeleteCookie(http, Cookie, Options(http));
     }
 
     /// <summary>A cookie of a page above this one, or of who was signed in before, is not read.</summary>
-    private IDataProtector For(HttpContext http, string account) => protector.CreateProtector(account, http.Request.Path.ToUriComponent());
+    private IDataProtector For(HttpContext http, string account) =>
+        protector.CreateProtector(account, http.Request.Path.ToUriComponent());
 
-    private static CookieOptions Options(HttpContext http) => new()
-    {
-        Path = http.Request.Path.ToUriComponent(), MaxAge = Kept, HttpOnly = true, SameSite = SameSiteMode.Lax, Secure = http.Request.IsHttps, IsEssential = true,
-    };
+    private static CookieOptions Options(HttpContext http) =>
+        new()
+        {
+            Path = http.Request.Path.ToUriComponent(),
+            MaxAge = Kept,
+            HttpOnly = true,
+            SameSite = SameSiteMode.Lax,
+            Secure = http.Request.IsHttps,
+            IsEssential = true,
+        };
 }

@@ -13,10 +13,12 @@ namespace Procedures.Api.Portal.Shared.Forms;
 /// </summary>
 public static class PostedForm
 {
-    public static JsonElement Read(IEnumerable<FieldView> fields, IFormCollection form) => JsonSerializer.SerializeToElement(ReadRow(fields, form, null));
+    public static JsonElement Read(IEnumerable<FieldView> fields, IFormCollection form) =>
+        JsonSerializer.SerializeToElement(ReadRow(fields, form, null));
 
     /// <summary>As before, of fields whose names begin with a path: a row of a table.</summary>
-    public static JsonElement ReadAt(IEnumerable<FieldView> fields, IFormCollection form, string path) => JsonSerializer.SerializeToElement(ReadRow(fields, form, path));
+    public static JsonElement ReadAt(IEnumerable<FieldView> fields, IFormCollection form, string path) =>
+        JsonSerializer.SerializeToElement(ReadRow(fields, form, path));
 
     private static JsonObject ReadRow(IEnumerable<FieldView> fields, IFormCollection form, string? prefix)
     {
@@ -30,23 +32,31 @@ public static class PostedForm
     private static JsonNode? ReadField(FieldView field, IFormCollection form, string path)
     {
         var name = FieldPath.Name(path);
-        if (field.Ballot is { } ballot) return ReadParts(ballot.Grades.Select(grade => grade.Id), form, path);
-        if (field.Type == "repeat") return ReadRows(field, form, path);
-        if (field.Scores is { By: not "total" } scores) return ReadParts(scores.Lines.Select(line => line.Id), form, path);
+        if (field.Ballot is { } ballot)
+            return ReadParts(ballot.Grades.Select(grade => grade.Id), form, path);
+        if (field.Type == "repeat")
+            return ReadRows(field, form, path);
+        if (field.Scores is { By: not "total" } scores)
+            return ReadParts(scores.Lines.Select(line => line.Id), form, path);
         var typed = form[name];
         if (field.Type is "multiChoice" or "file")
         {
-            var chosen = typed.Where(word => !string.IsNullOrWhiteSpace(word)).Select(word => (JsonNode?)JsonValue.Create(word)).ToArray();
+            var chosen = typed
+                .Where(word => !string.IsNullOrWhiteSpace(word))
+                .Select(word => (JsonNode?)JsonValue.Create(word))
+                .ToArray();
             return chosen.Length > 0 ? new JsonArray(chosen) : null;
         }
         // a tick box has its "no" as a hidden twin in front of it
         var text = (field.Type == "yesNo" ? typed.LastOrDefault() ?? "" : typed.ToString()).Trim();
-        if (text.Length == 0) return null;
+        if (text.Length == 0)
+            return null;
         return field.Type switch
         {
             "yesNo" when text is "true" or "false" => JsonValue.Create(text == "true"),
             "date" when ParseDate(text) is { } day => JsonValue.Create(Written.Iso(day)),
-            "member" or "organisation" when int.TryParse(text, CultureInfo.InvariantCulture, out var id) => JsonValue.Create(id),
+            "member" or "organisation" when int.TryParse(text, CultureInfo.InvariantCulture, out var id) =>
+                JsonValue.Create(id),
             _ => JsonValue.Create(text.ReplaceLineEndings("\n")),
         };
     }
@@ -57,13 +67,23 @@ public static class PostedForm
         var read = new JsonObject();
         foreach (var part in parts)
             // a tick box has its "no" as a hidden twin in front of it
-            if ((form[FieldPath.Name(FieldPath.Under(path, part))].LastOrDefault() ?? "").Trim() is { Length: > 0 } typed) read[part] = typed switch { "true" => true, "false" => false, _ => typed };
+            if (
+                (form[FieldPath.Name(FieldPath.Under(path, part))].LastOrDefault() ?? "").Trim() is
+                { Length: > 0 } typed
+            )
+                read[part] = typed switch
+                {
+                    "true" => true,
+                    "false" => false,
+                    _ => typed,
+                };
         return read.Count > 0 ? read : null;
     }
 
     private static JsonArray? ReadRows(FieldView field, IFormCollection form, string path)
     {
-        if (!int.TryParse(form[RowCount(path)], CultureInfo.InvariantCulture, out var count)) return null;
+        if (!int.TryParse(form[RowCount(path)], CultureInfo.InvariantCulture, out var count))
+            return null;
         var rows = new JsonArray();
         for (var i = 0; i < Math.Min(count, 200); i++)
             rows.Add(ReadRow(field.Fields ?? [], form, FieldPath.Row(path, i)));

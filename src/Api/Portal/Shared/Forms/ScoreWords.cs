@@ -10,41 +10,69 @@ internal static class ScoreWords
     /// <summary>"89,9 điểm · cao nhất được xếp Hoàn thành tốt nhiệm vụ, vì tổng điểm là 89,9"; empty while something is missing. A single number is not said again.</summary>
     public static string Found(ScoresView scores, Language language)
     {
-        if (scores.Sum is not { } sum || scores.Bands.FirstOrDefault(band => band.Id == scores.Ceiling) is not { } best) return "";
+        if (scores.Sum is not { } sum || scores.Bands.FirstOrDefault(band => band.Id == scores.Ceiling) is not { } best)
+            return "";
         var english = language == Language.English;
         var better = scores.Bands.TakeWhile(band => band.Id != best.Id).LastOrDefault();
-        var why = better is null ? "" : $", {(english ? "because" : "vì")} {better.Barred ?? (english ? $"the points are {Written.Points(sum)}" : $"tổng điểm là {Written.Points(sum)}")}";
-        return Best(scores, english).Replace("{sum}", Written.Points(sum), StringComparison.Ordinal).Replace("{best}", best.Label, StringComparison.Ordinal) + why;
+        var why = better is null
+            ? ""
+            : $", {(english ? "because" : "vì")} {better.Barred ?? (english ? $"the points are {Written.Points(sum)}" : $"tổng điểm là {Written.Points(sum)}")}";
+        return Best(scores, english)
+                .Replace("{sum}", Written.Points(sum), StringComparison.Ordinal)
+                .Replace("{best}", best.Label, StringComparison.Ordinal) + why;
     }
 
     public static string Of(ScoresView scores, string path, Language language)
     {
         var english = language == Language.English;
-        return JsonSerializer.Serialize(new
-        {
-            bands = scores.Bands.Select(band => new { id = band.Id, label = band.Label, from = band.From, barred = band.Barred }),
-            grade = scores.Field is { } field ? FieldPath.Name(path.Contains('.', StringComparison.Ordinal) ? FieldPath.Under(path[..path.LastIndexOf('.')], field) : field) : null,
-            found = Best(scores, english),
-            why = english ? ", because {why}" : ", vì {why}",
-            few = english ? "the points are {sum}" : "tổng điểm là {sum}",
-        }, JsonSerializerOptions.Web);
+        return JsonSerializer.Serialize(
+            new
+            {
+                bands = scores.Bands.Select(band => new
+                {
+                    id = band.Id,
+                    label = band.Label,
+                    from = band.From,
+                    barred = band.Barred,
+                }),
+                grade = scores.Field is { } field
+                    ? FieldPath.Name(
+                        path.Contains('.', StringComparison.Ordinal)
+                            ? FieldPath.Under(path[..path.LastIndexOf('.')], field)
+                            : field
+                    )
+                    : null,
+                found = Best(scores, english),
+                why = english ? ", because {why}" : ", vì {why}",
+                few = english ? "the points are {sum}" : "tổng điểm là {sum}",
+            },
+            JsonSerializerOptions.Web
+        );
     }
 
-    private static string Best(ScoresView scores, bool english) => (scores.By == "total", english) switch
-    {
-        (true, true) => "At best {best}",
-        (true, false) => "Cao nhất được xếp {best}",
-        (false, true) => "{sum} points · at best {best}",
-        (false, false) => "{sum} điểm · cao nhất được xếp {best}",
-    };
+    private static string Best(ScoresView scores, bool english) =>
+        (scores.By == "total", english) switch
+        {
+            (true, true) => "At best {best}",
+            (true, false) => "Cao nhất được xếp {best}",
+            (false, true) => "{sum} points · at best {best}",
+            (false, false) => "{sum} điểm · cao nhất được xếp {best}",
+        };
 
     /// <summary>What was typed for a line: as it was sent, or as it is kept.</summary>
     public static string Typed(JsonElement? value, ScoreLineView line)
     {
-        if (value is not { } held) return "";
-        if (held.ValueKind != JsonValueKind.Object) return Plain(held);
-        return JsonWords.Property(JsonWords.Property(held, "given") ?? held, line.Id) is { } points ? Plain(points) : "";
+        if (value is not { } held)
+            return "";
+        if (held.ValueKind != JsonValueKind.Object)
+            return Plain(held);
+        return JsonWords.Property(JsonWords.Property(held, "given") ?? held, line.Id) is { } points
+            ? Plain(points)
+            : "";
     }
 
-    private static string Plain(JsonElement value) => value.ValueKind == JsonValueKind.Number && value.TryGetDecimal(out var points) ? Written.Points(points) : JsonWords.Plain(value);
+    private static string Plain(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Number && value.TryGetDecimal(out var points)
+            ? Written.Points(points)
+            : JsonWords.Plain(value);
 }

@@ -13,14 +13,20 @@ internal sealed class Uploads(FileCommands files)
 {
     /// <summary>Files of a form that asks for nothing else.</summary>
     /// <returns>the ids of those that were taken, and what is wrong with the others</returns>
-    public async Task<(IReadOnlyList<string> Ids, FormErrors? Errors)> AddAsync(IReadOnlyList<IFormFile> chosen, Viewer viewer, Language language)
+    public async Task<(IReadOnlyList<string> Ids, FormErrors? Errors)> AddAsync(
+        IReadOnlyList<IFormFile> chosen,
+        Viewer viewer,
+        Language language
+    )
     {
         var (ids, wrong) = (new List<string>(), FormErrors.None);
         foreach (var file in chosen.Where(file => file.Length > 0))
         {
             var (stored, refusal) = await SaveAsync(file, viewer);
-            if (stored is not null) ids.Add(stored.Id);
-            else wrong = wrong.With(file.Name, $"{file.FileName}: {refusal!.Sentence.In(language)}");
+            if (stored is not null)
+                ids.Add(stored.Id);
+            else
+                wrong = wrong.With(file.Name, $"{file.FileName}: {refusal!.Sentence.In(language)}");
         }
         return (ids, wrong.Any ? wrong : null);
     }
@@ -34,16 +40,29 @@ internal sealed class Uploads(FileCommands files)
         return await files.SaveAsync(viewer, content, file.FileName);
     }
 
-    public async Task<(JsonElement Data, FormErrors? Errors)> AddAsync(JsonElement data, IReadOnlyList<FieldView> fields, IFormCollection form, Viewer viewer, Language language)
+    public async Task<(JsonElement Data, FormErrors? Errors)> AddAsync(
+        JsonElement data,
+        IReadOnlyList<FieldView> fields,
+        IFormCollection form,
+        Viewer viewer,
+        Language language
+    )
     {
         var wrong = new Dictionary<string, IReadOnlyList<string>>();
-        foreach (var file in form.Files.Where(file => file.Length > 0 && file.Name.StartsWith("upload.", StringComparison.Ordinal)))
+        foreach (
+            var file in form.Files.Where(file =>
+                file.Length > 0 && file.Name.StartsWith("upload.", StringComparison.Ordinal)
+            )
+        )
         {
             var path = file.Name["upload.".Length..];
-            if (!fields.Any(field => field.Id == FieldPath.Parts(path).FirstOrDefault() as string)) continue;
+            if (!fields.Any(field => field.Id == FieldPath.Parts(path).FirstOrDefault() as string))
+                continue;
             var (stored, refusal) = await SaveAsync(file, viewer);
-            if (refusal is not null) wrong[path] = [refusal.Sentence.In(language)];
-            else data = FormEdits.Append(data, path, JsonValue.Create(stored!.Id));
+            if (refusal is not null)
+                wrong[path] = [refusal.Sentence.In(language)];
+            else
+                data = FormEdits.Append(data, path, JsonValue.Create(stored!.Id));
         }
         return (data, wrong.Count > 0 ? new FormErrors("", wrong) : null);
     }

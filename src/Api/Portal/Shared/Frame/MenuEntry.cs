@@ -41,14 +41,20 @@ public sealed record MenuEntry(string Address, string Icon, string Vi, string En
     /// <param name="keepsPapers">of some issuer</param>
     /// <param name="leads">an organisation that has others below it</param>
     public static IReadOnlyList<MenuEntry> For(bool administrator, bool keepsRules, bool keepsPapers, bool leads) =>
-    [
-        .. leads ? [Overview] : Array.Empty<MenuEntry>(),
-        .. keepsPapers ? [.. Everybody[..^1], Papers, Everybody[^1]] : Everybody,
-        .. administrator ? Administrators : keepsRules ? [Rules] : Array.Empty<MenuEntry>(),
-    ];
+        [
+            .. leads ? [Overview] : Array.Empty<MenuEntry>(),
+            .. keepsPapers ? [.. Everybody[..^1], Papers, Everybody[^1]] : Everybody,
+            .. administrator ? Administrators
+            : keepsRules ? [Rules]
+            : Array.Empty<MenuEntry>(),
+        ];
 
     public string Words(bool english) => english ? En : Vi;
 
-    public string? CurrentOn(string path) => path == Address || path.StartsWith(Address + "/", StringComparison.Ordinal)
-        || (Address == "/work" && path.StartsWith("/work-items/", StringComparison.Ordinal)) ? "page" : null;
+    public string? CurrentOn(string path) =>
+        path == Address
+        || path.StartsWith(Address + "/", StringComparison.Ordinal)
+        || (Address == "/work" && path.StartsWith("/work-items/", StringComparison.Ordinal))
+            ? "page"
+            : null;
 }

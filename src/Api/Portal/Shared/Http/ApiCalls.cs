@@ -7,7 +7,11 @@ public static class ApiCalls
 
     /// <summary>A call of a program, not the opening of a page: the API, the hubs beside it, the numbers for who watches the host.</summary>
     public static bool IsCall(this HttpContext http) =>
-        http.IsApi() || http.Request.Path.StartsWithSegments("/elsa", StringComparison.Ordinal) || http.Request.Path.StartsWithSegments("/metrics", StringComparison.Ordinal);
+        http.IsApi()
+        || http.Request.Path.StartsWithSegments("/elsa", StringComparison.Ordinal)
+        || http.Request.Path.StartsWithSegments("/metrics", StringComparison.Ordinal);
 
-    public static bool IsApi(PathString path) => path.StartsWithSegments("/api", StringComparison.Ordinal) || path.StartsWithSegments("/elsa/api", StringComparison.Ordinal);
+    public static bool IsApi(PathString path) =>
+        path.StartsWithSegments("/api", StringComparison.Ordinal)
+        || path.StartsWithSegments("/elsa/api", StringComparison.Ordinal);
 }

@@ -10,7 +10,8 @@ public static class Languages
 
     public static Language Language(this HttpContext http)
     {
-        if (http.Items.TryGetValue(typeof(Language), out var known)) return (Language)known!;
+        if (http.Items.TryGetValue(typeof(Language), out var known))
+            return (Language)known!;
         var language = Read(http.Request);
         http.Items[typeof(Language)] = language;
         return language;
@@ -20,14 +21,22 @@ public static class Languages
 
     private static Language Read(HttpRequest request)
     {
-        if (Named(request.Query["lang"].ToString()) is { } asked) return asked;
-        if (Named(request.Cookies[Cookie]) is { } chosen) return chosen;
-        if (!request.Path.StartsWithSegments("/api")) return Procedures.Language.Vietnamese;
-        var preferred = request.GetTypedHeaders().AcceptLanguage.OrderByDescending(each => each.Quality ?? 1).Select(each => Named(each.Value.Value)).FirstOrDefault(each => each is not null);
+        if (Named(request.Query["lang"].ToString()) is { } asked)
+            return asked;
+        if (Named(request.Cookies[Cookie]) is { } chosen)
+            return chosen;
+        if (!request.Path.StartsWithSegments("/api"))
+            return Procedures.Language.Vietnamese;
+        var preferred = request
+            .GetTypedHeaders()
+            .AcceptLanguage.OrderByDescending(each => each.Quality ?? 1)
+            .Select(each => Named(each.Value.Value))
+            .FirstOrDefault(each => each is not null);
         return preferred ?? Procedures.Language.Vietnamese;
     }
 
-    private static Language? Named(string? tag) => tag is null ? null
+    private static Language? Named(string? tag) =>
+        tag is null ? null
         : tag.StartsWith("vi", StringComparison.OrdinalIgnoreCase) ? Procedures.Language.Vietnamese
         : tag.StartsWith("en", StringComparison.OrdinalIgnoreCase) ? Procedures.Language.English
         : null;

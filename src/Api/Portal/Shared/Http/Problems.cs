@@ -9,10 +9,26 @@ namespace Procedures.Api.Portal.Shared.Http;
 /// <summary>Every "no" of the API as problem+json with a stable code. Refusals do not know HTTP: their status is given here and nowhere else.</summary>
 public static class Problems
 {
-    public static readonly Refusal SignedOut = new("signed-out", "Đồng chí chưa đăng nhập, hoặc phiên đăng nhập đã hết.", "You are not signed in, or your session has ended.");
-    public static readonly Refusal FormExpired = new("form-expired", "Trang này mở đã lâu hoặc mở trước khi đăng nhập lại. Đề nghị tải lại trang rồi gửi lại.", "This page has been open too long, or since before you signed in again. Reload it and send again.");
-    public static readonly Refusal WrongMethod = new("method-not-allowed", "Địa chỉ này không nhận cách gọi đó.", "This address does not take that method.");
-    public static readonly Refusal WrongType = new("unsupported-type", "Địa chỉ này không nhận loại nội dung đó.", "This address does not take that type of content.");
+    public static readonly Refusal SignedOut = new(
+        "signed-out",
+        "Đồng chí chưa đăng nhập, hoặc phiên đăng nhập đã hết.",
+        "You are not signed in, or your session has ended."
+    );
+    public static readonly Refusal FormExpired = new(
+        "form-expired",
+        "Trang này mở đã lâu hoặc mở trước khi đăng nhập lại. Đề nghị tải lại trang rồi gửi lại.",
+        "This page has been open too long, or since before you signed in again. Reload it and send again."
+    );
+    public static readonly Refusal WrongMethod = new(
+        "method-not-allowed",
+        "Địa chỉ này không nhận cách gọi đó.",
+        "This address does not take that method."
+    );
+    public static readonly Refusal WrongType = new(
+        "unsupported-type",
+        "Địa chỉ này không nhận loại nội dung đó.",
+        "This address does not take that type of content."
+    );
 
     /// <summary>A code that is not named here is about what was typed: 422.</summary>
     private static readonly ImmutableDictionary<string, int> Statuses = new Dictionary<string, int>
@@ -64,28 +80,47 @@ public static class Problems
         ["store-away"] = StatusCodes.Status503ServiceUnavailable,
     }.ToImmutableDictionary();
 
-    public static int StatusOf(string code) => Statuses.GetValueOrDefault(code, StatusCodes.Status422UnprocessableEntity);
+    public static int StatusOf(string code) =>
+        Statuses.GetValueOrDefault(code, StatusCodes.Status422UnprocessableEntity);
 
-    public static ProblemHttpResult Of(Refusal refusal, HttpContext http, IReadOnlyDictionary<string, object?>? more = null)
+    public static ProblemHttpResult Of(
+        Refusal refusal,
+        HttpContext http,
+        IReadOnlyDictionary<string, object?>? more = null
+    )
     {
         var language = http.Language();
         var sentence = refusal.Sentence.In(language);
-        var extensions = new Dictionary<string, object?>(more ?? ImmutableDictionary<string, object?>.Empty) { ["code"] = refusal.Code };
-        if (!refusal.Errors.IsEmpty) extensions["errors"] = refusal.Errors.ToDictionary(pair => pair.Key, pair => pair.Value.Select(text => text.In(language)).ToArray());
-        return TypedResults.Problem(detail: sentence, statusCode: StatusOf(refusal.Code), title: sentence, type: $"urn:procedures:{refusal.Code}", extensions: extensions);
+        var extensions = new Dictionary<string, object?>(more ?? ImmutableDictionary<string, object?>.Empty)
+        {
+            ["code"] = refusal.Code,
+        };
+        if (!refusal.Errors.IsEmpty)
+            extensions["errors"] = refusal.Errors.ToDictionary(
+                pair => pair.Key,
+                pair => pair.Value.Select(text => text.In(language)).ToArray()
+            );
+        return TypedResults.Problem(
+            detail: sentence,
+            statusCode: StatusOf(refusal.Code),
+            title: sentence,
+            type: $"urn:procedures:{refusal.Code}",
+            extensions: extensions
+        );
     }
 
     /// <summary>The refusal behind a bare status that the framework gives.</summary>
-    public static Refusal OfStatus(int status) => status switch
-    {
-        StatusCodes.Status400BadRequest => Refusals.BadRequest,
-        StatusCodes.Status401Unauthorized => SignedOut,
-        StatusCodes.Status403Forbidden => Refusal.NotAllowed,
-        StatusCodes.Status405MethodNotAllowed => WrongMethod,
-        StatusCodes.Status413PayloadTooLarge => Refusals.TooLarge,
-        StatusCodes.Status415UnsupportedMediaType => WrongType,
-        StatusCodes.Status429TooManyRequests => Allowances.TooManyRequests,
-        >= 500 => Refusals.Unexpected,
-        _ => Refusals.NotFound,
-    };
+    public static Refusal OfStatus(int status) =>
+        status switch
+        {
+            StatusCodes.Status400BadRequest => Refusals.BadRequest,
+            StatusCodes.Status401Unauthorized => SignedOut,
+            StatusCodes.Status403Forbidden => Refusal.NotAllowed,
+            StatusCodes.Status405MethodNotAllowed => WrongMethod,
+            StatusCodes.Status413PayloadTooLarge => Refusals.TooLarge,
+            StatusCodes.Status415UnsupportedMediaType => WrongType,
+            StatusCodes.Status429TooManyRequests => Allowances.TooManyRequests,
+            >= 500 => Refusals.Unexpected,
+            _ => Refusals.NotFound,
+        };
 }

@@ -13,7 +13,11 @@ internal static partial class IconFiles
     private static IEnumerable<KeyValuePair<string, string>> Read()
     {
         var assembly = typeof(IconFiles).Assembly;
-        foreach (var resource in assembly.GetManifestResourceNames().Where(name => name.StartsWith("icon:", StringComparison.Ordinal)))
+        foreach (
+            var resource in assembly
+                .GetManifestResourceNames()
+                .Where(name => name.StartsWith("icon:", StringComparison.Ordinal))
+        )
         {
             using var reader = new StreamReader(assembly.GetManifestResourceStream(resource)!);
             yield return new(resource["icon:".Length..], Inside().Match(reader.ReadToEnd()).Groups[1].Value.Trim());

@@ -7,16 +7,37 @@ namespace Procedures.Api.Portal.Shared.Lists;
 public static class ListAddresses
 {
     /// <summary>Where the list was shown; which refusal is to be told.</summary>
-    public const string From = "from", Wrong = "wrong";
+    public const string From = "from",
+        Wrong = "wrong";
 
-    private const string Seal = "s", Cursor = "cursor";
+    private const string Seal = "s",
+        Cursor = "cursor";
 
     public static ListFilter FilterOf(this IQueryCollection query, SealedWords words) =>
-        new(query.Where(one => one.Key is not (From or Wrong or Seal or Cursor)).Select(one => KeyValuePair.Create(one.Key, (string?)one.Value.ToString())).Concat(
-            words.Open(query[Seal]) is { } searched ? [KeyValuePair.Create(ListFilter.Words, (string?)searched)] : []));
+        new(
+            query
+                .Where(one => one.Key is not (From or Wrong or Seal or Cursor))
+                .Select(one => KeyValuePair.Create(one.Key, (string?)one.Value.ToString()))
+                .Concat(
+                    words.Open(query[Seal]) is { } searched
+                        ? [KeyValuePair.Create(ListFilter.Words, (string?)searched)]
+                        : []
+                )
+        );
 
     /// <summary>The workbook of the list that this page shows.</summary>
     /// <param name="beside">what the page does not say in its address</param>
-    public static string OfPage(HttpContext http, string list, IEnumerable<(string Name, string? Value)> beside) => Addresses.With($"/lists/{list}/excel/file",
-        [.. beside, .. http.Request.Query.Where(one => one.Key is not (From or Wrong or Cursor) && beside.All(other => other.Name != one.Key)).Select(one => (one.Key, (string?)one.Value.ToString())), (From, http.WithQuery(Cursor, null))]);
+    public static string OfPage(HttpContext http, string list, IEnumerable<(string Name, string? Value)> beside) =>
+        Addresses.With(
+            $"/lists/{list}/excel/file",
+            [
+                .. beside,
+                .. http
+                    .Request.Query.Where(one =>
+                        one.Key is not (From or Wrong or Cursor) && beside.All(other => other.Name != one.Key)
+                    )
+                    .Select(one => (one.Key, (string?)one.Value.ToString())),
+                (From, http.WithQuery(Cursor, null)),
+            ]
+        );
 }

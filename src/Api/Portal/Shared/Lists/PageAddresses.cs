@@ -12,7 +12,8 @@ public static class PageAddresses
         foreach (var (key, values) in http.Request.Query)
             if (key != name)
                 query.Add(key, values.AsEnumerable().OfType<string>());
-        if (!string.IsNullOrEmpty(value)) query.Add(name, value);
+        if (!string.IsNullOrEmpty(value))
+            query.Add(name, value);
         return http.Request.Path + query.ToQueryString().Value;
     }
 }

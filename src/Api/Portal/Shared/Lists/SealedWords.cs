@@ -16,8 +16,15 @@ public sealed class SealedWords(IDataProtectionProvider protection)
     /// <summary>Null for nothing and for what this host did not seal.</summary>
     public string? Open(string? seal)
     {
-        if (string.IsNullOrEmpty(seal)) return null;
-        try { return protector.Unprotect(seal); }
-        catch (CryptographicException) { return null; }
+        if (string.IsNullOrEmpty(seal))
+            return null;
+        try
+        {
+            return protector.Unprotect(seal);
+        }
+        catch (CryptographicException)
+        {
+            return null;
+        }
     }
 }

@@ -22,62 +22,105 @@ public abstract class BulkCompletionPageBase : PortalPage
     private const int MostTold = 50;
 
     /// <summary>The drawn sheet; null: the work was ticked.</summary>
-    [Parameter] public string? Key { get; set; }
-    [SupplyParameterFromQuery] private protected string? Items { get; set; }
-    [SupplyParameterFromQuery] private protected string? From { get; set; }
+    [Parameter]
+    public string? Key { get; set; }
+
+    [SupplyParameterFromQuery]
+    private protected string? Items { get; set; }
+
+    [SupplyParameterFromQuery]
+    private protected string? From { get; set; }
+
     /// <summary>The rows that were sent and not written.</summary>
-    [SupplyParameterFromQuery] private protected string? Left { get; set; }
+    [SupplyParameterFromQuery]
+    private protected string? Left { get; set; }
+
     /// <summary>Of a long list the rows that are shown: those with this mark, over the quota, or tied.</summary>
-    [SupplyParameterFromQuery] private protected string? Only { get; set; }
+    [SupplyParameterFromQuery]
+    private protected string? Only { get; set; }
+
     /// <summary>How many rows were written, where <see cref="Items"/> cannot name them.</summary>
-    [SupplyParameterFromQuery] private protected int? Sent { get; set; }
-    [Inject] internal BulkCompletionQueries Reads { get; set; } = default!;
-    [Inject] internal WorkItemCommands Acts { get; set; } = default!;
-    [Inject] internal WorkItemQueries Work { get; set; } = default!;
-    [Inject] internal SheetCommands SheetActs { get; set; } = default!;
-    [Inject] internal CaseCommands Cases { get; set; } = default!;
-    [Inject] internal SheetDrafts Drafts { get; set; } = default!;
-    [Inject] internal SheetTypists Typists { get; set; } = default!;
+    [SupplyParameterFromQuery]
+    private protected int? Sent { get; set; }
+
+    [Inject]
+    internal BulkCompletionQueries Reads { get; set; } = default!;
+
+    [Inject]
+    internal WorkItemCommands Acts { get; set; } = default!;
+
+    [Inject]
+    internal WorkItemQueries Work { get; set; } = default!;
+
+    [Inject]
+    internal SheetCommands SheetActs { get; set; } = default!;
+
+    [Inject]
+    internal CaseCommands Cases { get; set; } = default!;
+
+    [Inject]
+    internal SheetDrafts Drafts { get; set; } = default!;
+
+    [Inject]
+    internal SheetTypists Typists { get; set; } = default!;
 
     private protected IReadOnlyList<BulkStepView> Steps { get; private set; } = [];
     private protected BulkCompletionView? Sheet { get; private set; }
     private protected Draft? Kept { get; private set; }
     private protected FormErrors Errors { get; private set; } = FormErrors.None;
     private protected Dictionary<int, Refusal> Wrong { get; } = [];
+
     /// <summary>By line, what to know of it before it is recorded; none of it is refused.</summary>
     private protected Dictionary<WorkItemKey, IReadOnlyList<string>> Warnings { get; private set; } = [];
     private protected SheetForm? Typed { get; private set; }
+
     /// <summary>How the rows stand to the places that their groups have at a grade; null: nobody counts them.</summary>
     private protected SheetQuota? Quota { get; private set; }
+
     /// <summary>Who else has typed into the same sheet; null: nobody has.</summary>
     private protected string? Others { get; private set; }
+
     /// <summary>Where the sitting goes on when all is written.</summary>
     private protected SheetPartView? Next { get; private set; }
     private protected string Back => Addresses.Local(From);
     private protected int Open => Sheet!.Rows.Count(row => row.IsOpen);
+
     /// <summary>Whether there is something to say of any row.</summary>
     private protected bool HasResults => Sheet!.Rows.Any(row => State(row).Length > 0) || Wrong.Count > 0;
     private protected int Written => Sent ?? Sheet!.Rows.Count(row => row.DoneBy == Viewer.Person);
     private protected IReadOnlyList<FieldView> Own => Sheet!.Trouble is null ? Sheet.Own : [];
-    private protected bool AsksPapers => Sheet!.Trouble is null && Sheet.Rows.Any(row => row.IsOpen && row.Papers.Any(paper => Sheet.Sheet is null || paper.Required));
+    private protected bool AsksPapers =>
+        Sheet!.Trouble is null
+        && Sheet.Rows.Any(row => row.IsOpen && row.Papers.Any(paper => Sheet.Sheet is null || paper.Required));
 
     protected override async Task LoadAsync()
     {
         var items = PickedItems.Read(Items);
-        if (Key is null) (Steps, Sheet) = await Reads.ReadAsync(Viewer, items, Language);
-        else if (SheetKey.Read(Key) is { } sheet) Sheet = await Reads.ReadAsync(Viewer, sheet, items, Language);
-        else { NotThere(); return; }
+        if (Key is null)
+            (Steps, Sheet) = await Reads.ReadAsync(Viewer, items, Language);
+        else if (SheetKey.Read(Key) is { } sheet)
+            Sheet = await Reads.ReadAsync(Viewer, sheet, items, Language);
+        else
+        {
+            NotThere();
+            return;
+        }
         if (Sheet?.Sheet is { } drawn)
         {
-            if ((Kept = await Drafts.FindAsync(Viewer, drawn)) is { } draft) Typed = SheetForm.OfDraft(Sheet, draft.Data);
+            if ((Kept = await Drafts.FindAsync(Viewer, drawn)) is { } draft)
+                Typed = SheetForm.OfDraft(Sheet, draft.Data);
             Others = await Typists.SayAsync(Viewer.Person, drawn, Language);
         }
-        if (Sheet is null || IsPost) return;
-        if (Sheet.Rows.Count > 0 && Open == 0) Next = await Reads.NextAsync(Viewer, Sheet);
+        if (Sheet is null || IsPost)
+            return;
+        if (Sheet.Rows.Count > 0 && Open == 0)
+            Next = await Reads.NextAsync(Viewer, Sheet);
         Warnings = await WarningsAsync(Typed);
         await CheckAsync(LeftOver());
-        if (Wrong.Count > 0) Errors = SheetErrors.Of(Sheet, Wrong, Language);
-        if (Typed is { } kept) Sheet = await MeasuredAsync(Sheet, kept);
+        if (Wrong.Count > 0)
+            Errors = SheetErrors.Of(Sheet, Wrong, Language);
+        if (Typed is { } kept)
+            Sheet = await MeasuredAsync(Sheet, kept);
         Quota = await CountAsync(Sheet);
     }
 
@@ -85,53 +128,135 @@ public abstract class BulkCompletionPageBase : PortalPage
     private async Task<BulkCompletionView> MeasuredAsync(BulkCompletionView sheet, SheetForm typed)
     {
         var filled = typed.Filled();
-        if (sheet.Sheet is not { } drawn) return filled;
-        var rows = sheet.Lines.Where(line => line is { IsOpen: true, IsAlone: false, Item.Together.List: false }).SelectMany(line => line.Rows.Where(row => row.IsOpen && row.Item!.Form.Fields.Any(field => field.Scores is not null)).Select(row => (row.Key, typed.Completion(line, row).Data)));
-        var scores = await Work.ScoresAsync(Viewer, drawn, rows.ToDictionary(row => row.Key, row => row.Data), Language);
-        if (scores.Count == 0) return filled;
-        FieldView With(FieldView field, WorkItemKey row) => scores.GetValueOrDefault(row)?.GetValueOrDefault(field.Id) is { } found ? field with { Scores = found } : field;
+        if (sheet.Sheet is not { } drawn)
+            return filled;
+        var rows = sheet
+            .Lines.Where(line => line is { IsOpen: true, IsAlone: false, Item.Together.List: false })
+            .SelectMany(line =>
+                line.Rows.Where(row => row.IsOpen && row.Item!.Form.Fields.Any(field => field.Scores is not null))
+                    .Select(row => (row.Key, typed.Completion(line, row).Data))
+            );
+        var scores = await Work.ScoresAsync(
+            Viewer,
+            drawn,
+            rows.ToDictionary(row => row.Key, row => row.Data),
+            Language
+        );
+        if (scores.Count == 0)
+            return filled;
+        FieldView With(FieldView field, WorkItemKey row) =>
+            scores.GetValueOrDefault(row)?.GetValueOrDefault(field.Id) is { } found
+                ? field with
+                {
+                    Scores = found,
+                }
+                : field;
         return filled with
         {
-            Lines = [.. filled.Lines.Select(line => line with
-            {
-                More = [.. line.More.Select(field => With(field, line.Key))],
-                Rows = [.. line.Rows.Select(row => row.Item is { } item ? row with { Item = item with { Form = new FormView([.. item.Form.Fields.Select(field => With(field, row.Key))]) } } : row)],
-            })],
+            Lines =
+            [
+                .. filled.Lines.Select(line =>
+                    line with
+                    {
+                        More = [.. line.More.Select(field => With(field, line.Key))],
+                        Rows =
+                        [
+                            .. line.Rows.Select(row =>
+                                row.Item is { } item
+                                    ? row with
+                                    {
+                                        Item = item with
+                                        {
+                                            Form = new FormView([
+                                                .. item.Form.Fields.Select(field => With(field, row.Key)),
+                                            ]),
+                                        },
+                                    }
+                                    : row
+                            ),
+                        ],
+                    }
+                ),
+            ],
         };
     }
 
     /// <summary>What the lines that would be recorded call for, as they are filled in.</summary>
     private async Task<Dictionary<WorkItemKey, IReadOnlyList<string>>> WarningsAsync(SheetForm? typed)
     {
-        if (Sheet!.Sheet is not { } sheet) return [];
-        var lines = Sheet.Lines.Where(line => line is { IsOpen: true, IsAlone: false, Item.MayWarn: true } && typed?.IsTaken(line) != false).Select(line => (line.Key, Row: line.Rows.First(row => row.IsOpen), Line: line)).ToArray();
-        var said = typed is null ? lines.ToDictionary(one => one.Row.Key, one => one.Row.Item!.Warnings)
-            : await Work.WarningsAsync(Viewer, sheet, lines.ToDictionary(one => one.Row.Key, one => typed.Completion(one.Line, one.Row).Data), Language);
-        return lines.Where(one => said.GetValueOrDefault(one.Row.Key) is { Count: > 0 }).ToDictionary(one => one.Key, one => said[one.Row.Key]);
+        if (Sheet!.Sheet is not { } sheet)
+            return [];
+        var lines = Sheet
+            .Lines.Where(line =>
+                line is { IsOpen: true, IsAlone: false, Item.MayWarn: true } && typed?.IsTaken(line) != false
+            )
+            .Select(line => (line.Key, Row: line.Rows.First(row => row.IsOpen), Line: line))
+            .ToArray();
+        var said = typed is null
+            ? lines.ToDictionary(one => one.Row.Key, one => one.Row.Item!.Warnings)
+            : await Work.WarningsAsync(
+                Viewer,
+                sheet,
+                lines.ToDictionary(one => one.Row.Key, one => typed.Completion(one.Line, one.Row).Data),
+                Language
+            );
+        return lines
+            .Where(one => said.GetValueOrDefault(one.Row.Key) is { Count: > 0 })
+            .ToDictionary(one => one.Key, one => said[one.Row.Key]);
     }
 
-    private Task<SheetQuota?> CountAsync(BulkCompletionView filled) => Reads.QuotaAsync(Viewer, filled, row => Typed?.IsCompleted(filled.LineOf(row)) != false, Language);
+    private Task<SheetQuota?> CountAsync(BulkCompletionView filled) =>
+        Reads.QuotaAsync(Viewer, filled, row => Typed?.IsCompleted(filled.LineOf(row)) != false, Language);
 
     /// <summary>Rows that were sent and still wait.</summary>
-    private int[] LeftOver() => Left == All
-        ? [.. Sheet!.Rows.Index().Where(row => row.Item.IsOpen && Typed?.IsTaken(Sheet.LineOf(row.Item)) == true).Select(row => row.Index).Take(MostTold)]
-        : [.. (Left ?? "").Split('.').Select(text => int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : -1).Where(at => at >= 0 && at < Sheet!.Rows.Count && Sheet.Rows[at].IsOpen).Distinct()];
+    private int[] LeftOver() =>
+        Left == All
+            ?
+            [
+                .. Sheet!
+                    .Rows.Index()
+                    .Where(row => row.Item.IsOpen && Typed?.IsTaken(Sheet.LineOf(row.Item)) == true)
+                    .Select(row => row.Index)
+                    .Take(MostTold),
+            ]
+            :
+            [
+                .. (Left ?? "")
+                    .Split('.')
+                    .Select(text => int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : -1)
+                    .Where(at => at >= 0 && at < Sheet!.Rows.Count && Sheet.Rows[at].IsOpen)
+                    .Distinct(),
+            ];
 
     /// <summary>What stands in the way of what was typed for these rows, as things are now.</summary>
     private async Task CheckAsync(int[] rows)
     {
         if (Sheet!.Sheet is { } sheet && Typed is { } typed)
         {
-            var asked = rows.Select(at => (At: at, Request: typed.Request(Sheet.LineOf(Sheet.Rows[at]), Sheet.Rows[at]))).Where(one => one.Request.PutOff is not null || !Sheet.LineOf(Sheet.Rows[one.At]).IsAlone).ToArray();
-            foreach (var (one, refusal) in asked.Zip(await SheetActs.CheckAsync(Viewer, sheet, [.. asked.Select(one => one.Request)])))
-                if (refusal is not null) Wrong[one.At] = refusal;
+            var asked = rows.Select(at =>
+                    (At: at, Request: typed.Request(Sheet.LineOf(Sheet.Rows[at]), Sheet.Rows[at]))
+                )
+                .Where(one => one.Request.PutOff is not null || !Sheet.LineOf(Sheet.Rows[one.At]).IsAlone)
+                .ToArray();
+            foreach (
+                var (one, refusal) in asked.Zip(
+                    await SheetActs.CheckAsync(Viewer, sheet, [.. asked.Select(one => one.Request)])
+                )
+            )
+                if (refusal is not null)
+                    Wrong[one.At] = refusal;
             return;
         }
         foreach (var at in rows)
-            if (await Acts.DraftedAsync(Viewer, Sheet.Rows[at].Key) is { } drafted && await Acts.CheckAsync(Viewer, Sheet.Rows[at].Key, drafted) is { } refusal) Wrong[at] = refusal;
+            if (
+                await Acts.DraftedAsync(Viewer, Sheet.Rows[at].Key) is { } drafted
+                && await Acts.CheckAsync(Viewer, Sheet.Rows[at].Key, drafted) is { } refusal
+            )
+                Wrong[at] = refusal;
     }
 
-    private protected string Address(IEnumerable<WorkItemKey> items, string? left = null) => Addresses.With(Here, ("items", PickedItems.Write(items)), ("left", left), ("from", From));
+    private protected string Address(IEnumerable<WorkItemKey> items, string? left = null) =>
+        Addresses.With(Here, ("items", PickedItems.Write(items)), ("left", left), ("from", From));
 
     private protected string Here => Sheet?.Sheet is { } sheet ? $"/work/sheets/{sheet}" : "/work/together";
 
@@ -140,67 +265,134 @@ public abstract class BulkCompletionPageBase : PortalPage
         : row.DoneBy == Viewer.Person ? T("Đã ghi", "Recorded")
         : row.PutOff is { } day ? T($"Hoãn đến {Date(day)}", $"Put off to {Date(day)}")
         : row.Item is { State: "confirm", Mine: false } ? T("Chờ xác nhận", "To be confirmed")
-        : row.IsOpen ? row.Item.DraftVersion is not null && Sheet!.Sheet is null ? T("Nháp", "Draft") : ""
-        : row.DoneByName is { } name ? T($"Đồng chí {name} đã ghi", $"Recorded by {name}") : T("Người khác đã làm", "Done by somebody else");
+        : row.IsOpen
+            ? row.Item.DraftVersion is not null && Sheet!.Sheet is null ? T("Nháp", "Draft")
+                : ""
+        : row.DoneByName is { } name ? T($"Đồng chí {name} đã ghi", $"Recorded by {name}")
+        : T("Người khác đã làm", "Done by somebody else");
 
     private protected async Task Send()
     {
-        if (Sheet is null || Sheet.Trouble is not null) return;
+        if (Sheet is null || Sheet.Trouble is not null)
+            return;
         var typed = Typed = new SheetForm(Sheet, Posted);
-        if (Sheet.Sheet is { } sheet && await ActAsync(sheet, typed, PostedWord("act")?.Split(':') ?? [])) return;
+        if (Sheet.Sheet is { } sheet && await ActAsync(sheet, typed, PostedWord("act")?.Split(':') ?? []))
+            return;
         if (Sheet.Sheet is not null && await CountAsync(typed.Filled()) is { Refuses: true, IsOver: true } over)
         {
-            Errors = new("", new Dictionary<string, IReadOnlyList<string>> { ["quota"] = [.. over.Groups.Select(group => group.Refusal).OfType<string>()] });
+            Errors = new(
+                "",
+                new Dictionary<string, IReadOnlyList<string>>
+                {
+                    ["quota"] = [.. over.Groups.Select(group => group.Refusal).OfType<string>()],
+                }
+            );
             (Sheet, Quota) = (typed.Filled(), over);
             return;
         }
-        if (Sheet.Outcomes.Count > 0 && typed.Outcome is null && Sheet.Lines.Any(line => line is { IsOpen: true, Item.FindsOutcome: false } && typed.IsTaken(line) && typed.Of("outcome", line) is null))
+        if (
+            Sheet.Outcomes.Count > 0
+            && typed.Outcome is null
+            && Sheet.Lines.Any(line =>
+                line is { IsOpen: true, Item.FindsOutcome: false }
+                && typed.IsTaken(line)
+                && typed.Of("outcome", line) is null
+            )
+        )
         {
             Errors = FormErrors.At("outcome", T("Đồng chí chọn kết quả.", "Choose the outcome."));
             Sheet = typed.Filled();
             return;
         }
         // nobody is warned of what he has done already: the page comes back once, and what it says then is known
-        if ((await WarningsAsync(typed)).Keys.Any(line => PostedWord(SheetForm.Name("warned", line)) is null)) { Go(Addresses.With(Here, ("from", From))); return; }
-        var rows = Sheet.Rows.Index().Where(row => row.Item.IsOpen && typed.IsSent(Sheet.LineOf(row.Item), row.Item)).ToArray();
-        var left = (Sheet.Sheet is { } drawn ? await WriteAsync(drawn, typed, rows) : await WriteEachAsync(typed, rows)).Order().ToArray();
-        if (Sheet.Sheet is { } done && left.Length == 0) await Drafts.DropAsync(Viewer, done);
-        Go(Sheet.Sheet is null || Sheet.Rows.Count <= PickedItems.Most ? Address(Sheet.Rows.Select(row => row.Key), left.Length > 0 ? string.Join('.', left) : null)
-            : Addresses.With(Here, ("sent", (rows.Length - left.Length).ToString(CultureInfo.InvariantCulture)), ("left", left.Length > 0 ? All : null), ("from", From)));
+        if ((await WarningsAsync(typed)).Keys.Any(line => PostedWord(SheetForm.Name("warned", line)) is null))
+        {
+            Go(Addresses.With(Here, ("from", From)));
+            return;
+        }
+        var rows = Sheet
+            .Rows.Index()
+            .Where(row => row.Item.IsOpen && typed.IsSent(Sheet.LineOf(row.Item), row.Item))
+            .ToArray();
+        var left = (Sheet.Sheet is { } drawn ? await WriteAsync(drawn, typed, rows) : await WriteEachAsync(typed, rows))
+            .Order()
+            .ToArray();
+        if (Sheet.Sheet is { } done && left.Length == 0)
+            await Drafts.DropAsync(Viewer, done);
+        Go(
+            Sheet.Sheet is null || Sheet.Rows.Count <= PickedItems.Most
+                ? Address(Sheet.Rows.Select(row => row.Key), left.Length > 0 ? string.Join('.', left) : null)
+                : Addresses.With(
+                    Here,
+                    ("sent", (rows.Length - left.Length).ToString(CultureInfo.InvariantCulture)),
+                    ("left", left.Length > 0 ? All : null),
+                    ("from", From)
+                )
+        );
     }
 
     /// <summary>What a button of a drawn sheet does beside sending it; the sheet is kept before anything else.</summary>
     private async Task<bool> ActAsync(SheetKey sheet, SheetForm typed, string[] act)
     {
-        if (act is ["same", var at] && int.TryParse(at, CultureInfo.InvariantCulture, out var number) && Sheet!.Same.ElementAtOrDefault(number) is { } same) typed = typed.Answered(same);
-        if (act is ["down", var of] && int.TryParse(of, CultureInfo.InvariantCulture, out var group) && await CountAsync(typed.Filled()) is { } quota && quota.Groups.ElementAtOrDefault(group) is { } over) typed = typed.MovedDown(quota, over.Over);
+        if (
+            act is ["same", var at]
+            && int.TryParse(at, CultureInfo.InvariantCulture, out var number)
+            && Sheet!.Same.ElementAtOrDefault(number) is { } same
+        )
+            typed = typed.Answered(same);
+        if (
+            act is ["down", var of]
+            && int.TryParse(of, CultureInfo.InvariantCulture, out var group)
+            && await CountAsync(typed.Filled()) is { } quota
+            && quota.Groups.ElementAtOrDefault(group) is { } over
+        )
+            typed = typed.MovedDown(quota, over.Over);
         await Drafts.SaveAsync(Viewer, sheet, typed.ToDraft(), null);
-        if (act is ["open", var id] && Sheet!.Rows.FirstOrDefault(row => row.IsOpen && row.Key.ToString() == id) is { } alone)
+        if (
+            act is ["open", var id]
+            && Sheet!.Rows.FirstOrDefault(row => row.IsOpen && row.Key.ToString() == id) is { } alone
+        )
         {
-            if (Sheet.LineOf(alone) is var line && (!line.IsAlone || Sheet.Shared.Count > 0)) await KeepAsync(alone, typed.Completion(line, alone));
+            if (Sheet.LineOf(alone) is var line && (!line.IsAlone || Sheet.Shared.Count > 0))
+                await KeepAsync(alone, typed.Completion(line, alone));
             Go($"/work-items/{id}");
             return true;
         }
-        if (act is not ["draft" or "same" or "down" or "only", ..]) return false;
-        Go(Addresses.With(Here, ("only", act is ["only", var mark] ? mark : Only), ("from", From)) + (act[0] == "draft" ? "" : "#rows"));
+        if (act is not ["draft" or "same" or "down" or "only", ..])
+            return false;
+        Go(
+            Addresses.With(Here, ("only", act is ["only", var mark] ? mark : Only), ("from", From))
+                + (act[0] == "draft" ? "" : "#rows")
+        );
         return true;
     }
 
     /// <summary>Writes the rows of a drawn sheet together.</summary>
     /// <returns>those that were refused</returns>
-    private async Task<List<int>> WriteAsync(SheetKey sheet, SheetForm typed, (int Index, BulkCompletionRowView Item)[] rows)
+    private async Task<List<int>> WriteAsync(
+        SheetKey sheet,
+        SheetForm typed,
+        (int Index, BulkCompletionRowView Item)[] rows
+    )
     {
         // in the order of the lines: what stands higher up is written first
-        var places = Sheet!.Lines.SelectMany(line => line.Rows).Select((row, at) => (row.Key, at)).ToDictionary(one => one.Key, one => one.at);
+        var places = Sheet!
+            .Lines.SelectMany(line => line.Rows)
+            .Select((row, at) => (row.Key, at))
+            .ToDictionary(one => one.Key, one => one.at);
         rows = [.. rows.OrderBy(row => places[row.Item.Key])];
         SheetRowRequest[] requests = [.. rows.Select(row => typed.Request(Sheet.LineOf(row.Item), row.Item))];
         var left = new List<int>();
-        foreach (var ((row, request), refusal) in rows.Zip(requests).Zip(await SheetActs.WriteAsync(Viewer, sheet, requests)))
+        foreach (
+            var ((row, request), refusal) in rows.Zip(requests).Zip(await SheetActs.WriteAsync(Viewer, sheet, requests))
+        )
         {
-            if (refusal is null) continue;
+            if (refusal is null)
+                continue;
             left.Add(row.Index);
             // a paper that was checked stays so: it belongs to the case
-            if (request.Completion?.Dossier is { Count: > 0 } papers) await Cases.TickAsync(Viewer, row.Item.Key.Case, papers);
+            if (request.Completion?.Dossier is { Count: > 0 } papers)
+                await Cases.TickAsync(Viewer, row.Item.Key.Case, papers);
         }
         return left;
     }
@@ -212,7 +404,8 @@ public abstract class BulkCompletionPageBase : PortalPage
         foreach (var (at, row) in rows)
         {
             var request = typed.Completion(Sheet!.LineOf(row), row);
-            if ((await Acts.CompleteAsync(Viewer, row.Key, request)).IsDone) continue;
+            if ((await Acts.CompleteAsync(Viewer, row.Key, request)).IsDone)
+                continue;
             await Cases.TickAsync(Viewer, row.Key.Case, request.Dossier!);
             await KeepAsync(row, request);
             left.Add(at);
@@ -220,5 +413,10 @@ public abstract class BulkCompletionPageBase : PortalPage
         return left;
     }
 
-    private Task<DraftSaving> KeepAsync(BulkCompletionRowView row, CompleteRequest request) => Acts.SaveDraftAsync(Viewer, row.Key, new DraftRequest(request.Data, null, request.Outcome, null, request.Comment));
+    private Task<DraftSaving> KeepAsync(BulkCompletionRowView row, CompleteRequest request) =>
+        Acts.SaveDraftAsync(
+            Viewer,
+            row.Key,
+            new DraftRequest(request.Data, null, request.Outcome, null, request.Comment)
+        );
 }

@@ -7,11 +7,27 @@ namespace Procedures.Api.Portal.WorkItems.Inbox;
 internal static class EnteredRow
 {
     /// <summary>"Xuất sắc, 12; Tốt, 4 · Cần 11/20 phiếu; Xuất sắc 12: xếp loại Hoàn thành xuất sắc nhiệm vụ"; empty where nothing is to be confirmed.</summary>
-    public static string Words(WorkItemView item) => item.ToConfirm is not { } entered ? ""
-        : string.Join(" · ", entered.Sheet.Where(field => IsOwn(item, field) && field.Id != VoteSheetFields.Valid).Select(field => field.ValueWords).Append(item.Sheet?.Result).Where(words => !string.IsNullOrEmpty(words)));
+    public static string Words(WorkItemView item) =>
+        item.ToConfirm is not { } entered
+            ? ""
+            : string.Join(
+                " · ",
+                entered
+                    .Sheet.Where(field => IsOwn(item, field) && field.Id != VoteSheetFields.Valid)
+                    .Select(field => field.ValueWords)
+                    .Append(item.Sheet?.Result)
+                    .Where(words => !string.IsNullOrEmpty(words))
+            );
 
     public static IReadOnlyList<FieldView> Head(WorkItemView item) =>
-        [.. (item.ToConfirm?.Sheet ?? []).Where(field => !string.IsNullOrEmpty(field.ValueWords) && item.Together is { } row && (row.Header.Contains(field.Id) || row.List && !IsOwn(item, field)))];
+        [
+            .. (item.ToConfirm?.Sheet ?? []).Where(field =>
+                !string.IsNullOrEmpty(field.ValueWords)
+                && item.Together is { } row
+                && (row.Header.Contains(field.Id) || row.List && !IsOwn(item, field))
+            ),
+        ];
 
-    private static bool IsOwn(WorkItemView item, FieldView field) => item.Together is { } row && (row.Own.Contains(field.Id) || row.Columns.Contains(field.Id));
+    private static bool IsOwn(WorkItemView item, FieldView field) =>
+        item.Together is { } row && (row.Own.Contains(field.Id) || row.Columns.Contains(field.Id));
 }

@@ -10,14 +10,30 @@ internal static class QuotaWords
     {
         var (drawn, english) = (quota.Drawn, language == Language.English);
         var (best, lower) = (Small(quota.Grade.Label), quota.Lower.Label);
-        return JsonSerializer.Serialize(new
-        {
-            drawn.Cap.Part, drawn.Cap.Whole, drawn.Cap.AtLeast, drawn.Cap.Of, drawn.Cap.JoinBelow, drawn.Grade, drawn.Groups, quota.Field,
-            grades = quota.Grades.Select(grade => grade.Id),
-            decided = quota.Others.Select(row => new { row.Group, Grade = row.TakesNoPlace && row.Grade == drawn.Grade ? quota.Lower.Id : row.Grade }),
-            and = english ? " and " : " và ",
-            words = english ? $"Group {{name}}: {{count}} of {{allowed}} places at {best} ({{base}} at {Small(lower)} or better)" : $"Nhóm {{name}}: {{count}}/{{allowed}} chỉ tiêu {best} ({{base}} đồng chí từ {lower} trở lên)",
-        }, JsonSerializerOptions.Web);
+        return JsonSerializer.Serialize(
+            new
+            {
+                drawn.Cap.Part,
+                drawn.Cap.Whole,
+                drawn.Cap.AtLeast,
+                drawn.Cap.Of,
+                drawn.Cap.JoinBelow,
+                drawn.Grade,
+                drawn.Groups,
+                quota.Field,
+                grades = quota.Grades.Select(grade => grade.Id),
+                decided = quota.Others.Select(row => new
+                {
+                    row.Group,
+                    Grade = row.TakesNoPlace && row.Grade == drawn.Grade ? quota.Lower.Id : row.Grade,
+                }),
+                and = english ? " and " : " và ",
+                words = english
+                    ? $"Group {{name}}: {{count}} of {{allowed}} places at {best} ({{base}} at {Small(lower)} or better)"
+                    : $"Nhóm {{name}}: {{count}}/{{allowed}} chỉ tiêu {best} ({{base}} đồng chí từ {lower} trở lên)",
+            },
+            JsonSerializerOptions.Web
+        );
     }
 
     private static string Small(string word) => word.Length == 0 ? word : char.ToLowerInvariant(word[0]) + word[1..];

@@ -13,18 +13,46 @@ internal static class SheetEndpoints
 {
     public static void MapSheets(this IEndpointRouteBuilder routes) =>
         // the token that a call signed in by cookie needs has been looked at before (CookieCalls)
-        routes.MapPost("/api/work-items/sheets/{sheet}/draft", Save).RequireAuthorization(Policies.SignedIn).DisableAntiforgery();
+        routes
+            .MapPost("/api/work-items/sheets/{sheet}/draft", Save)
+            .RequireAuthorization(Policies.SignedIn)
+            .DisableAntiforgery();
 
-    private static async Task<IResult> Save(string sheet, Asking asking, SheetDrafts drafts, SheetTypists typists, HttpContext http)
+    private static async Task<IResult> Save(
+        string sheet,
+        Asking asking,
+        SheetDrafts drafts,
+        SheetTypists typists,
+        HttpContext http
+    )
     {
-        if (http.Request.ContentLength is not <= TypingEndpoints.MostBytes) return Problems.Of(Refusals.TooLarge, http);
-        if (!http.Request.HasFormContentType) return Problems.Of(Problems.WrongType, http);
-        if (SheetKey.Read(sheet) is not { } key || !await drafts.MayTypeAsync(asking.Viewer, key)) return Problems.Of(Refusals.NotFound, http);
+        if (http.Request.ContentLength is not <= TypingEndpoints.MostBytes)
+            return Problems.Of(Refusals.TooLarge, http);
+        if (!http.Request.HasFormContentType)
+            return Problems.Of(Problems.WrongType, http);
+        if (SheetKey.Read(sheet) is not { } key || !await drafts.MayTypeAsync(asking.Viewer, key))
+            return Problems.Of(Refusals.NotFound, http);
         var typed = new SheetForm(Empty, await http.Request.ReadFormAsync(http.RequestAborted));
-        if (await drafts.SaveAsync(asking.Viewer, key, typed.ToDraft(), typed.DraftVersion) is { } saved) 
-            return TypedResults.Ok(new TypingEndpoints.TypingAnswer(saved.Version, string.Join(". ", new[] { Written.Saved(saved.At.InVietnam, asking.Language), await typists.SayAsync(asking.Viewer.Person, key, asking.Language) }.OfType<string>())));
+        if (await drafts.SaveAsync(asking.Viewer, key, typed.ToDraft(), typed.DraftVersion) is { } saved)
+            return TypedResults.Ok(
+                new TypingEndpoints.TypingAnswer(
+                    saved.Version,
+                    string.Join(
+                        ". ",
+                        new[]
+                        {
+                            Written.Saved(saved.At.InVietnam, asking.Language),
+                            await typists.SayAsync(asking.Viewer.Person, key, asking.Language),
+                        }.OfType<string>()
+                    )
+                )
+            );
         var other = await drafts.FindAsync(asking.Viewer, key);
-        return Problems.Of(Refusal.StaleVersion, http, other is null ? null : new Dictionary<string, object?> { ["version"] = other.Version });
+        return Problems.Of(
+            Refusal.StaleVersion,
+            http,
+            other is null ? null : new Dictionary<string, object?> { ["version"] = other.Version }
+        );
     }
 
     private static readonly BulkCompletionView Empty = new([], [], [], [], null, [], null);

@@ -11,23 +11,34 @@ internal static class SheetErrors
     public static FormErrors Of(BulkCompletionView sheet, IReadOnlyDictionary<int, Refusal> wrong, Language language)
     {
         var told = new Dictionary<string, IReadOnlyList<string>>();
-        void Tell(string path, IEnumerable<string> words) => told[path] = [.. told.GetValueOrDefault(path, []).Concat(words).Distinct()];
+        void Tell(string path, IEnumerable<string> words) =>
+            told[path] = [.. told.GetValueOrDefault(path, []).Concat(words).Distinct()];
         foreach (var (at, refusal) in wrong)
         {
             var (row, line) = (sheet.Rows[at], sheet.LineOf(sheet.Rows[at]));
             var name = row.Item!.Case.Subject.Name;
             string Named(string word) => word.StartsWith(name, StringComparison.Ordinal) ? word : $"{name}: {word}";
-            if (refusal.Errors.Count == 0) Tell($"row-{line.Key}", [Named(refusal.Sentence.In(language))]);
+            if (refusal.Errors.Count == 0)
+                Tell($"row-{line.Key}", [Named(refusal.Sentence.In(language))]);
             foreach (var (path, sentences) in refusal.Errors)
             {
                 var words = sentences.Select(sentence => sentence.In(language)).ToArray();
                 // "tellers[0].member" belongs to the field "tellers"
                 var field = path.Split('.', '[')[0];
-                if (sheet.Shared.Any(one => one.Id == field) || path is "comment" or "outcome" && sheet.Sheet is null) Tell(path, words);
-                else if (sheet.Own.Concat(line.More).Any(one => one.Id == field)) Tell(SheetForm.Path(line, path.Contains('[', StringComparison.Ordinal) ? field : path), words.Select(Named));
-                else Tell($"row-{line.Key}", words.Select(Named));
+                if (sheet.Shared.Any(one => one.Id == field) || path is "comment" or "outcome" && sheet.Sheet is null)
+                    Tell(path, words);
+                else if (sheet.Own.Concat(line.More).Any(one => one.Id == field))
+                    Tell(
+                        SheetForm.Path(line, path.Contains('[', StringComparison.Ordinal) ? field : path),
+                        words.Select(Named)
+                    );
+                else
+                    Tell($"row-{line.Key}", words.Select(Named));
             }
         }
-        return new FormErrors(new Text($"{wrong.Count} hồ sơ chưa ghi được", $"{wrong.Count} not recorded").In(language), told);
+        return new FormErrors(
+            new Text($"{wrong.Count} hồ sơ chưa ghi được", $"{wrong.Count} not recorded").In(language),
+            told
+        );
     }
 }

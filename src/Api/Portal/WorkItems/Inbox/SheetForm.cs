@@ -18,13 +18,18 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     public int DraftVersion => int.TryParse(Word("draft"), out var version) ? version : 0;
 
     public static string Path(BulkLineView line, string field) => FieldPath.Under(line.Key.ToString(), field);
+
     public static string Name(string what, WorkItemKey key) => $"{what}.{key}";
 
     /// <summary>The row was on the page when it was sent, and is to be written. One that came later, or that somebody left out, stays as it is.</summary>
-    public bool IsSent(BulkLineView line, BulkCompletionRowView row) => Word(Name("version", row.Key)) is not null && (sheet.Sheet is null || IsTaken(line));
+    public bool IsSent(BulkLineView line, BulkCompletionRowView row) =>
+        Word(Name("version", row.Key)) is not null && (sheet.Sheet is null || IsTaken(line));
 
     /// <summary>A line is written unless its tick was taken out. What has a page of its own can only be put off here.</summary>
-    public bool IsTaken(BulkLineView line) => line.IsAlone ? IsPutOff(line) : !form.ContainsKey(Name("version", line.Key)) || form.ContainsKey(Name("take", line.Key));
+    public bool IsTaken(BulkLineView line) =>
+        line.IsAlone
+            ? IsPutOff(line)
+            : !form.ContainsKey(Name("version", line.Key)) || form.ContainsKey(Name("take", line.Key));
 
     /// <summary>It is written, and not put off.</summary>
     public bool IsCompleted(BulkLineView line) => IsTaken(line) && !IsPutOff(line);
@@ -33,7 +38,9 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     public bool IsFilled(BulkLineView line)
     {
         var typed = PostedForm.ReadAt(sheet.Own, form, line.Key.ToString());
-        return sheet.Own.Any(field => line.Field(field.Id) is { } own && Plain(JsonWords.Property(typed, field.Id)) != Plain(own.Value));
+        return sheet.Own.Any(field =>
+            line.Field(field.Id) is { } own && Plain(JsonWords.Property(typed, field.Id)) != Plain(own.Value)
+        );
 
         static string Plain(JsonElement? value) => value is { } known ? JsonWords.Plain(known) : "";
     }
@@ -46,20 +53,60 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         var item = row.Item!;
         bool IsAsked(FieldView field) => item.Form.Fields.Any(same => same.Id == field.Id);
         var own = PostedForm.ReadAt(sheet.Own.Concat(line.More).Where(IsAsked), form, line.Key.ToString());
-        var ticks = Of("papers", line) == "true" ? row.Papers.ToDictionary(paper => paper.Code, _ => new DossierTickRequest("checked")) : [];
+        var ticks =
+            Of("papers", line) == "true"
+                ? row.Papers.ToDictionary(paper => paper.Code, _ => new DossierTickRequest("checked"))
+                : [];
         // where there is nothing to choose nobody is asked
-        var outcome = Of("outcome", line) ?? (item.Outcomes.Any(one => one.Id == Outcome) ? Outcome : item.Outcomes.Count == 1 && !item.FindsOutcome ? item.Outcomes[0].Id : line.Straight?.Id);
+        var outcome = Of("outcome", line)
+            ?? (
+                item.Outcomes.Any(one => one.Id == Outcome) ? Outcome
+                : item.Outcomes.Count == 1 && !item.FindsOutcome ? item.Outcomes[0].Id
+                : line.Straight?.Id
+            );
         // what its form brings along and has no place here (rows, files) is sent as it is
-        HashSet<string> here = line.IsAlone ? [] : [.. sheet.Shared.Concat(sheet.Own).Concat(line.More).Select(field => field.Id)];
+        HashSet<string> here = line.IsAlone
+            ? []
+            : [.. sheet.Shared.Concat(sheet.Own).Concat(line.More).Select(field => field.Id)];
         here.RemoveWhere(id => IsLeftOut(line, id));
-        var brought = item.Form.Fields.Where(field => field is { ReadOnly: false, Value: not null } && !here.Contains(field.Id)).ToDictionary(field => field.Id, field => field.Value);
-        var shared = new CompleteManyRequest(null, null, BulkCommands.Over(JsonSerializer.SerializeToElement(brought), PostedForm.Read(sheet.Shared.Where(IsAsked), form)), Comment);
-        return BulkCommands.Of(shared, new BulkCompletionItem(null, int.TryParse(Word(Name("version", row.Key)), out var seen) ? seen : item.Version, own, ticks, outcome, Of("comment", line)));
+        var brought = item
+            .Form.Fields.Where(field => field is { ReadOnly: false, Value: not null } && !here.Contains(field.Id))
+            .ToDictionary(field => field.Id, field => field.Value);
+        var shared = new CompleteManyRequest(
+            null,
+            null,
+            BulkCommands.Over(
+                JsonSerializer.SerializeToElement(brought),
+                PostedForm.Read(sheet.Shared.Where(IsAsked), form)
+            ),
+            Comment
+        );
+        return BulkCommands.Of(
+            shared,
+            new BulkCompletionItem(
+                null,
+                int.TryParse(Word(Name("version", row.Key)), out var seen) ? seen : item.Version,
+                own,
+                ticks,
+                outcome,
+                Of("comment", line)
+            )
+        );
     }
 
     /// <summary>What is to become of a row: it waits for another day, or is completed.</summary>
-    public SheetRowRequest Request(BulkLineView line, BulkCompletionRowView row) => !IsPutOff(line) ? new(row.Key, Completion(line, row))
-        : new(row.Key, null, new PutOffRequest(Of("reason", line), PostedForm.ParseDate(Of("newDate", line)), int.TryParse(Word(Name("version", row.Key)), out var seen) ? seen : null));
+    public SheetRowRequest Request(BulkLineView line, BulkCompletionRowView row) =>
+        !IsPutOff(line)
+            ? new(row.Key, Completion(line, row))
+            : new(
+                row.Key,
+                null,
+                new PutOffRequest(
+                    Of("reason", line),
+                    PostedForm.ParseDate(Of("newDate", line)),
+                    int.TryParse(Word(Name("version", row.Key)), out var seen) ? seen : null
+                )
+            );
 
     /// <summary>The form with one answer given to all rows that have none: what somebody has typed stays.</summary>
     /// <param name="same">what the sheet calls it</param>
@@ -68,22 +115,39 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         var typed = form.ToDictionary(pair => pair.Key, pair => pair.Value);
         foreach (var line in sheet.Lines.Where(line => line is { IsOpen: true, IsAlone: false }))
         {
-            if (line.Item!.Together?.Same.FirstOrDefault(one => one.Label == same) is not { } answers) continue;
+            if (line.Item!.Together?.Same.FirstOrDefault(one => one.Label == same) is not { } answers)
+                continue;
             foreach (var answer in answers.Set.EnumerateObject())
                 if (sheet.HasPlace(line, answer.Name) && line.Field(answer.Name) is { } field)
                     foreach (var (path, words) in Typed(field, Path(line, field.Id), answer.Value))
-                        if (string.IsNullOrWhiteSpace(typed.GetValueOrDefault(FieldPath.Name(path)).ToString())) typed[FieldPath.Name(path)] = words;
+                        if (string.IsNullOrWhiteSpace(typed.GetValueOrDefault(FieldPath.Name(path)).ToString()))
+                            typed[FieldPath.Name(path)] = words;
         }
         return new(sheet, new FormCollection(typed));
     }
 
     /// <summary>A value as somebody would type it: points stand in one input for each criterion.</summary>
-    private static IEnumerable<(string Path, StringValues Typed)> Typed(FieldView field, string path, JsonElement value) => field.Scores switch
-    {
-        { By: "total" } scores => [(path, ScoreWords.Typed(value, scores.Lines[0]))],
-        { } scores => scores.Lines.Select(line => (FieldPath.Under(path, line.Id), new StringValues(ScoreWords.Typed(value, line)))),
-        null => [(path, value.ValueKind == JsonValueKind.Array ? new StringValues([.. value.EnumerateArray().Select(JsonWords.Plain)]) : JsonWords.Plain(value))],
-    };
+    private static IEnumerable<(string Path, StringValues Typed)> Typed(
+        FieldView field,
+        string path,
+        JsonElement value
+    ) =>
+        field.Scores switch
+        {
+            { By: "total" } scores => [(path, ScoreWords.Typed(value, scores.Lines[0]))],
+            { } scores => scores.Lines.Select(line =>
+                (FieldPath.Under(path, line.Id), new StringValues(ScoreWords.Typed(value, line)))
+            ),
+            null =>
+            [
+                (
+                    path,
+                    value.ValueKind == JsonValueKind.Array
+                        ? new StringValues([.. value.EnumerateArray().Select(JsonWords.Plain)])
+                        : JsonWords.Plain(value)
+                ),
+            ],
+        };
 
     private bool IsPutOff(BulkLineView line) => Of("newDate", line) is not null || Of("reason", line) is not null;
 
@@ -91,24 +155,48 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     public BulkCompletionView Filled()
     {
         var shared = PostedForm.Read(sheet.Shared, form);
-        return sheet with { Shared = [.. sheet.Shared.Select(field => field with { Value = JsonWords.Property(shared, field.Id) })], Lines = [.. sheet.Lines.Select(Filled)] };
+        return sheet with
+        {
+            Shared = [.. sheet.Shared.Select(field => field with { Value = JsonWords.Property(shared, field.Id) })],
+            Lines = [.. sheet.Lines.Select(Filled)],
+        };
     }
 
     private BulkLineView Filled(BulkLineView line)
     {
         // a line that was not there when it was typed keeps its own values
-        if (!line.IsOpen || !form.ContainsKey(Name("version", line.Key))) return line;
+        if (!line.IsOpen || !form.ContainsKey(Name("version", line.Key)))
+            return line;
         var typed = PostedForm.ReadAt(sheet.Own.Concat(line.More), form, line.Key.ToString());
-        FieldView Fill(FieldView field) => sheet.Own.Concat(line.More).Any(own => own.Id == field.Id) && !IsLeftOut(line, field.Id) ? field with { Value = JsonWords.Property(typed, field.Id) } : field;
+        FieldView Fill(FieldView field) =>
+            sheet.Own.Concat(line.More).Any(own => own.Id == field.Id) && !IsLeftOut(line, field.Id)
+                ? field with
+                {
+                    Value = JsonWords.Property(typed, field.Id),
+                }
+                : field;
         return line with
         {
             More = [.. line.More.Select(Fill)],
-            Rows = [.. line.Rows.Select(row => row.Item is { } item ? row with { Item = item with { Form = new FormView([.. item.Form.Fields.Select(Fill)]) } } : row)],
+            Rows =
+            [
+                .. line.Rows.Select(row =>
+                    row.Item is { } item
+                        ? row with
+                        {
+                            Item = item with { Form = new FormView([.. item.Form.Fields.Select(Fill)]) },
+                        }
+                        : row
+                ),
+            ],
         };
     }
 
     /// <summary>What a row of a list has for itself, and the page did not ask for: it stays as it is.</summary>
-    private bool IsLeftOut(BulkLineView line, string field) => line.Item?.Together is { List: true } row && (row.Own.Contains(field) || row.Columns.Contains(field)) && !form.ContainsKey(FieldPath.Name(Path(line, field)));
+    private bool IsLeftOut(BulkLineView line, string field) =>
+        line.Item?.Together is { List: true } row
+        && (row.Own.Contains(field) || row.Columns.Contains(field))
+        && !form.ContainsKey(FieldPath.Name(Path(line, field)));
 
     /// <summary>What was typed into a field of a row; null: nothing.</summary>
     public string? Given(BulkLineView line, string field) => Word(FieldPath.Name(Path(line, field)));
@@ -117,16 +205,31 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     public SheetForm MovedDown(SheetQuota quota, IEnumerable<string> rows)
     {
         var typed = form.ToDictionary(pair => pair.Key, pair => pair.Value);
-        var (field, value) = sheet.Own.Any(own => own.Id == GradedFields.Down) || quota.Field is null ? (GradedFields.Down, "true") : (quota.Field, quota.Lower.Id);
-        foreach (var row in rows) typed[FieldPath.Name(FieldPath.Under(row, field))] = value;
+        var (field, value) =
+            sheet.Own.Any(own => own.Id == GradedFields.Down) || quota.Field is null
+                ? (GradedFields.Down, "true")
+                : (quota.Field, quota.Lower.Id);
+        foreach (var row in rows)
+            typed[FieldPath.Name(FieldPath.Under(row, field))] = value;
         return new(sheet, new FormCollection(typed));
     }
 
     /// <summary>Everything typed, as a draft keeps it.</summary>
-    public JsonElement ToDraft() => JsonSerializer.SerializeToElement(form.Where(pair => !pair.Key.StartsWith('_') && pair.Key is not ("draft" or "act")).ToDictionary(pair => pair.Key, pair => pair.Value.ToArray()));
+    public JsonElement ToDraft() =>
+        JsonSerializer.SerializeToElement(
+            form.Where(pair => !pair.Key.StartsWith('_') && pair.Key is not ("draft" or "act"))
+                .ToDictionary(pair => pair.Key, pair => pair.Value.ToArray())
+        );
 
     public static SheetForm OfDraft(BulkCompletionView sheet, JsonElement draft) =>
-        new(sheet, new FormCollection(draft.Deserialize<Dictionary<string, string?[]>>()!.ToDictionary(pair => pair.Key, pair => new StringValues(pair.Value))));
+        new(
+            sheet,
+            new FormCollection(
+                draft
+                    .Deserialize<Dictionary<string, string?[]>>()!
+                    .ToDictionary(pair => pair.Key, pair => new StringValues(pair.Value))
+            )
+        );
 
     private string? Word(string name) => form[name].ToString().Trim() is { Length: > 0 } word ? word : null;
 }

@@ -14,12 +14,16 @@ public abstract class KindSheet : PortalComponent
 {
     private const string Ending = "Sheet";
 
-    private static readonly FrozenDictionary<string, Type> OfKinds = typeof(KindSheet).Assembly.GetTypes()
+    private static readonly FrozenDictionary<string, Type> OfKinds = typeof(KindSheet)
+        .Assembly.GetTypes()
         .Where(type => type.IsSubclassOf(typeof(KindSheet)) && type.Name.EndsWith(Ending, StringComparison.Ordinal))
         .ToFrozenDictionary(type => JsonNamingPolicy.KebabCaseLower.ConvertName(type.Name[..^Ending.Length]));
 
-    [Parameter, EditorRequired] public required WorkItemView Item { get; set; }
-    [Parameter, EditorRequired] public required FormErrors Errors { get; set; }
+    [Parameter, EditorRequired]
+    public required WorkItemView Item { get; set; }
+
+    [Parameter, EditorRequired]
+    public required FormErrors Errors { get; set; }
 
     private protected IReadOnlyList<FieldView> Fields => Item.Form.Fields;
 

@@ -10,27 +10,58 @@ namespace Procedures.Api.Portal.WorkItems.Steps;
 /// <param name="Dossier">lines in which something was changed; an untouched line is not ticked by whoever happens to save</param>
 /// <param name="ItemVersion">of the work item the form was shown with</param>
 /// <param name="DraftVersion">of the draft the form was shown with, 0 for none; null: not said</param>
-internal sealed record PostedStep(JsonElement Data, IReadOnlyDictionary<string, TypedLine> Dossier, string? Outcome, string? ReturnTo, string? Comment, int ItemVersion, int? DraftVersion)
+internal sealed record PostedStep(
+    JsonElement Data,
+    IReadOnlyDictionary<string, TypedLine> Dossier,
+    string? Outcome,
+    string? ReturnTo,
+    string? Comment,
+    int ItemVersion,
+    int? DraftVersion
+)
 {
     public static PostedStep Read(WorkItemView item, IFormCollection form)
     {
         var outcome = Word(form, "outcome");
-        return new(PostedForm.Read(item.Form.Fields, form), Lines(item, form), outcome, outcome is null ? null : Word(form, $"returnTo.{outcome}"), Word(form, "comment"),
-            int.TryParse(Word(form, "version"), out var version) ? version : item.Version, int.TryParse(Word(form, "draft"), out var draft) ? draft : null);
+        return new(
+            PostedForm.Read(item.Form.Fields, form),
+            Lines(item, form),
+            outcome,
+            outcome is null ? null : Word(form, $"returnTo.{outcome}"),
+            Word(form, "comment"),
+            int.TryParse(Word(form, "version"), out var version) ? version : item.Version,
+            int.TryParse(Word(form, "draft"), out var draft) ? draft : null
+        );
     }
 
     public DraftRequest Draft => new(Data, DraftVersion, Outcome, ReturnTo, Comment, Dossier, ItemVersion);
 
     public CompleteRequest Completion => new(Outcome, Data, Ticks, Comment, ReturnTo, ItemVersion);
 
-    public IReadOnlyDictionary<string, DossierTickRequest> Ticks => Dossier.ToDictionary(line => line.Key, line => line.Value.Request());
+    public IReadOnlyDictionary<string, DossierTickRequest> Ticks =>
+        Dossier.ToDictionary(line => line.Key, line => line.Value.Request());
 
     /// <summary>Inputs "d.{code}.state", "d.{code}.paperDate", "d.{code}.keptAt".</summary>
-    private static Dictionary<string, TypedLine> Lines(WorkItemView item, IFormCollection form) => item.Dossier
-        .Where(line => form.ContainsKey($"d.{line.Code}.state"))
-        .Select(line => (Line: line, Typed: new TypedLine(Word(form, $"d.{line.Code}.state"), Word(form, $"d.{line.Code}.paperDate"), Word(form, $"d.{line.Code}.keptAt"))))
-        .Where(each => each.Typed.State != each.Line.State || each.Typed.PaperDate != (each.Line.PaperDate is { } date ? Written.Date(date) : null) || each.Typed.KeptAt != (each.Line.KeptAt is { Length: > 0 } kept ? kept : null))
-        .ToDictionary(each => each.Line.Code, each => each.Typed);
+    private static Dictionary<string, TypedLine> Lines(WorkItemView item, IFormCollection form) =>
+        item
+            .Dossier.Where(line => form.ContainsKey($"d.{line.Code}.state"))
+            .Select(line =>
+                (
+                    Line: line,
+                    Typed: new TypedLine(
+                        Word(form, $"d.{line.Code}.state"),
+                        Word(form, $"d.{line.Code}.paperDate"),
+                        Word(form, $"d.{line.Code}.keptAt")
+                    )
+                )
+            )
+            .Where(each =>
+                each.Typed.State != each.Line.State
+                || each.Typed.PaperDate != (each.Line.PaperDate is { } date ? Written.Date(date) : null)
+                || each.Typed.KeptAt != (each.Line.KeptAt is { Length: > 0 } kept ? kept : null)
+            )
+            .ToDictionary(each => each.Line.Code, each => each.Typed);
 
-    private static string? Word(IFormCollection form, string name) => form[name].ToString().Trim() is { Length: > 0 } word ? word : null;
+    private static string? Word(IFormCollection form, string name) =>
+        form[name].ToString().Trim() is { Length: > 0 } word ? word : null;
 }

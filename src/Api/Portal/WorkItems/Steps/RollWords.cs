@@ -9,30 +9,60 @@ namespace Procedures.Api.Portal.WorkItems.Steps;
 /// <summary>Says of a roll only who did not come, and of motions nobody spoke against that all were in favour: that is what one looks over before sending it.</summary>
 internal static class RollWords
 {
-    public static IReadOnlyList<FieldView> In(WorkItemView item, Language language) => In(item.Form.Fields, item.Sheet, language);
+    public static IReadOnlyList<FieldView> In(WorkItemView item, Language language) =>
+        In(item.Form.Fields, item.Sheet, language);
 
     public static IReadOnlyList<FieldView> In(IReadOnlyList<FieldView> fields, SheetView? sheet, Language language)
     {
-        if (sheet?.Rows.FirstOrDefault(rows => rows.Id == MeetingFields.Roll) is not { } roll) return fields;
-        var names = roll.Rows.Where(row => row.Person is not null).ToDictionary(row => $"{row.Person}", row => row.Name);
-        return [.. fields.Select(field => field switch
-        {
-            { Id: MeetingFields.Roll, Value: { ValueKind: JsonValueKind.Array } rows } => field with { ValueWords = Away(field, rows, names, language) },
-            { Id: MeetingFields.Motions, Value: { ValueKind: JsonValueKind.Array } rows, ValueWords.Length: > 0 } when rows.EnumerateArray().All(IsUnopposed) => field with { ValueWords = $"{field.ValueWords}: {new Text("tất cả tán thành", "all in favour").In(language)}" },
-            _ => field,
-        })];
+        if (sheet?.Rows.FirstOrDefault(rows => rows.Id == MeetingFields.Roll) is not { } roll)
+            return fields;
+        var names = roll
+            .Rows.Where(row => row.Person is not null)
+            .ToDictionary(row => $"{row.Person}", row => row.Name);
+        return
+        [
+            .. fields.Select(field =>
+                field switch
+                {
+                    { Id: MeetingFields.Roll, Value: { ValueKind: JsonValueKind.Array } rows } => field with
+                    {
+                        ValueWords = Away(field, rows, names, language),
+                    },
+                    {
+                        Id: MeetingFields.Motions,
+                        Value: { ValueKind: JsonValueKind.Array } rows,
+                        ValueWords.Length: > 0
+                    } when rows.EnumerateArray().All(IsUnopposed) => field with
+                    {
+                        ValueWords =
+                            $"{field.ValueWords}: {new Text("tất cả tán thành", "all in favour").In(language)}",
+                    },
+                    _ => field,
+                }
+            ),
+        ];
     }
 
-    private static bool IsUnopposed(JsonElement motion) => new[] { MeetingFields.For, MeetingFields.Against, MeetingFields.NoOpinion }.All(count => Word(motion, count).Length == 0);
+    private static bool IsUnopposed(JsonElement motion) =>
+        new[] { MeetingFields.For, MeetingFields.Against, MeetingFields.NoOpinion }.All(count =>
+            Word(motion, count).Length == 0
+        );
 
     private static string Away(FieldView field, JsonElement rows, Dictionary<string, string> names, Language language)
     {
-        var away = rows.EnumerateArray().Where(row => Word(row, MeetingFields.State) is { Length: > 0 } state && state != RollStates.Present)
-            .Select(row => $"{names.GetValueOrDefault(Word(row, MeetingFields.Member))}: {string.Join(", ", new[] { MeetingFields.State, MeetingFields.Reason }.Select(column => Label(field, column, Word(row, column))).Where(label => label.Length > 0))}").ToArray();
+        var away = rows.EnumerateArray()
+            .Where(row => Word(row, MeetingFields.State) is { Length: > 0 } state && state != RollStates.Present)
+            .Select(row =>
+                $"{names.GetValueOrDefault(Word(row, MeetingFields.Member))}: {string.Join(", ", new[] { MeetingFields.State, MeetingFields.Reason }.Select(column => Label(field, column, Word(row, column))).Where(label => label.Length > 0))}"
+            )
+            .ToArray();
         return away.Length > 0 ? string.Join("; ", away) : new Text("Có mặt đủ", "Everybody is present").In(language);
     }
 
-    private static string Word(JsonElement row, string column) => JsonWords.Property(row, column) is { } value ? JsonWords.Plain(value) : "";
+    private static string Word(JsonElement row, string column) =>
+        JsonWords.Property(row, column) is { } value ? JsonWords.Plain(value) : "";
 
-    private static string Label(FieldView field, string column, string id) => field.Fields?.FirstOrDefault(one => one.Id == column)?.Options?.FirstOrDefault(option => option.Id == id)?.Label ?? "";
+    private static string Label(FieldView field, string column, string id) =>
+        field.Fields?.FirstOrDefault(one => one.Id == column)?.Options?.FirstOrDefault(option => option.Id == id)?.Label
+        ?? "";
 }

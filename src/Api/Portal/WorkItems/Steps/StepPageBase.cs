@@ -17,18 +17,32 @@ namespace Procedures.Api.Portal.WorkItems.Steps;
 /// </summary>
 public abstract class StepPageBase : PortalPage
 {
-    [Parameter] public string Id { get; set; } = "";
+    [Parameter]
+    public string Id { get; set; } = "";
+
     /// <summary>The draft was to be sent, and is looked at for what is wrong.</summary>
-    [SupplyParameterFromQuery] private protected string? Checked { get; set; }
-    [Inject] internal WorkItemQueries Work { get; set; } = default!;
-    [Inject] internal WorkItemCommands Acts { get; set; } = default!;
-    [Inject] internal CaseCommands Cases { get; set; } = default!;
-    [Inject] internal AgendaCommands Agenda { get; set; } = default!;
-    [Inject] internal Uploads Uploads { get; set; } = default!;
+    [SupplyParameterFromQuery]
+    private protected string? Checked { get; set; }
+
+    [Inject]
+    internal WorkItemQueries Work { get; set; } = default!;
+
+    [Inject]
+    internal WorkItemCommands Acts { get; set; } = default!;
+
+    [Inject]
+    internal CaseCommands Cases { get; set; } = default!;
+
+    [Inject]
+    internal AgendaCommands Agenda { get; set; } = default!;
+
+    [Inject]
+    internal Uploads Uploads { get; set; } = default!;
 
     private protected WorkItemView? View { get; private set; }
     private protected FormErrors Errors { get; set; } = FormErrors.None;
-    private protected IReadOnlyDictionary<string, TypedLine> TypedDossier { get; private set; } = new Dictionary<string, TypedLine>();
+    private protected IReadOnlyDictionary<string, TypedLine> TypedDossier { get; private set; } =
+        new Dictionary<string, TypedLine>();
     private protected IReadOnlyList<FieldView> Typed { get; private set; } = [];
     private protected string? ChosenOutcome { get; private set; }
     private protected string? ChosenReturn { get; private set; }
@@ -39,27 +53,56 @@ public abstract class StepPageBase : PortalPage
 
     protected override async Task LoadAsync()
     {
-        if (!WorkItemKey.TryParse(Id, out var key)) { NotThere(); return; }
+        if (!WorkItemKey.TryParse(Id, out var key))
+        {
+            NotThere();
+            return;
+        }
         Key = key;
         View = await Work.WorkItemAsync(Viewer, key, Language);
-        if (View is null) { NotThere(); return; }
-        if (PostErrors.Any && Posted.Count > 0) { await ShowAsync(PostedStep.Read(View, Posted), PostErrors); return; }
-        if (View.Draft is { } draft) Choose(draft.Outcome, draft.ReturnTo, draft.Comment, draft.Dossier);
-        if (PostErrors.Any) Errors = PostErrors;
-        else if (Checked is not null && !IsPost && View.Mine && await Acts.DraftedAsync(Viewer, key) is { } drafted) Errors = await WrongAsync(drafted, TypedDossier) ?? FormErrors.None;
-        if (ChosenOutcome is null && View is { Outcomes.Count: 1, FindsOutcome: false }) ChosenOutcome = View.Outcomes[0].Id;
+        if (View is null)
+        {
+            NotThere();
+            return;
+        }
+        if (PostErrors.Any && Posted.Count > 0)
+        {
+            await ShowAsync(PostedStep.Read(View, Posted), PostErrors);
+            return;
+        }
+        if (View.Draft is { } draft)
+            Choose(draft.Outcome, draft.ReturnTo, draft.Comment, draft.Dossier);
+        if (PostErrors.Any)
+            Errors = PostErrors;
+        else if (Checked is not null && !IsPost && View.Mine && await Acts.DraftedAsync(Viewer, key) is { } drafted)
+            Errors = await WrongAsync(drafted, TypedDossier) ?? FormErrors.None;
+        if (ChosenOutcome is null && View is { Outcomes.Count: 1, FindsOutcome: false })
+            ChosenOutcome = View.Outcomes[0].Id;
     }
 
-    private void Choose(string? outcome, string? returnTo, string? comment, IReadOnlyDictionary<string, TypedLine> dossier) =>
-        (ChosenOutcome, ChosenReturn, ChosenComment, TypedDossier) = (outcome, returnTo, comment, dossier);
+    private void Choose(
+        string? outcome,
+        string? returnTo,
+        string? comment,
+        IReadOnlyDictionary<string, TypedLine> dossier
+    ) => (ChosenOutcome, ChosenReturn, ChosenComment, TypedDossier) = (outcome, returnTo, comment, dossier);
 
     /// <summary>What cannot be undone is shown once more before it is done: a vote, a paper that takes a number, an outcome drawn as final. So is what ends the open work of others.</summary>
-    private protected bool NeedsCheck(string? outcome) => View is { } item
-        && (item.StandsAlone || (outcome is null ? item.Outcomes.Any(o => o.Final) : item.Outcomes.FirstOrDefault(o => o.Id == outcome) is { Final: true }));
+    private protected bool NeedsCheck(string? outcome) =>
+        View is { } item
+        && (
+            item.StandsAlone
+            || (
+                outcome is null
+                    ? item.Outcomes.Any(o => o.Final)
+                    : item.Outcomes.FirstOrDefault(o => o.Id == outcome) is { Final: true }
+            )
+        );
 
     private protected async Task Submit()
     {
-        if (View is null) return;
+        if (View is null)
+            return;
         var typed = PostedStep.Read(View, Posted);
         var (data, wrongFiles) = await Uploads.AddAsync(typed.Data, View.Form.Fields, Posted, Viewer, Language);
         typed = typed with { Data = data };
@@ -73,19 +116,33 @@ public abstract class StepPageBase : PortalPage
         switch (act.Split(':'))
         {
             case ["send"]:
-                if (await WrongAsync(typed.Completion, typed.Dossier) is not null) await SaveAsync(typed, $"{Here}?checked=send#{ErrorSummary.Id}");
-                else if (NeedsCheck(typed.Outcome) || (await Acts.EndsAsync(Viewer, Key, typed.Completion, Language)).Count > 0) await KeepAsync(typed, Here + "/check?draft={draft}");
-                else await CompleteAsync(typed);
+                if (await WrongAsync(typed.Completion, typed.Dossier) is not null)
+                    await SaveAsync(typed, $"{Here}?checked=send#{ErrorSummary.Id}");
+                else if (
+                    NeedsCheck(typed.Outcome)
+                    || (await Acts.EndsAsync(Viewer, Key, typed.Completion, Language)).Count > 0
+                )
+                    await KeepAsync(typed, Here + "/check?draft={draft}");
+                else
+                    await CompleteAsync(typed);
                 return;
             case ["preview"]:
-                if (await WrongAsync(typed.Completion, typed.Dossier) is not null) await SaveAsync(typed, $"{Here}?checked=preview#{ErrorSummary.Id}");
-                else await KeepAsync(typed, Here + "/preview");
+                if (await WrongAsync(typed.Completion, typed.Dossier) is not null)
+                    await SaveAsync(typed, $"{Here}?checked=preview#{ErrorSummary.Id}");
+                else
+                    await KeepAsync(typed, Here + "/preview");
                 return;
             case ["add-row", var path]:
                 await KeepAsync(typed with { Data = FormEdits.AddRow(data, path) }, $"{Here}#{FieldPath.Id(path)}");
                 return;
             case ["leave-out", var path, var row] when int.TryParse(row, out var index):
-                await KeepAsync(typed with { Data = FormEdits.LeaveOut(data, path, index) }, $"{Here}#{FieldPath.Id(path)}");
+                await KeepAsync(
+                    typed with
+                    {
+                        Data = FormEdits.LeaveOut(data, path, index),
+                    },
+                    $"{Here}#{FieldPath.Id(path)}"
+                );
                 return;
             case ["pick", var path]:
                 await KeepAsync(typed, Addresses.With($"{Here}/pick", ("field", path)));
@@ -95,14 +152,27 @@ public abstract class StepPageBase : PortalPage
                 await KeepAsync(typed, View.Lines.Any(line => line.Id == id) ? $"/work-items/{id}" : Here);
                 return;
             case ["example"]:
-                var papers = View.Dossier.Where(line => line.State != "checked").ToDictionary(line => line.Code, line => new TypedLine("checked", line.PaperDate is { } date ? Written.Date(date) : null, line.KeptAt));
+                var papers = View
+                    .Dossier.Where(line => line.State != "checked")
+                    .ToDictionary(
+                        line => line.Code,
+                        line => new TypedLine(
+                            "checked",
+                            line.PaperDate is { } date ? Written.Date(date) : null,
+                            line.KeptAt
+                        )
+                    );
                 await KeepAsync(typed with { Data = WithExamples(data), Dossier = papers }, $"{Here}#f-outcome");
                 return;
             case ["claim"]:
                 await AnswerAsync(await Acts.ClaimAsync(Viewer, Key), typed, $"{Here}?done=claim");
                 return;
             case ["release"]:
-                await AnswerAsync(await Acts.ReleaseAsync(Viewer, Key), typed, $"/cases/{View.Case.Id}?done={(View.GoesBackTo == WorkItemViews.Lender ? "given-back" : "release")}");
+                await AnswerAsync(
+                    await Acts.ReleaseAsync(Viewer, Key),
+                    typed,
+                    $"/cases/{View.Case.Id}?done={(View.GoesBackTo == WorkItemViews.Lender ? "given-back" : "release")}"
+                );
                 return;
             case ["draft"]:
                 await KeepAsync(typed, $"{Here}?done=draft");
@@ -116,12 +186,20 @@ public abstract class StepPageBase : PortalPage
     /// <summary>Why it could not be sent as it stands; null when it could.</summary>
     private async Task<FormErrors?> WrongAsync(CompleteRequest request, IReadOnlyDictionary<string, TypedLine> dossier)
     {
-        if (View is { Outcomes.Count: > 0, FindsOutcome: false } && request.Outcome is null) return FormErrors.At("outcome", T("Đề nghị chọn kết quả của bước này.", "Choose the outcome of this step."));
-        var errors = await Acts.CheckAsync(Viewer, Key, request) is { } refusal ? FormErrors.Of(refusal, Language) : FormErrors.None;
+        if (View is { Outcomes.Count: > 0, FindsOutcome: false } && request.Outcome is null)
+            return FormErrors.At(
+                "outcome",
+                T("Đề nghị chọn kết quả của bước này.", "Choose the outcome of this step.")
+            );
+        var errors = await Acts.CheckAsync(Viewer, Key, request) is { } refusal
+            ? FormErrors.Of(refusal, Language)
+            : FormErrors.None;
         foreach (var (code, line) in dossier)
-            if (line.PaperDate is { } text && PostedForm.ParseDate(text) is null) errors = errors.With($"dossier.{code}", $"{code}: {T(TypedDay.Wrong(text))}");
+            if (line.PaperDate is { } text && PostedForm.ParseDate(text) is null)
+                errors = errors.With($"dossier.{code}", $"{code}: {T(TypedDay.Wrong(text))}");
         if (!errors.Any && View is { Lines.Count: > 0 } meeting && request is { Outcome: null, Data: { } said })
-            foreach (var (path, sentence) in await Agenda.WrongAsync(Viewer, meeting, said, Language)) errors = errors.With(path, T(sentence));
+            foreach (var (path, sentence) in await Agenda.WrongAsync(Viewer, meeting, said, Language))
+                errors = errors.With(path, T(sentence));
         return errors.Any ? errors.InOrderOf(View!.Form.Fields) : null;
     }
 
@@ -129,7 +207,10 @@ public abstract class StepPageBase : PortalPage
     private JsonElement WithExamples(JsonElement typed)
     {
         foreach (var field in View!.Form.Fields)
-            if (field is { Example: not null, ReadOnly: false } && (JsonWords.Property(typed, field.Id) is not { } value || value.ValueKind == JsonValueKind.Array))
+            if (
+                field is { Example: not null, ReadOnly: false }
+                && (JsonWords.Property(typed, field.Id) is not { } value || value.ValueKind == JsonValueKind.Array)
+            )
                 typed = FormEdits.Put(typed, field.Id, JsonNode.Parse(field.Example!.Value.GetRawText()));
         return typed;
     }
@@ -139,22 +220,61 @@ public abstract class StepPageBase : PortalPage
     {
         if (!View!.Mine)
         {
-            await RefuseAsync(typed, FormErrors.Of(await Acts.CheckAsync(Viewer, Key, typed.Completion) is { Errors.IsEmpty: true } refusal ? refusal : Refusal.NotYours, Language));
+            await RefuseAsync(
+                typed,
+                FormErrors.Of(
+                    await Acts.CheckAsync(Viewer, Key, typed.Completion) is { Errors.IsEmpty: true } refusal
+                        ? refusal
+                        : Refusal.NotYours,
+                    Language
+                )
+            );
             return;
         }
-        var unread = typed.Dossier.Where(line => line.Value.PaperDate is { } date && PostedForm.ParseDate(date) is null).Select(line => line.Key).ToHashSet();
-        unread.UnionWith(await Cases.TickAsync(Viewer, Key.Case, typed.Dossier.Where(line => !unread.Contains(line.Key)).ToDictionary(line => line.Key, line => line.Value.Request())));
+        var unread = typed
+            .Dossier.Where(line => line.Value.PaperDate is { } date && PostedForm.ParseDate(date) is null)
+            .Select(line => line.Key)
+            .ToHashSet();
+        unread.UnionWith(
+            await Cases.TickAsync(
+                Viewer,
+                Key.Case,
+                typed
+                    .Dossier.Where(line => !unread.Contains(line.Key))
+                    .ToDictionary(line => line.Key, line => line.Value.Request())
+            )
+        );
         var left = typed.Dossier.Where(line => unread.Contains(line.Key)).ToDictionary();
-        await SaveAsync(typed with { Dossier = left }, left.Count == 0 ? next : $"{Here}?checked=papers#{ErrorSummary.Id}");
+        await SaveAsync(
+            typed with
+            {
+                Dossier = left,
+            },
+            left.Count == 0 ? next : $"{Here}?checked=papers#{ErrorSummary.Id}"
+        );
     }
 
-    private protected Task KeepAsync(JsonElement data, string next) => KeepAsync(new PostedStep(data, TypedDossier, ChosenOutcome, ChosenReturn, ChosenComment, View!.Version, View.DraftVersion ?? 0), next);
+    private protected Task KeepAsync(JsonElement data, string next) =>
+        KeepAsync(
+            new PostedStep(
+                data,
+                TypedDossier,
+                ChosenOutcome,
+                ChosenReturn,
+                ChosenComment,
+                View!.Version,
+                View.DraftVersion ?? 0
+            ),
+            next
+        );
 
     private async Task SaveAsync(PostedStep typed, string next)
     {
         var saving = await Acts.SaveDraftAsync(Viewer, Key, typed.Draft);
-        if (saving.Refusal is { } refusal) await RefuseAsync(typed, FormErrors.Of(refusal, Language));
-        else Go(next.Replace("{draft}", $"{saving.Saved!.Version}", StringComparison.Ordinal));
+        if (saving.Refusal is { } refusal)
+            await RefuseAsync(typed, FormErrors.Of(refusal, Language));
+        else
+            Go(next.Replace("{draft}", $"{saving.Saved!.Version}", StringComparison.Ordinal));
     }
 
     private async Task CompleteAsync(PostedStep typed)
@@ -165,15 +285,22 @@ public abstract class StepPageBase : PortalPage
 
     private async Task AnswerAsync(ActResult result, PostedStep typed, string next)
     {
-        if (result.Refusal is { } refusal) await RefuseAsync(typed, FormErrors.Of(refusal, Language));
-        else Go(next);
+        if (result.Refusal is { } refusal)
+            await RefuseAsync(typed, FormErrors.Of(refusal, Language));
+        else
+            Go(next);
     }
 
     /// <summary>The page of the case. It says what was done, and names the lines of an agenda that were not recorded.</summary>
-    private protected string After(Completion completion) => Addresses.With(
-        $"/cases/{View!.Case.Id}",
-        ("done", completion.Result.Answer is { Outcome: null, ConfirmWorkItem: not null } ? "confirm" : "completed"),
-        ("unrecorded", PickedItems.Write(completion.Unrecorded.Select(line => line.Work))));
+    private protected string After(Completion completion) =>
+        Addresses.With(
+            $"/cases/{View!.Case.Id}",
+            (
+                "done",
+                completion.Result.Answer is { Outcome: null, ConfirmWorkItem: not null } ? "confirm" : "completed"
+            ),
+            ("unrecorded", PickedItems.Write(completion.Unrecorded.Select(line => line.Work)))
+        );
 
     /// <summary>What cannot be kept as a draft goes back to who typed it.</summary>
     private async Task RefuseAsync(PostedStep typed, FormErrors errors)
@@ -188,6 +315,8 @@ public abstract class StepPageBase : PortalPage
         Errors = errors.InOrderOf(View!.Form.Fields);
         Choose(typed.Outcome, typed.ReturnTo, typed.Comment, typed.Dossier);
         // A closed item shows what was recorded; what this person typed is shown beside it.
-        Typed = View is { State: "done" or "closed" } closed ? TypedWords.Of(closed.Form.Fields, typed.Data, Language) : [];
+        Typed = View is { State: "done" or "closed" } closed
+            ? TypedWords.Of(closed.Form.Fields, typed.Data, Language)
+            : [];
     }
 }

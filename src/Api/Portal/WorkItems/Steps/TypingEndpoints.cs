@@ -21,17 +21,41 @@ internal static class TypingEndpoints
 
     public static void MapTyping(this IEndpointRouteBuilder routes) =>
         // the token that a call signed in by cookie needs has been looked at before (CookieCalls)
-        routes.MapPost("/api/work-items/{id}/draft", Save).RequireAuthorization(Policies.SignedIn).DisableAntiforgery();
+        routes
+            .MapPost("/api/work-items/{id}/draft", Save)
+            .RequireAuthorization(Policies.SignedIn)
+            .DisableAntiforgery();
 
-    private static async Task<IResult> Save(string id, Asking asking, WorkItemQueries work, WorkItemCommands acts, HttpContext http)
+    private static async Task<IResult> Save(
+        string id,
+        Asking asking,
+        WorkItemQueries work,
+        WorkItemCommands acts,
+        HttpContext http
+    )
     {
-        if (http.Request.ContentLength is not <= MostBytes) return Problems.Of(Refusals.TooLarge, http);
-        if (!http.Request.HasFormContentType) return Problems.Of(Problems.WrongType, http);
-        if (!WorkItemKey.TryParse(id, out var key) || await work.WorkItemAsync(asking.Viewer, key, asking.Language) is not { } item) return Problems.Of(Refusals.NotFound, http);
-        if (item is { State: not ("done" or "closed"), Mine: false, OnBehalf: false, ClaimedBy: null }) return Problems.Of(Refusal.NotYours, http);
-        var saving = await acts.SaveDraftAsync(asking.Viewer, key, PostedStep.Read(item, await http.Request.ReadFormAsync(http.RequestAborted)).Draft);
+        if (http.Request.ContentLength is not <= MostBytes)
+            return Problems.Of(Refusals.TooLarge, http);
+        if (!http.Request.HasFormContentType)
+            return Problems.Of(Problems.WrongType, http);
+        if (
+            !WorkItemKey.TryParse(id, out var key)
+            || await work.WorkItemAsync(asking.Viewer, key, asking.Language) is not { } item
+        )
+            return Problems.Of(Refusals.NotFound, http);
+        if (item is { State: not ("done" or "closed"), Mine: false, OnBehalf: false, ClaimedBy: null })
+            return Problems.Of(Refusal.NotYours, http);
+        var saving = await acts.SaveDraftAsync(
+            asking.Viewer,
+            key,
+            PostedStep.Read(item, await http.Request.ReadFormAsync(http.RequestAborted)).Draft
+        );
         return saving.Saved is { } saved
             ? TypedResults.Ok(new TypingAnswer(saved.Version, Written.Saved(saved.At.InVietnam, asking.Language)))
-            : Problems.Of(saving.Refusal!, http, saving.Other is { } other ? new Dictionary<string, object?> { ["version"] = other.Version } : null);
+            : Problems.Of(
+                saving.Refusal!,
+                http,
+                saving.Other is { } other ? new Dictionary<string, object?> { ["version"] = other.Version } : null
+            );
     }
 }

@@ -11,14 +11,19 @@ internal sealed class AccountRow
     public PersonId Person { get; init; }
     public bool Enabled { get; init; }
     public string? Issuer { get; init; }
+
     /// <summary>The provider's own name for the person; an address may change, this never does.</summary>
     public string? Sub { get; init; }
+
     /// <summary>Every session carries it; another one ends them all.</summary>
     public required string Stamp { get; init; }
+
     /// <summary>The password was given out by somebody else and is good for choosing one's own.</summary>
     public bool OneTime { get; init; }
+
     /// <summary>From when on a one-time password is good for nothing; null: no end.</summary>
     public Instant? OneTimeUntil { get; init; }
+
     /// <summary>Place in the list of demo accounts.</summary>
     public int Place { get; init; }
 
@@ -42,7 +47,8 @@ internal sealed class SettingRow
 
     internal sealed class Table : IEntityTypeConfiguration<SettingRow>
     {
-        public void Configure(EntityTypeBuilder<SettingRow> builder) => builder.ToTable("settings").HasKey(row => row.Name);
+        public void Configure(EntityTypeBuilder<SettingRow> builder) =>
+            builder.ToTable("settings").HasKey(row => row.Name);
     }
 }
 
@@ -54,7 +60,8 @@ internal sealed class ScheduleRow
 
     internal sealed class Table : IEntityTypeConfiguration<ScheduleRow>
     {
-        public void Configure(EntityTypeBuilder<ScheduleRow> builder) => builder.ToTable("schedules").HasKey(row => row.Name);
+        public void Configure(EntityTypeBuilder<ScheduleRow> builder) =>
+            builder.ToTable("schedules").HasKey(row => row.Name);
     }
 }
 
@@ -66,6 +73,7 @@ internal sealed class DataProtectionKeyRow
 
     internal sealed class Table : IEntityTypeConfiguration<DataProtectionKeyRow>
     {
-        public void Configure(EntityTypeBuilder<DataProtectionKeyRow> builder) => builder.ToTable("data_protection_keys").HasKey(row => row.Name);
+        public void Configure(EntityTypeBuilder<DataProtectionKeyRow> builder) =>
+            builder.ToTable("data_protection_keys").HasKey(row => row.Name);
     }
 }

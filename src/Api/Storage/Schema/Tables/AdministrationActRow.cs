@@ -9,10 +9,12 @@ internal sealed class AdministrationActRow
     /// <summary>Counted without gaps.</summary>
     public int Number { get; init; }
     public Instant At { get; init; }
+
     /// <summary>Null: from the command line of the server.</summary>
     public PersonId? ActedBy { get; init; }
     public required string ActedByName { get; init; }
     public required string Act { get; init; }
+
     /// <summary>0: it is about no single person.</summary>
     public PersonId Person { get; init; }
     public required string PersonName { get; init; }
@@ -22,12 +24,15 @@ internal sealed class AdministrationActRow
     public DateOnly? FirstDay { get; init; }
     public DateOnly? LastDay { get; init; }
     public string? OtherName { get; init; }
+
     /// <summary>What the act changed, in words: "Ngày sinh: 1961 → 25/09/1961".</summary>
     public string? Detail { get; init; }
     public string? Reason { get; init; }
+
     /// <summary>Of a list that was taken: how many people it names.</summary>
     public int? People { get; init; }
     public string? Route { get; init; }
+
     /// <summary>The Idempotency-Key of the request, if it had one.</summary>
     public string? Key { get; init; }
     public string? BodyHash { get; init; }
@@ -43,7 +48,15 @@ internal sealed class AdministrationActRow
             // the protocol of one kind of act; how many people somebody has taken in a day
             builder.HasIndex(row => new { row.Act, row.Number });
             builder.HasIndex(row => row.At).HasFilter("people is not null");
-            builder.HasIndex(row => new { row.ActedBy, row.Route, row.Key }).IsUnique().HasFilter("key is not null");
+            builder
+                .HasIndex(row => new
+                {
+                    row.ActedBy,
+                    row.Route,
+                    row.Key,
+                })
+                .IsUnique()
+                .HasFilter("key is not null");
         }
     }
 }

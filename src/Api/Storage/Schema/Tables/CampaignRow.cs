@@ -16,10 +16,13 @@ internal sealed class CampaignRow
     public Confidentiality Class { get; init; }
     public required string State { get; init; }
     public Instant LaunchedAt { get; init; }
+
     /// <summary>How many cases there are to open.</summary>
     public int Total { get; init; }
+
     /// <summary>The event that launched it, as JSON, with the days that were moved since.</summary>
     public required string Launch { get; init; }
+
     /// <summary>How often a milestone was moved, and how many of these moves its cases have been told.</summary>
     public int Moves { get; init; }
     public int Told { get; init; }

@@ -16,17 +16,20 @@ internal sealed class CaseEventRow
     public required string PersonName { get; init; }
     public string? Role { get; init; }
     public OrganisationId? Organisation { get; init; }
+
     /// <summary>When it happened on paper.</summary>
     public DateOnly EventDate { get; init; }
     public int Format { get; init; }
     public required byte[] Digest { get; init; }
     public required byte[] Hash { get; init; }
+
     /// <summary>The events, packed.</summary>
     public byte[]? Payload { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<CaseEventRow>
     {
         // (case, number) is the key: the second of two racing writers fails on it
-        public void Configure(EntityTypeBuilder<CaseEventRow> builder) => builder.ToTable("case_events").HasKey(row => new { row.CaseId, row.Number });
+        public void Configure(EntityTypeBuilder<CaseEventRow> builder) =>
+            builder.ToTable("case_events").HasKey(row => new { row.CaseId, row.Number });
     }
 }

@@ -13,11 +13,13 @@ internal sealed class CaseRow
     public required string Procedure { get; init; }
     public required string DefinitionVersion { get; init; }
     public OrganisationId Organisation { get; init; }
+
     /// <summary>The way from the province to the organisation: "mine and below" is a prefix of it.</summary>
     public required string UnitPath { get; init; }
     public required string SubjectKind { get; init; }
     public PersonId? SubjectPerson { get; init; }
     public required string SubjectName { get; init; }
+
     /// <summary>Number and subject, folded.</summary>
     public required string Search { get; init; }
     public Confidentiality Class { get; init; }
@@ -25,18 +27,24 @@ internal sealed class CaseRow
     public string? Outcome { get; init; }
     public Instant OpenedAt { get; init; }
     public Instant? ClosedAt { get; init; }
+
     /// <summary>The period of which it is: 2027-01, 2027-Q1; null of a case that does not recur.</summary>
     public string? Period { get; init; }
+
     /// <summary>The case whose step opened this one.</summary>
     public CaseId? Parent { get; init; }
+
     /// <summary>For whom: a <see cref="Campaigns.ScopeKey"/>.</summary>
     public long? ParentRow { get; init; }
     public int Version { get; init; }
     public int Faults { get; init; }
+
     /// <summary>Hash of the latest entry: the end of the chain.</summary>
     public required byte[] Head { get; init; }
+
     /// <summary>What the engine knows of it, packed. A closed case has none, nor has one that was only opened: it is what its entries give.</summary>
     public byte[]? State { get; init; }
+
     /// <summary>Of a closed case: the digest of the state's text.</summary>
     public byte[]? StateDigest { get; init; }
 
@@ -48,14 +56,39 @@ internal sealed class CaseRow
             builder.HasIndex(row => row.Number).IsUnique();
             // lists: newest first, within a unit, within a procedure, of a person
             builder.HasIndex(row => new { row.OpenedAt, row.Number });
-            builder.HasIndex(row => new { row.UnitPath, row.OpenedAt, row.Number });
-            builder.HasIndex(row => new { row.Procedure, row.Status, row.OpenedAt, row.Number });
+            builder.HasIndex(row => new
+            {
+                row.UnitPath,
+                row.OpenedAt,
+                row.Number,
+            });
+            builder.HasIndex(row => new
+            {
+                row.Procedure,
+                row.Status,
+                row.OpenedAt,
+                row.Number,
+            });
             builder.HasIndex(row => row.SubjectPerson);
             // the cases of a period, and those of a unit and below among them, counted by how they ended
-            builder.HasIndex(row => new { row.Procedure, row.Period, row.UnitPath, row.Outcome, row.Class }).HasFilter("period is not null");
+            builder
+                .HasIndex(row => new
+                {
+                    row.Procedure,
+                    row.Period,
+                    row.UnitPath,
+                    row.Outcome,
+                    row.Class,
+                })
+                .HasFilter("period is not null");
             builder.HasIndex(row => row.Parent).HasFilter("parent is not null");
             // the cases of a version: may it be deleted, which move, how long do its steps take
-            builder.HasIndex(row => new { row.DefinitionVersion, row.Status, row.OpenedAt });
+            builder.HasIndex(row => new
+            {
+                row.DefinitionVersion,
+                row.Status,
+                row.OpenedAt,
+            });
             builder.HasIndex(row => row.Faults).HasFilter("faults > 0");
         }
     }

@@ -9,16 +9,19 @@ internal sealed class DefinitionRow
     public required string VersionId { get; init; }
     public required string Procedure { get; init; }
     public int Version { get; init; }
+
     /// <summary>New cases begin with it.</summary>
     public bool Published { get; init; }
     public required string Name { get; init; }
     public required string Json { get; init; }
     public Instant CreatedAt { get; init; }
+
     /// <summary>Grows with every saving, also from one version to the next: the version that an editor has seen.</summary>
     public int Revision { get; init; }
     public Instant SavedAt { get; init; }
     public PersonId? Author { get; init; }
     public required string AuthorName { get; init; }
+
     /// <summary>Null: a draft.</summary>
     public Instant? PublishedAt { get; init; }
     public string? Reason { get; init; }
@@ -48,7 +51,8 @@ internal sealed class DefinitionLockRow
 
     internal sealed class Table : IEntityTypeConfiguration<DefinitionLockRow>
     {
-        public void Configure(EntityTypeBuilder<DefinitionLockRow> builder) => builder.ToTable("definition_locks").HasKey(row => row.Procedure);
+        public void Configure(EntityTypeBuilder<DefinitionLockRow> builder) =>
+            builder.ToTable("definition_locks").HasKey(row => row.Procedure);
     }
 }
 
@@ -57,13 +61,16 @@ internal sealed class PublicationRow
 {
     public required string VersionId { get; init; }
     public required string Procedure { get; init; }
+
     /// <summary>The version that was published before; null for the first.</summary>
     public string? Previous { get; init; }
     public Instant At { get; init; }
     public PersonId Person { get; init; }
+
     /// <summary>What was asked for: which groups of cases move, and where steps that vanished lead, as JSON.</summary>
     public required string Asked { get; init; }
     public int Moved { get; init; }
+
     /// <summary>The cases that could not be moved, each with the sentence why, as JSON.</summary>
     public required string Failed { get; init; }
     public Instant? UndoneAt { get; init; }

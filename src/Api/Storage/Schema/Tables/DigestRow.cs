@@ -15,7 +15,15 @@ internal sealed class DigestLineRow
 
     internal sealed class Table : IEntityTypeConfiguration<DigestLineRow>
     {
-        public void Configure(EntityTypeBuilder<DigestLineRow> builder) => builder.ToTable("digest_lines").HasKey(row => new { row.Person, row.CaseId, row.Deadline });
+        public void Configure(EntityTypeBuilder<DigestLineRow> builder) =>
+            builder
+                .ToTable("digest_lines")
+                .HasKey(row => new
+                {
+                    row.Person,
+                    row.CaseId,
+                    row.Deadline,
+                });
     }
 }
 
@@ -41,11 +49,20 @@ internal sealed class NotifiedWorkRow
     public CaseId CaseId { get; init; }
     public int Item { get; init; }
     public DateOnly ToldOn { get; init; }
+
     /// <summary>The key of the mail; as long as it waits in the outbox nobody has been told.</summary>
     public required string Mail { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<NotifiedWorkRow>
     {
-        public void Configure(EntityTypeBuilder<NotifiedWorkRow> builder) => builder.ToTable("told_work").HasKey(row => new { row.Person, row.CaseId, row.Item });
+        public void Configure(EntityTypeBuilder<NotifiedWorkRow> builder) =>
+            builder
+                .ToTable("told_work")
+                .HasKey(row => new
+                {
+                    row.Person,
+                    row.CaseId,
+                    row.Item,
+                });
     }
 }

@@ -12,12 +12,21 @@ internal sealed class DraftRow
     public PersonId Person { get; init; }
     public required string Data { get; init; }
     public int Version { get; init; }
+
     /// <summary>Real time.</summary>
     public Instant At { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<DraftRow>
     {
-        public void Configure(EntityTypeBuilder<DraftRow> builder) => builder.ToTable("drafts").HasKey(row => new { row.CaseId, row.Item, row.Person });
+        public void Configure(EntityTypeBuilder<DraftRow> builder) =>
+            builder
+                .ToTable("drafts")
+                .HasKey(row => new
+                {
+                    row.CaseId,
+                    row.Item,
+                    row.Person,
+                });
     }
 }
 
@@ -28,12 +37,14 @@ internal sealed class SheetDraftRow
     public required string SheetGroup { get; init; }
     public required string Data { get; init; }
     public int Version { get; init; }
+
     /// <summary>Real time.</summary>
     public Instant At { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<SheetDraftRow>
     {
-        public void Configure(EntityTypeBuilder<SheetDraftRow> builder) => builder.ToTable("sheet_drafts").HasKey(row => new { row.Person, row.SheetGroup });
+        public void Configure(EntityTypeBuilder<SheetDraftRow> builder) =>
+            builder.ToTable("sheet_drafts").HasKey(row => new { row.Person, row.SheetGroup });
     }
 }
 
@@ -46,6 +57,7 @@ internal sealed class FileRow
     public long Size { get; init; }
     public required string Sha256 { get; init; }
     public PersonId UploadedBy { get; init; }
+
     /// <summary>Real time.</summary>
     public Instant UploadedAt { get; init; }
     public CaseId? CaseId { get; init; }
@@ -72,6 +84,7 @@ internal sealed class FilePartRow
 
     internal sealed class Table : IEntityTypeConfiguration<FilePartRow>
     {
-        public void Configure(EntityTypeBuilder<FilePartRow> builder) => builder.ToTable("file_parts").HasKey(row => new { row.FileId, row.Number });
+        public void Configure(EntityTypeBuilder<FilePartRow> builder) =>
+            builder.ToTable("file_parts").HasKey(row => new { row.FileId, row.Number });
     }
 }

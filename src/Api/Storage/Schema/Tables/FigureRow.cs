@@ -12,6 +12,7 @@ internal sealed class FigureLockRow
     public DateOnly LastDay { get; init; }
     public Instant At { get; init; }
     public PersonId By { get; init; }
+
     /// <summary>JSON: the id of a figure, or of a form's cell, → <c>{"n":787,"of":1800}</c>.</summary>
     public required string Figures { get; init; }
     public Instant? UndoneAt { get; init; }
@@ -22,7 +23,12 @@ internal sealed class FigureLockRow
         public void Configure(EntityTypeBuilder<FigureLockRow> builder)
         {
             builder.ToTable("figure_locks").HasKey(row => row.Id);
-            builder.HasIndex(row => new { row.FirstDay, row.LastDay, row.Organisation });
+            builder.HasIndex(row => new
+            {
+                row.FirstDay,
+                row.LastDay,
+                row.Organisation,
+            });
         }
     }
 }
@@ -36,6 +42,7 @@ internal sealed class FigureEntryRow
     public required string Figure { get; init; }
     public DateOnly FirstDay { get; init; }
     public DateOnly LastDay { get; init; }
+
     /// <summary>Null: what stood there was taken back.</summary>
     public long? Number { get; init; }
     public required string Source { get; init; }
@@ -47,7 +54,12 @@ internal sealed class FigureEntryRow
         public void Configure(EntityTypeBuilder<FigureEntryRow> builder)
         {
             builder.ToTable("figure_entries").HasKey(row => row.Id);
-            builder.HasIndex(row => new { row.Organisation, row.Figure, row.FirstDay });
+            builder.HasIndex(row => new
+            {
+                row.Organisation,
+                row.Figure,
+                row.FirstDay,
+            });
         }
     }
 }

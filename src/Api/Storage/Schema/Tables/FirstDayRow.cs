@@ -11,6 +11,7 @@ internal sealed class FirstDayRow
 
     internal sealed class Table : IEntityTypeConfiguration<FirstDayRow>
     {
-        public void Configure(EntityTypeBuilder<FirstDayRow> builder) => builder.ToTable("first_days").HasKey(row => row.Procedure);
+        public void Configure(EntityTypeBuilder<FirstDayRow> builder) =>
+            builder.ToTable("first_days").HasKey(row => row.Procedure);
     }
 }

@@ -9,6 +9,7 @@ internal sealed record KnowerRow
 {
     public CaseId CaseId { get; init; }
     public int Number { get; init; }
+
     /// <summary>Null: whoever holds an inspection post of the organisation.</summary>
     public PersonId? Person { get; init; }
     public required string Name { get; init; }
@@ -21,11 +22,22 @@ internal sealed record KnowerRow
     public string? Why { get; init; }
     public required string By { get; init; }
 
-    public static KnowerRow Of(CaseId @case, Knower knower, Instant? until) => new()
-    {
-        CaseId = @case, Number = knower.Id, Person = knower.Person, Name = knower.Name, Role = knower.Role, Organisation = knower.Organisation, Part = knower.As, Step = knower.Step,
-        Since = knower.Since, Until = until, Why = knower.Why, By = knower.By,
-    };
+    public static KnowerRow Of(CaseId @case, Knower knower, Instant? until) =>
+        new()
+        {
+            CaseId = @case,
+            Number = knower.Id,
+            Person = knower.Person,
+            Name = knower.Name,
+            Role = knower.Role,
+            Organisation = knower.Organisation,
+            Part = knower.As,
+            Step = knower.Step,
+            Since = knower.Since,
+            Until = until,
+            Why = knower.Why,
+            By = knower.By,
+        };
 
     internal sealed class Table : IEntityTypeConfiguration<KnowerRow>
     {
@@ -43,6 +55,7 @@ internal sealed record KnowerRow
 internal sealed record AccessLogRow
 {
     public CaseId CaseId { get; init; }
+
     /// <summary>When the hour began.</summary>
     public Instant Hour { get; init; }
     public PersonId Person { get; init; }
@@ -53,6 +66,14 @@ internal sealed record AccessLogRow
     internal sealed class Table : IEntityTypeConfiguration<AccessLogRow>
     {
         // read newest first by this key
-        public void Configure(EntityTypeBuilder<AccessLogRow> builder) => builder.ToTable("looks").HasKey(row => new { row.CaseId, row.Hour, row.Person });
+        public void Configure(EntityTypeBuilder<AccessLogRow> builder) =>
+            builder
+                .ToTable("looks")
+                .HasKey(row => new
+                {
+                    row.CaseId,
+                    row.Hour,
+                    row.Person,
+                });
     }
 }

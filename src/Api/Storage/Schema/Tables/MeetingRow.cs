@@ -13,6 +13,7 @@ internal sealed record MeetingRow
     public CaseId CaseId { get; init; }
     public int Entry { get; init; }
     public Confidentiality Class { get; init; }
+
     /// <summary>Place, chair, minutes taker, form, present, second person as JSON; nothing of the person voted on.</summary>
     public required string Sheet { get; init; }
 
@@ -20,7 +21,16 @@ internal sealed record MeetingRow
     {
         public void Configure(EntityTypeBuilder<MeetingRow> builder)
         {
-            builder.ToTable("meetings").HasKey(row => new { row.Organisation, row.Body, row.Day, row.CaseId, row.Entry });
+            builder
+                .ToTable("meetings")
+                .HasKey(row => new
+                {
+                    row.Organisation,
+                    row.Body,
+                    row.Day,
+                    row.CaseId,
+                    row.Entry,
+                });
             builder.HasIndex(row => row.CaseId);
         }
     }

@@ -8,6 +8,7 @@ internal sealed class OpenSubjectRow
 {
     public required string Procedure { get; init; }
     public required byte[] SubjectKey { get; init; }
+
     /// <summary>Counts those of whom somebody has said that they are other people with the same name and birthday.</summary>
     public int Another { get; init; }
     public CaseId CaseId { get; init; }
@@ -16,7 +17,14 @@ internal sealed class OpenSubjectRow
     {
         public void Configure(EntityTypeBuilder<OpenSubjectRow> builder)
         {
-            builder.ToTable("open_subjects").HasKey(row => new { row.Procedure, row.SubjectKey, row.Another });
+            builder
+                .ToTable("open_subjects")
+                .HasKey(row => new
+                {
+                    row.Procedure,
+                    row.SubjectKey,
+                    row.Another,
+                });
             builder.Property(row => row.Another).HasDefaultValue(0);
             builder.HasIndex(row => row.CaseId);
         }
@@ -49,16 +57,19 @@ internal sealed class IdempotencyRow
 {
     /// <summary>Hash of person, route and key.</summary>
     public required byte[] Request { get; init; }
+
     /// <summary>Hash of what was asked.</summary>
     public required byte[] Body { get; init; }
     public CaseId CaseId { get; init; }
     public int Entry { get; init; }
     public required string Answer { get; init; }
+
     /// <summary>Real time.</summary>
     public Instant At { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<IdempotencyRow>
     {
-        public void Configure(EntityTypeBuilder<IdempotencyRow> builder) => builder.ToTable("idempotency").HasKey(row => row.Request);
+        public void Configure(EntityTypeBuilder<IdempotencyRow> builder) =>
+            builder.ToTable("idempotency").HasKey(row => row.Request);
     }
 }

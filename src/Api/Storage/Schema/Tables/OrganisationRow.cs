@@ -9,6 +9,7 @@ internal sealed class OrganisationRow
     public required string Code { get; init; }
     public required string Name { get; init; }
     public required string NameEn { get; init; }
+
     /// <summary>Both names, folded.</summary>
     public required string Search { get; init; }
     public string? Area { get; init; }
@@ -88,6 +89,13 @@ internal sealed class OrganisationFlagRow
     internal sealed class Table : IEntityTypeConfiguration<OrganisationFlagRow>
     {
         public void Configure(EntityTypeBuilder<OrganisationFlagRow> builder) =>
-            builder.ToTable("organisation_flags").HasKey(row => new { row.Organisation, row.Flag, row.ValidFrom });
+            builder
+                .ToTable("organisation_flags")
+                .HasKey(row => new
+                {
+                    row.Organisation,
+                    row.Flag,
+                    row.ValidFrom,
+                });
     }
 }

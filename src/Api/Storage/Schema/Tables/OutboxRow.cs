@@ -7,9 +7,17 @@ namespace Procedures.Api.Storage.Schema.Tables;
 /// <summary>A mail to one person, written with the step that calls for it and sent later. Its key makes it be sent once.</summary>
 internal sealed class OutboxRow
 {
-    public const string Queued = "queued", Accepted = "accepted", Bounced = "bounced", GivenUp = "given-up", NoAddress = "no-address", NotConfigured = "not-configured";
+    public const string Queued = "queued",
+        Accepted = "accepted",
+        Bounced = "bounced",
+        GivenUp = "given-up",
+        NoAddress = "no-address",
+        NotConfigured = "not-configured";
+
     /// <summary>Waits for the morning's mail; is said in one; was no longer true when it could have been sent.</summary>
-    public const string Gathering = "gathering", Gathered = "gathered", Outdated = "outdated";
+    public const string Gathering = "gathering",
+        Gathered = "gathered",
+        Outdated = "outdated";
 
     public long Id { get; init; }
     public required string Key { get; init; }
@@ -19,12 +27,16 @@ internal sealed class OutboxRow
     public PersonId Person { get; init; }
     public required string Name { get; init; }
     public string? Address { get; init; }
+
     /// <summary>The entry of the case that called for it, and says what it says.</summary>
     public int? Entry { get; init; }
+
     /// <summary>What it says, when no entry does.</summary>
     public string? Model { get; init; }
+
     /// <summary>Case time, for the text.</summary>
     public Instant QueuedAt { get; init; }
+
     /// <summary>Real time: when it is tried next.</summary>
     public Instant DueAt { get; init; }
     public int Attempts { get; init; }

@@ -12,16 +12,20 @@ internal sealed class OverrideRow
     public required string Key { get; init; }
     public DateOnly ValidFrom { get; init; }
     public DateOnly? ValidTo { get; init; }
+
     /// <summary>JSON; null: what comes with the program holds again.</summary>
     public string? Content { get; init; }
+
     /// <summary>The document, as rule files write it; null: none yet.</summary>
     public string? Basis { get; init; }
     public required string State { get; init; }
     public required string Reason { get; init; }
+
     /// <summary>What came with the program when it was entered, JSON; null: nothing.</summary>
     public string? OverShipped { get; init; }
     public PersonId EnteredBy { get; init; }
     public required string EnteredByName { get; init; }
+
     /// <summary>Case time.</summary>
     public Instant At { get; init; }
 

@@ -9,11 +9,14 @@ public sealed record PaperRow
 {
     public OrganisationId Issuer { get; init; }
     public required string Series { get; init; }
+
     /// <summary><see cref="PaperBook.Begins"/></summary>
     public int Book { get; init; }
     public required string Number { get; init; }
+
     /// <summary>The digits with which the number begins; the next paper of the series gets the next one.</summary>
     public int Serial { get; init; }
+
     /// <summary>Null: no case has issued it, the office has noted it in the register.</summary>
     public CaseId? CaseId { get; init; }
     public required string Code { get; init; }
@@ -25,26 +28,35 @@ public sealed record PaperRow
 
     /// <summary><see cref="PaperStates"/>; null: issued by a case, and never touched.</summary>
     public string? State { get; init; }
+
     /// <summary>Its name in the addresses of the case; null: what it says has not been written here yet.</summary>
     public string? Paper { get; init; }
+
     /// <summary>Quyết định, quy định: QĐ stands for both.</summary>
     public string? Kind { get; init; }
     public string? About { get; init; }
     public string? Signer { get; init; }
     public string? Recipients { get; init; }
+
     /// <summary>Where the signed paper lies.</summary>
     public string? KeptAt { get; init; }
     public string? Remark { get; init; }
+
     /// <summary>The last day of a number that is held.</summary>
     public DateOnly? HeldUntil { get; init; }
+
     /// <summary>The paper that took its force, as it is printed.</summary>
     public string? RevokedBy { get; init; }
+
     /// <summary>The paper whose force it took.</summary>
     public string? Revokes { get; init; }
+
     /// <summary>The scan of the signed paper. Never replaced.</summary>
     public string? File { get; init; }
+
     /// <summary>Its words, folded.</summary>
     public string? Search { get; init; }
+
     /// <summary>The last entry of the protocol about it; tells whoever changes it that somebody else has.</summary>
     public int? Entry { get; init; }
 
@@ -52,11 +64,25 @@ public sealed record PaperRow
     {
         public void Configure(EntityTypeBuilder<PaperRow> builder)
         {
-            builder.ToTable("papers").HasKey(row => new { row.Issuer, row.Series, row.Book, row.Number });
+            builder
+                .ToTable("papers")
+                .HasKey(row => new
+                {
+                    row.Issuer,
+                    row.Series,
+                    row.Book,
+                    row.Number,
+                });
             builder.HasIndex(row => row.CaseId);
             builder.HasIndex(row => row.File).HasFilter("file is not null");
             // a book is read by its numbers, and the last one is the question of every new paper
-            builder.HasIndex(row => new { row.Issuer, row.Series, row.Book, row.Serial });
+            builder.HasIndex(row => new
+            {
+                row.Issuer,
+                row.Series,
+                row.Book,
+                row.Serial,
+            });
         }
     }
 }
@@ -66,17 +92,28 @@ internal sealed class PaperBookRow
 {
     public OrganisationId Issuer { get; init; }
     public required string Series { get; init; }
+
     /// <summary><see cref="PaperBook.Begins"/></summary>
     public int Book { get; init; }
+
     /// <summary>The last number that was used before the program numbered in it.</summary>
     public int Last { get; init; }
+
     /// <summary>Nothing is written into it from then on.</summary>
     public Instant? ClosedAt { get; init; }
     public string? ClosedBy { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<PaperBookRow>
     {
-        public void Configure(EntityTypeBuilder<PaperBookRow> builder) => builder.ToTable("paper_books").HasKey(row => new { row.Issuer, row.Series, row.Book });
+        public void Configure(EntityTypeBuilder<PaperBookRow> builder) =>
+            builder
+                .ToTable("paper_books")
+                .HasKey(row => new
+                {
+                    row.Issuer,
+                    row.Series,
+                    row.Book,
+                });
     }
 }
 
@@ -89,6 +126,7 @@ internal sealed class CaseNumberRow
 
     internal sealed class Table : IEntityTypeConfiguration<CaseNumberRow>
     {
-        public void Configure(EntityTypeBuilder<CaseNumberRow> builder) => builder.ToTable("case_numbers").HasKey(row => new { row.Prefix, row.Year });
+        public void Configure(EntityTypeBuilder<CaseNumberRow> builder) =>
+            builder.ToTable("case_numbers").HasKey(row => new { row.Prefix, row.Year });
     }
 }

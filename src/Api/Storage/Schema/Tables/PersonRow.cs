@@ -10,12 +10,15 @@ internal sealed class PersonRow
     public PersonId Id { get; init; }
     public required string Name { get; init; }
     public required string Search { get; init; }
+
     /// <summary>Lists of people are ordered by it, byte by byte: <see cref="NameOrder"/>.</summary>
     public required string Sorted { get; init; }
     public DateOnly? BirthDate { get; init; }
+
     /// <summary>How much of the date of birth is known; the rest of it is a first day.</summary>
     public KnownPart BirthKnown { get; init; }
     public string? Email { get; init; }
+
     /// <summary>Identity number; apart from everything else and never in a list.</summary>
     public string? PrivateId { get; init; }
     public required string State { get; init; }
@@ -49,10 +52,12 @@ internal sealed class MemberHistoryRow
     public DateOnly ValidFrom { get; init; }
     public DateOnly? ValidTo { get; init; }
     public Instant RecordedAt { get; init; }
+
     /// <summary>"case/entry", "import", or "act 12": the entry of the protocol that says who changed what, and why.</summary>
     public required string Cause { get; init; }
     public required string State { get; init; }
     public DateOnly? VotingFrom { get; init; }
+
     /// <summary>The whole record as JSON.</summary>
     public required string Record { get; init; }
 

@@ -13,6 +13,7 @@ internal sealed class PositionRow
     public required string Role { get; init; }
     public DateOnly ValidFrom { get; init; }
     public DateOnly? ValidTo { get; init; }
+
     /// <summary>The holder works on paper alone: the work of the post goes to others.</summary>
     public bool OnPaper { get; init; }
 
@@ -37,7 +38,8 @@ internal sealed class AbsenceRow
 
     internal sealed class Table : IEntityTypeConfiguration<AbsenceRow>
     {
-        public void Configure(EntityTypeBuilder<AbsenceRow> builder) => builder.ToTable("absences").HasKey(row => new { row.Person, row.FirstDay });
+        public void Configure(EntityTypeBuilder<AbsenceRow> builder) =>
+            builder.ToTable("absences").HasKey(row => new { row.Person, row.FirstDay });
     }
 }
 
@@ -54,7 +56,15 @@ internal sealed class BodyMemberRow
     internal sealed class Table : IEntityTypeConfiguration<BodyMemberRow>
     {
         public void Configure(EntityTypeBuilder<BodyMemberRow> builder) =>
-            builder.ToTable("body_members").HasKey(row => new { row.Organisation, row.Body, row.Person, row.ValidFrom });
+            builder
+                .ToTable("body_members")
+                .HasKey(row => new
+                {
+                    row.Organisation,
+                    row.Body,
+                    row.Person,
+                    row.ValidFrom,
+                });
     }
 }
 

@@ -6,23 +6,29 @@ namespace Procedures.Api.Storage.Schema.Tables;
 /// <summary>A correction of the register that somebody proposes who may not make it himself.</summary>
 internal sealed class ProposalRow
 {
-    public const string Open = "open", Accepted = "accepted", Declined = "declined";
+    public const string Open = "open",
+        Accepted = "accepted",
+        Declined = "declined";
 
     public long Id { get; init; }
     public Instant At { get; init; }
     public PersonId ProposedBy { get; init; }
     public required string ProposedByName { get; init; }
+
     /// <summary>Whom it is about; null: the organisation itself.</summary>
     public PersonId? Person { get; init; }
     public OrganisationId Organisation { get; init; }
+
     /// <summary>What would be done, as JSON.</summary>
     public required string Act { get; init; }
+
     /// <summary>The same in words, as it was proposed.</summary>
     public required string Words { get; init; }
     public required string State { get; init; }
     public Instant? AnsweredAt { get; init; }
     public PersonId? AnsweredBy { get; init; }
     public string? AnsweredByName { get; init; }
+
     /// <summary>Why it was declined.</summary>
     public string? Answer { get; init; }
 

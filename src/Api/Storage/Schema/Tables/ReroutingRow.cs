@@ -7,9 +7,11 @@ namespace Procedures.Api.Storage.Schema.Tables;
 internal sealed class ReroutingRow
 {
     public long Id { get; init; }
+
     /// <summary>posts, place or presence.</summary>
     public required string Kind { get; init; }
     public OrganisationId? Organisation { get; init; }
+
     /// <summary>Who had the work before: numbers with commas between.</summary>
     public required string People { get; init; }
     public required string Reason { get; init; }

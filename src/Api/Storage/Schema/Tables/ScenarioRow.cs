@@ -10,11 +10,13 @@ internal sealed class ScenarioRow
     public required string Name { get; init; }
     public required string Json { get; init; }
     public required string Author { get; init; }
+
     /// <summary>Real time.</summary>
     public Instant At { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<ScenarioRow>
     {
-        public void Configure(EntityTypeBuilder<ScenarioRow> builder) => builder.ToTable("scenarios").HasKey(row => new { row.Procedure, row.Name });
+        public void Configure(EntityTypeBuilder<ScenarioRow> builder) =>
+            builder.ToTable("scenarios").HasKey(row => new { row.Procedure, row.Name });
     }
 }

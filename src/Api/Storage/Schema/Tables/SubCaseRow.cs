@@ -13,35 +13,50 @@ namespace Procedures.Api.Storage.Schema.Tables;
 public sealed record SubCaseRow
 {
     /// <summary>Has no case yet; has an open one; counts as done; ended without; gets none; is no longer meant.</summary>
-    public const string Planned = "planned", Open = "open", Done = "done", Ended = "ended", Excluded = "excluded", Removed = "removed";
+    public const string Planned = "planned",
+        Open = "open",
+        Done = "done",
+        Ended = "ended",
+        Excluded = "excluded",
+        Removed = "removed";
 
     public CaseId Parent { get; init; }
     public required string Step { get; init; }
+
     /// <summary>A <see cref="ScopeKey"/>.</summary>
     public long Row { get; init; }
     public CaseId? CaseId { get; init; }
     public OrganisationId Organisation { get; init; }
     public PersonId? Person { get; init; }
     public required string UnitPath { get; init; }
+
     /// <summary>Under which grassroots organisation it is counted.</summary>
     public OrganisationId Grassroots { get; init; }
     public required string State { get; init; }
+
     /// <summary>Came into the scope after the launch.</summary>
     public bool Added { get; init; }
+
     /// <summary>Why he has no case, or is no longer meant: an id of the drawing, or a sentence.</summary>
     public string? Reason { get; init; }
     public string? Result { get; init; }
     public DateOnly? DoneOn { get; init; }
+
     /// <summary>The step after which it stopped being done.</summary>
     public string? UndoneBy { get; init; }
+
     /// <summary>Which conditions of the campaign's structure hold, a bit for each; null: none.</summary>
     public int? Structure { get; init; }
+
     /// <summary>What stands beside it in its unit's table: JSON by column.</summary>
     public string? Shown { get; init; }
+
     /// <summary>A milestone was reached after its day.</summary>
     public bool Late { get; init; }
+
     /// <summary>The first day on which something will be late.</summary>
     public DateOnly? NextDue { get; init; }
+
     /// <summary>Columns due_1 … and reached_1 …, in the order of the drawing.</summary>
     public ImmutableArray<MilestoneDay> Milestones { get; init; } = [];
 
@@ -49,7 +64,14 @@ public sealed record SubCaseRow
     {
         public void Configure(EntityTypeBuilder<SubCaseRow> builder)
         {
-            builder.ToTable("sub_cases").HasKey(row => new { row.Parent, row.Step, row.Row });
+            builder
+                .ToTable("sub_cases")
+                .HasKey(row => new
+                {
+                    row.Parent,
+                    row.Step,
+                    row.Row,
+                });
             builder.Ignore(row => row.Milestones);
             for (var number = 1; number <= Campaign.MostMilestones; number++)
             {
@@ -58,7 +80,12 @@ public sealed record SubCaseRow
             }
             builder.HasIndex(row => row.CaseId).IsUnique();
             // one unit of a campaign; what is late in it
-            builder.HasIndex(row => new { row.Parent, row.UnitPath, row.Row });
+            builder.HasIndex(row => new
+            {
+                row.Parent,
+                row.UnitPath,
+                row.Row,
+            });
             builder.HasIndex(row => new { row.Parent, row.NextDue }).HasFilter("next_due is not null");
         }
     }
@@ -69,14 +96,25 @@ internal sealed class SubCaseCountRow
 {
     public CaseId Parent { get; init; }
     public required string Step { get; init; }
+
     /// <summary>The grassroots organisation.</summary>
     public OrganisationId Organisation { get; init; }
+
     /// <summary>See <see cref="SubCaseStatements"/>.</summary>
     public required string Counted { get; init; }
     public int N { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<SubCaseCountRow>
     {
-        public void Configure(EntityTypeBuilder<SubCaseCountRow> builder) => builder.ToTable("sub_case_counts").HasKey(row => new { row.Parent, row.Step, row.Organisation, row.Counted });
+        public void Configure(EntityTypeBuilder<SubCaseCountRow> builder) =>
+            builder
+                .ToTable("sub_case_counts")
+                .HasKey(row => new
+                {
+                    row.Parent,
+                    row.Step,
+                    row.Organisation,
+                    row.Counted,
+                });
     }
 }

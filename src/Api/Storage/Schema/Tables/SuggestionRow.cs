@@ -8,21 +8,27 @@ internal sealed class SuggestionRow
 {
     public long Id { get; init; }
     public required string Procedure { get; init; }
+
     /// <summary>The key of the opening that it would be: see <see cref="OpeningRow"/>.</summary>
     public required byte[] SubjectKey { get; init; }
     public PersonId? Person { get; init; }
+
     /// <summary>Where the case would be opened.</summary>
     public OrganisationId Place { get; init; }
+
     /// <summary>Who has to decide: the holders of a post.</summary>
     public OrganisationId Organisation { get; init; }
     public required string Role { get; init; }
     public required string Vi { get; init; }
     public string? En { get; init; }
+
     /// <summary>For what it would be opened, as JSON.</summary>
     public required string Occasion { get; init; }
+
     /// <summary>What its first form starts with, as JSON.</summary>
     public required string Data { get; init; }
     public DateOnly Since { get; init; }
+
     /// <summary>The last morning on which it was found.</summary>
     public DateOnly Seen { get; init; }
     public Instant? DismissedAt { get; init; }
@@ -36,7 +42,14 @@ internal sealed class SuggestionRow
             builder.ToTable("suggestions").HasKey(row => row.Id);
             builder.Property(row => row.Id).ValueGeneratedOnAdd();
             builder.HasIndex(row => new { row.Procedure, row.SubjectKey }).IsUnique();
-            builder.HasIndex(row => new { row.Organisation, row.Role, row.Id }).HasFilter("dismissed_at is null");
+            builder
+                .HasIndex(row => new
+                {
+                    row.Organisation,
+                    row.Role,
+                    row.Id,
+                })
+                .HasFilter("dismissed_at is null");
         }
     }
 }

@@ -8,7 +8,9 @@ namespace Procedures.Api.Storage.Schema.Tables;
 /// <summary>A work item, open or past.</summary>
 internal sealed record WorkItemRow
 {
-    public const string Open = "open", Done = "done", Closed = "closed";
+    public const string Open = "open",
+        Done = "done",
+        Closed = "closed";
 
     public CaseId CaseId { get; init; }
     public int Item { get; init; }
@@ -25,8 +27,10 @@ internal sealed record WorkItemRow
     public DateOnly? Due { get; init; }
     public bool Statutory { get; init; }
     public required string UnitPath { get; init; }
+
     /// <summary>The shared sheet on which it stands, as a <see cref="SheetKey"/> is written; null: it has a page of its own.</summary>
     public string? SheetGroup { get; init; }
+
     /// <summary>Id of the part that is due or was done; null: its step is done in one go.</summary>
     public string? Part { get; init; }
 
@@ -46,13 +50,17 @@ internal sealed record WorkItemRow
 internal sealed record WorkItemAssigneeRow
 {
     /// <summary>His alone; one of several; claimed by somebody else; no longer his or done.</summary>
-    public const string Mine = "mine", Queue = "queue", Taken = "taken", Past = "past";
+    public const string Mine = "mine",
+        Queue = "queue",
+        Taken = "taken",
+        Past = "past";
 
     public CaseId CaseId { get; init; }
     public int Item { get; init; }
     public PersonId Person { get; init; }
     public required string Role { get; init; }
     public OrganisationId Organisation { get; init; }
+
     /// <summary>Through which right: holder, substitute, deputy, on-behalf, person, colleague.</summary>
     public required string How { get; init; }
     public required string Box { get; init; }
@@ -62,7 +70,14 @@ internal sealed record WorkItemAssigneeRow
     {
         public void Configure(EntityTypeBuilder<WorkItemAssigneeRow> builder)
         {
-            builder.ToTable("work_item_assignees").HasKey(row => new { row.CaseId, row.Item, row.Person });
+            builder
+                .ToTable("work_item_assignees")
+                .HasKey(row => new
+                {
+                    row.CaseId,
+                    row.Item,
+                    row.Person,
+                });
             builder.HasIndex(row => new { row.Person, row.Box });
         }
     }
