@@ -9,32 +9,32 @@ import { nearest } from '../canvas/spatial';
 import { Icon } from '../icons/Icon';
 import { Inspector } from '../inspector/Inspector';
 import { stepChoices } from '../inspector/picks';
-import type { Place } from '../inspector/reach';
 import { enter, placesOf } from '../inspector/reach';
 import { move } from '../model/edits';
 import type { Point } from '../model/workflow';
 import { activitiesOf, activityOf, connectionsOf, labelOf, nameOf, positionOf } from '../model/workflow';
 import { Outline } from '../outline/Outline';
-import { exportJson, exportPng, exportSvg, printDrawing } from '../picture/exports';
 import { doneBy } from '../words/describe';
 import { t, words } from '../words/say';
 import { actsOf, stepName } from './acts';
 import type { Autosave, Kept } from './autosave';
-import type { Command } from './commands';
-import { commandFor, groupWords, isTyping } from './commands';
+import { Banners } from './Banners';
+import { commandFor, isTyping } from './commands';
 import { Drafts } from './Conflicts';
 import { useSession, useSessionState, useSurroundings, useWorkflow } from './context';
+import type { Asking, View } from './editorCommands';
+import { commandsOf } from './editorCommands';
 import { Help } from './Help';
 import { Palette, kindChoices } from './Palette';
-import { properties, standOn, standOnPane, standOnProblems } from './panes';
+import { properties, standOn } from './panes';
 import type { Choice } from './Picker';
 import { Picker } from './Picker';
 import { Problems, problemCount } from './Problems';
 import { SaveWords } from './SaveWords';
+import { Tool } from './Tool';
 import { useChecks } from './useChecks';
 import { useLock } from './useLock';
 
-type View = 'canvas' | 'outline' | 'both';
 const ViewKey = 'designer:view';
 const savedView = (): View => {
   const kept = localStorage.getItem(ViewKey);
@@ -44,21 +44,6 @@ const savedView = (): View => {
       ? 'outline'
       : 'canvas';
 };
-
-/** What is being chosen in a dialog. */
-type Asking =
-  | { readonly kind: 'commands' }
-  | { readonly kind: 'find' }
-  | { readonly kind: 'help' }
-  | { readonly kind: 'place'; readonly places: readonly Place[] }
-  | {
-      readonly kind: 'add';
-      readonly at?: Point;
-      readonly from?: { readonly step: string; readonly port: string };
-      readonly line?: string;
-    }
-  | { readonly kind: 'port'; readonly step: string }
-  | { readonly kind: 'target'; readonly step: string; readonly port: string };
 
 export function Editor({
   id,
@@ -148,327 +133,32 @@ export function Editor({
   );
 
   const one = chosen.length === 1 ? chosen[0] : undefined;
-  const any = chosen.length > 0 || line !== undefined;
   const commands = useMemo(
-    (): readonly Command[] => [
-      {
-        id: 'add',
-        label: t('Thêm bước sau bước đang chọn', 'Add a step after the chosen one'),
-        icon: 'plus',
-        group: groupWords.steps,
-        keys: 'A',
-        bare: true,
-        run: () => setAsking(line === undefined ? { kind: 'add' } : { kind: 'add', line }),
-        disabled: locked,
-      },
-      {
-        id: 'rename',
-        label: t('Đổi tên bước', 'Rename the step'),
-        icon: 'clipboardPen',
-        group: groupWords.steps,
-        keys: 'F2',
-        run: () => {
-          if (one !== undefined) openInspector(one);
-        },
-        disabled: one === undefined,
-      },
-      {
-        id: 'remove',
-        label: t('Xóa bước hoặc đường nối đang chọn', 'Remove the chosen step or line'),
-        icon: 'trash',
-        group: groupWords.steps,
-        keys: 'Del',
-        bare: true,
-        run: acts.removeChosen,
-        disabled: locked || !any,
-      },
-      {
-        id: 'find',
-        label: t('Tìm bước', 'Find a step'),
-        icon: 'search',
-        group: groupWords.steps,
-        keys: 'Ctrl+F',
-        run: () => setAsking({ kind: 'find' }),
-      },
-      {
-        id: 'connect',
-        label: t('Nối bước đang chọn đến bước khác', 'Connect the chosen step to another'),
-        icon: 'link',
-        group: groupWords.ways,
-        keys: 'C',
-        bare: true,
-        run: () => {
-          if (one !== undefined) askPort(one);
-        },
-        disabled: locked || one === undefined,
-      },
-      {
-        id: 'insert',
-        label: t('Chèn bước vào đường đang chọn', 'Insert a step on the chosen line'),
-        icon: 'plus',
-        group: groupWords.ways,
-        run: () => {
-          if (line !== undefined) setAsking({ kind: 'add', line });
-        },
-        disabled: locked || line === undefined,
-      },
-      {
-        id: 'arrange',
-        label: t('Sắp xếp lại sơ đồ', 'Lay out the flowchart'),
-        icon: 'layoutGrid',
-        group: groupWords.view,
-        keys: 'Ctrl+Shift+L',
-        run: () => {
-          acts.arrange();
-          requestAnimationFrame(
-            () =>
-              void flow?.fitView({
-                maxZoom: 1,
-                minZoom: 0.55,
-                duration: 200,
-                nodes: activitiesOf(session.state().history.present)
-                  .slice(0, 6)
-                  .map((each) => ({ id: each.id })),
-              }),
-          );
-        },
-        disabled: locked,
-      },
-      {
-        id: 'fit',
-        label: t('Xem toàn bộ sơ đồ', 'Show the whole flowchart'),
-        icon: 'maximize',
-        group: groupWords.view,
-        keys: 'Ctrl+0',
-        run: () => void flow?.fitView({ maxZoom: 1, duration: 200 }),
-      },
-      {
-        id: 'canvas',
-        label: t('Sơ đồ', 'Flowchart'),
-        icon: 'workflow',
-        group: groupWords.view,
-        keys: 'Ctrl+1',
-        run: () => see('canvas'),
-      },
-      {
-        id: 'outline',
-        label: t('Dàn ý', 'Outline'),
-        icon: 'listTree',
-        group: groupWords.view,
-        keys: 'Ctrl+2',
-        run: () => see('outline'),
-      },
-      {
-        id: 'both',
-        label: t('Sơ đồ và dàn ý', 'Flowchart and outline'),
-        icon: 'columns',
-        group: groupWords.view,
-        keys: 'Ctrl+3',
-        run: () => see('both'),
-      },
-      {
-        id: 'panel',
-        label: t('Bảng thuộc tính', 'Properties'),
-        icon: 'settings',
-        group: groupWords.view,
-        keys: 'Ctrl+I',
-        run: () => {
-          const inside = properties()?.contains(document.activeElement) === true;
-          flushSync(() => setPanel((shown) => !shown));
-          if (inside) stand();
-        },
-      },
-      {
-        id: 'place',
-        label: t('Đến một mục trong bảng thuộc tính', 'Go to a part of the properties'),
-        icon: 'search',
-        group: groupWords.view,
-        keys: 'Ctrl+G',
-        run: askPlace,
-      },
-      {
-        id: 'pane',
-        label: t(
-          'Sang vùng kế tiếp: bản vẽ, thuộc tính, điểm cần xem',
-          'To the next part: drawing, properties, what needs a look',
-        ),
-        icon: 'columns',
-        group: groupWords.view,
-        keys: 'F6',
-        run: () => standOnPane(1, one),
-      },
-      {
-        id: 'pane-before',
-        label: t('Về vùng trước', 'To the part before'),
-        icon: 'columns',
-        group: groupWords.view,
-        keys: 'Shift+F6',
-        run: () => standOnPane(-1, one),
-      },
-      {
-        id: 'problems',
-        label: t('Các điểm cần xem', 'What needs a look'),
-        icon: 'triangleAlert',
-        group: groupWords.view,
-        keys: 'Ctrl+M',
-        run: () => {
-          flushSync(() => setProblems((shown) => !shown));
-          if (!standOnProblems()) stand();
-        },
-      },
-      {
-        id: 'undo',
-        label: t('Hoàn tác', 'Undo'),
-        icon: 'undo',
-        group: groupWords.edit,
-        keys: 'Ctrl+Z',
-        run: session.undo,
-        disabled: locked || !canUndo,
-      },
-      {
-        id: 'redo',
-        label: t('Làm lại', 'Redo'),
-        icon: 'redo',
-        group: groupWords.edit,
-        keys: 'Ctrl+Y Ctrl+Shift+Z',
-        run: session.redo,
-        disabled: locked || !canRedo,
-      },
-      {
-        id: 'copy',
-        label: t('Chép bước', 'Copy steps'),
-        icon: 'copy',
-        group: groupWords.edit,
-        keys: 'Ctrl+C',
-        bare: true,
-        run: () => void acts.copyChosen(),
-        disabled: chosen.length === 0,
-      },
-      {
-        id: 'cut',
-        label: t('Cắt bước', 'Cut steps'),
-        icon: 'copy',
-        group: groupWords.edit,
-        keys: 'Ctrl+X',
-        bare: true,
-        run: () => void acts.cutChosen(),
-        disabled: locked || chosen.length === 0,
-      },
-      {
-        id: 'duplicate',
-        label: t('Nhân đôi bước', 'Duplicate steps'),
-        icon: 'copy',
-        group: groupWords.edit,
-        keys: 'Ctrl+D',
-        run: acts.duplicateChosen,
-        disabled: locked || chosen.length === 0,
-      },
-      {
-        id: 'all',
-        label: t('Chọn mọi bước', 'Choose every step'),
-        icon: 'check',
-        group: groupWords.edit,
-        keys: 'Ctrl+A',
-        bare: true,
-        run: () => session.choose(activitiesOf(session.state().history.present).map((each) => each.id)),
-      },
-      {
-        id: 'save',
-        label: t('Lưu ngay', 'Save now'),
-        icon: 'check',
-        group: groupWords.procedure,
-        keys: 'Ctrl+S',
-        run: () => void saving.flush(),
-      },
-      {
-        id: 'properties',
-        label: t('Thuộc tính của quy trình', 'Properties of the procedure'),
-        icon: 'settings',
-        group: groupWords.procedure,
-        run: () => {
-          setPanel(true);
-          session.choose([], ['name']);
-        },
-      },
-      {
-        id: 'simulate',
-        label: t('Chạy thử', 'Try it'),
-        icon: 'flask',
-        group: groupWords.procedure,
-        run: () => {
-          location.href = `/designer/${encodeURIComponent(id)}/simulator`;
-        },
-      },
-      {
-        id: 'versions',
-        label: t('Các phiên bản', 'Versions'),
-        icon: 'history',
-        group: groupWords.procedure,
-        run: () => {
-          location.href = `/designer/${encodeURIComponent(id)}/versions`;
-        },
-      },
-      {
-        id: 'publish',
-        label: t('Công bố', 'Publish'),
-        icon: 'flag',
-        group: groupWords.procedure,
-        run: () => {
-          void saving.flush().then(() => {
-            location.href = `/designer/${encodeURIComponent(id)}/publish`;
-          });
-        },
-      },
-      {
-        id: 'svg',
-        label: t('Lưu sơ đồ thành ảnh SVG', 'Save the flowchart as SVG'),
-        icon: 'download',
-        group: groupWords.procedure,
-        run: () => exportSvg(session.state().history.present, surroundings),
-      },
-      {
-        id: 'png',
-        label: t('Lưu sơ đồ thành ảnh PNG', 'Save the flowchart as PNG'),
-        icon: 'download',
-        group: groupWords.procedure,
-        run: () => void exportPng(session.state().history.present, surroundings),
-      },
-      {
-        id: 'json',
-        label: t('Lưu quy trình thành tệp', 'Save the procedure as a file'),
-        icon: 'download',
-        group: groupWords.procedure,
-        run: () => exportJson(session.state().history.present),
-      },
-      {
-        id: 'print',
-        label: t('In sơ đồ', 'Print the flowchart'),
-        icon: 'printer',
-        group: groupWords.procedure,
-        keys: 'Ctrl+P',
-        run: () => printDrawing(session.state().history.present, surroundings),
-      },
-      {
-        id: 'commands',
-        label: t('Tìm lệnh', 'Find a command'),
-        icon: 'search',
-        group: groupWords.view,
-        keys: 'Ctrl+K',
-        run: () => setAsking({ kind: 'commands' }),
-      },
-      {
-        id: 'help',
-        label: t('Phím tắt', 'Keys'),
-        icon: 'keyboard',
-        group: groupWords.view,
-        keys: '?',
-        bare: true,
-        run: () => setAsking({ kind: 'help' }),
-      },
-    ],
+    () =>
+      commandsOf({
+        id,
+        session,
+        surroundings,
+        acts,
+        saving,
+        flow,
+        one,
+        line,
+        locked,
+        canUndo,
+        canRedo,
+        setAsking,
+        setPanel,
+        setProblems,
+        stand,
+        see,
+        openInspector,
+        askPlace,
+        askPort,
+        chosenCount: chosen.length,
+      }),
     [
       acts,
-      any,
       askPlace,
       askPort,
       flow,
@@ -619,26 +309,20 @@ export function Editor({
           <SaveWords save={save} />
         </div>
         <div className="tools" role="toolbar" aria-label={t('Công cụ', 'Tools')}>
-          <button
-            type="button"
-            className="tool"
+          <Tool
+            icon="undo"
+            label={t('Hoàn tác', 'Undo')}
+            keys="Ctrl+Z"
             onClick={session.undo}
             disabled={locked || !canUndo}
-            title={t('Hoàn tác (Ctrl+Z)', 'Undo (Ctrl+Z)')}
-            aria-label={t('Hoàn tác', 'Undo')}
-          >
-            <Icon name="undo" />
-          </button>
-          <button
-            type="button"
-            className="tool"
+          />
+          <Tool
+            icon="redo"
+            label={t('Làm lại', 'Redo')}
+            keys="Ctrl+Y"
             onClick={session.redo}
             disabled={locked || !canRedo}
-            title={t('Làm lại (Ctrl+Y)', 'Redo (Ctrl+Y)')}
-            aria-label={t('Làm lại', 'Redo')}
-          >
-            <Icon name="redo" />
-          </button>
+          />
           <span className="switch" role="group" aria-label={t('Cách xem', 'View')}>
             <button
               type="button"
@@ -669,44 +353,31 @@ export function Editor({
               <span>{t('Cả hai', 'Both')}</span>
             </button>
           </span>
-          <button
-            type="button"
-            className="tool"
+          <Tool
+            icon="layoutGrid"
+            label={t('Sắp xếp lại sơ đồ', 'Lay out the flowchart')}
             onClick={() => run('arrange')}
             disabled={locked}
-            title={t('Sắp xếp lại sơ đồ', 'Lay out the flowchart')}
-            aria-label={t('Sắp xếp lại sơ đồ', 'Lay out the flowchart')}
-          >
-            <Icon name="layoutGrid" />
-          </button>
-          <button
-            type="button"
-            className="tool"
+          />
+          <Tool
+            icon="search"
+            label={t('Tìm bước', 'Find a step')}
+            keys="Ctrl+F"
             onClick={() => setAsking({ kind: 'find' })}
-            title={t('Tìm bước (Ctrl+F)', 'Find a step (Ctrl+F)')}
-            aria-label={t('Tìm bước', 'Find a step')}
-          >
-            <Icon name="search" />
-          </button>
-          <button
-            type="button"
-            className="tool"
+          />
+          <Tool
+            icon="ellipsis"
+            label={t('Mọi lệnh', 'All commands')}
+            keys="Ctrl+K"
             onClick={() => setAsking({ kind: 'commands' })}
-            title={t('Mọi lệnh (Ctrl+K)', 'All commands (Ctrl+K)')}
-            aria-label={t('Mọi lệnh', 'All commands')}
-          >
-            <Icon name="ellipsis" />
-          </button>
-          <button
-            type="button"
-            className="tool"
+          />
+          <Tool
+            icon="settings"
+            label={t('Bảng thuộc tính', 'Properties')}
+            keys="Ctrl+I"
             onClick={() => setPanel(!panel)}
             aria-pressed={panel}
-            title={t('Bảng thuộc tính (Ctrl+I)', 'Properties (Ctrl+I)')}
-            aria-label={t('Bảng thuộc tính', 'Properties')}
-          >
-            <Icon name="settings" />
-          </button>
+          />
         </div>
         <nav className="ways-on" aria-label={t('Quy trình này', 'This procedure')}>
           <a className="button small" href={`/designer/${encodeURIComponent(id)}/simulator`}>
@@ -732,67 +403,7 @@ export function Editor({
           </a>
         </nav>
       </header>
-      {locked && (
-        <div className="banner soon" role="alert">
-          <Icon name="lock" />
-          <span>
-            {t(
-              `${heldBy || 'Một người khác'} đang sửa quy trình này. Đồng chí chỉ xem được.`,
-              `${heldBy || 'Somebody else'} is editing this procedure. You can only look.`,
-            )}
-          </span>
-          <button type="button" className="button small" onClick={takeOver}>
-            {t('Sửa thay', 'Take over')}
-          </button>
-        </div>
-      )}
-      {save.kind === 'signed-out' && (
-        <div className="banner late" role="alert">
-          <Icon name="cloudOff" />
-          <span>
-            {t(
-              'Phiên đăng nhập đã hết. Thay đổi vẫn giữ trên máy này; đăng nhập lại ở thẻ khác thì tự gửi.',
-              'Your sign-in has expired. Changes are kept on this machine and go out when you sign in again.',
-            )}
-          </span>
-          <a
-            className="button small"
-            href={`/sign-in?to=${encodeURIComponent('/designer')}`}
-            target="_blank"
-            rel="noreferrer"
-          >
-            {t('Đăng nhập lại', 'Sign in again')}
-          </a>
-          <button type="button" className="button small" onClick={() => void saving.flush()}>
-            {t('Gửi lại', 'Send again')}
-          </button>
-        </div>
-      )}
-      {save.kind === 'offline' && (
-        <div className="banner soon" role="alert">
-          <Icon name="cloudOff" />
-          <span>
-            {t(
-              'Mất kết nối. Đồng chí cứ sửa tiếp: thay đổi giữ trên máy này và tự gửi khi có mạng.',
-              'No connection. Go on: changes are kept on this machine and go out when it is back.',
-            )}
-          </span>
-          <button type="button" className="button small" onClick={() => void saving.flush()}>
-            {t('Gửi lại', 'Send again')}
-          </button>
-        </div>
-      )}
-      {save.kind === 'refused' && (
-        <div className="banner late" role="alert">
-          <Icon name="triangleAlert" />
-          <span>
-            {save.sentences.join(' ') || t('Máy chủ không nhận bản nháp này.', 'The server does not take this draft.')}
-          </span>
-          <button type="button" className="button small" onClick={() => void saving.flush()}>
-            {t('Gửi lại', 'Send again')}
-          </button>
-        </div>
-      )}
+      <Banners saving={saving} takeOver={takeOver} />
       <Drafts id={id} saving={saving} kept={kept} done={forget} />
       <div className="desk">
         <div className="shelf">

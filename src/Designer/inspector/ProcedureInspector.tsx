@@ -1,30 +1,27 @@
-import type { ReactNode } from 'react';
-import { useState } from 'react';
-import { flushSync } from 'react-dom';
 import { useSession } from '../editor/context';
 import { Icon } from '../icons/Icon';
-import type { Json, JsonObject } from '../model/json';
-import { isObject, objectOf, objectsOf, stringOf, stringsOf, withValueAt } from '../model/json';
-import { camel, free, textOf } from '../model/text';
 import { withSubject } from '../model/follow';
+import type { Json, JsonObject } from '../model/json';
+import { isObject, objectOf, objectsOf, stringOf } from '../model/json';
+import { free, textOf } from '../model/text';
 import { matterOf, procedureOf, withProcedure } from '../model/workflow';
-import { conditionWords, deadlineWords, formPaths, termWords, whoWords } from '../words/describe';
+import { conditionWords, deadlineWords, whoWords } from '../words/describe';
 import { t, words } from '../words/say';
 import { ConditionField } from './ConditionEditor';
 import { FeedEditor } from './FeedEditor';
-import { AreaField, CheckField, Field, ManyField, SelectField, TextField, TextObject, TextPair } from './fields';
+import { AreaField, CheckField, ManyField, SelectField, TextField, TextObject, TextPair } from './fields';
 import { FormEditor } from './FormEditor';
 import type { Edits } from './frame';
-import { FrameContext, at, useFrame } from './frame';
+import { at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
-import { BasisField, EffectsEditor, JsonEditor, Printed } from './others';
 import { OpeningsEditor } from './OpeningsEditor';
+import { BasisField, EffectsEditor, JsonEditor, Printed } from './others';
 import { PathField, RuleField, StepField } from './picks';
+import { Daily, Ids, Interrupt, Terms } from './procedureParts';
 import { RealDates } from './RealDates';
-import { enter } from './reach';
 import { Section } from './Section';
 import { SequelsEditor } from './SequelsEditor';
-import { Term, TermField } from './TermEditor';
+import { TermField } from './TermEditor';
 import { WhoEditor } from './WhoEditor';
 
 const subjects = [
@@ -451,166 +448,3 @@ export function ProcedureInspector() {
 
 const counted = (value: readonly unknown[], noun: string): string =>
   value.length === 0 ? '' : `${value.length} ${noun}`;
-
-/** What stands in an interrupt speaks of its own form as a step does of its: reason and day come with every one. */
-function Interrupt({ interrupt, children }: { readonly interrupt: JsonObject; readonly children: ReactNode }) {
-  const frame = useFrame();
-  const here = t('Sự việc này', 'This interrupt');
-  const own = [
-    ...formPaths('', interrupt['fields'], here),
-    { path: 'on', label: t('Ngày', 'Date'), group: here, type: 'date', options: [] },
-    { path: 'reason', label: t('Lý do', 'Reason'), group: here, type: 'longText', options: [] },
-  ];
-  return (
-    <FrameContext
-      value={{
-        ...frame,
-        fields: objectsOf(interrupt['fields']),
-        paths: new Map([...own.map((each) => [each.path, each] as const), ...frame.paths]),
-      }}
-    >
-      {children}
-    </FrameContext>
-  );
-}
-
-/** Cases that the daily job opens by itself. */
-function Daily({ edits }: { readonly edits: Edits }) {
-  const { locked } = useFrame();
-  const value = isObject(edits.value) ? edits.value : undefined;
-  const own: Edits<JsonObject> = { value: value ?? {}, path: edits.path, change: edits.change };
-  return (
-    <>
-      <div className="f">
-        <label>
-          <input
-            type="checkbox"
-            checked={value !== undefined}
-            disabled={locked}
-            onChange={(event) =>
-              edits.change(
-                event.target.checked
-                  ? { members: { field: 'subject.state', op: 'is', value: '' }, on: 'today', once: [] }
-                  : null,
-              )
-            }
-          />{' '}
-          {t('Tự mở hằng ngày cho đảng viên đến hạn', 'Opened daily for members who are due')}
-        </label>
-      </div>
-      {value !== undefined && (
-        <>
-          <ConditionField label={t('Đảng viên nào', 'Which members')} edits={at(own, 'members')} />
-          <TermField label={t('Từ ngày', 'From the day')} edits={at(own, 'on')} allowEmpty={false} />
-          <Ids
-            label={t('Một lần cho mỗi', 'Once for each')}
-            edits={{ ...at(own, 'once'), change: (next, burst) => at(own, 'once').change(next ?? [], burst) }}
-          />
-        </>
-      )}
-    </>
-  );
-}
-
-/** Ids as they are written, separated by commas. */
-function Ids({ label, edits }: { readonly label: string; readonly edits: Edits }) {
-  const { locked } = useFrame();
-  const [typed, setTyped] = useState<string>();
-  const read = (written: string): readonly string[] =>
-    written
-      .split(',')
-      .map((each) => each.trim())
-      .filter(Boolean);
-  return (
-    <Field label={label} path={edits.path}>
-      {({ id }) => (
-        <input
-          id={id}
-          type="text"
-          className="mono"
-          readOnly={locked}
-          value={typed ?? stringsOf(edits.value).join(', ')}
-          onBlur={() => setTyped(undefined)}
-          onChange={(event) => {
-            setTyped(event.target.value);
-            const ids = read(event.target.value);
-            edits.change(ids.length === 0 ? undefined : ids, 'ids');
-          }}
-        />
-      )}
-    </Field>
-  );
-}
-
-/** Values that are computed in one place and named in many. */
-function Terms({ edits }: { readonly edits: Edits }) {
-  const { locked, paths } = useFrame();
-  const [name, setName] = useState('');
-  const value = objectOf(edits.value);
-  const id = camel(name);
-  const add = (row: HTMLElement | null) => {
-    if (id === '' || id in value) return;
-    flushSync(() => {
-      edits.change({ ...value, [id]: 'today' });
-      setName('');
-    });
-    const control = row?.previousElementSibling?.querySelector('select');
-    if (control != null) enter(control);
-  };
-  return (
-    <>
-      {Object.entries(value).map(([key, term]) => (
-        <details key={key} className="term-line" data-path={`terms.${key}`}>
-          <summary>
-            <Icon name="chevronRight" size={16} />
-            <span className="item-words">
-              <span className="mono">{key}</span>
-              <small>{termWords(term, paths)}</small>
-            </span>
-          </summary>
-          <Term
-            label={key}
-            edits={{
-              value: term,
-              path: `terms.${key}`,
-              change: (next, burst) => edits.change({ ...value, [key]: next ?? '' }, burst),
-            }}
-          />
-          {!locked && (
-            <button
-              type="button"
-              className="pick small"
-              onClick={() => edits.change(withValueAt(value, [key], undefined))}
-            >
-              <Icon name="trash" size={14} />
-              {t('Bỏ giá trị này', 'Remove this value')}
-            </button>
-          )}
-        </details>
-      ))}
-      {!locked && (
-        <div className="row">
-          <input
-            type="text"
-            aria-label={t('Tên giá trị mới', 'Name of a new value')}
-            placeholder={t('Tên giá trị mới', 'Name of a new value')}
-            value={name}
-            onChange={(event) => setName(event.target.value)}
-            onKeyDown={(event) => {
-              if (event.key === 'Enter') add(event.currentTarget.parentElement);
-            }}
-          />
-          <button
-            type="button"
-            className="pick small"
-            disabled={id === '' || id in value}
-            onClick={(event) => add(event.currentTarget.parentElement)}
-          >
-            <Icon name="plus" size={14} />
-            {t('Thêm', 'Add')}
-          </button>
-        </div>
-      )}
-    </>
-  );
-}

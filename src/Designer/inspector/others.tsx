@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
 import { useState } from 'react';
+import { Icon } from '../icons/Icon';
 import type { Json, JsonObject } from '../model/json';
-import { objectOf, objectsOf, stringOf, stringsOf, withValueAt } from '../model/json';
+import { objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { foundBy, outcomesOf } from '../model/kinds';
-import { free, kebab, textOf } from '../model/text';
+import { free, textOf } from '../model/text';
 import { activityOf, procedureOf } from '../model/workflow';
-import { Icon } from '../icons/Icon';
 import { conditionWords, effectWords, isRows, rowFieldsOf } from '../words/describe';
 import { t, words } from '../words/say';
 import { ConditionField } from './ConditionEditor';
@@ -157,7 +157,7 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
   );
 }
 
-function English({ children }: { readonly children: ReactNode }) {
+export function English({ children }: { readonly children: ReactNode }) {
   return useFrame().english ? <>{children}</> : null;
 }
 
@@ -468,128 +468,6 @@ export function Printed({ edits }: { readonly edits: Edits<JsonObject> }) {
       />
     </>
   );
-}
-
-/** The ways of a switch: each its condition, taken in this order. */
-export function CasesEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
-  const { paths } = useFrame();
-  const value = objectsOf(edits.value);
-  const labels = new Set(value.map((each) => stringOf(each['label'])));
-  return (
-    <ListEditor
-      value={value}
-      change={(next, burst) => edits.change(next, burst)}
-      path={edits.path}
-      name={name}
-      summary={(each) => stringOf(each['label'])}
-      detail={(each) => conditionWords(objectOf(each['condition'])['value'], paths)}
-      fresh={() => ({
-        label: free('nhanh', labels),
-        condition: { type: 'Condition', value: { field: '', op: 'is', value: '' } },
-      })}
-      addLabel={t('Thêm trường hợp', 'Add a case')}
-      empty={t('Chưa có trường hợp nào; mọi hồ sơ đi lối “Còn lại”.', 'No cases yet; everything goes “Otherwise”.')}
-      body={(item, each) => (
-        <>
-          <PortLabel id={stringOf(each['label'])} taken={labels} rename={(id) => item.change({ ...each, label: id })} />
-          <ConditionField
-            label={t('Đi lối này khi', 'Taken when')}
-            edits={{
-              value: objectOf(each['condition'])['value'],
-              path: `${item.path}.condition`,
-              change: (next, burst) =>
-                item.change({ ...each, condition: { type: 'Condition', value: next ?? { all: [] } } }, burst),
-            }}
-          />
-        </>
-      )}
-    />
-  );
-}
-
-/** The branches of a fork, which run at the same time. */
-export function BranchesEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
-  const value = stringsOf(edits.value).map((id): JsonObject => ({ id }));
-  const ids = new Set(value.map((each) => stringOf(each['id'])));
-  return (
-    <ListEditor
-      value={value}
-      change={(next) => edits.change(next.map((each) => stringOf(each['id'])))}
-      path={edits.path}
-      name={name}
-      summary={(each) => stringOf(each['id'])}
-      fresh={() => ({ id: free('nhanh', ids) })}
-      addLabel={t('Thêm nhánh', 'Add a branch')}
-      body={(item, each) => <PortLabel id={stringOf(each['id'])} taken={ids} rename={(id) => item.change({ id })} />}
-    />
-  );
-}
-
-/** The name of a way: its id is what lines hold on to; its words stand on the card. */
-function PortLabel({
-  id,
-  taken,
-  rename,
-}: {
-  readonly id: string;
-  readonly taken: ReadonlySet<string>;
-  readonly rename: (id: string) => void;
-}) {
-  const { portWords, english } = useFramePorts(id);
-  const [typed, setTyped] = useState<string>();
-  const wrong = typed !== undefined && (kebab(typed) === '' || (kebab(typed) !== id && taken.has(kebab(typed))));
-  return (
-    <>
-      <TextField label={t('Tên trên sơ đồ', 'Words on the flowchart')} edits={portWords('vi')} placeholder={id} />
-      {english && (
-        <TextField
-          label={t('Tên trên sơ đồ – tiếng Anh', 'Words on the flowchart – English')}
-          edits={portWords('en')}
-        />
-      )}
-      <Field
-        label={t('Mã lối đi', 'Id of the way')}
-        path=""
-        {...(wrong
-          ? { help: t('Mã phải khác các lối khác và không trống.', 'It must differ from the others and not be empty.') }
-          : {})}
-      >
-        {({ id: control }) => (
-          <input
-            id={control}
-            type="text"
-            className="mono"
-            value={typed ?? id}
-            aria-invalid={wrong || undefined}
-            onChange={(event) => setTyped(event.target.value)}
-            onBlur={() => {
-              if (typed !== undefined && !wrong && kebab(typed) !== id) rename(kebab(typed));
-              setTyped(undefined);
-            }}
-          />
-        )}
-      </Field>
-    </>
-  );
-}
-
-/** Words of a port stand in the step's metadata, beside its place. */
-function useFramePorts(id: string) {
-  const frame = useFrame();
-  const activity = frame.step === undefined ? undefined : activityOf(frame.workflow, frame.step);
-  const own = objectOf(objectOf(objectOf(activity?.metadata)['ports'])[id]);
-  return {
-    ...frame,
-    portWords: (language: 'vi' | 'en'): Edits => ({
-      value: own[language],
-      path: `metadata.ports.${id}.${language}`,
-      change: (value, burst) =>
-        frame.changeStep(
-          (step) => withValueAt(step, ['metadata', 'ports', id, language], value),
-          `ports.${id}.${language}.${burst ?? ''}`,
-        ),
-    }),
-  };
 }
 
 /** For what has no editor of its own: the value as it is written. It is taken when it can be read. */

@@ -1,0 +1,75 @@
+import { Icon } from '../icons/Icon';
+import { t } from '../words/say';
+import type { Autosave } from './autosave';
+import { useSessionState } from './context';
+
+/** Says why changes are not saved: another person holds the lock, or the server cannot take them. */
+export function Banners({ saving, takeOver }: { readonly saving: Autosave; readonly takeOver: () => void }) {
+  const save = useSessionState((state) => state.save);
+  const heldBy = useSessionState((state) => state.heldBy);
+  return (
+    <>
+      {heldBy !== undefined && (
+        <div className="banner soon" role="alert">
+          <Icon name="lock" />
+          <span>
+            {t(
+              `${heldBy || 'Một người khác'} đang sửa quy trình này. Đồng chí chỉ xem được.`,
+              `${heldBy || 'Somebody else'} is editing this procedure. You can only look.`,
+            )}
+          </span>
+          <button type="button" className="button small" onClick={takeOver}>
+            {t('Sửa thay', 'Take over')}
+          </button>
+        </div>
+      )}
+      {save.kind === 'signed-out' && (
+        <div className="banner late" role="alert">
+          <Icon name="cloudOff" />
+          <span>
+            {t(
+              'Phiên đăng nhập đã hết. Thay đổi vẫn giữ trên máy này; đăng nhập lại ở thẻ khác thì tự gửi.',
+              'Your sign-in has expired. Changes are kept on this machine and go out when you sign in again.',
+            )}
+          </span>
+          <a
+            className="button small"
+            href={`/sign-in?to=${encodeURIComponent('/designer')}`}
+            target="_blank"
+            rel="noreferrer"
+          >
+            {t('Đăng nhập lại', 'Sign in again')}
+          </a>
+          <button type="button" className="button small" onClick={() => void saving.flush()}>
+            {t('Gửi lại', 'Send again')}
+          </button>
+        </div>
+      )}
+      {save.kind === 'offline' && (
+        <div className="banner soon" role="alert">
+          <Icon name="cloudOff" />
+          <span>
+            {t(
+              'Mất kết nối. Đồng chí cứ sửa tiếp: thay đổi giữ trên máy này và tự gửi khi có mạng.',
+              'No connection. Go on: changes are kept on this machine and go out when it is back.',
+            )}
+          </span>
+          <button type="button" className="button small" onClick={() => void saving.flush()}>
+            {t('Gửi lại', 'Send again')}
+          </button>
+        </div>
+      )}
+      {save.kind === 'refused' && (
+        <div className="banner late" role="alert">
+          <Icon name="triangleAlert" />
+          <span>
+            {save.sentences.join(' ') || t('Máy chủ không nhận bản nháp này.', 'The server does not take this draft.')}
+          </span>
+          <button type="button" className="button small" onClick={() => void saving.flush()}>
+            {t('Gửi lại', 'Send again')}
+          </button>
+        </div>
+      )}
+    </>
+  );
+}

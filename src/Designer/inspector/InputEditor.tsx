@@ -1,0 +1,245 @@
+import type { Vocabulary } from '../api/vocabulary';
+import type { JsonObject } from '../model/json';
+import { isList, stringOf } from '../model/json';
+import type { Input, Option, StepKind } from '../model/kinds';
+import { textOf } from '../model/text';
+import { helpOf, joinWords } from '../words/describe';
+import { t, words } from '../words/say';
+import { Asked } from './Asked';
+import { BranchesEditor, CasesEditor } from './branches';
+import { ClassField } from './ClassField';
+import { ConditionField } from './ConditionEditor';
+import { DeadlineEditor } from './DeadlineEditor';
+import { AreaField, CheckField, ManyField, NumberField, SelectField, TextField, TextObject } from './fields';
+import { FormEditor } from './FormEditor';
+import type { Edits } from './frame';
+import { useFrame } from './frame';
+import { GivenEditor } from './GivenEditor';
+import { MailEditor } from './MergeText';
+import { ObjectEditor, ObjectsEditor } from './ObjectEditor';
+import {
+  BasisField,
+  BodyEditor,
+  ChecksEditor,
+  DocumentEditor,
+  EffectsEditor,
+  JsonEditor,
+  RemindersEditor,
+  StepDossierEditor,
+} from './others';
+import { OutcomesEditor } from './OutcomesEditor';
+import { PathField, RuleField, StepField } from './picks';
+import { RealDates } from './RealDates';
+import { TermField } from './TermEditor';
+import { WhoEditor, WhoOrNobody } from './WhoEditor';
+
+export const isWords = (input: Input): boolean => input.property === 'neutral' || input.property === 'question';
+
+/** What may be chosen, with the posts and bodies that the office has added. Who proposes and decides by the competence table is none of them. */
+const optionsOf = (input: Input, vocabulary: Vocabulary): readonly Option[] =>
+  input.known === undefined
+    ? input.options
+    : [
+        ...input.options,
+        ...vocabulary[input.known].filter(
+          (known) =>
+            !['proposer', 'decider'].includes(known.id) && input.options.every((option) => option.id !== known.id),
+        ),
+      ];
+
+interface Edited {
+  readonly input: Input;
+  readonly kind: StepKind | undefined;
+  readonly edits: Edits;
+}
+
+export const InputEditor = (edited: Edited) =>
+  edited.input.asks === undefined ? (
+    <EditorOf {...edited} />
+  ) : (
+    <Asked of={edited.input.asks}>
+      <EditorOf {...edited} />
+    </Asked>
+  );
+
+function EditorOf({ input, kind, edits }: Edited) {
+  const { vocabulary, fields } = useFrame();
+  const label = words(input.label);
+  const help = helpOf(input) || undefined;
+  const human = kind?.isHuman === true;
+  const draw = (inner: Input, own: Edits) => <InputEditor input={inner} kind={kind} edits={own} />;
+  switch (input.editor) {
+    case 'who':
+      return kind?.unattended === undefined || edits.path !== 'who' ? (
+        <WhoEditor edits={edits} name={label} />
+      ) : (
+        <WhoOrNobody edits={edits} name={label} alone={words(kind.unattended)} />
+      );
+    case 'form':
+      return <FormEditor edits={edits} name={label} />;
+    case 'dossier':
+      return <StepDossierEditor edits={edits} name={label} />;
+    case 'outcomes':
+      return kind === undefined ? (
+        <JsonEditor edits={edits} label={label} />
+      ) : (
+        <OutcomesEditor edits={edits} name={label} kind={kind} />
+      );
+    case 'checks':
+      return <ChecksEditor edits={edits} name={label} />;
+    case 'deadline':
+      return <DeadlineEditor edits={edits} />;
+    case 'reminders':
+      return <RemindersEditor edits={edits} name={label} />;
+    case 'effects':
+      return <EffectsEditor edits={edits} name={label} human={human} />;
+    case 'body':
+      return <BodyEditor edits={edits} label={label} others={input.options} />;
+    case 'document':
+      return <DocumentEditor edits={edits} />;
+    // until a day: which one that would be
+    case 'term':
+      return (
+        <>
+          <TermField label={label} help={help} edits={edits} />
+          {input.property === 'until' && edits.value !== undefined && edits.value !== null && (
+            <RealDates deadline={{ due: edits.value }} />
+          )}
+        </>
+      );
+    case 'condition':
+      return <ConditionField label={label} help={help} edits={edits} />;
+    case 'cases':
+      return <CasesEditor edits={edits} name={label} />;
+    case 'branches':
+      return <BranchesEditor edits={edits} name={label} />;
+    case 'mail':
+      return <MailEditor edits={edits} />;
+    case 'list':
+      return <ObjectsEditor edits={edits} input={input} name={label} draw={draw} />;
+    case 'object':
+      return (
+        <>
+          {help !== undefined && <small className="help">{help}</small>}
+          <ObjectEditor edits={edits} input={input} draw={draw} />
+        </>
+      );
+    case 'words':
+      return <TextObject label={label} help={help} edits={edits} />;
+    case 'path':
+      return <PathField label={label} help={help} edits={edits} />;
+    case 'place':
+      return (
+        <SelectField
+          label={label}
+          help={help}
+          edits={edits}
+          options={vocabulary.places}
+          empty={t('Không đặt', 'Not set')}
+        />
+      );
+    case 'procedure':
+      return <SelectField label={label} help={help} edits={edits} options={vocabulary.published ?? []} />;
+    case 'given':
+      return <GivenEditor label={label} help={help} edits={edits} />;
+    case 'fields':
+      return (
+        <ManyField
+          label={label}
+          help={help}
+          edits={edits}
+          options={fields.map((field) => ({
+            id: stringOf(field['id']),
+            label: words(textOf(field)) || stringOf(field['id']),
+          }))}
+        />
+      );
+    case 'number':
+      return <NumberField label={label} help={help} edits={edits} />;
+    case 'longText':
+      return <AreaField label={label} help={help} edits={edits} />;
+    case 'yesNo':
+      return <CheckField label={label} help={help} edits={edits} />;
+    case 'class':
+      return (
+        <ClassField
+          label={label}
+          help={help}
+          edits={edits}
+          options={input.options.length > 0 ? input.options : vocabulary.classes}
+        />
+      );
+    case 'choice':
+      return (
+        <SelectField
+          label={label}
+          help={help}
+          edits={{ ...edits, value: edits.value ?? input.defaultValue }}
+          options={
+            input.property === 'mode' && input.options.length === 0
+              ? ['WaitAllActive', 'WaitAll', 'WaitAny'].map((id) => ({ id, label: { vi: joinWords(id) } }))
+              : optionsOf(input, vocabulary)
+          }
+          empty={t('Không đặt', 'Not set')}
+        />
+      );
+    case 'rule':
+      if (input.property === 'basis') return <BasisField label={label} help={help} edits={edits} />;
+      return (
+        <RuleField
+          label={label}
+          help={help}
+          edits={edits}
+          extra={input.options.map((option) => ({ id: option.id, label: words(option.label) }))}
+        />
+      );
+    // steps of another procedure: several, or outcomes of them, may do
+    case 'step':
+      return input.asks === undefined ? (
+        <StepField label={label} help={help} edits={edits} />
+      ) : (
+        <StepField
+          label={label}
+          help={help}
+          edits={{
+            ...edits,
+            change: (value, burst) => edits.change(isList(value) && value.length === 1 ? value[0] : value, burst),
+          }}
+          many
+          outcomes
+          typed
+        />
+      );
+    case 'text':
+      if (input.property === 'eventDate') return <EventDate label={label} help={help} edits={edits} />;
+      if (isWords(input)) return <TextObject label={label} help={help} edits={edits} />;
+      return <TextField label={label} help={help} edits={edits} />;
+    case 'json':
+      if (isWords(input)) return <TextObject label={label} help={help} edits={edits} />;
+      return <JsonEditor edits={edits} label={label} help={help} />;
+    default:
+      return input.editor satisfies never;
+  }
+}
+
+function EventDate({
+  label,
+  help,
+  edits,
+}: {
+  readonly label: string;
+  readonly help: string | undefined;
+  readonly edits: Edits;
+}) {
+  const { fields } = useFrame();
+  const dates: readonly JsonObject[] = fields.filter((field) => field['type'] === 'date');
+  return (
+    <SelectField
+      label={label}
+      help={help}
+      edits={edits}
+      options={dates.map((field) => ({ id: stringOf(field['id']), label: textOf(field) }))}
+      empty={t('Ngày nhập vào hệ thống', 'The day it was entered')}
+    />
+  );
+}
