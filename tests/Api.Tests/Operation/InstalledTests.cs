@@ -32,6 +32,20 @@ public sealed class InstalledTests : IDisposable
             folder.File("office")
         );
         Directory.GetFileSystemEntries(folder.File("office")).ShouldBe([folder.File("office/data")]);
+
+        var notices = await File.ReadAllTextAsync(folder.File("procedures/THIRD-PARTY-NOTICES.txt"));
+        foreach (
+            var part in new[]
+            {
+                "MailKit",
+                "Quartz",
+                "Microsoft.NETCore.App",
+                "@xyflow/react",
+                "Elsa Studio",
+                "Apache License",
+            }
+        )
+            notices.ShouldContain(part);
     }
 
     [Fact]
