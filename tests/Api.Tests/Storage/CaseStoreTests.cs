@@ -449,7 +449,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             ),
         };
 
-        await Should.ThrowAsync<LostRace>(() =>
+        await Should.ThrowAsync<LostRaceException>(() =>
             store.Store.RunAsync(async session =>
             {
                 await session.CommitAsync(writes);

@@ -93,7 +93,7 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
         tasks.AddRange(names.Select(name => store.Store.WriteAsync([plain.With(name + "b")])));
 
         await Task.WhenAll(tasks);
-        await Should.ThrowAsync<LostRace>(failing);
+        await Should.ThrowAsync<LostRaceException>(failing);
         (await store.CountAsync($"select count(*) from settings where name = '{twice}'")).ShouldBe(0);
         (
             await store.CountAsync(

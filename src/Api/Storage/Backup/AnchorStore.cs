@@ -87,7 +87,7 @@ public sealed class AnchorStore(IDatabase database)
             );
             return anchor;
         }
-        catch (LostRace)
+        catch (LostRaceException)
         {
             return null;
         }

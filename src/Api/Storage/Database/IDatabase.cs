@@ -12,7 +12,7 @@ public interface IDatabase
     /// Runs a step. What it commits is durable when the task ends. An <paramref name="alone"/> step is one that takes a number: whoever else takes
     /// one waits until it has committed.
     /// </summary>
-    /// <exception cref="LostRace">Somebody else wrote first; read again and decide again.</exception>
+    /// <exception cref="LostRaceException">Somebody else wrote first; read again and decide again.</exception>
     Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, bool alone = false, CancellationToken cancel = default);
 
     /// <summary>
@@ -84,4 +84,4 @@ public interface ITransaction
 }
 
 /// <summary>A row with this key was written by somebody else meanwhile.</summary>
-public sealed class LostRace(Exception? cause = null) : Exception("Somebody else wrote first.", cause);
+public sealed class LostRaceException(Exception? cause = null) : Exception("Somebody else wrote first.", cause);

@@ -227,7 +227,7 @@ internal sealed class PostgresStore : IStore
         }
         catch (PostgresException e) when (e.SqlState == PostgresErrorCodes.UniqueViolation)
         {
-            throw new LostRace(e);
+            throw new LostRaceException(e);
         }
         var touched = new int[batch.BatchCommands.Count];
         for (var i = 0; i < touched.Length; i++)

@@ -287,7 +287,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
             }
             catch (SqliteException e) when (e.SqliteErrorCode == 19)
             {
-                failure = new LostRace(e);
+                failure = new LostRaceException(e);
             }
 #pragma warning disable CA1031 // whatever it is, it is this piece's alone: the others in the commit go on
             catch (Exception e)

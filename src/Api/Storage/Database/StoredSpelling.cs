@@ -130,7 +130,7 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
                     await database.WriteAsync(calls, cancel);
                 last = next;
             }
-            catch (LostRace)
+            catch (LostRaceException)
             {
                 found = Block; // another host was there first: the same rows again
             }

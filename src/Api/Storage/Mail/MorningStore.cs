@@ -253,7 +253,7 @@ public sealed class MorningStore
             );
             return true;
         }
-        catch (LostRace)
+        catch (LostRaceException)
         {
             return false;
         }

@@ -93,7 +93,7 @@ public sealed partial class CaseRunner
                 unwritten.Papers
             );
         }
-        catch (LostRace)
+        catch (LostRaceException)
         {
             // two of them want the same, and none knows of the other: one by one they find out
             return ([], []);

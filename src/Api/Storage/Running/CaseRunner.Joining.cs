@@ -19,7 +19,7 @@ public sealed partial class CaseRunner
     ) =>
         await BesideAsync(session, handed.To, command, current, now, null) is (Accepted, _, { } write)
             ? (await write()).Calls
-            : throw new LostRace();
+            : throw new LostRaceException();
 
     /// <summary>The cases that have joined one get its answer with it, and those that have joined them.</summary>
     /// <returns>those that need what this very commit changes (each a number of its own for its paper): they follow, one by one</returns>

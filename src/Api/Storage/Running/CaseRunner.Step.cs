@@ -73,7 +73,7 @@ public sealed partial class CaseRunner
         catch (InvalidOperationException torn)
         {
             if (await HasMovedAsync(step.Transaction, step.Before))
-                throw new LostRace(torn);
+                throw new LostRaceException(torn);
             throw;
         }
     }
@@ -100,7 +100,7 @@ public sealed partial class CaseRunner
         if (decision is Refused refused)
         {
             if (await HasMovedAsync(transaction, step.Before))
-                throw new LostRace();
+                throw new LostRaceException();
             return (new RunResult.Refused(refused.Refusal) { Barred = refused.Barred }, null);
         }
 
@@ -110,7 +110,7 @@ public sealed partial class CaseRunner
         if (!attempt.Alone && MustRunAlone(accepted))
         {
             attempt.Alone = true;
-            throw new LostRace();
+            throw new LostRaceException();
         }
 
         var identities = StepRows.Identities(accepted, definition, settings.SubjectKey);

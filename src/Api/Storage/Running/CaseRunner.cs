@@ -231,7 +231,7 @@ public sealed partial class CaseRunner(
                     Measures.Step(started);
                 return result;
             }
-            catch (LostRace) when (tries < MostTries)
+            catch (LostRaceException) when (tries < MostTries)
             {
                 lost?.Invoke();
                 await Task.Delay(Random.Shared.Next(1, 3 + tries * 4), cancel);

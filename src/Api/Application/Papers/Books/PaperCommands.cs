@@ -450,7 +450,7 @@ public sealed partial class PaperCommands(
                     alone: true
                 );
             }
-            catch (LostRace) when (tries < MostTries)
+            catch (LostRaceException) when (tries < MostTries)
             {
                 // a case has taken the number meanwhile: the book is read again
             }
