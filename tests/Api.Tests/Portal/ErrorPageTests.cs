@@ -2,6 +2,7 @@ using System.Net;
 using System.Reflection;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Components;
+using Procedures.Api.Portal;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Tests;
@@ -21,7 +22,7 @@ public sealed partial class ErrorPageTests(ADeliveredHost host) : IClassFixture<
     /// <summary>Every page with a filter that is no text, and a word where its number belongs.</summary>
     public static TheoryData<string> WordsForNumbers =>
         [
-            .. from page in typeof(Program).Assembly.GetTypes()
+            .. from page in typeof(PortalPage).Assembly.GetTypes()
             from route in page.GetCustomAttributes<RouteAttribute>()
             from property in page.GetProperties(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
             let filter = property.GetCustomAttribute<SupplyParameterFromQueryAttribute>()
