@@ -123,7 +123,11 @@ public sealed class SubCaseStore(IDatabase database)
                     : "$5 >= $6 and (s.unit_path > $7 or (s.unit_path = $7 and s.\"row\" > $8))"
             )}
             order by {(key.ByDue ? "coalesce(s.next_due, $5), " : "")}s.unit_path, s."row" limit {Size + 1}
-            """.Replace("$today", "$9", StringComparison.Ordinal),
+            """.Replace(
+                "$today",
+                "$9",
+                StringComparison.Ordinal
+            ),
             Case,
             Str,
             Str,
