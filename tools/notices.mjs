@@ -30,8 +30,8 @@ const read = (...path) =>
 function nugetComponents(program, packages) {
   /** @type {Record<string, { type: string }>} */
   const libraries = JSON.parse(read(program, 'Procedures.Api.deps.json')).libraries;
-  const foreign = Object.keys(libraries).filter((key) => libraries[key]?.type !== 'project');
-  return foreign.map((key) => {
+  const foreign = Object.entries(libraries).filter(([, { type }]) => type === 'package' || type === 'runtimepack');
+  return foreign.map(([key]) => {
     const [id = '', version = ''] = key.replace(/^runtimepack\./, '').split('/');
     const folder = join(packages, id.toLowerCase(), version);
     const nuspec = read(folder, `${id.toLowerCase()}.nuspec`);
