@@ -55,6 +55,8 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
         await page.Keyboard.TypeAsync("demo");
         await page.Keyboard.PressAsync("Enter");
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/work$"));
+        // the address changes before the script that listens for the key has run
+        await page.LoadedAsync();
         await page.Keyboard.PressAsync("/");
         await Assertions.Expect(page.GetByLabel("Tìm hồ sơ theo số hoặc tên")).ToBeFocusedAsync();
     }
