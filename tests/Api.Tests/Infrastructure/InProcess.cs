@@ -9,9 +9,15 @@ internal static class InProcess
 
     static InProcess()
     {
-        Console.SetOut(new Routed(Console.Out));
-        Console.SetError(new Routed(Console.Error));
+        Console.SetOut(new Routed(WriterTo(Console.OpenStandardOutput())));
+        Console.SetError(new Routed(WriterTo(Console.OpenStandardError())));
     }
+
+    /// <summary>
+    /// The console's earlier writer would cause a deadlock. A logger that has kept it locks it and then the new
+    /// <see cref="Console.Out"/>. A write through <see cref="Routed"/> would take the two locks in the other order.
+    /// </summary>
+    private static StreamWriter WriterTo(Stream console) => new(console) { AutoFlush = true };
 
     /// <returns>the exit code, and what the command wrote on both outputs</returns>
     public static async Task<(int Code, string Said)> RunAsync(params string[] arguments)
