@@ -1,3 +1,6 @@
+using Procedures.Organisations;
+using Procedures.Organisations.Matching;
+
 namespace Procedures.Workflows.Tests;
 
 public sealed class SpellingTests
@@ -28,4 +31,23 @@ public sealed class SpellingTests
     [InlineData("ngắn.pdf", 20, "ngắn.pdf")]
     public void Of_a_name_that_is_too_long_the_beginning_and_the_ending_stay(string name, int length, string kept) =>
         Spelling.Shorten(name, length).ShouldBe(kept);
+
+    [Theory]
+    [InlineData("Nhà\vvăn hóa", "Nhà\nvăn hóa")]
+    [InlineData("chi ủy\fBáo cáo", "chi ủy\nBáo cáo")]
+    public void A_break_pasted_from_Word_keeps_two_words_apart(string pasted, string kept) =>
+        Spelling.Of(pasted).ShouldBe(kept);
+
+    [Theory]
+    [InlineData("Lê Thị Thúy", "LÊ THỊ THUÝ", true)]
+    [InlineData("Hòa", "Hoà", true)]
+    [InlineData("Khỏe", "Khoẻ", true)]
+    [InlineData("Hòa", "Hóa", false)]
+    [InlineData("Thúy", "Thùy", false)]
+    public void The_place_of_a_tone_mark_makes_no_other_name(string one, string other, bool isSame) =>
+        SameWords.Are(one, other).ShouldBe(isSame);
+
+    [Fact]
+    public void A_letter_after_a_combining_mark_begins_no_word() =>
+        PersonNames.Written("KSOR MƠ\u0306U").ShouldBe("Ksor Mơ\u0306u");
 }

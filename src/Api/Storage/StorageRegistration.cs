@@ -119,6 +119,8 @@ public static class StorageRegistration
         services.AddSingleton<SuggestionStore>();
         services.AddSingleton<RatingStore>();
         services.AddSingleton<PaperLineStore>();
+        services.AddSingleton<FrozenPaperStore>();
+        services.AddSingleton<WaitingCorrectionStore>();
         services.AddSingleton<Turns>();
         services.AddSingleton<SanctionStore>();
         services.AddSingleton<ListedMemberStore>();

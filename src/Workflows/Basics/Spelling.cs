@@ -7,6 +7,8 @@ namespace Procedures;
 /// <summary>One form for what looks the same: before a text is compared, hashed, cut or stored.</summary>
 public static class Spelling
 {
+    private const string Breaks = "\v\f\u0085\u2028\u2029";
+
     /// <summary>What makes it worth looking at each letter: control characters, twins of Đ, surrogates.</summary>
     private static readonly SearchValues<char> Odd = SearchValues.Create([
         .. Enumerable
@@ -15,6 +17,7 @@ public static class Spelling
             .Where(letter =>
                 char.IsSurrogate(letter)
                 || char.IsControl(letter) && letter is not ('\n' or '\r' or '\t')
+                || Breaks.Contains(letter, StringComparison.Ordinal)
                 || Of(letter) != letter
             ),
     ]);
@@ -28,7 +31,7 @@ public static class Spelling
         if (!text.AsSpan().ContainsAny(Odd))
             return text.Normalize(NormalizationForm.FormC);
         var kept = new StringBuilder(text.Length);
-        foreach (var rune in text.EnumerateRunes())
+        foreach (var rune in WithLineFeeds(text).EnumerateRunes())
         {
             if (rune == Rune.ReplacementChar || Rune.IsControl(rune) && rune.Value is not ('\n' or '\r' or '\t'))
                 continue;
@@ -39,6 +42,10 @@ public static class Spelling
         }
         return kept.ToString().Normalize(NormalizationForm.FormC);
     }
+
+    /// <summary>The text with a line feed for each line break or page break that Word or PowerPoint has put into it.</summary>
+    internal static string WithLineFeeds(string text) =>
+        Breaks.Aggregate(text, (replaced, mark) => replaced.Replace(mark, '\n'));
 
     /// <summary>A day or a number as it was typed, in plain figures: phones and some keyboards write "０５/０２/2026".</summary>
     public static string Figures(string? typed)

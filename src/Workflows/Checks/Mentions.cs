@@ -53,19 +53,7 @@ internal static class Mentions
             .. definition
                 .Start.Openings.Index()
                 .SelectMany(opening => OfOpening(opening.Item, $"start.openings[#{opening.Index}]")),
-            .. definition
-                .Spans.Index()
-                .SelectMany(span =>
-                    Of(null, $"spans[#{span.Index}].from", span.Item.From, StepFields(definition, span.Item.StartsAt))
-                        .Concat(
-                            Of(
-                                null,
-                                $"spans[#{span.Index}].due",
-                                span.Item.Due,
-                                StepFields(definition, span.Item.StartsAt)
-                            )
-                        )
-                ),
+            .. OfSpans(definition),
             .. definition
                 .Interrupts.Index()
                 .SelectMany(interrupt => OfInterrupt(interrupt.Item, $"interrupts[#{interrupt.Index}]")),
@@ -81,6 +69,22 @@ internal static class Mentions
             .. definition.Nodes.Values.SelectMany(OfNode),
             .. drawing.Uses.SelectMany(one => OfUse(one.Node.Id, one.Use)),
         ];
+    }
+
+    /// <summary>All that one node looks at.</summary>
+    public static IEnumerable<Mention> Of(Node node) =>
+        OfNode(node).Concat(node.Uses.SelectMany(use => OfUse(node.Id, use)));
+
+    public static IEnumerable<Mention> OfSpans(Definition definition)
+    {
+        foreach (var (index, span) in definition.Spans.Index())
+        {
+            var fields = StepFields(definition, span.StartsAt);
+            foreach (var mention in Of(null, $"spans[#{index}].from", span.From, fields))
+                yield return mention;
+            foreach (var mention in Of(null, $"spans[#{index}].due", span.Due, fields))
+                yield return mention;
+        }
     }
 
     private static IEnumerable<Mention> OfCircle(Circle circle) =>

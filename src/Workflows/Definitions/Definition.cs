@@ -40,6 +40,9 @@ public sealed record Definition
     public Figures.FigureFeed? Feeds { get; init; }
     public required StartRule Start { get; init; }
 
+    /// <summary>Whether its cases may be discarded. Where the drawing says nothing, all may but those that are need-to-know.</summary>
+    public bool AllowsDiscarding { get; init; } = true;
+
     /// <summary>Path to the field whose words name a case in lists, mails and papers; null: the subject's name does.</summary>
     public string? Title { get; init; }
     public required FrozenDictionary<string, Term> Terms { get; init; }

@@ -40,6 +40,7 @@ internal sealed class DefinitionReader(Source source)
                 .Values.OfType<HumanStep>()
                 .SelectMany(step => step.Outcomes.SelectMany(outcome => outcome.ReturnsTo.Select(to => (step.Id, to))))
         );
+        var @class = Confidential(StepReader.Class(Procedure)) ?? Confidentiality.B;
         return new Definition
         {
             Id = source["definitionId"].RequiredText("definitionId"),
@@ -51,12 +52,13 @@ internal sealed class DefinitionReader(Source source)
                 : null,
             Prefix = Procedure["prefix"].Text ?? "",
             SubjectKind = Procedure["subject"].Text ?? "organisation",
-            Class = Confidential(StepReader.Class(Procedure)) ?? Confidentiality.B,
+            Class = @class,
             Passing = PassingClass.Read(Procedure["class"]),
             Circle = Circle.Read(Procedure["circle"]),
             Matter = Procedure["matter"].Text ?? source["definitionId"].Text ?? "",
             Feeds = Figures.FigureFeed.Read(Procedure["feeds"]),
             Start = ReadStart(Procedure["start"]),
+            AllowsDiscarding = Procedure["discard"].IsNothing ? !@class.IsNeedToKnow() : Procedure["discard"].Flag,
             Title = Procedure["title"].Text is { Length: > 0 } title ? title : null,
             Terms = ReadTerms(Procedure["terms"]),
             RulesOn = [.. Procedure["rulesOn"].Items.Select(ReadRulesOn).OfType<RulesOn>()],

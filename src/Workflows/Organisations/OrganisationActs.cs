@@ -6,7 +6,7 @@ using Procedures.Running;
 namespace Procedures.Organisations;
 
 /// <summary>What is known when an act on an organisation is decided.</summary>
-/// <param name="Members">how many members belong to the organisation itself on the day after the act</param>
+/// <param name="Members">how many members belong to the organisation itself on the day of the act or later</param>
 /// <param name="People">how many others stand on its lists: sympathisers, applicants</param>
 /// <param name="OpenCases">how many cases are open in the organisation itself</param>
 public sealed record OrganisationFacts(
@@ -35,12 +35,23 @@ public sealed record OrganisationDecision(
 /// <summary>Decides what people do to the tree by hand. It stays a tree, nobody is left without a cell, and no code is used twice.</summary>
 public static partial class OrganisationActs
 {
+    /// <summary>An act with a past day must be possible on that day and on every later one.</summary>
     public static OrganisationDecision Decide(OrganisationAct act, OrganisationFacts facts)
+    {
+        var decision = DecideAlone(act, facts);
+        return decision.Refusal is null && TreeCheck.FaultOf(facts.Directory, decision.Organisations) is { } fault
+            ? No(new() { [act is EndOrganisation ? "lastDay" : "from"] = fault })
+            : decision;
+    }
+
+    private static OrganisationDecision DecideAlone(OrganisationAct act, OrganisationFacts facts)
     {
         if (act is FoundOrganisation found)
             return Found(found, facts);
         if (facts.Directory.Find(act.Organisation) is not { } one)
             return No("not-found", "Không tìm thấy tổ chức này.", "There is no such organisation.");
+        if (act is RestoreOrganisation restore)
+            return OrganisationRestoration.Decide(restore, one, facts.Directory);
         if (one.Dissolved is { } ended && ended < facts.Today && act is not EditOrganisation { From: null })
             return No(
                 "ended",
@@ -245,6 +256,10 @@ public static partial class OrganisationActs
                     "into",
                     new($"{into.Name} nằm trong chính {one.Name}.", $"{into.NameEn} lies within {one.NameEn} itself.")
                 );
+            else if (from < into.Founded)
+                errors.TryAdd("lastDay", TreeCheck.FoundedOn(into));
+            else if (into.Dissolved is not null)
+                errors.Add("into", TreeCheck.EndedOn(into));
             else if (isCell != OrganisationTypes.IsCell(directory.TypeAt(into.Id, facts.Today)))
                 errors.Add(
                     "into",

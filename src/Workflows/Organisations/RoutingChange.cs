@@ -39,6 +39,15 @@ public enum RoutingChangeKind
 
     /// <summary>A member belongs to another cell: the cases about him.</summary>
     Member,
+
+    /// <summary>A member has left a cell: its open cases.</summary>
+    Roll,
+
+    /// <summary>A death was noted or undone: all cases about the person.</summary>
+    Life,
+
+    /// <summary>The first of two people is the same as the second: all cases about the first.</summary>
+    Joined,
 }
 
 /// <summary>One comparison of two (directory, day) pairs.</summary>

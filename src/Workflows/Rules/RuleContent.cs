@@ -62,6 +62,14 @@ public sealed record DurationRule(Duration Duration, string? CountedFrom = null,
 /// <summary>A whole number: members, rounds, completed months. The rule's words say of what.</summary>
 public sealed record CountRule(int Count) : RuleContent
 {
+    /// <summary>The least that an office may enter; null: zero.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Min { get; init; }
+
+    /// <summary>The most that an office may enter; null: there is no limit.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Max { get; init; }
+
     internal override RuleForm Form => RuleForms.Count;
 }
 

@@ -63,6 +63,14 @@ namespace Procedures.Running;
 [JsonDerivedType(typeof(CaseJoined), "case-joined")]
 [JsonDerivedType(typeof(PaperScanned), "paper-scanned")]
 [JsonDerivedType(typeof(ScanTakenOff), "scan-taken-off")]
+[JsonDerivedType(typeof(CaseDiscarded), "case-discarded")]
+[JsonDerivedType(typeof(CaseRewound), "case-rewound")]
+[JsonDerivedType(typeof(RegisterUndone), "register-undone")]
+[JsonDerivedType(typeof(DeathNoted), "death-noted")]
+[JsonDerivedType(typeof(SubjectJoined), "subject-joined")]
+[JsonDerivedType(typeof(StepCorrected), "step-corrected")]
+[JsonDerivedType(typeof(CorrectionProposed), "correction-proposed")]
+[JsonDerivedType(typeof(CorrectionDeclined), "correction-declined")]
 public abstract record CaseEvent
 {
     private protected CaseEvent() { }

@@ -345,15 +345,20 @@ public sealed record PaperIssued(IssuedPaper Paper, string Series, int Year) : C
     /// <summary>The register had kept the number for it.</summary>
     public bool Held { get; init; }
 
+    /// <summary>It corrects an earlier paper of the same code. Later steps go on citing that one.</summary>
+    public PaperAmendment? Amends { get; init; }
+
     public override CaseState ApplyTo(CaseState @case) =>
-        @case with
-        {
-            Papers = @case.Papers.Add(Paper),
-            Last = null,
-            Dossier = @case.Dossier.ContainsKey(Paper.Code)
-                ? @case.Dossier.SetItem(Paper.Code, new DossierState(DossierState.Checked, Paper.Date))
-                : @case.Dossier,
-        };
+        Amends is not null
+            ? @case
+            : @case with
+            {
+                Papers = @case.Papers.Add(Paper),
+                Last = null,
+                Dossier = @case.Dossier.ContainsKey(Paper.Code)
+                    ? @case.Dossier.SetItem(Paper.Code, new DossierState(DossierState.Checked, Paper.Date))
+                    : @case.Dossier,
+            };
 }
 
 /// <summary>A deadline was started, rested, resumed, extended, restarted or counted again.</summary>

@@ -187,7 +187,11 @@ public sealed record LeaveScope(string Reason) : CaseCommand;
 
 /// <summary>The case that has asked here for an answer has gone on without it.</summary>
 /// <param name="Withdrawn">nobody needs the answer any more</param>
-public sealed record EndAsking(bool Withdrawn) : CaseCommand;
+public sealed record EndAsking(bool Withdrawn) : CaseCommand
+{
+    /// <summary>The case that opened this one is discarded.</summary>
+    public bool Discarded { get; init; }
+}
 
 /// <summary>The campaign that opened the case is called otherwise, or its milestones have other days.</summary>
 public sealed record ChangeCampaign(string Name, ImmutableSortedDictionary<string, JsonElement> Given, string Reason)

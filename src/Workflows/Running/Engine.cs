@@ -55,11 +55,17 @@ public static class Engine
             // what outlives the case (the time to complain) follows the calendar too
             RecountDeadlines recount => run.Recount(recount),
             AttemptBarred => run.HearOfAttempt(),
+            FollowLife => run.FollowLife(),
+            JoinSubject join => run.JoinSubject(join),
             // Whatever his post or rights: nobody handles his own case, but for the steps that are drawn for him too.
             _ when command.By.Person is { } person && person == @case.Subject.Person && !run.IsOwnStep(command) =>
                 Decision.Refuse(Refusal.PersonConcerned),
             CancelPaper cancel => run.CancelPaper(cancel),
             Reopen => run.Reopen(),
+            ReopenFrom reopen => run.ReopenFrom(reopen),
+            CorrectStep correct => run.Correct(correct),
+            AnswerCorrection answer => run.AnswerCorrection(answer),
+            CorrectPaper correct => run.CorrectPaper(correct),
             // what is signed last is scanned when the case has ended
             AddScans scans => run.Add(scans),
             TakeOffScan scan => run.TakeOff(scan),
@@ -75,6 +81,7 @@ public static class Engine
             Repair repair => run.Repair(repair),
             MigrateCase migrate => run.Migrate(migrate),
             UndoMigration undo => run.UndoMigration(undo),
+            Discard discard => run.Discard(discard),
             Withdraw withdraw => run.Withdraw(withdraw),
             MoveCase move => run.MoveCase(move),
             Reassign reassign => run.Reassign(reassign),

@@ -126,6 +126,9 @@ public sealed record RelatedFact(
     bool WithStates
 ) : FactKey;
 
+/// <summary>All entries of the case so far: an array of <see cref="CaseEntry"/>.</summary>
+public sealed record HistoryFact : FactKey;
+
 /// <summary>The case as it was before an event: the host folds the events up to it. A <see cref="CaseState"/>.</summary>
 public sealed record StateBeforeFact(int Event) : FactKey;
 
@@ -261,6 +264,11 @@ public sealed class Facts(
     internal int Overdue(OverdueFact fact) => (int)Get(fact)!;
 
     internal bool StaysInside(int entry) => (bool)Get(new StaysInsideFact(entry))!;
+
+    internal ImmutableArray<CaseEntry> History() => (ImmutableArray<CaseEntry>)Get(new HistoryFact())!;
+
+    internal ImmutableArray<MemberRow> RowsOf(PersonId person) =>
+        (ImmutableArray<MemberRow>)Get(new MemberRowsFact(person))!;
 
     internal CaseState StateBefore(int @event) => (CaseState)Get(new StateBeforeFact(@event))!;
 

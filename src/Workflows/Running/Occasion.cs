@@ -45,6 +45,8 @@ public static class PeriodEnds
         {
             NoEntry => new("Chưa có thông tin", "No entry"),
             OutOfScope => new("Không thuộc diện", "Not concerned"),
+            CaseEnds.Discarded => new("Đã hủy", "Discarded"),
+            CaseEnds.SubjectDied => new("Kết thúc vì từ trần", "Ended by death"),
             _ => null,
         };
 }

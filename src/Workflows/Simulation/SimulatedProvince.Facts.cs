@@ -70,6 +70,7 @@ public sealed partial class SimulatedProvince
             PaperBookClosedFact => null,
             StaysInsideFact inside => StaysInsideFact.Of(@case!.Entries.Single(entry => entry.Number == inside.Entry)),
             FileFact => true,
+            HistoryFact => @case?.Entries.ToImmutableArray() ?? [],
             StateBeforeFact before => @case!.Before(before.Event),
             NoticeReadersFact readers => @case!
                 .Entries.Where(entry => entry.Number >= readers.Since && entry.At.Day < Today)

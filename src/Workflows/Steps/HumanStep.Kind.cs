@@ -31,6 +31,15 @@ public abstract partial record HumanStep
     /// <summary>The fields as they are asked now: those of the part now due.</summary>
     internal virtual ImmutableArray<Field> Sheet(Look look) => look.Step.Fields;
 
+    /// <summary>The day whose people and organisations the form offers.</summary>
+    internal virtual DateOnly DayOfEvent(Look look) => look.On;
+
+    /// <summary>What has to be told when its open work ends without being done.</summary>
+    internal virtual ImmutableArray<CaseEvent> Abandon(Look look, string reason) => [];
+
+    /// <summary>What has to be told when the members of the case's organisation have changed while its work is open.</summary>
+    internal virtual ImmutableArray<CaseEvent> FollowRoll(Look look) => [];
+
     /// <summary>Values to start with, over those that are drawn.</summary>
     internal virtual JsonObject Prefill(Look look) => [];
 

@@ -73,6 +73,19 @@ public sealed class WordFileTests
         Letters(words).ShouldBe(Printed(decision));
     }
 
+    [Theory]
+    [InlineData("<ul><li>12<ul><li>34</li><li>56</li></ul></li></ul>")]
+    [InlineData("<ol><li>12<table><tr><td>34</td><td>56</td></tr></table></li></ol>")]
+    public void What_stands_inside_an_item_of_a_list_has_lines_of_its_own(string html)
+    {
+        var lines = Read(
+            file => BodyOf(file).Descendants<Paragraph>().Select(line => line.InnerText).ToArray(),
+            new WordPaper(html)
+        );
+
+        lines.Where(line => line.Length > 0).Select(line => line[^2..]).ShouldBe(["12", "34", "56"]);
+    }
+
     [Fact]
     public void Every_paper_of_an_admission_says_in_Word_what_it_says_on_the_page()
     {

@@ -1,10 +1,12 @@
 using System.Net;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Setup;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Records;
 using Procedures.Organisations;
 using Procedures.Tests;
 
@@ -33,6 +35,21 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
         await OpensAsync(HostOn.Postgres(database));
     }
 
+    [Theory, MemberData(nameof(Formats)), Trait("run", "all")]
+    public async Task Its_papers_are_frozen_as_of_their_own_day_whatever_was_changed_first(string format)
+    {
+        using var folder = new TemporaryFolder();
+        StoredDatabases.Unpack(format, StoredDatabases.Sqlite, folder.File("procedures.db"));
+        await using var host = HostOn.Sqlite(folder.File("procedures.db"));
+        await host.InitializeAsync();
+        var papers = await host.PrintAllAsync(stored: false);
+
+        await host.ChangeEverythingAsync(await host.AdministratorAsync());
+
+        await PapersAreFrozenAsync(host, papers);
+        await VerifiesAsync(host);
+    }
+
     private static async Task OpensAsync(HostOn host)
     {
         await using (host)
@@ -40,6 +57,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
             await host.InitializeAsync();
             await VerifiesAsync(host);
             await EveryCaseIsReadAsync(host);
+            var papers = await host.PrintAllAsync(stored: false);
             (
                 await Faults.FaultHost.CountAsync(
                     host.Factory.Services.GetRequiredService<IStore>(),
@@ -49,9 +67,19 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
             // what opened by itself goes on
             (await host.Factory.Services.GetRequiredService<FirstDayStore>().AllAsync())["recognition"]
                 .ShouldBeLessThanOrEqualTo(host.Factory.Services.GetRequiredService<CaseClock>().Today);
+            await PapersAreFrozenAsync(host, papers);
             await WorkGoesOnAsync(host);
             await VerifiesAsync(host);
         }
+    }
+
+    private static async Task PapersAreFrozenAsync(HostOn host, Dictionary<string, string> papers)
+    {
+        await host.Get<FrozenPapers>().FreezeWaitingAsync();
+        var numbered = await host.CountAsync("select count(*) from papers where case_id is not null");
+        numbered.ShouldBePositive();
+        (await host.CountAsync("select count(*) from frozen_papers")).ShouldBeGreaterThanOrEqualTo(numbered);
+        (await host.PrintAllAsync(stored: true)).ShouldBeAs(papers);
     }
 
     private static async Task VerifiesAsync(HostOn host)

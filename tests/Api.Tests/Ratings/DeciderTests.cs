@@ -94,11 +94,14 @@ public sealed class DeciderTests
             .WorkItems.Values.SelectMany(item => item.Assignees)
             .ShouldNotContain(one => one.Person == officer.Person);
         ((await CaseAsync(officer)).May.Suspend, (await CaseAsync(other)).May.Suspend).ShouldBe((true, false));
-        var then = PaperQueries.AsOf(
+        var then = PaperPrinter.AsOf(
             (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, open.Id))!.Entries,
             int.MaxValue
         );
-        (await host.Get<CaseDryRun>().CompetenceOfPaperAsync(then, host.Clock.Today))
+        (
+            await host.Get<CaseDryRun>()
+                .CompetenceOfPaperAsync(then, host.Clock.Today, host.Get<ReferenceDataCache>().Current)
+        )
             .ShouldNotBeNull()
             .Decider.ShouldBe(managedAbove ? DemoProvince.Province : DemoProvince.Commune);
 

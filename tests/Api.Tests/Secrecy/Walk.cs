@@ -83,6 +83,7 @@ internal sealed partial class Walk
         // the code of a paper leads on to its step
         "/q/{id}/{paper}",
         // no paper has taken a number
+        "/cases/{id}/papers/{paper}/correct",
         "/papers/number",
         "/papers/scan",
         "/api/papers/scan",
@@ -260,6 +261,7 @@ internal sealed partial class Walk
                     ("list", "figure") => "members",
                     ("extend", "of") => Number(names == Names.Known ? scene.Deadline : scene.SecretDeadline),
                     ("interrupt", "of") => "heard",
+                    (_, "step") => names == Names.Known ? "request" : "review",
                     ("activity-executions", "id") => $"{scene.CaseOf(names)}.{scene.SecretToken}.0",
                     ("files", "id") => office.SecretFile,
                     ("members", "id") or ("users", "person") => Number(office.Somebody),

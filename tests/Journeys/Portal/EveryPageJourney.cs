@@ -54,6 +54,8 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app)
             ($"/cases/{id}?tab=history", null),
             ($"/cases/{id}/suspend", null),
             ($"/cases/{id}/withdraw", null),
+            ($"/cases/{id}/discard", null),
+            ($"/cases/{id}/correct", null),
             ($"/cases/{id}/move", null),
             ($"/cases/{id}/comment", null),
             ($"/cases/{id}/reassign/{item}", null),

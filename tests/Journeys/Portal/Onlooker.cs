@@ -16,6 +16,58 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
 
     public Task<JsonElement> CaseAsync(string id) => AskAsync(watcher, HttpMethod.Get, $"/api/cases/{id}");
 
+    public Task<JsonElement> ReadAsync(string address) => AskAsync(watcher, HttpMethod.Get, address);
+
+    /// <summary>Enters a cell's meeting of January with one absentee, in an office where one absence is a ground to strike off.</summary>
+    public async Task<string> HoldWithAbsenteeAsync(string secretary, int cell, int member)
+    {
+        const string Rule = "/api/rules/rule/removal.months";
+        var form = await AskAsync(Accounts.Administrator, HttpMethod.Get, $"{Rule}/form");
+        var typed = JsonNode.Parse(form.GetProperty("filled").GetRawText())!;
+        typed["count"] = 1;
+        var basis = new
+        {
+            type = "Quy định",
+            issuer = "Tỉnh ủy Mẫu",
+            number = "1-QĐ/TU",
+            date = "2026-01-01",
+        };
+        var rule = new
+        {
+            from = "2026-01-01",
+            typed,
+            state = "confirmed",
+            reason = "Thử",
+            basis,
+        };
+        await AskAsync(Accounts.Administrator, HttpMethod.Post, Rule, rule);
+
+        var meetings = await AskAsync(
+            secretary,
+            HttpMethod.Get,
+            $"/api/cases?procedure=cell-meeting&organisation={cell}&state=running"
+        );
+        var meeting = meetings.GetProperty("items")[0].GetProperty("id").GetString()!;
+        var item = (await NextAsync(meeting))!.Value.Item;
+        object[] roll = [new { member, state = "absent" }];
+        await DoAsync(
+            item,
+            secretary,
+            new
+            {
+                meetingDate = "2026-01-03",
+                roll,
+                rest = "present",
+                endedOn = "",
+                newDate = "",
+                proposal = "",
+                numbered = false,
+                unpaid = Array.Empty<int>(),
+            }
+        );
+        return meeting;
+    }
+
     /// <summary>Opens a case of the main cell about an applicant.</summary>
     public Task StartAsync(string procedure, string applicant) =>
         AskAsync(

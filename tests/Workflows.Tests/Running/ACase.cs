@@ -341,6 +341,8 @@ internal sealed class ACase
                 )
                 .LastOrDefault(one => one?.Step == launched.Step),
             StaysInsideFact inside => StaysInsideFact.Of(Entries[inside.Entry - 1]),
+            HistoryFact => Entries.ToImmutableArray(),
+            MemberRowsFact => ImmutableArray<MemberRow>.Empty,
             StateBeforeFact before => CaseEntry.Fold(Entries.Take(before.Event - 1)),
             NoticeReadersFact => NoticeReaders,
             _ => null,

@@ -105,8 +105,8 @@ public sealed class ElectionTests
     public void Scenario_7_a_ballot_for_which_too_few_are_left_is_refused_and_what_was_elected_stands()
     {
         var @case = Held([203, 204, 205, 206], present: 14);
-        Listed(@case);
-        Ballot(@case, "committee", 14, [14, 12, 9, 5]).Answer.Outcome.ShouldBe("complete");
+        Listed(@case, data: """{ "board":[{"member":211,"head":true},{"member":210}]}""");
+        Ballot(@case, "committee", 14, [14, 12, 9, 5], second: 210).Answer.Outcome.ShouldBe("complete");
         Listed(@case, "secretary", """{ "board":[{"member":211,"head":true},{"member":210}]}""");
         var answer = @case.Completes("secretary", data: """{"rollChanges":[{"member":210,"now":"left"}]}""").Answer;
         answer.Outcome.ShouldBe("no-meeting");
@@ -327,7 +327,7 @@ public sealed class ElectionTests
                 : List(JsonElement.Parse(data).GetProperty("board").GetRawText())
         );
 
-    private static Accepted Ballot(ACase @case, string step, int ballots, int[] votes)
+    private static Accepted Ballot(ACase @case, string step, int ballots, int[] votes, int second = 216)
     {
         var names = @case
             .Looks(step, "{}")
@@ -340,7 +340,8 @@ public sealed class ElectionTests
                 ballots,
                 JsonSerializer.Serialize(
                     names.Select((member, i) => new Dictionary<string, int> { ["member"] = member, ["for"] = votes[i] })
-                )
+                ),
+                second
             )
         );
     }

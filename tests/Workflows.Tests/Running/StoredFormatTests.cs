@@ -36,14 +36,18 @@ public sealed class StoredFormatTests
         InlineData("format-1-eased"),
         InlineData("format-1-scans"),
         InlineData("format-1-asking"),
-        InlineData("format-1-joined")
+        InlineData("format-1-joined"),
+        InlineData("format-1-corrected"),
+        InlineData("format-1-discarded")
     ]
     public void A_case_that_an_earlier_release_wrote_still_folds_to_its_state(string format)
     {
         var stored = JsonSerializer.Deserialize<Stored>(File.ReadAllText(Fixture(format)), CaseJson.Options)!;
         var state = CaseJson.ReadState(stored.State.GetRawText());
         CaseJson.Write(CaseEntry.Fold(stored.Entries)).ShouldBe(CaseJson.Write(state));
-        (state.Status, state.Outcome, state.Version).ShouldBe((CaseStatus.Finished, "done", stored.Entries.Count));
+        var end =
+            format == "format-1-discarded" ? (CaseStatus.Withdrawn, CaseEnds.Discarded) : (CaseStatus.Finished, "done");
+        ((state.Status, state.Outcome), state.Version).ShouldBe((end, stored.Entries.Count));
     }
 
     [Fact]
@@ -65,6 +69,8 @@ public sealed class StoredFormatTests
             "format-1-scans",
             "format-1-asking",
             "format-1-joined",
+            "format-1-corrected",
+            "format-1-discarded",
         }.SelectMany(format =>
             JsonSerializer.Deserialize<Stored>(File.ReadAllText(Fixture(format)), CaseJson.Options)!.Entries
         );
@@ -130,6 +136,10 @@ public sealed class StoredFormatTests
     [Fact]
     public void The_story_of_a_signed_paper_can_still_be_told() => Scanned().State.Outcome.ShouldBe("done");
 
+    [Fact]
+    public void The_stories_of_mistakes_can_still_be_told() =>
+        (Corrected().State.Outcome, Discarded().State.Outcome).ShouldBe(("done", CaseEnds.Discarded));
+
     /// <summary>Only for a new format or for kinds of events that came later, into a new folder.</summary>
     [
         Theory(Explicit = true),
@@ -143,7 +153,9 @@ public sealed class StoredFormatTests
         InlineData("format-1-eased"),
         InlineData("format-1-scans"),
         InlineData("format-1-asking"),
-        InlineData("format-1-joined")
+        InlineData("format-1-joined"),
+        InlineData("format-1-corrected"),
+        InlineData("format-1-discarded")
     ]
     public void Write_a_fixture(string format)
     {
@@ -162,6 +174,8 @@ public sealed class StoredFormatTests
             "format-1-eased" => Of(Eased()),
             "format-1-asking" => Of(Asking()),
             "format-1-scans" => Of(Scanned()),
+            "format-1-corrected" => Of(Corrected()),
+            "format-1-discarded" => Of(Discarded()),
             _ => Of(Story()),
         };
         var path = Fixture(format);
@@ -170,6 +184,53 @@ public sealed class StoredFormatTests
         File.WriteAllText(path, JsonSerializer.Serialize(stored, Readable) + "\n");
 
         static Stored Of(ACase @case) => new(@case.Entries, JsonElement.Parse(CaseJson.Write(@case.State)));
+    }
+
+    private static ACase Corrected()
+    {
+        var @case = Of(
+            new Drawn()
+                .Task("note", """{"fields":[{"id":"text","type":"text","vi":"Nội dung"}]}""")
+                .Register(
+                    "applicant",
+                    """[{"kind":"person-became-applicant","from":"today","cell":"case.organisation"}]"""
+                )
+                .Document("issue", """{"document":{"code":"NQ","vi":"Nghị quyết","series":"NQ/CB","issuer":"cell"}}""")
+                .Finish("done")
+                .Lines("note > applicant, applicant > issue, issue > done")
+        );
+        CorrectStep Correction(string text) =>
+            new("note", JsonSerializer.SerializeToElement(new { text }), "Gõ nhầm") { By = Secretary };
+
+        @case.Completes("note", data: """{"text":"một"}""");
+        @case.Does(new ReopenFrom("note", "Làm lại") { By = Officer });
+        @case.Completes("note", data: """{"text":"hai"}""");
+        @case.Does(Correction("ba"));
+        @case.On("04-05-2026").Does(Correction("bốn"));
+        @case.Does(new AnswerCorrection("note", Agrees: false, "Không đúng") { By = Officer });
+        @case.Completes("issue");
+        @case.Does(new CorrectPaper("NQ", @case.State.Papers[0].Number, "ba", "bốn", "Gõ nhầm") { By = Secretary });
+        return @case;
+    }
+
+    private static ACase Discarded()
+    {
+        var @case = Of(new Drawn().Task("note").Finish("done").Lines("note > done"));
+        var register = Actor.Clock with { Administrator = true };
+        foreach (
+            var state in new[]
+            {
+                Procedures.Organisations.MemberStates.Deceased,
+                Procedures.Organisations.MemberStates.Sympathiser,
+            }
+        )
+        {
+            @case.SubjectState = state;
+            @case.Does(new FollowLife { By = register });
+        }
+        @case.Does(new JoinSubject(new(501)) { By = register });
+        @case.Does(new Discard(null) { By = Secretary });
+        return @case;
     }
 
     private static ACase Scanned()

@@ -70,7 +70,14 @@ public sealed class CampaignKeeper(
     {
         foreach (var campaign in await campaigns.EndingAsync(cancel))
         {
-            var (end, after) = (new EndAsking(campaign.State == CampaignStates.Withdrawn) { By = Actor.Clock }, -1L);
+            var (end, after) = (
+                new EndAsking(campaign.State == CampaignStates.Withdrawn)
+                {
+                    By = Actor.Clock,
+                    Discarded = campaign.State == CampaignStates.Discarded,
+                },
+                -1L
+            );
             while (await campaigns.OpenedAfterAsync(campaign, after, AtOnce, cancel) is { Count: > 0 } cases)
             {
                 await runner.HandleManyAsync([.. cases.Select(one => (one.Case, (Command)end))], cancel);

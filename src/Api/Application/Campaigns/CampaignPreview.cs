@@ -47,6 +47,29 @@ public sealed class CampaignPreview(
     private const int Shown = 20;
 
     /// <summary>Null when there is nothing to launch at this work item, or it is not there for the viewer.</summary>
+    /// <summary>The refusal of a launch that would open no case; null for any other command.</summary>
+    public async Task<Refusal?> RefuseEmptyAsync(FoundWorkItem open, Command command)
+    {
+        var campaign = open.Case.Drawing.Nodes.GetValueOrDefault(open.Item.Step)?.Campaign;
+        if (campaign is null || open.Item.Part != SubCases.Launching || command is not CompleteWorkItem)
+            return null;
+        if (
+            await looks.TryAsync(open.State, command) is not Accepted accepted
+            || accepted.Events.Only<CampaignLaunched>() is not [var launched]
+        )
+            return null;
+        await foreach (
+            var subject in scopes.FindAsync(campaign, launched, open.State.Organisation, registers.Current, default)
+        )
+            if (subject.Excluded is null)
+                return null;
+        return new(
+            "empty-scope",
+            "Không có đơn vị hay đảng viên nào thuộc phạm vi đợt này. Đề nghị hủy hồ sơ và lập lại với phạm vi đúng.",
+            "No organisation or member is in the scope of this campaign. Discard the case and start one with the right scope."
+        );
+    }
+
     public async Task<LaunchPreviewView?> OfAsync(
         Viewer viewer,
         WorkItemKey key,

@@ -206,7 +206,7 @@ public sealed class CaseCommands(
         return new Actor(viewer.Person, viewer.Name, post?.Role, post?.Organisation, viewer.Administrator);
     }
 
-    internal static ActResult Result(RunResult result) =>
+    public static ActResult Result(RunResult result) =>
         result switch
         {
             RunResult.Done done => new ActResult(done.Answer, null, done.Case.Id),

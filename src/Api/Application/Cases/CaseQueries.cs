@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Designing.Flowcharts;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
@@ -87,16 +88,28 @@ public sealed class CaseQueries(
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
-        var context = views.Context(viewer, language);
-        var effects = found
-            .Entries.SelectMany(entry => entry.Events)
+        return History.Of(
+            found.Entries,
+            found.Drawing,
+            found.Drawings.Find,
+            await NamingAsync(found, views.Context(viewer, language))
+        );
+    }
+
+    /// <summary>With the names of the members of whom the history speaks and who hold no post.</summary>
+    private async Task<ViewContext> NamingAsync(FoundCase found, ViewContext context)
+    {
+        var events = found.Entries.SelectMany(entry => entry.Events).ToArray();
+        var changed = events
             .OfType<RegisterChanged>()
-            .SelectMany(change => change.Effects);
-        var people = effects.Select(effect => effect.Of).OfType<PersonId>().Distinct();
-        var unnamed = people.Where(person => context.Organisations.NameOf(person) is null).ToArray();
-        if (unnamed.Length > 0)
-            context = context with { Members = await members.NamesAsync(unnamed) };
-        return History.Of(found.Entries, found.Drawing, found.Drawings.Find, context);
+            .SelectMany(change => change.Effects)
+            .Select(effect => effect.Of)
+            .OfType<PersonId>();
+        var corrected = events
+            .OfType<StepCorrected>()
+            .SelectMany(correction => FormChanges.Strangers(correction, found.Drawing, context));
+        var unnamed = changed.Where(person => context.Organisations.NameOf(person) is null).Union(corrected).ToArray();
+        return unnamed.Length == 0 ? context : context with { Members = await members.NamesAsync(unnamed) };
     }
 
     public async Task<FlowchartView?> FlowchartAsync(Viewer viewer, CaseId id, Language language)
@@ -110,7 +123,7 @@ public sealed class CaseQueries(
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
-        var context = views.Context(viewer, language);
+        var context = await NamingAsync(found, views.Context(viewer, language));
         var sentences = new HistorySentences(found.Drawing, found.Drawings.Find, context);
         return new Page<CaseEntryView>([.. found.Entries.Select(ViewOf)], null);
 

@@ -55,6 +55,10 @@ public sealed record CaseView
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasCircle { get; init; }
 
+    /// <summary>How many corrections wait for an officer: GET /api/cases/{id}/corrections says which.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int WaitingCorrections { get; init; }
+
     /// <summary>What this viewer may do to the case as a whole.</summary>
     public required CaseActsView May { get; init; }
 }
@@ -138,6 +142,15 @@ public sealed record CaseActsView(
 
     /// <summary>It ended because nothing had been entered in time, and may be entered later.</summary>
     public bool Reopen { get; init; }
+
+    /// <summary>Give the case up, so that it counts nowhere.</summary>
+    public bool Discard { get; init; }
+
+    /// <summary>The finished steps that he may correct, or propose to correct.</summary>
+    public IReadOnlyList<StepReference> Correct { get; init; } = [];
+
+    /// <summary>The finished steps from which he may reopen the case.</summary>
+    public IReadOnlyList<StepReference> ReopenFrom { get; init; } = [];
 
     /// <summary>Put photos and scans on the line of a paper, also when the case has ended.</summary>
     public bool Scan { get; init; }

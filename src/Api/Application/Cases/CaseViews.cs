@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
@@ -20,6 +21,8 @@ internal static class CaseViews
         var (@case, entries, definition) = (found.State, found.Entries, found.Drawing);
         var dossier = DossierViews.Of(@case, definition, context);
         var scans = ScannedPapers.In(entries);
+        var undoing = UndoCommands.RightsOf(found, context);
+        var correcting = CorrectionQueries.RightsOf(found, context);
         var deadlines = @case
             .Deadlines.Values.Where(deadline => deadline.Reminder is null)
             .Select(deadline => DeadlineViews.Of(deadline, @case, definition, context))
@@ -96,8 +99,14 @@ internal static class CaseViews
                 : null,
             Progress = ProgressViews.Of(@case, entries, definition, context),
             Votes = Votes(@case, entries, definition, context),
+            WaitingCorrections = correcting.Waiting.Count(),
             HasCircle = @case.Circle is not null && found.Drawings.Only is null,
-            May = CaseActsViews.Of(@case, definition, context),
+            May = CaseActsViews.Of(@case, definition, context) with
+            {
+                Discard = undoing.MayDiscard,
+                Correct = [.. correcting.Correctable.Select(step => Words.Step(step, definition, context))],
+                ReopenFrom = [.. undoing.Reopenable.Select(step => Words.Step(step, definition, context))],
+            },
         };
     }
 
@@ -242,8 +251,9 @@ internal static class CaseViews
     )
     {
         var counted = entries
-            .SelectMany(entry => entry.Events)
-            .OfType<WorkItemCompleted>()
+            .SelectMany(entry =>
+                entry.Events.OfType<WorkItemCompleted>().Select(done => AsCorrected(done, entry, @case))
+            )
             .Select(done => (Done: done, Found: CountsOf(done)))
             .Where(one => one.Found is not null)
             .ToArray();
@@ -276,6 +286,17 @@ internal static class CaseViews
             ),
         ];
     }
+
+    /// <summary>The visit has the counts of a step that was corrected since.</summary>
+    private static WorkItemCompleted AsCorrected(WorkItemCompleted done, CaseEntry entry, CaseState @case) =>
+        @case.Visits.GetValueOrDefault(done.Step) is { } visit && visit.Number == entry.Number
+            ? done with
+            {
+                Vote = visit.Vote,
+                Record = visit.Record,
+                Words = visit.Words,
+            }
+            : done;
 
     /// <summary>Who counts, how many must be present, how many votes are needed and what the result got; null: nobody voted.</summary>
     private static (int Base, int PresentNeeded, int Needed, int For)? CountsOf(WorkItemCompleted done)

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Cases.Content;
+using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Exports;
 
 namespace Procedures.Api.Application.Cases;
@@ -12,6 +13,9 @@ internal static class CasesRegistration
             .AddSingleton<CaseQueries>()
             .AddSingleton<ContentQueries>()
             .AddSingleton<CaseCommands>()
+            .AddSingleton<UndoCommands>()
+            .AddSingleton<CorrectionQueries>()
+            .AddSingleton<CorrectionCommands>()
             .AddSingleton<CircleQueries>()
             .AddSingleton<JointRepairs>()
             .AddSingleton<AnchorQueries>()

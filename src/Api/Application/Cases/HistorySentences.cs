@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -97,7 +98,29 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
                 $"Lapsed: {string.Join(", ", lapsed.Codes)}. Numbers already given are kept and never reused.",
                 lapsed.Reason
             ),
+            PaperIssued { Amends: { } amendment } issued => Line(
+                "paper-corrected",
+                $"Ban hành văn bản số {issued.Paper.Number} đính chính văn bản số {amendment.Number}: “{amendment.Wrong}” → “{amendment.Right}”.",
+                $"Issued no. {issued.Paper.Number}, which corrects no. {amendment.Number}: “{amendment.Wrong}” → “{amendment.Right}”.",
+                amendment.Reason,
+                issued.Paper.Step
+            ),
             PaperIssued issued => Issued(issued.Paper),
+            StepCorrected corrected => Corrected(corrected),
+            CorrectionProposed { Correction: var wanted } => Line(
+                "correction-proposed",
+                $"Đề nghị đính chính “{Step(wanted.Step)}”.",
+                $"Proposed to correct “{Step(wanted.Step)}”.",
+                wanted.Reason,
+                wanted.Step
+            ),
+            CorrectionDeclined declined => Line(
+                "correction-declined",
+                $"Không đồng ý đính chính “{Step(declined.Step)}”.",
+                $"Declined the correction of “{Step(declined.Step)}”.",
+                declined.Reason,
+                declined.Step
+            ),
             PaperScanned scanned => Line(
                 "paper-scanned",
                 $"Thêm {scanned.Files.Length} ảnh, bản quét của {NameOf(scanned.Line).Vi}.",
@@ -198,6 +221,39 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
                 resumed.Reason
             ),
             CaseFinished finished => Finished(finished),
+            CaseDiscarded discarded => Line(
+                "case-discarded",
+                "Hủy hồ sơ. Hồ sơ không được tính vào số liệu nào.",
+                "Discarded the case. It counts nowhere.",
+                discarded.Reason
+            ),
+            CaseRewound { Step: { } step } rewound => Line(
+                "case-rewound",
+                $"Mở lại hồ sơ từ bước “{Step(step)}”. Bước này và các việc sau đó không còn giá trị.",
+                $"Reopened the case from “{Step(step)}”. That step and all after it are void.",
+                rewound.Reason,
+                step
+            ),
+            RegisterUndone => Line(
+                "register-undone",
+                "Sổ đảng viên bỏ những gì các bước đó đã ghi.",
+                "The register took back what those steps had written."
+            ),
+            DeathNoted { IsUndone: false } => Line(
+                DeathNoted.Name,
+                "Sổ đảng viên ghi đồng chí đã từ trần.",
+                "The register notes that the person has died."
+            ),
+            DeathNoted => Line(
+                DeathNoted.Name,
+                "Việc từ trần đã ghi nhầm và được hủy.",
+                "The death was noted by mistake and is undone."
+            ),
+            SubjectJoined joined => Line(
+                "subject-joined",
+                $"Hồ sơ chuyển sang mục {joined.Name} của cùng người trong sổ.",
+                $"The case is about {joined.Name}, the other entry of the same person."
+            ),
             CaseReopened => Line(
                 "case-reopened",
                 "Mở lại hồ sơ để nhập sau thời hạn của kỳ.",
@@ -260,7 +316,7 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
                 moved.Reason,
                 moved.Step
             ),
-            AskingEnded { Answered: false } ended => Line(
+            AskingEnded { Answered: false, Discarded: false } ended => Line(
                 "asking-ended",
                 "Không lấy ý kiến nữa; các hồ sơ đã mở kết thúc.",
                 "Nobody is asked any more; the cases that were opened end.",
@@ -357,6 +413,23 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
                 $"{en}, on the shared sheet of {context.Day(done.On)}"
             );
         return Line("work-item-completed", vi + ".", en + ".", done.Comment, done.Step);
+    }
+
+    private HistoryLineView Corrected(StepCorrected corrected)
+    {
+        var changes = FormChanges.Of(corrected, definition, seesPrivate: false, context);
+        var what = string.Concat(changes.Select(change => $" {change.Label}: {change.Was} → {change.Now}."));
+        var asked = corrected.ProposedBy is { } name
+            ? context.Say($" theo đề nghị của {name}", $" as {name} proposed")
+            : "";
+        var step = Step(corrected.Step);
+        return Line(
+            "step-corrected",
+            $"Đính chính “{step}”{asked}.{what}",
+            $"Corrected “{step}”{asked}.{what}",
+            corrected.Reason,
+            corrected.Step
+        );
     }
 
     private Text PartName(PartVoided voided) =>

@@ -44,29 +44,50 @@ internal static class PrivateFields
                     Prefill = Visible(given, FieldsOf(item.Step, definition), MaySee(viewer, null, @case)),
                 }
             ),
-            TakenBack taken => taken with
+            StepCorrected corrected => Visible(corrected, definition, viewer, @case),
+            CorrectionProposed proposed => proposed with
             {
-                Before = taken.Before with
-                {
-                    Visits = taken.Before.Visits.SetItems(
-                        taken.Before.Visits.Select(visit =>
-                            KeyValuePair.Create(
-                                visit.Key,
-                                visit.Value with
-                                {
-                                    Data = Visible(
-                                        visit.Value.Data,
-                                        FieldsOf(visit.Key, definition),
-                                        MaySee(viewer, visit.Value.By, @case)
-                                    ),
-                                }
-                            )
-                        )
-                    ),
-                },
+                Correction = Visible(proposed.Correction, definition, viewer, @case),
             },
+            TakenBack taken => taken with { Before = Visible(taken.Before, definition, viewer, @case) },
+            CaseRewound rewound => rewound with { Before = Visible(rewound.Before, definition, viewer, @case) },
+            CaseReopened reopened => reopened with { Before = Visible(reopened.Before, definition, viewer, @case) },
+            MigrationUndone undone => undone with { Before = Visible(undone.Before, definition, viewer, @case) },
             _ => @event,
         };
+
+    private static StepCorrected Visible(
+        StepCorrected corrected,
+        Definition definition,
+        PersonId viewer,
+        CaseState @case
+    )
+    {
+        var fields = FieldsOf(corrected.Step, definition);
+        var seesPrivate = MaySee(viewer, @case.Visits.GetValueOrDefault(corrected.Step)?.By, @case);
+        return corrected with
+        {
+            Before = Visible(corrected.Before, fields, seesPrivate),
+            Data = Visible(corrected.Data, fields, seesPrivate),
+        };
+    }
+
+    private static CaseState Visible(CaseState before, Definition definition, PersonId viewer, CaseState @case)
+    {
+        var visits = before.Visits;
+        foreach (var (step, visit) in before.Visits)
+        {
+            var data = Visible(visit.Data, FieldsOf(step, definition), MaySee(viewer, visit.By, @case));
+            visits = visits.SetItem(step, visit with { Data = data });
+        }
+        var items = before.WorkItems;
+        foreach (var item in before.WorkItems.Values.Where(item => item.Prefill is not null))
+        {
+            var prefill = Visible(item.Prefill!.Value, FieldsOf(item.Step, definition), MaySee(viewer, null, @case));
+            items = items.SetItem(item.Id, item with { Prefill = prefill });
+        }
+        return before with { Visits = visits, WorkItems = items };
+    }
 
     public static ImmutableArray<Field> FieldsOf(string step, Definition definition) =>
         definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields : [];

@@ -4,6 +4,7 @@ using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases;
@@ -33,6 +34,13 @@ public sealed class Views(
             language,
             people.Length == 0 ? new Dictionary<PersonId, string>() : await accounts.UserNamesAsync(people)
         );
+    }
+
+    /// <summary>Somebody who sees the whole province and belongs to no circle.</summary>
+    public Viewer ProvinceReader()
+    {
+        var post = new ViewerPost("", register.Current.Directory.Root, OrganisationDirectory.Everywhere);
+        return new("", default, "", "", [post], false, clock.Today) { Now = clock.Now };
     }
 
     public Definition Definition(CaseState @case) => definitions.Get(@case.Procedure, @case.DefinitionVersion);

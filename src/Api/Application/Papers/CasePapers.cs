@@ -27,7 +27,14 @@ public sealed record CasePaper(
     string Step,
     DateOnly? LapsedOn,
     JsonElement? Row
-);
+)
+{
+    /// <summary>Null: it corrects no other paper.</summary>
+    public CorrectedPaper? Correction { get; init; }
+}
+
+/// <summary>What a correcting paper is about: a corrected step, or the wording of an issued paper.</summary>
+public sealed record CorrectedPaper(CasePaper Original, string Reason, StepCorrected? Step, PaperAmendment? Amendment);
 
 /// <summary>Finds the papers in a case's history, in the order in which they came about.</summary>
 internal sealed class CasePapers(Definition definition, OrganisationDirectory organisations, CompetenceTable competence)
@@ -79,6 +86,24 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                             handler: raised.Handler
                         );
                         break;
+                    case PaperIssued { Amends: { } amendment, Paper: var issuedNow }:
+                        if (
+                            papers.LastOrDefault(paper =>
+                                paper.Drawn.Code == issuedNow.Code && paper.Number == amendment.Number
+                            ) is
+                            { } amended
+                        )
+                            AddCorrection(entry, issuedNow.Number, new(amended, amendment.Reason, null, amendment));
+                        break;
+                    case StepCorrected corrected:
+                        if (
+                            papers.FirstOrDefault(paper =>
+                                paper.Entry == corrected.Entry && paper.Step == corrected.Step && !paper.Drawn.List
+                            ) is
+                            { } minutes
+                        )
+                            AddCorrection(entry, null, new(minutes, corrected.Reason, corrected, null));
+                        break;
                     case PaperIssued { Paper: var paper }
                         when definition.Papers.FirstOrDefault(one =>
                             one.Code == paper.Code && one.IsOf(paper.Step, DocumentStep.Issued)
@@ -104,6 +129,19 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                                     ? paper with
                                     {
                                         LapsedOn = entry.On,
+                                    }
+                                    : paper
+                            ),
+                        ];
+                        break;
+                    case CaseRewound rewound:
+                        papers =
+                        [
+                            .. papers.Select(paper =>
+                                paper.Entry >= rewound.Entry
+                                    ? paper with
+                                    {
+                                        LapsedOn = paper.LapsedOn ?? entry.On,
                                     }
                                     : paper
                             ),
@@ -157,6 +195,27 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                 null
             );
         }
+    }
+
+    private void AddCorrection(CaseEntry entry, string? number, CorrectedPaper correction)
+    {
+        var original = correction.Original;
+        var name = new Text($"Đính chính: {original.Drawn.Name.Vi}", $"Correction: {original.Drawn.Name.En}");
+        Add(
+            entry,
+            original.Drawn with
+            {
+                Name = name,
+                List = false,
+                Grounds = [],
+            },
+            number,
+            entry.At.Day,
+            original.Issuer,
+            original.Step,
+            null
+        );
+        papers = papers.SetItem(papers.Count - 1, papers[^1] with { Correction = correction });
     }
 
     private void Add(

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
@@ -37,6 +38,10 @@ public sealed record PrintedPaperView(
     public ImmutableArray<ScanView> Scans { get; init; } = [];
     public bool MayScan { get; init; }
 
+    /// <summary>The later papers that correct this one.</summary>
+    public IReadOnlyList<PaperView> Corrections { get; init; } = [];
+    public bool MayCorrect { get; init; }
+
     /// <summary>The sheet as it comes out of the printer: one that has lapsed says so on top.</summary>
     public string Sheet =>
         Paper.LapsedOn is { } day ? $"<p class=\"void\">Hết hiệu lực từ ngày {Written.Date(day)}</p>{Html}" : Html;
@@ -57,13 +62,10 @@ public sealed record PaperPreview(IReadOnlyList<PrintedPaperView> Papers, Refusa
 /// </summary>
 public sealed class PaperQueries(
     CaseStore cases,
-    MemberStore members,
     WorkItemCommands acts,
-    CaseDryRun looks,
     Views views,
-    PaperPress press,
-    ListedCases listed,
-    ReferenceDataCache register,
+    PaperPrinter printer,
+    FrozenPapers frozen,
     PaperCodes codes
 )
 {
@@ -78,24 +80,13 @@ public sealed class PaperQueries(
             return null;
         var context = views.Context(viewer, Language.Vietnamese);
         if (
-            CasePapers.Of(found.Entries, found.Drawing, context).LastOrDefault(paper => wanted(paper.Drawn))
+            CasePapers
+                .Of(found.Entries, found.Drawing, context)
+                .LastOrDefault(paper => paper.Correction is null && wanted(paper.Drawn))
             is not { } last
         )
             return null;
-        return (
-            last.Drawn,
-            (
-                await WriterAsync(
-                    last,
-                    found.Entries,
-                    found.Drawings,
-                    found.Drawing,
-                    viewer,
-                    press.On(register.Current.Own, last.Date)
-                )
-            ).Write(),
-            found.State.Number
-        );
+        return (last.Drawn, await printer.WordsAsync(last, found, viewer), found.State.Number);
     }
 
     public async Task<PrintedPaperView?> OneAsync(Viewer viewer, CaseId id, string paper, Language language)
@@ -104,16 +95,23 @@ public sealed class PaperQueries(
             return null;
         var definition = found.Drawing;
         var context = views.Context(viewer, language);
-        if (
-            CasePapers
-                .Of(found.Entries, definition, context)
-                .FirstOrDefault(one => one.Id == paper || one.Earlier == paper)
-            is not { } one
-        )
+        var papers = CasePapers.Of(found.Entries, definition, context);
+        if (papers.FirstOrDefault(one => one.Id == paper || one.Earlier == paper) is not { } one)
             return null;
-        var printed = await PrintAsync(one, found.Entries, found.Drawings, definition, viewer, context);
-        return printed with
+        var rights = CorrectionQueries.RightsOf(found, context);
+        return View(one, await frozen.ReadAsync(one, found, viewer), found, context) with
         {
+            Corrections =
+            [
+                .. papers
+                    .Where(later => later.Correction?.Original.Id == one.Id)
+                    .Select(later => CaseViews.Paper(later, context)),
+            ],
+            MayCorrect =
+                one.Correction is null
+                && found.State.Papers.Any(issued =>
+                    issued.Code == one.Drawn.Code && issued.Number == one.Number && rights.MayCorrect(issued)
+                ),
             Scans = ScannedPapers.In(found.Entries).On(new(one.Drawn.Code, one.Id)),
             MayScan = CaseActsViews.Of(found.State, definition, context).Scan,
         };
@@ -148,121 +146,39 @@ public sealed class PaperQueries(
             context.Today,
             accepted.Events
         );
-        ImmutableArray<CaseEntry> entries = [.. found.Entries, next];
+        var sent = found with { Entries = [.. found.Entries, next] };
         var papers = new List<PrintedPaperView>();
-        foreach (var paper in CasePapers.Of(entries, definition, context).Where(paper => paper.Entry == next.Number))
-            papers.Add(await PrintAsync(paper, entries, found.Drawings, definition, viewer, context));
+        foreach (
+            var paper in CasePapers.Of(sent.Entries, definition, context).Where(paper => paper.Entry == next.Number)
+        )
+            papers.Add(View(paper, await printer.PrintAsync(paper, sent, viewer), sent, context));
         return new(papers, null);
     }
 
-    private async Task<PaperWriter> WriterAsync(
-        CasePaper paper,
-        ImmutableArray<CaseEntry> entries,
-        SeenDrawings drawings,
-        Definition definition,
-        Viewer viewer,
-        PaperType type
-    )
+    private PrintedPaperView View(CasePaper paper, PaperContent content, FoundCase found, ViewContext context)
     {
-        var state = AsOf(entries, paper.Entry);
-        var vietnamese = views.Context(viewer, Language.Vietnamese);
-        var made = entries.First(entry => entry.Number == paper.Entry);
-        var people = await members.NamesAsync(PaperWriter.PeopleIn(state, definition), made.At);
-        var rows = paper.Drawn.List ? await listed.OnAsync(paper, state, drawings, viewer, vietnamese) : [];
-        return new PaperWriter(paper, state, made, definition, vietnamese, people)
-        {
-            Comments = PaperWriter.CommentsIn(entries, paper.Entry),
-            Competence = paper.Drawn.Grounds.Contains(PrintedPaper.ByCompetence)
-                ? await looks.CompetenceOfPaperAsync(state, paper.Date)
-                : null,
-            List =
-            [
-                .. rows.Select(
-                    (row, at) =>
-                        new PaperWriter(
-                            paper with
-                            {
-                                Step = row.Step,
-                            },
-                            row.State,
-                            made,
-                            row.Drawing,
-                            vietnamese,
-                            people
-                        ).AsRow(at + 1)
-                ),
-            ],
-            Missing = paper.Drawn.List ? await listed.WithoutAsync(paper, state, drawings, viewer, vietnamese) : [],
-            Quotas =
-                paper.Drawn.List
-                && type.TextOf(paper.Drawn.Template).Contains("{{#each quotas}}", StringComparison.Ordinal)
-                    ? await listed.QuotasAsync(paper, state, definition, rows, viewer, vietnamese)
-                    : [],
-        };
-    }
-
-    private async Task<PrintedPaperView> PrintAsync(
-        CasePaper paper,
-        ImmutableArray<CaseEntry> entries,
-        SeenDrawings drawings,
-        Definition definition,
-        Viewer viewer,
-        ViewContext context
-    )
-    {
-        var type = press.On(register.Current.Own, paper.Date);
-        var writer = await WriterAsync(paper, entries, drawings, definition, viewer, type);
-        var state = AsOf(entries, paper.Entry);
-        var grounds = writer
-            .Grounds()
-            .Select(ground => new GroundView(context.Say(ground.Words), ground.Rule, ground.Cited is not null));
-        var html = type.Print(paper.Drawn.Template, writer.Write());
-        return new PrintedPaperView(
+        var state = found.State;
+        var grounds = content.Grounds.Select(ground => new GroundView(
+            context.Say(ground.Words),
+            ground.Rule,
+            ground.Cited
+        ));
+        var assumed = content.Assumed.Select(value => new AssumedView(context.Say(value.Words), value.Rule));
+        var classThen = PaperPrinter.AsOf(found.Entries, paper.Entry).Class;
+        var isRestricted = Projection.ClassOf(paper.Step, classThen, found.Drawing).IsNeedToKnow();
+        return new(
             CaseViews.Paper(paper, context),
             state.Number,
             state.Id.ToString(),
-            html,
+            content.Html,
             [.. grounds.DistinctBy(ground => ground.Words)],
-            [
-                .. writer
-                    .Assumed(type.TextOf(paper.Drawn.Template))
-                    .Select(one => new AssumedView(context.Say(one.Words), one.Rule))
-                    .Distinct(),
-            ]
+            [.. assumed.Distinct()]
         )
         {
-            Code = codes.Of(state.Id, paper.Id, html),
-            FileName = Projection.ClassOf(paper.Step, state.Class, definition).IsNeedToKnow()
+            Code = codes.Of(state.Id, paper.Id, content.Html),
+            FileName = isRestricted
                 ? paper.Number ?? state.Number
                 : $"{paper.Number} {paper.Drawn.Name.In(context.Language)}".Trim(),
         };
     }
-
-    /// <summary>The case as it stood after an entry, as far as papers speak of it. Where its tokens and work items were is of no concern here.</summary>
-    internal static CaseState AsOf(IEnumerable<CaseEntry> entries, int number) =>
-        CaseEntry.Fold(
-            entries
-                .Where(entry => entry.Number <= number)
-                .Select(entry =>
-                    entry with
-                    {
-                        Events =
-                        [
-                            .. entry.Events.Where(@event =>
-                                @event
-                                    is CaseOpened
-                                        or WorkItemCompleted
-                                        or InterruptRaised
-                                        or Lapsed
-                                        or PaperIssued
-                                        or SubjectLookedUp
-                                        or CaseMoved
-                                        or TakenBack
-                                        or RulesApplied
-                            ),
-                        ],
-                    }
-                )
-                .Where(entry => !entry.Events.IsEmpty)
-        );
 }

@@ -190,9 +190,18 @@ public sealed class PaperWriter(
         [.. grounds.Where(one => !grounds.Any(other => other.StartsWith($"{one}, ", StringComparison.Ordinal)))];
 
     /// <summary>The people whose names it may need.</summary>
-    public static IReadOnlyCollection<PersonId> PeopleIn(CaseState state, Definition definition)
+    public static IReadOnlyCollection<PersonId> PeopleIn(
+        CasePaper paper,
+        CaseState state,
+        Definition definition,
+        OrganisationDirectory organisations
+    )
     {
         var people = new HashSet<PersonId>();
+        if (new PaperSigner(paper, state, organisations).Holder is { } signer)
+            people.Add(signer.Person);
+        if (paper.Correction?.Step is { } corrected)
+            Gather(FieldsOf(definition, corrected.Step), corrected.Before);
         foreach (var (step, visit) in state.Written)
         {
             Gather(FieldsOf(definition, step), visit.Data);
@@ -220,7 +229,7 @@ public sealed class PaperWriter(
 
     private Dictionary<string, object?> OfPaper()
     {
-        var signs = Signer();
+        var signer = new PaperSigner(paper, state, vietnamese.Organisations);
         return Words(
             ("code", paper.Drawn.Code),
             ("name", paper.Drawn.Name.Vi),
@@ -231,9 +240,9 @@ public sealed class PaperWriter(
             ("above", Above(paper.Issuer)?.ToUpperInvariant()),
             ("issuer", Committee(paper.Issuer).ToUpperInvariant()),
             ("issuerName", Committee(paper.Issuer)),
-            ("body", Behalf()),
-            ("post", signs.Post),
-            ("signer", signs.Name)
+            ("body", signer.Behalf),
+            ("post", signer.Post),
+            ("signer", signer.Holder is { } holder ? Name(holder.Person) : null)
         );
     }
 
@@ -373,6 +382,7 @@ public sealed class PaperWriter(
             words[field.Id] = field.Type switch
             {
                 FieldType.Member when Value.From(value).Number is { } id => Name(new PersonId((int)id)),
+                FieldType.Organisation when Value.From(value).Whole is { } id => Name(new OrganisationId(id)),
                 FieldType.Repeat when value.ValueKind == JsonValueKind.Array => value
                     .EnumerateArray()
                     .Select(row => OfRow(field.Fields, row))
@@ -445,55 +455,6 @@ public sealed class PaperWriter(
                 new("organisation", FieldType.Organisation, new("Nơi đến", "To")),
             ]
         : [];
-
-    /// <summary>In whose name it is signed: T/M for a body, T/L by its order.</summary>
-    private string Behalf()
-    {
-        var on = paper.Date;
-        if (IsCell(paper.Issuer, on))
-            return "T/M CHI BỘ";
-        var body = Voted switch
-        {
-            Bodies.InspectionCommission => "ỦY BAN KIỂM TRA",
-            Bodies.FullCommittee => paper.Issuer == vietnamese.Organisations.Root ? "TỈNH ỦY" : "ĐẢNG ỦY",
-            Bodies.PermanentMembers => "THƯỜNG TRỰC",
-            _ => "BAN THƯỜNG VỤ",
-        };
-        return $"{(paper.Drawn.Signs is null ? "T/M" : "T/L")} {body}";
-    }
-
-    /// <summary>The body of the issuer that voted last in the case.</summary>
-    private string? Voted =>
-        state
-            .Visits.Values.OrderBy(visit => visit.Number)
-            .Select(visit => visit.Body)
-            .LastOrDefault(body => body?.Organisation == paper.Issuer)
-            ?.Body;
-
-    private (string Post, string? Name) Signer()
-    {
-        var role = paper.Drawn.Signs
-            ?? (
-                IsCell(paper.Issuer, paper.Date) ? Roles.CellSecretary
-                : Voted == Bodies.InspectionCommission ? Roles.InspectionHead
-                : Roles.CommitteeSecretary
-            );
-        var holder = vietnamese
-            .Organisations.Holders(role, paper.Issuer, paper.Date)
-            .FirstOrDefault(one => one.How != Holder.OnBehalf && one.Organisation == paper.Issuer);
-        var post = (holder?.Role ?? role) switch
-        {
-            Roles.CellSecretary or Roles.CommitteeSecretary => "BÍ THƯ",
-            Roles.CellDeputy or Roles.StandingDeputySecretary => "PHÓ BÍ THƯ",
-            Roles.InspectionHead => "CHỦ NHIỆM",
-            var other => vietnamese.Organisations.Roles.NameOf(other).ToUpperInvariant(),
-        };
-        return (post, holder is null ? null : PersonNames.Written(holder.Name));
-    }
-
-    private bool IsCell(OrganisationId id, DateOnly on) =>
-        vietnamese.Organisations.Find(id) is not null
-        && OrganisationTypes.IsCell(vietnamese.Organisations.TypeAt(id, on));
 
     // as it was called when the paper came about, whatever was recorded since
     private string Name(OrganisationId id) =>

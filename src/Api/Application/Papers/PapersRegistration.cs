@@ -14,6 +14,8 @@ public static class PapersRegistration
             .AddSingleton<PaperCodes>()
             .AddSingleton<FileCommands>()
             .AddSingleton<ScanCommands>()
+            .AddSingleton<PaperPrinter>()
+            .AddSingleton<FrozenPapers>()
             .AddSingleton<PaperQueries>()
             .AddSingleton<SimulatedPapers>()
             .AddSingleton<TemplateTrials>()

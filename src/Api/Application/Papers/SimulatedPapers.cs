@@ -90,7 +90,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
                 .Of(one.Entries, one.Definition, context)
                 .Select(paper =>
                 {
-                    var state = PaperQueries.AsOf(one.Entries, paper.Entry);
+                    var state = PaperPrinter.AsOf(one.Entries, paper.Entry);
                     PaperWriter Writer(IReadOnlyList<Dictionary<string, object?>> list) =>
                         new(
                             paper,

@@ -29,7 +29,8 @@ public sealed class CampaignFollowing(
     )
     {
         var ground = GroundOf(before, after);
-        if (ground is null && before.Cell == after.Cell)
+        // every case follows a death by itself
+        if (after.State == MemberStates.Deceased || ground is null && before.Cell == after.Cell)
             return;
         var cases = await openCases.SubCasesAboutAsync(after.Id, cancel);
         // the right was asked where the register was changed

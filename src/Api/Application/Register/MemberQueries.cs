@@ -41,6 +41,19 @@ public sealed class MemberQueries(MemberStore members, CaseQueries cases, UserSt
             ? record
             : null;
 
+    /// <summary>The day of each event of a person that can be put right.</summary>
+    public async Task<IReadOnlyDictionary<MemberEvent, DateOnly>> AmendableAsync(Viewer viewer, PersonId id)
+    {
+        var days = new Dictionary<MemberEvent, DateOnly>();
+        if (await members.FindAsync(viewer.ForReads(), id, viewer.Today) is not { } found)
+            return days;
+        var now = views.Context(viewer, Language.Vietnamese).Now;
+        foreach (var @event in Enum.GetValues<MemberEvent>())
+            if (MemberAmendments.DayOf(@event, [.. found.History], now) is { } day)
+                days[@event] = day;
+        return days;
+    }
+
     /// <summary>The record as it stands today; null for whoever may not see it.</summary>
     public async Task<MemberRecord?> SeenAsync(Viewer viewer, PersonId id) =>
         (await members.FindAsync(viewer.ForReads(), id, viewer.Today))?.Record;

@@ -27,6 +27,9 @@ public sealed class OrganisationQueries(
             : null;
     }
 
+    /// <summary>Whether it was dissolved or merged into another.</summary>
+    public bool HasEnded(OrganisationId id) => register.Current.Directory.Find(id)?.Dissolved is not null;
+
     /// <summary>What forms show to be edited.</summary>
     public OrganisationProfile Profile(OrganisationId id, DateOnly today) =>
         OrganisationProfile.Of(register.Current.Directory.Get(id), today);

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
@@ -28,7 +29,7 @@ public sealed record ProposalView(
 );
 
 /// <summary>
-/// “Đề nghị sửa”: a cell secretary who sees a mistake proposes the right value; the organisation officers above accept or decline it. Accepting is the officer's own
+/// “Đề nghị sửa”: a cell secretary who sees a mistake proposes the right value, or reports a death; the organisation officers above accept or decline it. Accepting is the officer's own
 /// correction of the register, in one commit with the answer.
 /// </summary>
 public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands acts, CaseClock clock, Views views)
@@ -45,12 +46,13 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
         && RegisterRights.MayPropose(cell, viewer.Person, directory, viewer.Today)
         && !RegisterRights.MayEditMembersOf(cell, viewer.Person, directory, viewer.Today);
 
-    public async Task<RegisterActResult> ProposeAsync(Viewer by, EditMember act)
+    public async Task<RegisterActResult> ProposeAsync(Viewer by, MemberAct act)
     {
         var looked = await acts.LookAsync(by, act, proposes: true);
         if (looked.Refusal is not null)
             return looked;
-        await proposals.AddAsync(act, looked.Detail.Vi, by.Person, by.Name, clock.Now);
+        var words = act.Since is { } day ? $"{looked.Detail.Vi}, ngày {Written.Date(day)}" : looked.Detail.Vi;
+        await proposals.AddAsync(act, looked.Organisation!.Value, words, by.Person, by.Name, clock.Now);
         return looked;
     }
 
@@ -82,7 +84,7 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
     }
 
     /// <summary>What would be done; null for whoever may not do it.</summary>
-    private async Task<EditMember?> FindAsync(Viewer by, long proposal)
+    private async Task<MemberAct?> FindAsync(Viewer by, long proposal)
     {
         if (await proposals.FindAsync(proposal) is not var (act, cell))
             return null;
@@ -109,7 +111,7 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
                 proposal.Name,
                 context.Organisation(proposal.Cell),
                 proposal.Words,
-                proposal.Act.Reason,
+                proposal.Act.Why,
                 proposal.ByName,
                 proposal.At.Day,
                 proposal.State,

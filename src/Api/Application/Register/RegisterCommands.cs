@@ -81,9 +81,10 @@ public sealed class RegisterCommands(
     )
     {
         var (result, after) = await RunAsync(by, act, idempotency, write: true, proposal);
-        if (result.Refusal is null && !result.Repeated && after is not null)
+        if (result.Refusal is null && !result.Repeated)
         {
-            await register.RefreshAsync();
+            if (after is not null)
+                await register.RefreshAsync();
             await rerouting.SoonAsync();
         }
         if (result is { Refusal: null, Repeated: false, Changed: var (before, now) })
@@ -210,13 +211,19 @@ public sealed class RegisterCommands(
         }
         var history = act.Person == default ? [] : await HistoryAsync(session, act.Person, now);
         var open = act.Person == default ? null : await RegisterEditStore.OpenCaseAsync(session, act.Person);
-        var facts = new MemberFacts(directory, now.Day, now, history, open, RegisterRows.CauseOf(number));
+        var sameAs = act is RemoveMember { SameAs: { } other }
+            ? MemberHistory.AsOf(await HistoryAsync(session, other, now), now.Day, now)
+            : null;
+        var facts = new MemberFacts(directory, now.Day, now, history, open, RegisterRows.CauseOf(number))
+        {
+            SameAs = sameAs,
+        };
         var record = (act as AddMember)?.Record ?? facts.Record;
         if (record is null)
             return (RegisterActResult.No(Refusals.NotFound), null);
-        if (act.Person == by.Person && !proposes)
+        if ((act.Person == by.Person || sameAs?.Id == by.Person) && !proposes)
             return (RegisterActResult.No(OwnRecord), null);
-        var cells = new[] { record.Cell, (act as MoveMember)?.To, (act as EditMember)?.Wanted.Cell }
+        var cells = new[] { record.Cell, (act as MoveMember)?.To, (act as EditMember)?.Wanted.Cell, sameAs?.Cell }
             .OfType<OrganisationId>()
             .Where(cell => directory.Find(cell) is not null)
             .Distinct();
@@ -237,8 +244,23 @@ public sealed class RegisterCommands(
             return (RegisterActResult.No(refusal), null);
         if (Leaves(act) && await RegisterEditStore.IsUnderReviewAsync(session, act.Person))
             return (RegisterActResult.No(Refusal.SpeakFirst), null);
+        var loader = new FactLoader(session.ReadAsync, now);
+        var changed = MemberHistory.AsOf([.. history, .. decision.Added], now.Day, now) ?? record;
+        if (
+            act is AmendMember
+            && changed.Cell != record.Cell
+            && !RegisterRights.MayEditMembersOf(changed.Cell, by.Person, directory, now.Day)
+        )
+            return (RegisterActResult.No(OutOfReach(directory.Get(changed.Cell))), null);
+        if (act is RemoveMember { SameAs: null } && await RecordRows.AnyAsync(loader, act.Person))
+            return (RegisterActResult.No(HasRecords), null);
+        Text[] touches =
+        [
+            .. decision.Warnings,
+            .. await ConsequencesAsync(loader, record, changed, directory, now.Day),
+        ];
         if (!write)
-            return (new(null, decision.Detail, decision.Warnings, act.Person), null);
+            return (new(null, decision.Detail, touches, act.Person, proposes ? record.Cell : null), null);
 
         var person = act.Person;
         var added = decision.Added;
@@ -256,6 +278,7 @@ public sealed class RegisterCommands(
         await session.CommitAsync([
             .. RegisterRows.Of(history, added, directory, now),
             .. decision.Posts.Select(RegisterRows.Of),
+            .. sameAs is null ? [] : await JoiningAsync(loader, person, sameAs.Id, now, facts.Cause),
             .. Routing(directory, after),
             .. proposal is { } followed
                 ? [ProposalStore.Accepting(followed, by.Person, by.Name, now)]
@@ -279,20 +302,62 @@ public sealed class RegisterCommands(
             ),
         ]);
         return (
-            new(null, decision.Detail, decision.Warnings, person)
-            {
-                Changed =
-                    act is AddMember || MemberHistory.AsOf([.. history, .. added], now.Day, now) is not { } changed
-                        ? null
-                        : (record, changed),
-            },
+            new(null, decision.Detail, touches, person) { Changed = act is AddMember ? null : (record, changed) },
             after
         );
     }
 
+    /// <summary>The sentence about cases is the same whether or not there are any: it reveals none.</summary>
+    private static async Task<List<Text>> ConsequencesAsync(
+        FactLoader loader,
+        MemberRecord before,
+        MemberRecord after,
+        OrganisationDirectory directory,
+        DateOnly today
+    )
+    {
+        var sentences = new List<Text>();
+        if (after.State == MemberStates.Deceased && before.State != after.State)
+            sentences.Add(
+                new(
+                    "Hồ sơ đang mở về đồng chí này, nếu có, kết thúc hoặc tạm dừng.",
+                    "Any open case about this person ends or is suspended."
+                )
+            );
+        if (before.State == MemberStates.Deceased && before.State != after.State)
+            sentences.Add(
+                new(
+                    "Hồ sơ và tài khoản đã đóng vì việc này, nếu có, được mở lại.",
+                    "Any case or account that was closed by it opens again."
+                )
+            );
+        if (
+            MemberConsequences.DisablesAccount(before, after, directory, today)
+            && await loader.LoadAsync(new AccountFact(after.Id)) is true
+        )
+            sentences.Add(new("Tài khoản của đồng chí này bị khóa.", "The person's account is disabled."));
+        return sentences;
+    }
+
+    private static async Task<List<Call>> JoiningAsync(
+        FactLoader loader,
+        PersonId person,
+        PersonId kept,
+        Instant now,
+        string cause
+    ) =>
+        [
+            .. await RecordRows.JoiningAsync(loader, person, kept, now, cause),
+            ReroutingStore.Adding(new(RoutingChangeKind.Joined, null, [person, kept], new(""))),
+        ];
+
     /// <summary>Nobody is moved, and nobody's membership ends, past a case about him that is open; who has died has died.</summary>
     private static bool Leaves(MemberAct act) =>
-        act is MoveMember or EndMember { State: not MemberStates.Deceased }
+        act
+            is MoveMember
+                or RemoveMember
+                or AmendMember { Event: MemberEvent.Move }
+                or EndMember { State: not MemberStates.Deceased }
         || act is EditMember edit && edit.Seen.Cell != edit.Wanted.Cell;
 
     private async Task<(RegisterActResult, OrganisationDirectory?)> OrganisationAsync(
@@ -318,6 +383,9 @@ public sealed class RegisterCommands(
             );
         var from = act.Since is { } since && since > today ? since : today;
         var (members, others, open, known) = await RegisterEditStore.ContentsAsync(session, act.Organisation, from);
+        var loader = new FactLoader(session.ReadAsync, now);
+        if (act.Since is { } past && past < today)
+            members = await RegisterEditStore.MembersSinceAsync(loader, act.Organisation, past, now);
         var decision = OrganisationActs.Decide(act, new(directory, today, now, members, others, known));
         if (decision.Refusal is { } refusal)
             return (RegisterActResult.No(refusal), null);
@@ -340,18 +408,11 @@ public sealed class RegisterCommands(
                 );
         }
         calls.AddRange(decision.Posts.Select(RegisterRows.Of));
-        if (decision.PeopleGoTo is { } cell)
-            calls.AddRange(
-                await RegisterRows.FollowingAsync(
-                    new FactLoader(session.ReadAsync, now),
-                    one.Id,
-                    cell,
-                    act.Since,
-                    after,
-                    now,
-                    RegisterRows.CauseOf(number)
-                )
-            );
+        var cause = RegisterRows.CauseOf(number);
+        if (decision.PeopleGoTo is not null)
+            calls.AddRange(await RegisterRows.FollowingAsync(loader, one.Id, act.Since, after, now, cause));
+        if (act is RestoreOrganisation)
+            calls.AddRange(await RegisterRows.ReturningAsync(loader, directory.Get(one.Id), after, now, cause));
         calls.AddRange(Routing(directory, after));
         calls.Add(
             AuditLog.Adding(
@@ -483,6 +544,12 @@ public sealed class RegisterCommands(
     ) => [.. await new FactLoader(session.ReadAsync, now).HistoryAsync(person)];
 
     private static string Written(int number) => Procedures.Api.Application.Shared.Written.Number(number);
+
+    private static readonly Refusal HasRecords = new(
+        "has-records",
+        "Mục này đã có ghi nhận (xếp loại, thẻ, khen thưởng …). Nếu trùng với mục khác, đề nghị gộp hai mục.",
+        "This entry has records (a rating, a card, an award …). If it doubles another entry, join the two."
+    );
 
     private static readonly Refusal OwnRecord = new(
         "own-record",

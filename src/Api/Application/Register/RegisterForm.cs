@@ -19,7 +19,7 @@ public sealed partial class RegisterForm(Func<string, string?> given)
             ? null
             : Procedures.Running.Refusal.Invalid(errors.ToImmutableSortedDictionary(StringComparer.Ordinal));
 
-    /// <param name="act">add, correct, propose (what somebody else is to correct), change, move, recognise or end</param>
+    /// <param name="act">add, correct, propose (what somebody else is to correct), change, move, recognise, end, report-death, redate-end, undo-end, redate-move, undo-move, join, remove or undo-removal</param>
     /// <param name="seen">the record as it stands; of somebody new an empty one</param>
     public MemberAct? Member(string act, MemberRecord seen, DateOnly today) =>
         act switch
@@ -30,10 +30,18 @@ public sealed partial class RegisterForm(Func<string, string?> given)
             "move" => new MoveMember(seen.Id, Organisation("to") ?? default, Needed("from"), Paper),
             "recognise" => new RecogniseMember(seen.Id, Day("from") ?? seen.ProbationEnd ?? today, Paper),
             "end" => new EndMember(seen.Id, Word("state") ?? "", Needed("from"), Paper),
+            "report-death" => new EndMember(seen.Id, MemberStates.Deceased, Needed("from")),
+            "redate-end" => new AmendMember(seen.Id, MemberEvent.End, Needed("from"), Word("reason")),
+            "undo-end" => new AmendMember(seen.Id, MemberEvent.End, null, Word("reason")),
+            "redate-move" => new AmendMember(seen.Id, MemberEvent.Move, Needed("from"), Word("reason")),
+            "undo-move" => new AmendMember(seen.Id, MemberEvent.Move, null, Word("reason")),
+            "undo-removal" => new AmendMember(seen.Id, MemberEvent.Removal, null, Word("reason")),
+            "join" => new RemoveMember(seen.Id, new PersonId(Number("sameAs") ?? 0), Word("reason")),
+            "remove" => new RemoveMember(seen.Id, null, Word("reason")),
             _ => null,
         };
 
-    /// <param name="act">add, correct, change, move or end</param>
+    /// <param name="act">add, correct, change, move, end or restore</param>
     public OrganisationAct? Organisation(string act, OrganisationId id, OrganisationProfile seen, DateOnly today) =>
         act switch
         {
@@ -46,6 +54,7 @@ public sealed partial class RegisterForm(Func<string, string?> given)
             "correct" => new EditOrganisation(id, seen, Profile(seen), null, Reason: Word("reason")),
             "change" => new EditOrganisation(id, seen, Profile(seen), Needed("from"), Paper),
             "move" => new MoveOrganisation(id, Organisation("parent") ?? default, Needed("from"), Paper),
+            "restore" => new RestoreOrganisation(id, Word("reason")),
             "end" => new EndOrganisation(
                 id,
                 Needed("lastDay"),
@@ -138,10 +147,10 @@ public sealed partial class RegisterForm(Func<string, string?> given)
 
     private bool? Yes(string field) => given(field) is { } word ? word.Trim() is "true" or "yes" or "on" : null;
 
-    private OrganisationId? Organisation(string field) =>
-        Word(field) is { } word && int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
-            ? new OrganisationId(id)
-            : null;
+    private OrganisationId? Organisation(string field) => Number(field) is { } id ? new OrganisationId(id) : null;
+
+    private int? Number(string field) =>
+        int.TryParse(Word(field), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     private DateOnly? Day(string field, DateOnly? otherwise = null)
     {

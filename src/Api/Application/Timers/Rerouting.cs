@@ -101,7 +101,9 @@ public sealed class Rerouting(
                 var directory = (await registers.RefreshAsync(cancel)).Directory;
                 var reasons = new Dictionary<CaseId, List<string>>();
                 var moved = new HashSet<CaseId>();
-                foreach (var change in changes)
+                foreach (var change in changes.Where(change => CommandOf(change.Change) is not null))
+                    rerouted += await TellCasesAboutAsync(change.Change, directory, cancel);
+                foreach (var change in changes.Where(change => CommandOf(change.Change) is null))
                 foreach (var id in await pending.CasesAsync(change.Change, directory, clock.Today, cancel))
                 {
                     if (change.Change.Kind == RoutingChangeKind.Member)
@@ -137,6 +139,42 @@ public sealed class Rerouting(
         {
             oneAtATime.Release();
         }
+    }
+
+    /// <summary>What the cases about a person are told; null: the change only routes work anew.</summary>
+    private static Command? CommandOf(RoutingChange change)
+    {
+        // the right was asked where the register was changed
+        var register = Actor.Clock with { Administrator = true };
+        return change.Kind switch
+        {
+            RoutingChangeKind.Life => new FollowLife { By = register },
+            RoutingChangeKind.Joined => new JoinSubject(change.People[1]) { By = register },
+            _ => null,
+        };
+    }
+
+    /// <summary>Each case gets a commit of its own: it may change the register, or open again.</summary>
+    private async Task<int> TellCasesAboutAsync(
+        RoutingChange change,
+        OrganisationDirectory directory,
+        CancellationToken cancel
+    )
+    {
+        var command = CommandOf(change)!;
+        var written = 0;
+        foreach (var id in await pending.CasesAsync(change, directory, clock.Today, cancel))
+            try
+            {
+                written += Written([(id, command)], [await runner.HandleAsync(id, command, cancel: cancel)]);
+            }
+#pragma warning disable CA1031 // one case that cannot go on must not hold up the work of all others
+            catch (Exception e) when (e is not OperationCanceledException && !DatabaseFaults.IsAway(e))
+#pragma warning restore CA1031
+            {
+                log.LogError(e, "Case {Case} could not follow the register.", id);
+            }
+        return written;
     }
 
     private async Task<int> FollowAsync((CaseId Case, Command Command)[] block, CancellationToken cancel)

@@ -62,6 +62,56 @@ public sealed class Suggesting(
         }
     }
 
+    /// <summary>The suggestions that lose their ground when these effects annul records. Nothing is written.</summary>
+    public Task<List<StoredSuggestion>> GroundlessAsync(ImmutableArray<RegisterEffect> effects, Instant now) =>
+        GroundlessAsync(
+            effects,
+            [.. effects.OfType<RecordEffect>().Select(effect => effect.Replaced).OfType<long>()],
+            now
+        );
+
+    /// <summary>After a correction, nobody waits for the next morning to be rid of a wrong suggestion.</summary>
+    public async Task DropGroundlessAsync(ImmutableArray<RegisterEffect> effects, Instant now)
+    {
+        if (await GroundlessAsync(effects, annulled: [], now) is { Count: > 0 } groundless)
+            await suggestions.DropAsync(groundless);
+    }
+
+    private async Task<List<StoredSuggestion>> GroundlessAsync(
+        ImmutableArray<RegisterEffect> effects,
+        HashSet<long> annulled,
+        Instant now
+    )
+    {
+        var register = registers.Current;
+        var loader = new FactLoader(queries => database.ReadAsync(default, queries), now);
+        var suggesting = register.Definitions.Published.Where(definition =>
+            definition.Start.Openings.Any(opening => opening.Suggest is not null)
+        );
+        var groundless = new List<StoredSuggestion>();
+        foreach (var person in effects.Select(effect => effect.Of).OfType<PersonId>().Distinct())
+        foreach (var definition in suggesting)
+        {
+            var standing = await suggestions.AboutAsync(definition.Id, person);
+            if (
+                standing.Count == 0
+                || MemberHistory.AsOf(await loader.HistoryAsync(person), now.Day, now) is not { } member
+            )
+                continue;
+            var noted = await NotedAsync(definition, [member], now, default);
+            foreach (var (key, value) in noted.ToArray())
+                if (value is ImmutableArray<RegisterRecord> records)
+                    noted[key] = records.RemoveAll(record => annulled.Contains(record.Id));
+            var found = await FoundAsync(definition, register, Subjects([member]), noted, now, default);
+            groundless.AddRange(
+                standing
+                    .Where(old => !found.Any(still => still.Key.SequenceEqual(old.Key)))
+                    .Select(old => old.Suggestion)
+            );
+        }
+        return groundless;
+    }
+
     private async Task<int> FindAsync(
         Definition definition,
         ReferenceData register,
@@ -70,7 +120,6 @@ public sealed class Suggesting(
     )
     {
         var (count, suggested) = (0, definition.Start.Openings.Where(opening => opening.Suggest is not null).ToArray());
-        var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), now);
         var places = suggested.Any(opening => opening.OfOrganisations)
             ? await reads.NotedAsync(register.Directory, cancel)
             : [];
@@ -111,20 +160,7 @@ public sealed class Suggesting(
             Dictionary<FactKey, object?> noted
         )
         {
-            var found = new List<FoundSuggestion>();
-            var facts = register.Facts();
-            foreach (var (key, value) in noted)
-                facts.Add(key, value);
-            foreach (var (subject, place) in subjects)
-            foreach (var suggestion in await SuggestedAsync(facts, subject, place))
-                found.Add(
-                    new(
-                        suggestions.KeyOf(subject, suggestion.Occasion),
-                        subject.Person,
-                        place,
-                        PostOf(suggestion, register.Directory, now.Day)
-                    )
-                );
+            var found = await FoundAsync(definition, register, subjects, noted, now, cancel);
             if (found.Count > 0)
                 await suggestions.PutAsync(
                     definition.Id,
@@ -134,8 +170,35 @@ public sealed class Suggesting(
                 );
             return found.Count;
         }
+    }
 
-        async Task<ImmutableArray<Suggestion>> SuggestedAsync(Facts facts, Subject subject, OrganisationId place)
+    private async Task<List<FoundSuggestion>> FoundAsync(
+        Definition definition,
+        ReferenceData register,
+        IEnumerable<(Subject Subject, OrganisationId Place)> subjects,
+        Dictionary<FactKey, object?> noted,
+        Instant now,
+        CancellationToken cancel
+    )
+    {
+        var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), now);
+        var facts = register.Facts();
+        foreach (var (key, value) in noted)
+            facts.Add(key, value);
+        var found = new List<FoundSuggestion>();
+        foreach (var (subject, place) in subjects)
+        foreach (var suggestion in await SuggestedAsync(subject, place))
+            found.Add(
+                new(
+                    suggestions.KeyOf(subject, suggestion.Occasion),
+                    subject.Person,
+                    place,
+                    PostOf(suggestion, register.Directory, now.Day)
+                )
+            );
+        return found;
+
+        async Task<ImmutableArray<Suggestion>> SuggestedAsync(Subject subject, OrganisationId place)
         {
             while (true)
             {

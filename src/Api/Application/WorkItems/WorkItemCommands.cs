@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Running;
@@ -52,6 +53,7 @@ public sealed class WorkItemCommands(
     CaseStore cases,
     DraftStore drafts,
     QuotaGuard quota,
+    CampaignPreview launches,
     Views views
 )
 {
@@ -317,6 +319,8 @@ public sealed class WorkItemCommands(
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is { } open)
         {
             var asked = command(Actor(viewer, open.State, open.Item, context));
+            if (await launches.RefuseEmptyAsync(open, asked) is { } empty)
+                return ActResult.No(empty);
             return await quota.WriteAsync([(open.State, asked)], context, async refusals =>
                 refusals is [{ } over]
                     ? ActResult.No(over)

@@ -236,6 +236,9 @@ internal sealed class Instance
                                 : Execution.Canceled
                         );
                     break;
+                case CaseRewound rewound:
+                    Restore(rewound.Before, entry);
+                    break;
                 case TakenBack { Before: var before }:
                     Restore(before, entry);
                     break;

@@ -35,6 +35,7 @@ internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
         {
             BadHttpRequestException { StatusCode: StatusCodes.Status413PayloadTooLarge } => Refusals.TooLarge,
             BadHttpRequestException { StatusCode: StatusCodes.Status415UnsupportedMediaType } => Problems.WrongType,
+            BadHttpRequestException { InnerException: HalfCharacterException } => WholeTextJson.Refusal,
             BadHttpRequestException => Refusals.BadRequest,
             _ when DatabaseFaults.IsAway(exception) => Refusals.StoreAway,
             _ => Refusals.Unexpected,

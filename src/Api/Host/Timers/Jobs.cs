@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Cases;
@@ -52,6 +53,14 @@ internal sealed class RecountJob(Recounts recounts) : IJob
 {
     public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
         await recounts.RunAsync(cancellationToken);
+}
+
+/// <summary>Stores the papers that steps have just issued, and after an upgrade those of earlier releases.</summary>
+[DisallowConcurrentExecution]
+internal sealed class FreezeJob(FrozenPapers papers) : IJob
+{
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
+        await papers.FreezeWaitingAsync(cancellationToken);
 }
 
 /// <summary>Sends what waits in the outbox.</summary>

@@ -56,6 +56,7 @@ internal static class JobsRegistration
             Every<AnchorJob>(quartz, "anchor", Tick);
             Every<CountJob>(quartz, "count", Tick);
             Every<RecountJob>(quartz, "recounts", Tick);
+            Every<FreezeJob>(quartz, "freeze", Tick);
             Every<OutboxJob>(quartz, "outbox", Tick);
             Every<TidyJob>(quartz, "tidy", Tidy);
         });

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Api.OfficeFiles.Csv;
 
-/// <summary>In which code a text was saved: its own mark, else UTF-8 when it is that, else the Windows code page that old fonts were typed over.</summary>
+/// <summary>In which code a text was saved: its own mark, else UTF-8 when it is that, else Windows' Vietnamese code page, else the one that old fonts were typed over.</summary>
 internal static partial class TextEncodings
 {
     /// <returns>null: it is no text</returns>
@@ -30,7 +30,24 @@ internal static partial class TextEncodings
             && CodePagesEncodingProvider.Instance.GetEncoding(declared.Groups[1].Value) is { } named
         )
             return named;
-        return CodePagesEncodingProvider.Instance.GetEncoding(1252);
+        return CodePagesEncodingProvider.Instance.GetEncoding(IsWindowsVietnamese(head) ? 1258 : 1252);
+    }
+
+    /// <summary>
+    /// Code page 1258 writes a tone as a byte of its own after the vowel. The old fonts use the same bytes for whole letters,
+    /// so that there they follow consonants and spaces.
+    /// </summary>
+    private static bool IsWindowsVietnamese(byte[] head)
+    {
+        const string Vowels = "aăâeêioôơuưy",
+            Tones = "\u0300\u0301\u0303\u0309\u0323";
+        var text = CodePagesEncodingProvider.Instance.GetEncoding(1258)!.GetString(head);
+        var beforeTones = text.Zip(text.Skip(1))
+            .Where(pair => Tones.Contains(pair.Second, StringComparison.Ordinal))
+            .Select(pair => char.ToLowerInvariant(pair.First))
+            .ToArray();
+        var afterVowels = beforeTones.Count(letter => Vowels.Contains(letter, StringComparison.Ordinal));
+        return afterVowels >= 3 && afterVowels * 10 >= beforeTones.Length * 9;
     }
 
     /// <summary>A few broken letters do not make another code of it: text of another one is hardly ever right by chance.</summary>

@@ -13,15 +13,6 @@ namespace Procedures.Api.OfficeFiles.Excel;
 /// </summary>
 internal sealed partial class XlsxBook : Book
 {
-    private static readonly XmlReaderSettings Settings = new()
-    {
-        CloseInput = true,
-        IgnoreComments = true,
-        IgnoreWhitespace = true,
-        IgnoreProcessingInstructions = true,
-        DtdProcessing = DtdProcessing.Prohibit,
-    };
-
     private readonly string path;
     private readonly List<(SheetName Name, string Entry)> sheets = [];
     private readonly Dictionary<int, List<Merge>> merges = [];
@@ -37,15 +28,15 @@ internal sealed partial class XlsxBook : Book
         // a stream of an entry never gives more than the length that is told here
         if (zip.Entries.Sum(entry => entry.Length) > ListFiles.MaxUnpacked)
             throw new UnreadableException(ReadRefusals.TooLargeUnpacked);
-        var targets = new Dictionary<string, string>();
-        using (var xml = Open(zip, "xl/_rels/workbook.xml.rels"))
-            while (xml.Read())
-                if (
-                    xml is { NodeType: XmlNodeType.Element, LocalName: "Relationship" }
-                    && xml.GetAttribute("Type")?.EndsWith("/worksheet", StringComparison.Ordinal) == true
-                )
-                    targets[xml.GetAttribute("Id") ?? ""] = Resolve(xml.GetAttribute("Target") ?? "");
-        using (var xml = Open(zip, "xl/workbook.xml"))
+        var workbook = XlsxParts.Workbook(zip) ?? throw new UnreadableException(ReadRefusals.NoTable);
+        var links = XlsxParts.Relationships(zip, workbook);
+        var targets = links
+            .Where(link => link.Is("worksheet"))
+            .DistinctBy(link => link.Id)
+            .ToDictionary(link => link.Id, link => link.Target);
+        var stylesPart = links.Find(link => link.Is("styles"))?.Target ?? "xl/styles.xml";
+        var stringsPart = links.Find(link => link.Is("sharedStrings"))?.Target ?? "xl/sharedStrings.xml";
+        using (var xml = Open(zip, workbook))
             while (xml.Read())
                 if (xml is { NodeType: XmlNodeType.Element, LocalName: "workbookPr" })
                     since1904 = xml.GetAttribute("date1904") is "1" or "true";
@@ -62,11 +53,11 @@ internal sealed partial class XlsxBook : Book
                             entry
                         )
                     );
-        if (zip.GetEntry("xl/styles.xml") is not null)
-            using (var xml = Open(zip, "xl/styles.xml"))
+        if (XlsxParts.Find(zip, stylesPart) is not null)
+            using (var xml = Open(zip, stylesPart))
                 styles = XlsxStyles.Read(xml);
-        if (zip.GetEntry("xl/sharedStrings.xml") is not null)
-            using (var xml = Open(zip, "xl/sharedStrings.xml"))
+        if (XlsxParts.Find(zip, stringsPart) is not null)
+            using (var xml = Open(zip, stringsPart))
                 strings = XlsxStrings.Read(xml);
         Sheets = [.. sheets.Select(sheet => sheet.Name)];
     }
@@ -196,9 +187,10 @@ internal sealed partial class XlsxBook : Book
     private static partial Regex Escaped();
 
     private static XmlReader Open(ZipArchive zip, string entry) =>
-        XmlReader.Create((zip.GetEntry(entry) ?? throw new UnreadableException(ReadRefusals.Damaged)).Open(), Settings);
-
-    private static string Resolve(string target) => target.StartsWith('/') ? target[1..] : $"xl/{target}";
+        XmlReader.Create(
+            (XlsxParts.Find(zip, entry) ?? throw new UnreadableException(ReadRefusals.Damaged)).Open(),
+            XlsxParts.Settings
+        );
 
     private static string Relation(XmlReader xml)
     {

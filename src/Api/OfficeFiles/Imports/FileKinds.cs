@@ -48,7 +48,9 @@ internal static class FileKinds
     {
         using (var zip = ZipFile.OpenRead(path))
         {
-            if (zip.GetEntry("xl/workbook.xml") is null)
+            if (zip.Entries.Any(entry => entry.IsEncrypted))
+                throw new UnreadableException(ReadRefusals.Locked);
+            if (XlsxParts.Workbook(zip) is null)
                 throw new UnreadableException(
                     zip.GetEntry("xl/workbook.bin") is not null
                     || zip.GetEntry("mimetype") is not null
@@ -56,8 +58,6 @@ internal static class FileKinds
                         ? ReadRefusals.OtherOffice
                         : ReadRefusals.NoTable
                 );
-            if (zip.Entries.Any(entry => entry.IsEncrypted))
-                throw new UnreadableException(ReadRefusals.Locked);
         }
         return new XlsxBook(path);
     }

@@ -35,6 +35,9 @@ public sealed class Findings
     public Count Hidden { get; } = new();
     public Count Provisional { get; } = new();
     public Count NumberWrong { get; } = new();
+
+    /// <summary>Each row whose personal number does not fit its person. A note names the first of them.</summary>
+    public List<string> NumberWrongRows { get; } = [];
     public int NumberChecked { get; set; }
     public int Probationers { get; set; }
     public Dictionary<string, (string Name, ImmutableArray<OrganisationId> Cells, int People)> Ambiguous { get; } = [];
@@ -54,6 +57,9 @@ public sealed class Findings
             if (count.Times > 0)
                 notes.Add(new ReadNote(id, new Text(vi, en)));
         }
+        const int MostNamed = 50;
+        var mismatches =
+            string.Join(", ", NumberWrongRows.Take(MostNamed)) + (NumberWrongRows.Count > MostNamed ? " …" : "");
         var font = Letters == Letters.Vni ? "VNI" : "ABC";
         Note(
             OldFont,
@@ -120,8 +126,8 @@ public sealed class Findings
         Note(
             NumberWrong,
             "number-and-birth",
-            $"Số định danh không khớp năm sinh hoặc giới tính ở {NumberWrong.Times} dòng: {NumberWrong.First}.",
-            $"The personal number does not match year of birth or sex in {NumberWrong.Times} rows: {NumberWrong.First}."
+            $"Số định danh không khớp năm sinh hoặc giới tính ở {NumberWrong.Times} dòng: {mismatches}.",
+            $"The personal number does not match year of birth or sex in {NumberWrong.Times} rows: {mismatches}."
         );
         Note(
             Provisional,

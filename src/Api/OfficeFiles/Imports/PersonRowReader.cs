@@ -37,6 +37,13 @@ internal sealed class PersonRowReader(
         var name = Name();
         if (name.Length == 0)
             Fault("no-name", "name", "Thiếu họ và tên.", "The name is missing.");
+        if (name.AsSpan().ContainsAny('?', '\uFFFD'))
+            Fault(
+                "lost-letters",
+                "name",
+                $"Tên “{name}” đã mất dấu khi lưu tệp. Đề nghị mở bản gốc trong Excel, lưu dạng .xlsx hoặc “CSV UTF-8” rồi tải lại.",
+                $"The name “{name}” lost letters when the file was saved. Open the original in Excel, save it as .xlsx or “CSV UTF-8”, and upload it again."
+            );
         var (birth, sex) = Birth();
         var (cells, words) = Cells(name);
         var joined = DaysOf(Field.JoinDate, "joinDate");
@@ -250,7 +257,11 @@ internal sealed class PersonRowReader(
         {
             findings.NumberChecked++;
             if (!MemberNumbers.Fits(value, born, sex))
-                findings.NumberWrong.Add(new LinePlace(plan.Name, row.Number).ToString());
+            {
+                var place = new LinePlace(plan.Name, row.Number).ToString();
+                findings.NumberWrong.Add(place);
+                findings.NumberWrongRows.Add(place);
+            }
         }
         return value;
     }

@@ -117,14 +117,20 @@ internal sealed class WordBlocks(WordLists lists, int across)
     {
         var number = lists.Begin(list.LocalName == "ol");
         foreach (var item in list.Children)
-            if (new WordLine().Add(item, default).InStyle(WordStyles.Item) is { } line)
+        {
+            // the first line carries the mark; further paragraphs, lists and tables of the item follow it
+            var isFirst = true;
+            foreach (var block in In(item, WordStyles.Item))
             {
-                line.ParagraphProperties!.NumberingProperties = new W.NumberingProperties(
-                    new W.NumberingLevelReference { Val = 0 },
-                    new W.NumberingId { Val = number }
-                );
-                yield return new(line);
+                if (isFirst && block.Element is W.Paragraph { ParagraphProperties: { NumberingProperties: null } line })
+                    line.NumberingProperties = new W.NumberingProperties(
+                        new W.NumberingLevelReference { Val = 0 },
+                        new W.NumberingId { Val = number }
+                    );
+                isFirst = false;
+                yield return block;
             }
+        }
     }
 
     /// <summary>Things that stand beside each other, without lines and never on two pages: the head of a paper, its signatures.</summary>

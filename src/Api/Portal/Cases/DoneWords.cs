@@ -25,6 +25,23 @@ internal static class DoneWords
                 "What you typed before is back. Choose the files again."
             ),
             "withdraw" => new("Đã rút hồ sơ.", "The case is withdrawn."),
+            "corrected" => new(
+                "Đã đính chính. Bản cũ vẫn nằm trong lịch sử.",
+                "It is corrected. The history keeps the old version."
+            ),
+            "proposed" => new(
+                "Đã gửi đề nghị. Đính chính có hiệu lực khi cán bộ cấp trên đồng ý.",
+                "It is proposed. The correction holds when the officer above agrees."
+            ),
+            "correction-declined" => new(
+                "Đã từ chối. Người đề nghị được báo lý do.",
+                "It is declined. Its author is told why."
+            ),
+            "discard" => new("Đã hủy hồ sơ.", "The case is discarded."),
+            "reopen-from" => new(
+                "Đã mở lại hồ sơ. Bước làm lại đang chờ ở dưới đây.",
+                "The case is reopened. Its step waits below."
+            ),
             "suspend" => new(
                 "Đã tạm dừng hồ sơ. Các thời hạn cũng dừng.",
                 "The case is suspended, its deadlines with it."

@@ -14,4 +14,10 @@ public sealed record RegisterField(string Id, string Label, string? Value = null
 
     /// <summary>The register says so now: left as it is, it is no change. Of other fields the value is only a suggestion.</summary>
     public bool Stands { get; init; }
+
+    /// <summary>Another entry of the register is chosen in it.</summary>
+    public bool IsMember { get; init; }
+
+    /// <summary>The entry that is not offered.</summary>
+    public int? Except { get; init; }
 }

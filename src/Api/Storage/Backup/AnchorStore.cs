@@ -8,7 +8,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Backup;
 
 /// <summary>
-/// The seal of a stretch of time: a hash of every entry of every case that was written down in it, bound to the seal before. The chain of a case shows
+/// The seal of a stretch of time: a hash of every entry and every frozen paper that was written down in it, bound to the seal before. The chain of a case shows
 /// that one entry was changed; a case that was written anew from its first entry, or taken away whole, shows only here. Whoever keeps a seal outside the
 /// database can prove it.
 /// </summary>
@@ -36,6 +36,7 @@ public sealed record AnchorReport(int Anchors, int Entries, ImmutableArray<Ancho
 /// <summary>Seals the entries of all cases, day by day, and looks whether the seals still hold.</summary>
 public sealed class AnchorStore(IDatabase database)
 {
+    private static readonly Instant Beginning = new(long.MinValue);
     private static readonly Statement ReadLast = new(
         "select until, entries, cases, hash from anchors order by until desc limit 1"
     );
@@ -52,6 +53,12 @@ public sealed class AnchorStore(IDatabase database)
     );
     private static readonly Statement ReadSealed = new(
         "select case_id, number, hash, at from case_events where at < $1 order by case_id, number",
+        Long
+    );
+
+    private static readonly Statement ReadPapers = new(
+        "select seal, at from frozen_papers where at >= $1 and at < $2 order by seal",
+        Long,
         Long
     );
 
@@ -72,11 +79,11 @@ public sealed class AnchorStore(IDatabase database)
         if (last is not null && last.Until >= until)
             return null;
         using var seal = new Seal(last, until);
+        var since = last?.Until ?? Beginning;
         await database.ReadAsync(
             cancel,
-            new Query(ReadStretch.With(last?.Until ?? new Instant(long.MinValue), until), row =>
-                seal.Add(row.Case(0), row.Int(1), row.Bytes(2))
-            )
+            new Query(ReadStretch.With(since, until), row => seal.Add(row.Case(0), row.Int(1), row.Bytes(2))),
+            new Query(ReadPapers.With(since, until), row => seal.AddPaper(row.Bytes(0)))
         );
         var anchor = seal.Close();
         try
@@ -117,11 +124,13 @@ public sealed class AnchorStore(IDatabase database)
             .Select((anchor, index) => new Seal(index == 0 ? null : anchors[index - 1], anchor.Until))
             .ToArray();
         var ends = anchors.Select(anchor => anchor.Until.Milliseconds).ToArray();
-        await database.ReadAsync(cancel, new Query(ReadSealed.With(anchors[^1].Until), row =>
-            {
-                var place = Array.BinarySearch(ends, row.Long(3));
-                seals[place >= 0 ? place + 1 : ~place].Add(row.Case(0), row.Int(1), row.Bytes(2));
-            }));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadSealed.With(anchors[^1].Until), row =>
+                SealOf(row.Long(3)).Add(row.Case(0), row.Int(1), row.Bytes(2))
+            ),
+            new Query(ReadPapers.With(Beginning, anchors[^1].Until), row => SealOf(row.Long(1)).AddPaper(row.Bytes(0)))
+        );
         var again = seals.Select(seal => seal.Close()).ToArray();
         foreach (var seal in seals)
             seal.Dispose();
@@ -130,6 +139,12 @@ public sealed class AnchorStore(IDatabase database)
             again.Sum(anchor => anchor.Entries),
             [.. anchors.Where((anchor, index) => !anchor.Hash.AsSpan().SequenceEqual(again[index].Hash.AsSpan()))]
         );
+
+        Seal SealOf(long at)
+        {
+            var place = Array.BinarySearch(ends, at);
+            return seals[place >= 0 ? place + 1 : ~place];
+        }
     }
 
     private static Anchor ReadAnchor(Row row) => new(row.Instant(0), row.Int(1), row.Int(2), [.. row.Bytes(3)]);
@@ -164,6 +179,9 @@ public sealed class AnchorStore(IDatabase database)
             hash.AppendData(envelope);
             hash.AppendData(entry);
         }
+
+        /// <summary>The papers follow all entries, in the order of their own seals.</summary>
+        public void AddPaper(byte[] seal) => hash.AppendData(seal);
 
         public Anchor Close() => new(until, entries, cases, [.. hash.GetHashAndReset()]);
 

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema.Tables;
@@ -130,7 +131,7 @@ public sealed class Verification(
         count.Anchors = sealedEntries.Anchors;
         foreach (var broken in sealedEntries.Broken)
             count.Add(
-                $"the anchor of {broken.Day:yyyy-MM-dd} does not agree: an entry written until then was changed, added or taken away"
+                $"the anchor of {broken.Day:yyyy-MM-dd} does not agree: an entry or paper written until then was changed, added or taken away"
             );
         var report = count.Report();
         if (log is not null)
@@ -269,7 +270,7 @@ public sealed class Verification(
                         PaperDate = row.Day(7),
                         Lapsed = row.Flag(8),
                     }
-                )), new Query(ReadOpenings.With(id), row => openings.Add((row.Bytes(0), row.TextOrNull(1)))), new Query(ReadMeetings.With(id), row => rows.Put(
+                )), new Query(FrozenPaperStore.ReadOfCase.With(id), row => VerifyPaper(id, row, count)), new Query(ReadOpenings.With(id), row => openings.Add((row.Bytes(0), row.TextOrNull(1)))), new Query(ReadMeetings.With(id), row => rows.Put(
                     new MeetingRow
                     {
                         Organisation = row.Organisation(0),
@@ -319,7 +320,7 @@ public sealed class Verification(
         )
             count.Add(id, "the state is not what the entries give");
         if (
-            state!.Occasion is { } occasion
+            state is { Occasion: { } occasion, Outcome: not CaseEnds.Discarded }
                 ? openings is not [var opening]
                     || opening.Period != occasion.Period?.Id
                     || !opening
@@ -340,6 +341,12 @@ public sealed class Verification(
         if (state.Parent is not null && await SubCaseVerification.RowAsync(database, state, cancel) is { } fault)
             count.Add(id, fault);
         return restricted;
+    }
+
+    private static void VerifyPaper(CaseId id, Row row, Count count)
+    {
+        if (!FrozenPaperStore.IsIntact(row))
+            count.Add(id, $"the stored paper {row.Text(1)} does not fit its seal");
     }
 
     private async Task VerifyRegisterAsync(CaseId id, CaseEntry entry, Count count, CancellationToken cancel)
@@ -503,7 +510,7 @@ public sealed class Verification(
                 Put(row);
             foreach (var row in rows.Meetings)
                 Put(row);
-            foreach (var taken in meetings.Keys.Where(key => key.Item1 == rows.EndedMeeting).ToArray())
+            foreach (var taken in meetings.Keys.Where(key => key.Item1 >= rows.VoidMeetingsFrom).ToArray())
                 meetings.Remove(taken);
             foreach (var code in rows.LapsedPapers)
             foreach (var row in papers.Values.Where(row => row.Code == code).ToArray())

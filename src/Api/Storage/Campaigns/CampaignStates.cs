@@ -13,4 +13,7 @@ public static class CampaignStates
     /// <summary>It is over and its cases are about to end: what they were asked for was worked on, or nobody needs it any more.</summary>
     public const string Answered = "answered",
         Withdrawn = "withdrawn";
+
+    /// <summary>The case that launched it is discarded, and its open cases are about to follow.</summary>
+    public const string Discarded = "discarded";
 }

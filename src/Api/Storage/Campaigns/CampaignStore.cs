@@ -44,6 +44,8 @@ public readonly record struct PlannedRow(
 /// <summary>The tables of campaigns. What a board shows is read here and never out of a case.</summary>
 public sealed class CampaignStore(IDatabase database)
 {
+    private const string Counts =
+        $"exists (select 1 from {CaseRows.ForSystem} c where c.id = campaigns.case_id and {CaseRows.NotDiscarded})";
     private static readonly Statement ReadWork = new(
         "select 1 from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item where w.case_id = $1 and w.step = $2 and w.state = 'open' and a.person = $3 and a.box in ('mine', 'queue') limit 1",
         Case,
@@ -75,7 +77,7 @@ public sealed class CampaignStore(IDatabase database)
         $"select {Columns} from campaigns where state = 'running' order by launched_at, case_id"
     );
     private static readonly Statement ReadEnding = new(
-        $"select {Columns} from campaigns where state in ('answered', 'withdrawn') order by launched_at, case_id"
+        $"select {Columns} from campaigns where state in ('answered', 'withdrawn', 'discarded') order by launched_at, case_id"
     );
     private static readonly Statement ReadAnswers = new(
         "select s.organisation, p.name, s.shown, s.person from sub_cases s left join persons p on p.id = s.person where s.parent = $1 and s.step = $2 and s.state in ('open', 'done', 'ended') and s.shown is not null order by s.\"row\"",
@@ -88,7 +90,7 @@ public sealed class CampaignStore(IDatabase database)
         Case
     );
     private static readonly Statement ReadList = new(
-        $"select {Columns} from campaigns where launched_at < $1 or (launched_at = $1 and case_id < $2) order by launched_at desc, case_id desc limit {ListSize + 1}",
+        $"select {Columns} from campaigns where {Counts} and (launched_at < $1 or (launched_at = $1 and case_id < $2)) order by launched_at desc, case_id desc limit {ListSize + 1}",
         Long,
         Case
     );

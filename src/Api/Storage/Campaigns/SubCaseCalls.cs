@@ -26,7 +26,7 @@ internal static class SubCaseCalls
                 UnitPath = unitPath,
                 Grassroots = grassroots,
                 State =
-                    @case.Outcome == ScopeChange.OutOfScope ? SubCaseRow.Removed
+                    @case.Outcome is ScopeChange.OutOfScope or CaseEnds.Discarded ? SubCaseRow.Removed
                     : parent.Progress?.Done is not null ? SubCaseRow.Done
                     : @case.IsClosed ? SubCaseRow.Ended
                     : SubCaseRow.Open,
@@ -99,6 +99,10 @@ internal static class SubCaseCalls
                         moved.Step,
                         CaseJson.Write([moved.Launch])
                     );
+                    break;
+                case AskingEnded { Discarded: true } discarded:
+                    yield return SubCaseStatements.EndAsking.With(after.Id, discarded.Step, CampaignStates.Discarded);
+                    yield return SubCaseStatements.AnnulExcluded.With($"{after.Id}/{discarded.Step}", entry.At);
                     break;
                 case AskingEnded ended:
                     yield return SubCaseStatements.EndAsking.With(

@@ -387,6 +387,16 @@ internal static class SubCaseStatements
     );
 
     /// <summary>The register notes everybody who gets no case, with the reason.</summary>
+    public static readonly Statement AnnulExcluded = new(
+        """
+        insert into records (kind, person, organisation, unit_path, valid_from, recorded_at, cause, state, replaces, data)
+        select r.kind, r.person, r.organisation, r.unit_path, r.valid_from, $2, r.cause, 'annulled', r.id, r.data from records r
+        where r.cause = $1 and r.state is null and not exists (select 1 from records n where n.replaces = r.id)
+        """,
+        Str,
+        Long
+    );
+
     public static readonly Statement NoteExcluded = new(
         """
         insert into records (kind, person, organisation, unit_path, valid_from, recorded_at, cause, data)
@@ -411,7 +421,7 @@ internal static class SubCaseStatements
     );
 
     public static readonly Statement End = new(
-        "update campaigns set state = 'ended' where case_id = $1 and step = $2 and state not in ('answered', 'withdrawn')",
+        "update campaigns set state = 'ended' where case_id = $1 and step = $2 and state not in ('answered', 'withdrawn', 'discarded')",
         Case,
         Str
     );

@@ -179,6 +179,19 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
         return knowsSecret ? found : Redaction.Of(found, VersionsOf(state), scope.Person);
     }
 
+    /// <summary>A whole case as those outside its circle see it; null: they do not know of it.</summary>
+    public FoundCase? ForOutsiders(FoundCase whole) =>
+        whole.State.Class.IsNeedToKnow() || whole.State.Circle is not null
+            ? null
+            : Redaction.Of(
+                whole with
+                {
+                    Drawings = whole.Drawings with { Whole = false },
+                },
+                VersionsOf(whole.State),
+                reader: default
+            );
+
     /// <summary>A case around which a circle is drawn, for somebody in it: his look is written down before he sees anything.</summary>
     private async Task<FoundCase?> InCircleAsync(ReadScope scope, FoundCase found, CancellationToken cancel)
     {

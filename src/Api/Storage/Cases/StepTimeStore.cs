@@ -86,6 +86,9 @@ public sealed class StepTimeStore(IDatabase database)
                 case TakenBack taken:
                     open = taken.Before.WorkItems.ToDictionary();
                     break;
+                case CaseRewound rewound:
+                    open = rewound.Before.WorkItems.ToDictionary();
+                    break;
                 case MigrationUndone undone:
                     open = undone.Before.WorkItems.ToDictionary();
                     break;

@@ -13,7 +13,7 @@ namespace Procedures.Api.Storage.Database;
 internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
 {
     /// <summary>Moves on with <see cref="Folded"/>, <see cref="NameOrder"/> and <see cref="StepRows.SubjectKey"/>.</summary>
-    private const string Rules = "3";
+    private const string Rules = "4";
     private const string Setting = "spelling";
     private const int Block = 2000;
 

@@ -28,6 +28,7 @@ public sealed class MeetingStore(IDatabase database)
                 && row.Period != null
                 && periods.Contains(row.Period)
                 && row.Outcome != PeriodEnds.OutOfScope
+                && row.Outcome != CaseEnds.Discarded
             )
             .Select(row => new
             {

@@ -54,9 +54,13 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache regist
         "select series, book, count(*) from papers where issuer = $1 group by series, book union all select series, book, 0 from paper_books where issuer = $1",
         Int
     );
+    private static readonly Statement ReadTerms = new(
+        "select first_day, name from term_names where organisation = $1",
+        Int
+    );
     private static readonly Statement ReadUntold = new(
         $"""
-        select p.number, p.case_id, p.code, p.step, p.serial from papers p join {CaseRows.ForAnybody} c on c.id = p.case_id
+        select p.number, p.case_id, p.code, p.step, p.serial from papers p join {CaseRows.ForSystem} c on c.id = p.case_id and c.{ByClass.Open}
         where p.issuer = $1 and p.series = $2 and p.book = $3 and p.serial < $4 and p.paper is null order by p.serial desc limit $5
         """,
         Int,
@@ -82,6 +86,12 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache regist
         );
         return books;
     }
+
+    /// <summary>The names of an issuer's former terms, by <see cref="PaperBook.Begins"/>.</summary>
+    public async Task<Dictionary<int, string>> TermsAsync(OrganisationId issuer, CancellationToken cancel = default) =>
+        (
+            await database.ListAsync(ReadTerms.With(issuer), row => (PaperBook.Of(row.Day(0)), row.Text(1)), cancel)
+        ).ToDictionary();
 
     /// <summary>Those of some organisations that have numbered papers.</summary>
     public async Task<HashSet<OrganisationId>> IssuersAsync(OrganisationId[] among, CancellationToken cancel = default)

@@ -37,6 +37,14 @@ internal static class OrganisationRows
         Str,
         Str
     );
+    private static readonly Statement KeepTerm = new(
+        """
+        insert into term_names (organisation, first_day, name)
+        select id, term_from, coalesce(term_name, '') from organisations where id = $1 and term_from is not null
+        on conflict (organisation, first_day) do update set name = excluded.name
+        """,
+        Int
+    );
     private static readonly Statement DropParents = new(
         "delete from organisation_parents where organisation = $1",
         Int
@@ -68,6 +76,19 @@ internal static class OrganisationRows
     /// <summary>Writes it as it is now, new or known; the dated rows are written whole.</summary>
     public static IEnumerable<Call> Of(Organisation one) =>
         [
+            .. Undated(one),
+            DropParents.With(one.Id),
+            .. one.Parents.Select(row => AddParent.With(one.Id, row.From, row.To, row.Value)),
+            DropTypes.With(one.Id),
+            .. one.Types.Select(row => AddType.With(one.Id, row.From, row.To, row.Value)),
+            DropFlags.With(one.Id),
+            .. one.Flags.Select(row => AddFlag.With(one.Id, row.Value, row.From, row.To)),
+        ];
+
+    /// <summary>Its own row and its former names. The term that it had is kept before the row is overwritten.</summary>
+    public static IEnumerable<Call> Undated(Organisation one) =>
+        [
+            KeepTerm.With(one.Id),
             Put.With(
                 one.Id,
                 one.Code,
@@ -86,11 +107,5 @@ internal static class OrganisationRows
                 one.Successor
             ),
             .. one.FormerNames.Select(name => PutName.With(one.Id, name.Until, name.Name, name.NameEn, name.Place)),
-            DropParents.With(one.Id),
-            .. one.Parents.Select(row => AddParent.With(one.Id, row.From, row.To, row.Value)),
-            DropTypes.With(one.Id),
-            .. one.Types.Select(row => AddType.With(one.Id, row.From, row.To, row.Value)),
-            DropFlags.With(one.Id),
-            .. one.Flags.Select(row => AddFlag.With(one.Id, row.Value, row.From, row.To)),
         ];
 }

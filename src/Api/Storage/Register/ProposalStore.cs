@@ -14,7 +14,7 @@ public sealed record StoredProposal(
     string Name,
     OrganisationId Cell,
     string Words,
-    EditMember Act,
+    MemberAct Act,
     PersonId By,
     string ByName,
     Instant At,
@@ -63,14 +63,14 @@ public sealed class ProposalStore(IDatabase database)
         Str
     );
 
-    public Task AddAsync(EditMember act, string words, PersonId by, string byName, Instant now) =>
+    public Task AddAsync(MemberAct act, OrganisationId cell, string words, PersonId by, string byName, Instant now) =>
         database.WriteAsync([
             Add.With(
                 now,
                 by,
                 byName,
                 act.Person,
-                act.Seen.Cell,
+                cell,
                 JsonSerializer.Serialize<RegisterAct>(act, CaseJson.Options),
                 words
             ),
@@ -83,7 +83,7 @@ public sealed class ProposalStore(IDatabase database)
     public Task<List<StoredProposal>> AboutAsync(PersonId person, PersonId proposedBy) =>
         database.ListAsync(About.With(person, proposedBy), Read);
 
-    public async Task<(EditMember Act, OrganisationId Cell)?> FindAsync(long proposal) =>
+    public async Task<(MemberAct Act, OrganisationId Cell)?> FindAsync(long proposal) =>
         await database.ListAsync(One.With(proposal), row => (ActOf(row.Text(0)), row.Organisation(1))) is [var found]
             ? found
             : null;
@@ -113,6 +113,6 @@ public sealed class ProposalStore(IDatabase database)
             row.TextOrNull(11)
         );
 
-    private static EditMember ActOf(string json) =>
-        (EditMember)JsonSerializer.Deserialize<RegisterAct>(json, CaseJson.Options)!;
+    private static MemberAct ActOf(string json) =>
+        (MemberAct)JsonSerializer.Deserialize<RegisterAct>(json, CaseJson.Options)!;
 }

@@ -74,6 +74,16 @@ public sealed class RegisterEditStore(IDatabase database)
             ))
         ).Single();
 
+    /// <summary>How many members a cell counts on a past day or on any later one.</summary>
+    public static async Task<int> MembersSinceAsync(FactLoader loader, OrganisationId cell, DateOnly day, Instant now)
+    {
+        var members = 0;
+        foreach (var person in await loader.PeopleAtAsync(cell, day))
+            if (MemberHistory.IsCountedSince(await loader.HistoryAsync(person), cell, day, now))
+                members++;
+        return members;
+    }
+
     public static async Task<OrganisationContents> ContentsAsync(
         ITransaction transaction,
         OrganisationId organisation,

@@ -9,29 +9,6 @@ namespace Procedures.Api.Storage.Register;
 /// <summary>How a change of the register becomes rows, for whoever makes one: one by one by hand, or many by a list.</summary>
 public static class RegisterRows
 {
-    private static readonly Statement PutOrganisation = new(
-        """
-        insert into organisations (id, code, name, name_en, search, area, founded, dissolved, kind, place, symbol, term_from, term_name, provisional_code, successor)
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)
-        on conflict (id) do update set code = $2, name = $3, name_en = $4, search = $5, area = $6, founded = $7, dissolved = $8, kind = $9, place = $10, symbol = $11, term_from = $12, term_name = $13,
-        provisional_code = $14, successor = $15
-        """,
-        Int,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Day,
-        Day,
-        Str,
-        Str,
-        Str,
-        Day,
-        Str,
-        Flag,
-        Int
-    );
     private static readonly Statement PutParent = new(
         "insert into organisation_parents (organisation, valid_from, valid_to, parent) values ($1, $2, $3, $4) on conflict (organisation, valid_from) do update set valid_to = $3, parent = $4",
         Int,
@@ -52,14 +29,6 @@ public static class RegisterRows
         Str,
         Day,
         Day
-    );
-    private static readonly Statement PutName = new(
-        "insert into organisation_names (organisation, until, name, name_en, place) values ($1, $2, $3, $4, $5) on conflict (organisation, until) do nothing",
-        Int,
-        Long,
-        Str,
-        Str,
-        Str
     );
     private static readonly Statement PutPosition = new(
         """
@@ -91,27 +60,10 @@ public static class RegisterRows
 
     public static IEnumerable<Call> Of(Organisation one) =>
         [
-            PutOrganisation.With(
-                one.Id,
-                one.Code,
-                one.Name,
-                one.NameEn,
-                Folded.Of($"{one.Name} {one.NameEn} {one.Code}"),
-                one.Area,
-                one.Founded,
-                one.Dissolved,
-                one.Kind,
-                one.Place,
-                one.Symbol,
-                one.Term?.From,
-                one.Term?.Name,
-                one.ProvisionalCode,
-                one.Successor
-            ),
+            .. OrganisationRows.Undated(one),
             .. one.Parents.Select(row => PutParent.With(one.Id, row.From, row.To, row.Value)),
             .. one.Types.Select(row => PutType.With(one.Id, row.From, row.To, row.Value)),
             .. one.Flags.Select(row => PutFlag.With(one.Id, row.Value, row.From, row.To)),
-            .. one.FormerNames.Select(row => PutName.With(one.Id, row.Until, row.Name, row.NameEn, row.Place)),
         ];
 
     public static Call Of(Position post) =>
@@ -130,6 +82,7 @@ public static class RegisterRows
         MemberRow[] all = [.. history, .. added];
         var today = MemberHistory.AsOf(all, now.Day, now) ?? all[^1].Record;
         List<Call> calls = [.. added.Select(StepRows.MemberCall), StepRows.PersonCall(today, directory, now.Day)];
+        calls.AddRange(MemberConsequences.Of(MemberHistory.AsOf(history, now.Day, now), today, directory, now.Day));
         if (directory.NameOf(today.Id) is { } known && known != today.Name)
             calls.AddRange([RenameHolder.With(today.Id, today.Name), RenameSeat.With(today.Id, today.Name)]);
         return calls;
@@ -139,7 +92,6 @@ public static class RegisterRows
     public static async Task<IReadOnlyList<Call>> FollowingAsync(
         FactLoader loader,
         OrganisationId from,
-        OrganisationId to,
         DateOnly? on,
         OrganisationDirectory after,
         Instant now,
@@ -150,15 +102,25 @@ public static class RegisterRows
         foreach (var person in await loader.PeopleAtAsync(from, on))
         {
             var history = await loader.HistoryAsync(person);
-            if (
-                MemberHistory.AsOf(history, now.Day, now) is not { } record
-                || record.Cell != from
-                || MemberStates.HasEnded(record.State)
-            )
-                continue;
-            calls.AddRange(
-                Of(history, MemberHistory.Edit(history, record, record with { Cell = to }, on, now, cause), after, now)
-            );
+            calls.AddRange(Of(history, MemberHistory.FollowMergers(history, after, now, cause), after, now));
+        }
+        return calls;
+    }
+
+    /// <summary>Whoever went to the successor of an organisation that ended by mistake comes back.</summary>
+    public static async Task<IReadOnlyList<Call>> ReturningAsync(
+        FactLoader loader,
+        Organisation ended,
+        OrganisationDirectory after,
+        Instant now,
+        string cause
+    )
+    {
+        var calls = new List<Call>();
+        foreach (var person in await loader.PeopleAtAsync(ended.Id, ended.Dissolved))
+        {
+            var history = await loader.HistoryAsync(person);
+            calls.AddRange(Of(history, MemberHistory.LeaveSuccessor(history, ended, now, cause), after, now));
         }
         return calls;
     }

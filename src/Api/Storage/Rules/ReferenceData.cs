@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using Procedures.Deadlines;
 using Procedures.Organisations;
 using Procedures.Own;
@@ -18,6 +20,9 @@ public sealed record ReferenceData(
     string? Province
 )
 {
+    // by the number of entries, for as long as this version is held
+    private static readonly ConditionalWeakTable<ReferenceData, ConcurrentDictionary<int, ReferenceData>> Earlier = [];
+
     /// <summary>What the office entered over what comes with the program; <see cref="Rules"/> and <see cref="Competence"/> are both together.</summary>
     public OwnLayer Own { get; init; } = OwnLayer.Empty;
 
@@ -35,6 +40,17 @@ public sealed record ReferenceData(
             Competence = Shipped.Competence.Over(own),
             Directory = Directory.Knowing(PostBook.Shipped.Over(own)),
         };
+    }
+
+    /// <summary>The same without what the office has entered after an instant, from whatever day that holds.</summary>
+    public ReferenceData AsEnteredUntil(Instant at)
+    {
+        var known = Own.Entries.Where(entry => entry.At <= at).ToArray();
+        return known.Length == Own.Entries.Length
+            ? this
+            : Earlier
+                .GetOrCreateValue(this)
+                .GetOrAdd(known.Length, _ => (this with { Own = OwnLayer.Empty }).With(known));
     }
 
     /// <summary>What a kind of content looks at.</summary>

@@ -260,13 +260,14 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
 
     /// <summary>The row of the competence table on which a paper of that day stands; null: none fits.</summary>
     /// <param name="case">as it stood when the paper was made</param>
+    /// <param name="current">as it stood then, too</param>
     public async Task<Competence?> CompetenceOfPaperAsync(
         CaseState @case,
         DateOnly on,
+        ReferenceData current,
         CancellationToken cancel = default
     )
     {
-        var current = await register.RefreshAsync(cancel);
         var definition = VersionOf(@case, current);
         return (
             (OfferedCompetence)

@@ -117,6 +117,9 @@ public sealed partial class CaseRunner
         if (await FindTwinAsync(step, identities) is { } twin)
             return (twin, null);
 
+        if (await FindSuccessorAsync(step, accepted.State) is { } successor)
+            return (successor, null);
+
         var rows = await RowsAsync(
             step.Before,
             accepted,
@@ -165,6 +168,20 @@ public sealed partial class CaseRunner
                 : new(Refusal.At(field, AlreadyOpen.Code, AlreadyOpen.Sentence), other);
         }
         return null;
+    }
+
+    /// <summary>The refusal when a closed case would open again beside a later one about the same subject.</summary>
+    private async Task<RunResult.Refused?> FindSuccessorAsync(Step step, CaseState after)
+    {
+        if (!step.Before.IsClosed || after.IsClosed || !step.Definition.Start.Single || after.Occasion is not null)
+            return null;
+        var key = StepRows.SubjectKey(after.Subject, settings.SubjectKey);
+        var open = await step.Transaction.ListAsync(StepStatements.ReadOpenSubject.With(after.Procedure, key), row =>
+            row.Case(0)
+        );
+        if (open is not [var other, ..])
+            return null;
+        return step.Definition.Class.IsNeedToKnow() ? new(Refusal.SpeakFirst) : new(AlreadyOpen, other);
     }
 
     /// <summary>Adds the rows of the cases that the step opens, or says why one of them cannot be opened.</summary>

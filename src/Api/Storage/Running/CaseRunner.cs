@@ -149,6 +149,9 @@ public sealed partial class CaseRunner(
             rows.Add(
                 StepStatements.InsertOpening.With(after.Procedure, occasionKey, after.Id, after.Occasion?.Period?.Id)
             );
+        foreach (var undone in entry.Events.Only<RegisterUndone>())
+        foreach (var call in await UndoRows.OfAsync(undone, after.Id, entry.Number, current.Directory, loader, now))
+            rows.Add(call);
         if (entry.Events.Any(@event => @event is RegisterChanged))
             await EffectRows.AddAsync(rows, after, entry, current.Directory, loader, now);
         foreach (
@@ -188,6 +191,7 @@ public sealed partial class CaseRunner(
         {
             CompleteWorkItem done => before?.WorkItems.GetValueOrDefault(done.WorkItem)?.Step,
             AddScans scans => scans.Line.Step,
+            CorrectStep correct => correct.Step,
             _ => null,
         };
 

@@ -22,7 +22,7 @@ internal static class EffectRows
     {
         var effects = entry.Events.OfType<RegisterChanged>().SelectMany(changed => changed.Effects).ToArray();
         var tree = directory;
-        var peopleGo = new List<(OrganisationId From, OrganisationId To, DateOnly On)>();
+        var peopleGo = new List<(OrganisationId From, DateOnly On)>();
         foreach (var effect in effects.OfType<TreeEffect>())
         {
             var change = effect.Change(TreeLook.Of(tree, now));
@@ -53,8 +53,8 @@ internal static class EffectRows
                         seat.To
                     )
                 );
-            if (change.PeopleGoTo is { } to)
-                peopleGo.Add((effect.Organisation!.Value, to, effect.From));
+            if (change.PeopleGoTo is not null)
+                peopleGo.Add((effect.Organisation!.Value, effect.From));
         }
         foreach (var ofPerson in effects.OfType<MemberEffect>().GroupBy(effect => effect.Of ?? after.Subject.Person))
             if (ofPerson.Key is { } person)
@@ -81,12 +81,11 @@ internal static class EffectRows
                     )
                 )
             );
-        foreach (var (from, to, on) in peopleGo)
+        foreach (var (from, on) in peopleGo)
         foreach (
             var call in await RegisterRows.FollowingAsync(
                 loader,
                 from,
-                to,
                 on,
                 tree,
                 now,

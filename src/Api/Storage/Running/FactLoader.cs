@@ -118,6 +118,8 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             RelatedFact related => await RelatedCases.ReadAsync(read, related),
             CaseTallyFact tally => await CaseTallies.ReadAsync(read, tally),
             OverdueFact overdue => await CaseTallies.ReadAsync(read, overdue),
+            HistoryFact => (await EntriesAsync(int.MaxValue)).ToImmutableArray(),
+            MemberRowsFact rows => (await HistoryAsync(rows.Person)).ToImmutableArray(),
             StateBeforeFact before => CaseEntry.Fold(await EntriesAsync(before.Event)),
             NoticeReadersFact readers => await ReadersAsync(readers.Since),
             _ => throw new InvalidOperationException($"Nobody loads {key.GetType().Name}."),
@@ -172,6 +174,8 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
         await read([new Query(StepStatements.ReadHistory.With(person), row => rows.Add(MemberJson.Read(row)))]);
         return rows;
     }
+
+    internal Task ReadAsync(Query query) => read([query]);
 
     /// <summary>Everybody who has stood on the lists of an organisation since a day.</summary>
     public async Task<IReadOnlyList<PersonId>> PeopleAtAsync(OrganisationId organisation, DateOnly? since)

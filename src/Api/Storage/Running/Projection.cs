@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text.Json;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Deadlines;
@@ -20,7 +21,7 @@ internal sealed record ProjectedRows(
     ImmutableArray<PaperRow> Papers,
     ImmutableArray<string> LapsedPapers,
     ImmutableArray<MeetingRow> Meetings,
-    int? EndedMeeting
+    int? VoidMeetingsFrom
 )
 {
     /// <summary>Who may know the case from now on, or no longer.</summary>
@@ -113,19 +114,8 @@ public static class Projection
             entry.Events.Only<Lapsed>() is { IsEmpty: false } lapses
                 ? [.. lapses.SelectMany(lapsed => lapsed.Codes)]
                 : [],
-            entry.Events.Only<WorkItemCompleted>() is { IsEmpty: false } completed
-                ?
-                [
-                    .. completed
-                        .Where(done => done is { Body: not null, Next: null })
-                        .Select(done => MeetingOf(after, entry, done, done.Body!.Value, definition)),
-                ]
-                : [],
-            // a vote that is taken back was no meeting
-            before is not null
-            && entry.Events.Any(@event => @event is TakenBack)
-                ? before.Last?.Event
-                : null
+            Meetings(after, entry, definition),
+            VoidMeetingsFrom(before, entry)
         )
         {
             Knowers = (before?.Circle ?? after.Circle) is null ? [] : [.. Knowers(before, after, entry)],
@@ -134,6 +124,22 @@ public static class Projection
             TakenBack = back,
             Moved = [.. Moved(before, after, back is not null)],
         };
+    }
+
+    /// <summary>A vote that was taken back or voided was no meeting.</summary>
+    private static int? VoidMeetingsFrom(CaseState? before, CaseEntry entry)
+    {
+        foreach (var @event in entry.Events)
+            switch (@event)
+            {
+                case TakenBack:
+                    return before?.Last?.Event;
+                case CaseRewound rewound:
+                    return rewound.Entry;
+                case CaseDiscarded:
+                    return 1;
+            }
+        return null;
     }
 
     /// <summary>The first entry that this one takes back.</summary>
@@ -147,6 +153,7 @@ public static class Projection
         {
             TakenBack taken => taken.Before,
             MigrationUndone undone => undone.Before,
+            CaseRewound rewound => rewound.Before,
             _ => null,
         };
 
@@ -308,23 +315,37 @@ public static class Projection
             PaperDate = issued.Paper.Date,
         };
 
-    private static MeetingRow MeetingOf(
-        CaseState after,
-        CaseEntry entry,
-        WorkItemCompleted done,
-        Seat seat,
-        Definition? definition
-    ) =>
-        new()
-        {
-            Organisation = seat.Organisation,
-            Body = seat.Body,
-            Day = done.On,
-            CaseId = after.Id,
-            Entry = entry.Number,
-            Class = ClassOf(done.Step, after.Class, definition),
-            Sheet = VoteSheetFields.MeetingOf(done.Data, done.Record).GetRawText(),
-        };
+    /// <summary>A corrected meeting takes the place of its row.</summary>
+    private static ImmutableArray<MeetingRow> Meetings(CaseState after, CaseEntry entry, Definition? definition)
+    {
+        ImmutableArray<MeetingRow> meetings = [];
+        foreach (var @event in entry.Events)
+            if (@event is WorkItemCompleted { Body: { } seat, Next: null } done)
+                Add(done.Step, seat, done.On, entry.Number, VoteSheetFields.MeetingOf(done.Data, done.Record));
+            else if (@event is StepCorrected corrected && after.Visits[corrected.Step] is { Body: { } body } visit)
+                Add(
+                    corrected.Step,
+                    body,
+                    visit.EventDate,
+                    corrected.Entry,
+                    VoteSheetFields.MeetingOf(corrected.Data, corrected.Record)
+                );
+        return meetings;
+
+        void Add(string step, Seat seat, DateOnly day, int number, JsonElement sheet) =>
+            meetings = meetings.Add(
+                new()
+                {
+                    Organisation = seat.Organisation,
+                    Body = seat.Body,
+                    Day = day,
+                    CaseId = after.Id,
+                    Entry = number,
+                    Class = ClassOf(step, after.Class, definition),
+                    Sheet = sheet.GetRawText(),
+                }
+            );
+    }
 
     public static IEnumerable<MailRow> Mails(CaseState after, CaseEntry entry, Definition? definition) =>
         entry.Events.Any(@event => @event is Reminded or NoticeSent or MeetingCalled)

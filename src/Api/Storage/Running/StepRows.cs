@@ -2,8 +2,11 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Papers;
+using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
@@ -220,6 +223,11 @@ internal sealed class StepRows
                 )
             );
         }
+        if (!entry.Events.Only<PaperIssued>().IsEmpty)
+            calls.Add(FrozenPaperStore.Enqueuing(after.Id, entry.Number));
+        calls.AddRange(WaitingCorrectionStore.Following(after.Id, entry));
+        foreach (var corrected in entry.Events.Only<StepCorrected>())
+            calls.Add(StepStatements.DropMeeting.With(after.Id, corrected.Entry));
         foreach (var meeting in rows.Meetings)
             calls.Add(
                 StepStatements.PutMeeting.With(
@@ -232,8 +240,8 @@ internal sealed class StepRows
                     meeting.Sheet
                 )
             );
-        if (rows.EndedMeeting is { } taken)
-            calls.Add(StepStatements.DropMeeting.With(after.Id, taken));
+        if (rows.VoidMeetingsFrom is { } taken)
+            calls.Add(StepStatements.DropMeetings.With(after.Id, taken));
         foreach (var code in rows.LapsedPapers)
             calls.Add(StepStatements.LapsePapers.With(after.Id, code));
 
@@ -256,6 +264,10 @@ internal sealed class StepRows
             calls.Add(StepStatements.KeepSubject.With(after.Procedure, subjectKey, after.Id));
         if (after.IsClosed && before?.IsClosed != true)
             calls.Add(StepStatements.CloseSubject.With(after.Id));
+        if (after.Outcome == CaseEnds.Discarded)
+            calls.Add(StepStatements.DropOpening.With(after.Id));
+        if (before is not null && before.Subject.Person != after.Subject.Person)
+            calls.Add(StepStatements.SetSubjectPerson.With(after.Id, after.Subject.Person));
     }
 
     /// <summary>The register's rows that the entry's effects add for one person, over the history as it was read.</summary>
@@ -270,6 +282,7 @@ internal sealed class StepRows
     )
     {
         var cause = CauseOf(after.Id, entry.Number);
+        var before = MemberHistory.AsOf(history, now.Day, now);
         var added = new List<MemberRow>();
         foreach (var effect in effects)
         {
@@ -298,7 +311,10 @@ internal sealed class StepRows
         foreach (var row in added)
             calls.Add(MemberCall(row));
         if ((MemberHistory.AsOf(history, now.Day, now) ?? history[^1].Record) is { } today)
+        {
             calls.Add(PersonCall(today, directory, now.Day));
+            calls.AddRange(MemberConsequences.Of(before, today, directory, now.Day));
+        }
 
         void Append(MemberRow row)
         {
@@ -336,7 +352,7 @@ internal sealed class StepRows
             record.JoinKnown
         );
 
-    public static string CauseOf(CaseId @case, int entry) => $"{@case}/{entry}";
+    public static string CauseOf(CaseId @case, int entry) => MemberRow.CauseOf(@case, entry);
 
     public static string SearchOf(CaseState @case) =>
         Folded.Of(
@@ -367,7 +383,7 @@ internal sealed class StepRows
         byte[] key
     ) =>
         [
-            .. from done in accepted.Events.Only<WorkItemCompleted>()
+            .. from done in FormsOf(accepted)
             where
                 definition.Nodes.GetValueOrDefault(done.Step) is HumanStep
                 && done.Data.ValueKind == JsonValueKind.Object
@@ -382,6 +398,15 @@ internal sealed class StepRows
             where !Nobodys.Contains(number)
             select (field.Id, Hashes.Keyed(key, Encoding.UTF8.GetBytes($"{done.Step}.{field.Id}|{number}"))),
         ];
+
+    private static IEnumerable<(string Step, JsonElement Data)> FormsOf(Accepted accepted)
+    {
+        foreach (var @event in accepted.Events)
+            if (@event is WorkItemCompleted done)
+                yield return (done.Step, done.Data);
+            else if (@event is StepCorrected corrected)
+                yield return (corrected.Step, corrected.Data);
+    }
 
     /// <summary>For what a subject has a case once: itself, with the period and the values that its opening names.</summary>
     public static byte[] SubjectKey(Subject subject, Occasion? occasion, byte[] key) =>

@@ -405,6 +405,12 @@ internal static class StepStatements
         Int
     );
 
+    public static readonly Statement DropMeetings = new(
+        "delete from meetings where case_id = $1 and entry >= $2",
+        Case,
+        Int
+    );
+
     public static readonly Statement OpenSubject = new(
         "insert into open_subjects (procedure, subject_key, case_id) values ($1, $2, $3)",
         Str,
@@ -448,8 +454,16 @@ internal static class StepStatements
         PutsRow = true,
     };
 
+    public static readonly Statement DropOpening = new("delete from openings where case_id = $1", Case);
+
+    public static readonly Statement SetSubjectPerson = new(
+        "update cases set subject_person = $2 where id = $1",
+        Case,
+        Int
+    );
+
     private const string Earlier =
-        "procedure = $2 and id <> $3 and ($4 = '' or period < $4) order by opened_at desc, number desc limit 24";
+        $"{CaseRows.NotDiscarded} and procedure = $2 and id <> $3 and ($4 = '' or period < $4) order by opened_at desc, number desc limit 24";
 
     public static readonly Statement ReadEarlierOfPerson = new(
         $"select id, period, outcome from {CaseRows.ForSystem} where subject_person = $1 and {Earlier}",

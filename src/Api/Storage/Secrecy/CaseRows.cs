@@ -1,3 +1,5 @@
+using Procedures.Running;
+
 namespace Procedures.Api.Storage.Secrecy;
 
 /// <summary>
@@ -6,8 +8,11 @@ namespace Procedures.Api.Storage.Secrecy;
 /// </summary>
 internal static class CaseRows
 {
-    /// <summary>For counts, figures and lists that anybody with reach may see. Need-to-know cases are not there.</summary>
-    public static readonly string ForAnybody = $"(select * from cases where {ByClass.Open})";
+    /// <summary>For counts, figures and lists that anybody with reach may see. Need-to-know cases and discarded ones are not there.</summary>
+    public static readonly string ForAnybody = $"(select * from cases where {ByClass.Open} and {NotDiscarded})";
+
+    /// <summary>A discarded case counts nowhere and bars nothing. It is found only in lists of cases.</summary>
+    public const string NotDiscarded = $"(outcome is null or outcome <> '{CaseEnds.Discarded}')";
 
     /// <summary>For one person. The statement ties every row to that person: by their work, or by <see cref="CircleStatements.Exists"/>.</summary>
     public const string ForViewer = "cases";

@@ -54,7 +54,7 @@ public sealed class DueWorkStore
     );
 
     private static readonly Statement ReadCasesOf = new(
-        $"select id from {CaseRows.ForSystem} where subject_person = $1 and procedure = $2",
+        $"select id from {CaseRows.ForSystem} where subject_person = $1 and procedure = $2 and {CaseRows.NotDiscarded}",
         Int,
         Str
     );

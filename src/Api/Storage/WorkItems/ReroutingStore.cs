@@ -55,6 +55,10 @@ public sealed class ReroutingStore
         $"select id from {CaseRows.ForSystem} where subject_person = $1 and status in ('running', 'suspended')",
         Int
     );
+    private static readonly Statement EverAboutPerson = new(
+        $"select id from {CaseRows.ForSystem} where subject_person = $1",
+        Int
+    );
     private static readonly Statement CellOf = new("select cell from persons where id = $1", Int);
 
     private readonly IDatabase database;
@@ -113,7 +117,7 @@ public sealed class ReroutingStore
         var queries = new List<Query>();
         switch (change.Kind)
         {
-            case RoutingChangeKind.Place:
+            case RoutingChangeKind.Place or RoutingChangeKind.Roll:
                 queries.Add(Each(Below(Open, change.Organisation!.Value)));
                 break;
             case RoutingChangeKind.Posts:
@@ -124,6 +128,9 @@ public sealed class ReroutingStore
                 break;
             case RoutingChangeKind.Member:
                 queries.AddRange(change.People.Select(person => Each(AboutPerson.With(person))));
+                break;
+            case RoutingChangeKind.Life or RoutingChangeKind.Joined:
+                queries.Add(Each(EverAboutPerson.With(change.People[0])));
                 break;
             case RoutingChangeKind.Presence:
                 queries.AddRange(change.People.Select(person => Each(OfPerson.With(person))));

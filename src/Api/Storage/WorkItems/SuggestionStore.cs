@@ -99,6 +99,15 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
         $"select {Columns} from suggestions s where s.id = $1 and {Waits}",
         Long
     );
+    private static readonly Statement About = new(
+        $"select {Columns}, s.subject_key from suggestions s where s.procedure = $1 and s.person = $2 and {Waits}",
+        Str,
+        Int
+    );
+    private static readonly Statement DropOne = new(
+        "delete from suggestions where id = $1 and dismissed_at is null",
+        Long
+    );
     private static readonly Statement Dismiss = new(
         "update suggestions set dismissed_at = $2, dismissed_by = $3, why = $4 where id = $1 and dismissed_at is null",
         Long,
@@ -142,6 +151,13 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     /// <summary>What was not found this morning is no longer so.</summary>
     public Task DropOldAsync(string procedure, DateOnly today, CancellationToken cancel) =>
         database.WriteAsync([Drop.With(procedure, today)], cancel);
+
+    /// <summary>What a procedure suggests about somebody, each with its key.</summary>
+    public Task<List<(StoredSuggestion Suggestion, byte[] Key)>> AboutAsync(string procedure, PersonId person) =>
+        database.ListAsync(About.With(procedure, person), row => (Of(row), row.Bytes(11)));
+
+    public Task DropAsync(IEnumerable<StoredSuggestion> groundless) =>
+        database.WriteAsync([.. groundless.Select(suggestion => DropOne.With(suggestion.Id))]);
 
     /// <summary>What waits for the holders of these posts, the oldest first.</summary>
     public async Task<ImmutableArray<StoredSuggestion>> OfAsync(

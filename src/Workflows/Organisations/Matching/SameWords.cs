@@ -1,6 +1,6 @@
 namespace Procedures.Organisations.Matching;
 
-/// <summary>Whether two spellings are one name: capitals, spaces, kinds of apostrophe and composed or decomposed letters aside. Marks count: Hùng is not Hưng.</summary>
+/// <summary>Whether two spellings are one name: capitals, spaces, kinds of apostrophe, the place of a tone mark (Hòa, Hoà) and composed or decomposed letters aside. Marks count: Hùng is not Hưng.</summary>
 public static class SameWords
 {
     public static bool Are(string? a, string? b) => string.Equals(Of(a), Of(b), StringComparison.Ordinal);
@@ -26,6 +26,7 @@ public static class SameWords
         }
         if (made.Length > 0 && made[^1] == ' ')
             made.Length--;
+        ToneMarks.MoveToSecondVowel(made);
         return made.ToString();
     }
 }

@@ -18,6 +18,9 @@ public sealed record MemberFacts(
 )
 {
     public MemberRecord? Record => MemberHistory.AsOf(History, Today, Now);
+
+    /// <summary>Of a join: the entry that stays.</summary>
+    public MemberRecord? SameAs { get; init; }
 }
 
 /// <summary>What an act on a person does: the refusal, or the rows that his history gains and the posts that end with it.</summary>
@@ -52,7 +55,49 @@ public static class MemberActs
         MemberStates.AdmissionCancelled,
     ];
 
+    /// <summary>An act with a past day must be possible on that day and on every later one.</summary>
     public static MemberDecision Decide(MemberAct act, MemberFacts facts)
+    {
+        var decision = DecideAlone(act, facts);
+        if (decision.Refusal is not null)
+            return decision;
+        var before = MemberTimeline.Of(facts.History, facts.Now);
+        var after = MemberTimeline.Of([.. facts.History, .. decision.Added], facts.Now);
+        return after.FaultSince(before, facts.Directory) is { } fault
+            ? MemberDecision.No(Refusal.At(act.Since is null ? "cell" : "from", "invalid", fault))
+            : decision;
+    }
+
+    /// <summary>Why a membership cannot have ended on a day; null: it can. Nobody is moved or recognised after his end.</summary>
+    internal static Text? FaultOfEndDay(MemberTimeline timeline, DateOnly day, OrganisationDirectory directory)
+    {
+        if (timeline.On(day.AddDays(-1)) is not { IsMember: true } && timeline.On(day) is not { IsMember: true })
+            return new(
+                $"Sổ không ghi người này là đảng viên ngày {Written(day)}.",
+                $"The register does not have this person as a member on {Written(day)}."
+            );
+        var later = timeline
+            .Changes(record => (record.State, record.Cell))
+            .Where(change => change.Day > day && !IsMerger(change.Day, change.Before, change.After, directory))
+            .Select(change => (DateOnly?)change.Day)
+            .LastOrDefault();
+        return later is { } changedOn ? ChangedLater(changedOn) : null;
+    }
+
+    internal static bool IsMerger(
+        DateOnly day,
+        MemberRecord before,
+        MemberRecord after,
+        OrganisationDirectory directory
+    ) => directory.SuccessorAt(before.Cell, day) == after.Cell;
+
+    private static Text ChangedLater(DateOnly day) =>
+        new(
+            $"Sổ đã ghi một thay đổi của người này từ {Written(day)}. Đề nghị xem lại ngày, hoặc sửa thay đổi đó trước.",
+            $"The register notes a change of this person from {Written(day)} on. Check the day, or correct that change first."
+        );
+
+    private static MemberDecision DecideAlone(MemberAct act, MemberFacts facts)
     {
         if (act is AddMember add)
             return Add(add, facts);
@@ -63,6 +108,10 @@ public static class MemberActs
         return act switch
         {
             EditMember edit => Edit(edit, record, facts),
+            AmendMember amend => MemberAmendments.Amend(amend, facts),
+            // his open cases follow by themselves
+            EndMember { State: MemberStates.Deceased } death => End(death, record, facts),
+            RemoveMember { SameAs: not null } join => MemberAmendments.Remove(join, record, facts),
             // what a procedure decides belongs into its case while that is open
             _ when facts.OpenCase is { } number => MemberDecision.No(
                 new(
@@ -71,6 +120,7 @@ public static class MemberActs
                     $"There is an open case, {number}; note it there."
                 )
             ),
+            RemoveMember remove => MemberAmendments.Remove(remove, record, facts),
             MoveMember move => Move(move, record, facts),
             RecogniseMember recognise => Recognise(recognise, record, facts),
             EndMember end => End(end, record, facts),
@@ -129,6 +179,13 @@ public static class MemberActs
             return MemberDecision.No(Invalid(errors));
         if (facts.Record is { IsMember: true } there)
             return MemberDecision.No(There(there, facts));
+        var lastChange = MemberTimeline
+            .Of(facts.History, facts.Now)
+            .Changes(known => known.IsMember)
+            .LastOrDefault()
+            .Day;
+        if (add.From < lastChange)
+            return MemberDecision.No(Refusal.At("from", "invalid", ChangedLater(lastChange)));
         // somebody of whom the register knows already (a sympathiser, one who left) goes on as the same person
         var row = new MemberRow(record, add.From, null, facts.Now, facts.Cause);
         return new(
@@ -248,11 +305,30 @@ public static class MemberActs
             return MemberDecision.No(NotIn(record));
         if (MemberHistory.AsOf(facts.History, move.From, facts.Now) is not { } then)
             return MemberDecision.No(Refusal.At("from", "invalid", TooEarly(facts)));
+        var timeline = MemberTimeline.Of(facts.History, facts.Now);
+        var moved = timeline.Change(
+            move.From,
+            known => known.Cell == then.Cell,
+            known => known with { Cell = move.To, TransferPending = false }
+        );
+        // a merger that took him along from his former cell does not concern him any more
+        if (
+            timeline.Changes(known => known.Cell).FirstOrDefault(change => change.Day > move.From)
+                is { Before: not null } next
+            && IsMerger(next.Day, next.Before, next.After, facts.Directory)
+        )
+            moved = moved.Change(
+                next.Day,
+                known => known.Cell == next.After.Cell,
+                known => known with { Cell = move.To }
+            );
+        if (then.Cell == move.To)
+            return MemberDecision.No(Unchanged);
         var wanted = then with { Cell = move.To, TransferPending = false };
         var posts = Ending(record.Id, move.From, facts, then.Cell);
         return new(
             null,
-            MemberHistory.Edit(facts.History, then, wanted, move.From, facts.Now, facts.Cause),
+            moved.RowsSince(timeline, facts.Now, facts.Cause),
             posts,
             MemberField.All.Single(field => field.Id == "cell").Change(then, wanted, facts.Directory.NameOf),
             Told(posts, facts.Directory.Roles)
@@ -295,7 +371,11 @@ public static class MemberActs
             end.State == MemberStates.StruckOff && record.State == MemberStates.Probationary
                 ? new StruckOffProbationary(end.From, number!)
                 : new MembershipEnded(end.State, end.From, number);
-        return Apply(effect, record, facts, Ending(record.Id, end.From, facts, null));
+        var decision = Apply(effect, record, facts, Ending(record.Id, end.From, facts, null));
+        var timeline = MemberTimeline.Of(facts.History, facts.Now);
+        return decision.Refusal is null && FaultOfEndDay(timeline, end.From, facts.Directory) is { } fault
+            ? MemberDecision.No(Refusal.At("from", "invalid", fault))
+            : decision;
     }
 
     private static MemberDecision Apply(

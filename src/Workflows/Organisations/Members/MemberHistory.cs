@@ -18,6 +18,9 @@ public sealed record MemberRow(
     public PersonId Person => Record.Id;
     public OrganisationId Cell => Record.Cell;
 
+    /// <summary>The cause of the rows that an entry of a case writes.</summary>
+    public static string CauseOf(CaseId @case, int entry) => $"{@case}/{entry}";
+
     public bool Covers(DateOnly on) => ValidFrom <= on && (ValidTo is null || on <= ValidTo);
 }
 
@@ -131,6 +134,42 @@ public static class MemberHistory
         return added.ToImmutable();
     }
 
+    /// <summary>The rows by which somebody follows the mergers of his cells, also on days that were entered earlier.</summary>
+    public static ImmutableArray<MemberRow> FollowMergers(
+        IReadOnlyList<MemberRow> rows,
+        OrganisationDirectory directory,
+        Instant now,
+        string cause
+    )
+    {
+        var before = MemberTimeline.Of(rows, now);
+        return before.FollowingMergers(directory).RowsSince(before, now, cause);
+    }
+
+    /// <summary>The rows that bring somebody back whom the end of his cell had taken to its successor.</summary>
+    public static ImmutableArray<MemberRow> LeaveSuccessor(
+        IReadOnlyList<MemberRow> rows,
+        Organisation ended,
+        Instant now,
+        string cause
+    )
+    {
+        var before = MemberTimeline.Of(rows, now);
+        if (ended.Dissolved is not { } lastDay || before.On(lastDay)?.Cell != ended.Id)
+            return [];
+        return before
+            .Change(
+                lastDay.AddDays(1),
+                record => record.Cell == ended.Successor,
+                record => record with { Cell = ended.Id }
+            )
+            .RowsSince(before, now, cause);
+    }
+
+    /// <summary>Whether a cell counts him on a day or on any later one.</summary>
+    public static bool IsCountedSince(IReadOnlyList<MemberRow> rows, OrganisationId cell, DateOnly day, Instant now) =>
+        Known(rows, now).Any(known => known.Record.IsMember && known.Record.Cell == cell && !(known.To < day));
+
     /// <summary>All that is known of a person, day after day; days of which nothing is known are left out.</summary>
     internal static IEnumerable<(MemberRecord Record, DateOnly From, DateOnly? To)> Known(
         IReadOnlyList<MemberRow> rows,
@@ -160,7 +199,7 @@ public static class MemberHistory
     }
 
     /// <summary>Two stretches that say the same are one row.</summary>
-    private static void Add(ImmutableArray<MemberRow>.Builder added, MemberRow row)
+    internal static void Add(ImmutableArray<MemberRow>.Builder added, MemberRow row)
     {
         if (
             added.Count > 0

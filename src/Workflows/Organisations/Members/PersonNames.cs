@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace Procedures.Organisations;
 
 /// <summary>Names of people as papers carry them, whatever key was held down while they were typed.</summary>
@@ -17,7 +19,9 @@ public static class PersonNames
             for (var i = 0; i < typed.Length; i++)
             {
                 result[i] = begins ? char.ToUpperInvariant(typed[i]) : char.ToLowerInvariant(typed[i]);
-                begins = !char.IsLetterOrDigit(typed[i]);
+                // a mark that has no composed form belongs to the letter before it: Pơ̆t
+                var isMark = char.GetUnicodeCategory(typed[i]) == UnicodeCategory.NonSpacingMark;
+                begins = !char.IsLetterOrDigit(typed[i]) && !isMark;
             }
         });
 }

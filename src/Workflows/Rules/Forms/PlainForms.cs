@@ -64,11 +64,20 @@ internal sealed class CountForm : RuleForm<CountRule>
     public override Text Name => new("Một số", "A number");
 
     protected override ImmutableArray<Field> Fields(CountRule? now, RuleFormLook look) =>
-        [new("count", FieldType.Number, new("Số", "Number")) { Required = true, Whole = true }];
+        [
+            new("count", FieldType.Number, new("Số", "Number"))
+            {
+                Required = true,
+                Whole = true,
+                Min = now?.Min ?? 0,
+                Max = now?.Max,
+            },
+        ];
 
     protected override JsonObject Fill(CountRule now) => new() { ["count"] = now.Count };
 
-    protected override CountRule Read(Typed typed, CountRule? now) => new(typed.Whole("count"));
+    protected override CountRule Read(Typed typed, CountRule? now) =>
+        new(typed.Whole("count")) { Min = now?.Min, Max = now?.Max };
 }
 
 /// <summary>Có hoặc không.</summary>

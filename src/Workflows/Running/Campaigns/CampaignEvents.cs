@@ -79,6 +79,9 @@ public sealed record ScopeChange(
 /// <param name="Answered">the answers have been worked on; else the case that asked has ended without them</param>
 public sealed record AskingEnded(string Step, bool Answered) : CaseEvent
 {
+    /// <summary>The case that opened them is discarded. Those that are still open are discarded with it.</summary>
+    public bool Discarded { get; init; }
+
     public override CaseState ApplyTo(CaseState @case) => @case with { Last = null };
 }
 

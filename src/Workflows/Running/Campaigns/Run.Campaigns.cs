@@ -91,6 +91,12 @@ internal sealed partial class Run
     /// <summary>The case that has asked has gone on: what was answered stands, who has not answered is silent.</summary>
     internal Decision EndAsking(EndAsking end)
     {
+        if (end.Discarded)
+        {
+            Emit(new CaseDiscarded("Hồ sơ đã mở hồ sơ này bị hủy."));
+            Finish(CaseEnds.Discarded, withdrawn: true);
+            return Accept(Nothing);
+        }
         var isBusy = !State.WorkItems.IsEmpty;
         Emit(new AnswersClosed(Today));
         if (State.Visits.GetValueOrDefault(AnswerDrawing.Answer) is { } answer && !(end.Withdrawn && isBusy))

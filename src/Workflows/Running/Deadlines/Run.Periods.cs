@@ -139,7 +139,7 @@ internal sealed partial class Run
     {
         if (
             State.Occasion?.Period is not { } period
-            || outcome == PeriodEnds.OutOfScope
+            || outcome is PeriodEnds.OutOfScope or CaseEnds.Discarded
             || !IsMissed(outcome) && !State.EnteredLater
         )
             return;
@@ -242,20 +242,21 @@ internal sealed partial class Run
             IsHandler() || State.WorkItems.Values.Any(item => IsOnBehalf(definition.Step(item.Step))),
             Refusal.NotAllowed
         );
-        // what was due meanwhile is not reminded of now
-        foreach (
-            var deadline in State.Deadlines.Values.Where(one =>
-                one is { Reminder: null, IsWait: false, RestingWith: null } && one.Next < now
-            )
-        )
-            Emit(
-                new DeadlineChanged(
-                    Schedule(Skip(deadline with { Passed = deadline.Passed || deadline.Due < Today })),
-                    "kept",
-                    null
-                )
-            );
+        SkipMissedReminders();
         AwaitClosing();
         return RerouteWork(new RerouteWork("Nhập sau") { By = by });
+    }
+
+    /// <summary>What fell due while the case was closed is not reminded of now.</summary>
+    private void SkipMissedReminders()
+    {
+        var missed = State.Deadlines.Values.Where(deadline =>
+            deadline is { Reminder: null, IsWait: false, RestingWith: null } && deadline.Next < now
+        );
+        foreach (var deadline in missed)
+        {
+            var passed = deadline with { Passed = deadline.Passed || deadline.Due < Today };
+            Emit(new DeadlineChanged(Afresh(passed), "kept", null));
+        }
     }
 }

@@ -62,6 +62,12 @@ internal sealed partial class Run
         {
             if (Resolved(Read(effect, row)) is not { } found)
                 continue;
+            // the register may have been told of the death before the case
+            if (
+                found is MembershipEnded { State: MemberStates.Deceased } death
+                && Record(death.Of ?? Concerned!.Value)?.State == death.State
+            )
+                continue;
             var barred = BarredBy(found);
             if (
                 (

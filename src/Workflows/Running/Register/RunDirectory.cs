@@ -6,11 +6,15 @@ using Procedures.Votes;
 
 namespace Procedures.Running;
 
-/// <summary>What the forms of a case may name: members, organisations and files of the register, as of today.</summary>
-internal sealed class RunDirectory(Run run) : IFormDirectory
+/// <summary>What the forms of a case may name: members, organisations and files of the register.</summary>
+/// <param name="on">the day of the event: people are offered as they stood then, and not on the day of typing</param>
+internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
 {
     // several fields of a form choose among the same people
     private readonly Dictionary<string, ImmutableArray<FieldOption>> listed = [];
+
+    /// <summary>Nobody knows who will be there on a day to come.</summary>
+    private DateOnly Day => on < run.Today ? on : run.Today;
 
     public bool IsMember(PersonId id) => run.Facts.IsOnRoll(id) || run.Facts.Member(id, run.Today) is not null;
 
@@ -32,7 +36,7 @@ internal sealed class RunDirectory(Run run) : IFormDirectory
             // a committee has no roll of its own
             "members" => Members(Roll()) is { IsEmpty: false } roll
                 ? roll
-                : Sitting(run.Facts.Organisations.Committee(run.State.Organisation, run.Today)),
+                : Sitting(OnTheDay(day => run.Facts.Organisations.Committee(run.State.Organisation, day))),
             "committee-members" => CommitteeMembers(),
             "meeting-officials" => WhoMeets(one => one.State == MemberStates.Official),
             "meeting-members" => WhoMeets(_ => true),
@@ -47,8 +51,8 @@ internal sealed class RunDirectory(Run run) : IFormDirectory
             ],
             "organisations" => Organisations(Near()),
             FormReader.Cells => Organisations(
-                run.Facts.Organisations.WithinAt(run.State.Organisation, run.Today)
-                    .Where(id => OrganisationTypes.IsCell(run.Facts.Organisations.TypeAt(id, run.Today)))
+                run.Facts.Organisations.WithinAt(run.State.Organisation, Day)
+                    .Where(id => OrganisationTypes.IsCell(run.Facts.Organisations.TypeAt(id, Day)))
             ),
             FormReader.Alike =>
             [
@@ -88,7 +92,19 @@ internal sealed class RunDirectory(Run run) : IFormDirectory
     }
 
     // While a move is looked at, the cell is the one it goes to: it appoints the new helper.
-    private ImmutableArray<RollMember> Roll() => run.Facts.Roll(run.MovesTo ?? run.State.Organisation, run.Today);
+    private ImmutableArray<RollMember> Roll() => RollOf(run.MovesTo ?? run.State.Organisation);
+
+    private ImmutableArray<RollMember> RollOf(OrganisationId cell) => OnTheDay(day => run.Facts.Roll(cell, day));
+
+    private ImmutableArray<BodyMember> MembersOf(Seat seat) =>
+        OnTheDay(day => run.Facts.Organisations.Body(seat.Organisation, seat.Body, day));
+
+    /// <summary>The register may begin after the day of the event. Then it offers the people of today.</summary>
+    private ImmutableArray<T> OnTheDay<T>(Func<DateOnly, IEnumerable<T>> peopleOn)
+    {
+        ImmutableArray<T> then = [.. peopleOn(Day)];
+        return then.IsEmpty ? [.. peopleOn(run.Today)] : then;
+    }
 
     private ImmutableArray<FieldOption> Members(IEnumerable<RollMember> members) =>
         [
@@ -106,10 +122,8 @@ internal sealed class RunDirectory(Run run) : IFormDirectory
                 .Distinct()
                 .SelectMany(seat =>
                     seat.Body == Bodies.CellMeeting
-                        ? run.Facts.Roll(seat.Organisation, run.Today).Where(may).Select(one => (one.Person, one.Name))
-                        : run
-                            .Facts.Organisations.Body(seat.Organisation, seat.Body, run.Today)
-                            .Select(one => (one.Person, one.Name))
+                        ? RollOf(seat.Organisation).Where(may).Select(one => (one.Person, one.Name))
+                        : MembersOf(seat).Select(one => (one.Person, one.Name))
                 )
                 .DistinctBy(one => one.Person)
                 .Select(one => new FieldOption(one.Person.ToString(), new Text(one.Name))),
@@ -117,7 +131,7 @@ internal sealed class RunDirectory(Run run) : IFormDirectory
 
     /// <summary>The case's own cell, and what stands around it.</summary>
     private IEnumerable<OrganisationId> Near() =>
-        [run.State.Organisation, .. run.Facts.Organisations.AncestorsAt(run.State.Organisation, run.Today)];
+        [run.State.Organisation, .. run.Facts.Organisations.AncestorsAt(run.State.Organisation, Day)];
 
     private ImmutableArray<FieldOption> Organisations(IEnumerable<OrganisationId> ids) =>
         [
@@ -134,7 +148,7 @@ internal sealed class RunDirectory(Run run) : IFormDirectory
             .OfType<Seat>()
             .Where(seat => seat.Body != Bodies.CellMeeting)
             .Distinct();
-        return Sitting(seats.SelectMany(seat => run.Facts.Organisations.Body(seat.Organisation, seat.Body, run.Today)));
+        return Sitting(seats.SelectMany(seat => MembersOf(seat)));
     }
 
     private ImmutableArray<FieldOption> Sitting(IEnumerable<BodyMember> members) =>

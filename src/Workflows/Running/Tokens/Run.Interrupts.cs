@@ -155,7 +155,7 @@ internal sealed partial class Run
             given,
             new CaseValues(this, interrupt.Id, DataOf(command), command.On, []),
             Today,
-            new RunDirectory(this)
+            new RunDirectory(this, command.On)
         );
         var errors = new Errors([]);
         foreach (var error in read.Errors)

@@ -147,6 +147,9 @@ internal sealed partial class Run
     {
         if (definition.Nodes.GetValueOrDefault(item.Step) is SubCases asking && asking.EndsItsCases(answered: false))
             Emit(new AskingEnded(item.Step, Answered: false));
+        if (definition.Nodes.GetValueOrDefault(item.Step) is HumanStep step)
+            foreach (var told in step.Abandon(new Look(this, step, item), reason))
+                Emit(told);
         EndReminders(item);
         EndDeadlineOf(item, null, null);
         Emit(new WorkItemClosed(item.Id, item.Step, reason));

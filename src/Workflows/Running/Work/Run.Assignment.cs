@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Procedures.Organisations;
+using Procedures.Steps;
 
 namespace Procedures.Running;
 
@@ -110,6 +111,8 @@ internal sealed partial class Run
         {
             if (EndedWithItsOrganisation())
                 Finish(PeriodEnds.OutOfScope, withdrawn: false);
+            else if (IsOwedToCampaign)
+                return LeaveScope(new LeaveScope(reroute.Reason) { By = by });
             else
                 Relocate(successor, reroute.Reason, Today);
             return Accept(Nothing);
@@ -118,6 +121,9 @@ internal sealed partial class Run
             return Accept(Nothing);
         foreach (var item in State.WorkItems.Values.Where(item => item.Pending is null))
         {
+            var step = definition.Step(item.Step);
+            foreach (var told in step.FollowRoll(new Look(this, step, item)))
+                Emit(told);
             if (item.ClaimedBy is null && IsPlaced(item))
                 continue;
             var assignees = Assignees(definition.Step(item.Step), State.Tokens[item.Token]);
@@ -130,6 +136,10 @@ internal sealed partial class Run
         }
         return Accept(Nothing);
     }
+
+    /// <summary>A campaign still waits for this organisation. After a merger it waits for the successor's own case alone.</summary>
+    private bool IsOwedToCampaign =>
+        State is { Subject.Kind: Subject.OrganisationKind, Parent: { Progress.Done: null } or { Progress: null } };
 
     /// <summary>Given to a colleague by name who can still sign in, not routed by post.</summary>
     private bool IsPlaced(WorkItem item) =>

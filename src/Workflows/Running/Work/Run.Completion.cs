@@ -31,7 +31,7 @@ internal sealed partial class Run
         var asked = look.Step with { Fields = step.Sheet(look) };
         done = done with { Data = Graded(asked, look.Typed) };
         look = look with { Typed = done.Data };
-        var data = ReadForm(asked, look.Chosen, done, out var errors);
+        var data = ReadForm(asked, look.Chosen, done, step.DayOfEvent(look), out var errors);
         var refused = look.Chosen is { } chosen ? Withheld(asked, chosen, data) : null;
         RefuseUnless(refused is null, refused!);
         look = look with { Typed = data };
@@ -92,7 +92,13 @@ internal sealed partial class Run
         return look.Step.Outcome(id) ?? new Outcome(id, new Text(id));
     }
 
-    private JsonElement ReadForm(HumanStep step, Outcome? outcome, CompleteWorkItem done, out Errors errors)
+    private JsonElement ReadForm(
+        HumanStep step,
+        Outcome? outcome,
+        CompleteWorkItem done,
+        DateOnly on,
+        out Errors errors
+    )
     {
         var read = FormReader.Read(
             step,
@@ -100,7 +106,7 @@ internal sealed partial class Run
             done.Data,
             Values(step, done.Data, outcome?.Id),
             Today,
-            new RunDirectory(this)
+            new RunDirectory(this, on)
         );
         errors = new Errors(
             read.Errors.GroupBy(error => error.Path)

@@ -13,16 +13,14 @@ internal sealed partial class Run
 {
     internal Offer Offer(WorkItem item, JsonElement? typed, bool isLike = false)
     {
-        var (step, directory, confirms) = (
-            definition.Step(item.Step),
-            new RunDirectory(this),
-            item.Pending is not null
-        );
+        var step = definition.Step(item.Step);
+        var confirms = item.Pending is not null;
         var look = new Look(this, step, item);
         look = look with { Typed = JsonSerializer.SerializeToElement(Drawn(look.Step)) };
         var meeting = confirms ? null : MeetingOf(look);
         var prefill = Prefill(look, meeting);
         look = look with { Typed = typed ?? prefill };
+        var directory = new RunDirectory(this, step.DayOfEvent(look));
         var asked = look.Step with { Fields = step.Sheet(look) };
         var values = Values(asked, look.Typed);
         var sheet = step.Offer(look);
@@ -137,7 +135,7 @@ internal sealed partial class Run
             Options(
                 new TaskStep(interrupt.Id, interrupt.Name) { Fields = interrupt.Fields },
                 values,
-                new RunDirectory(this),
+                new RunDirectory(this, command.On),
                 []
             )
         );

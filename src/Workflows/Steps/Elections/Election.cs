@@ -83,6 +83,8 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
             .. Use.Rule<CountRule>("rounds", Rounds),
         ];
 
+    internal override DateOnly DayOfEvent(Look look) => look.Values.At($"{Meeting}.meetingDate").Day ?? look.On;
+
     internal override ImmutableArray<Field> Sheet(Look look) => Work(look).Sheet(look.Step.Fields);
 
     internal override JsonObject Prefill(Look look) => Work(look).Prefill();

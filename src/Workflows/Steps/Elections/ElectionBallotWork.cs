@@ -209,6 +209,11 @@ internal sealed class ElectionBallotWork : IElectionWork
                     "The second teller is one of the counting board."
                 )
             );
+        if (
+            ElectionForm.Person(look.Typed, ElectionFields.SecondPerson) is { } teller
+            && day.Absence(teller) is { } absent
+        )
+            errors.Add(ElectionFields.SecondPerson, absent);
         if (IsVoid)
         {
             if (!errors.IsEmpty)

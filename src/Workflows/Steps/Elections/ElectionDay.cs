@@ -29,7 +29,7 @@ internal sealed class ElectionDay
 
     public ElectionDay(Election step, Look asked, IEnumerable<RollChange> now)
     {
-        On = asked.Values.At($"{step.Meeting}.meetingDate").Day ?? asked.On;
+        On = step.DayOfEvent(asked);
         look = asked with { On = On };
         var visit = look.Visit(step.Meeting);
         Organisation = look.Case.Organisation;
@@ -165,6 +165,12 @@ internal sealed class ElectionDay
             most
         );
     }
+
+    /// <summary>Why somebody of the meeting cannot count ballots now; null: he is there.</summary>
+    public Text? Absence(PersonId person) =>
+        !Here.Contains(person) && Members.FirstOrDefault(member => member.Person == person) is { } away
+            ? MeetingDuties.Absent(away.Name)
+            : null;
 
     /// <summary>Those of a base who are there now.</summary>
     public int Present(VoteBase @base) => @base.Counted.Count(member => Here.Contains(member.Member));

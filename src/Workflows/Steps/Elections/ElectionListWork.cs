@@ -143,7 +143,11 @@ internal sealed class ElectionListWork : IElectionWork
             .Select(other =>
                 look.Values.At($"{other}.{ElectionFields.Board}")
                     .Items.OfType<ObjectValue>()
-                    .Where(row => ElectionForm.Person(row.Json, "member") is { } teller && !Proposed.Contains(teller))
+                    .Where(row =>
+                        ElectionForm.Person(row.Json, "member") is { } teller
+                        && !Proposed.Contains(teller)
+                        && day.Absence(teller) is null
+                    )
                     .ToArray()
             )
             .FirstOrDefault(rows => rows.Length > 0);
@@ -246,6 +250,9 @@ internal sealed class ElectionListWork : IElectionWork
         var list = List(look.Typed);
         foreach (var problem in list.Problems)
             errors.Add(problem.Path, new(problem.Vi, problem.En));
+        foreach (var (index, row) in ElectionForm.Rows(look.Typed, ElectionFields.Board).Index())
+            if (ElectionForm.Person(row, "member") is { } teller && day.Absence(teller) is { } absent)
+                errors.Add($"{ElectionFields.Board}[{index}].member", absent);
         if (!errors.IsEmpty)
             return null;
         var course = before.Course.Listed(list);

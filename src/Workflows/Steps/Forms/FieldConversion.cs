@@ -141,7 +141,7 @@ internal static partial class FieldConversion
         if (text is null)
             return null;
         var kept = new StringBuilder(text.Length);
-        foreach (var letter in text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n'))
+        foreach (var letter in Spelling.WithLineFeeds(text).ReplaceLineEndings("\n"))
         {
             if (letter is '\n' or '\t')
                 kept.Append(lines ? letter : ' ');

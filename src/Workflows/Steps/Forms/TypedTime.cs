@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Steps;
 
-/// <summary>A time of day as people write it on an invitation: "19:30", "19h30", "19 giờ 30", "7 giờ 30 tối", "7h sáng".</summary>
+/// <summary>A time of day as people write it on an invitation: "19:30", "19h30", "19 giờ 30", "7 giờ 30 tối", "7h sáng". Of "19h30 - 21h00" it reads the beginning.</summary>
 public static partial class TypedTime
 {
     /// <returns>null: no time, or one that only people understand ("sau giờ làm việc")</returns>
@@ -15,13 +15,28 @@ public static partial class TypedTime
         var minute = found.Groups["minute"] is { Success: true, ValueSpan: var typed }
             ? int.Parse(typed, CultureInfo.InvariantCulture)
             : 0;
-        if (hour < 12 && found.Groups["late"].Success)
+        if (hour < 12 && IsAfterNoon(found, hour))
             hour += 12;
         return hour > 23 || minute > 59 ? null : new TimeOnly(hour, minute);
     }
 
+    /// <summary>"7h - 9h tối" says it once for both times. "10h - 2h chiều" says it of the end alone.</summary>
+    private static bool IsAfterNoon(Match found, int hour)
+    {
+        var half = found.Groups["half"];
+        if (half.Success)
+            return !IsMorning(half);
+        var endHalf = found.Groups["endHalf"];
+        if (!endHalf.Success || IsMorning(endHalf))
+            return false;
+        return hour <= int.Parse(found.Groups["endHour"].ValueSpan, CultureInfo.InvariantCulture) % 12;
+    }
+
+    private static bool IsMorning(Group half) => half.Value.Equals("sáng", StringComparison.OrdinalIgnoreCase);
+
     [GeneratedRegex(
-        @"^\s*(?<hour>[0-9]{1,2})\s*(?:[:hg.]|giờ)\s*(?<minute>[0-9]{2})?\s*(?:phút)?\s*(?:sáng|(?<late>chiều|tối))?\s*$",
+        @"^\s*(?:từ|lúc)?\s*(?<hour>[0-9]{1,2})\s*(?:[:hg.]|giờ)\s*(?<minute>[0-9]{2})?\s*(?:phút)?\s*(?<half>sáng|chiều|tối)?"
+            + @"\s*(?:(?:[-–—]|đến)\s*(?<endHour>[0-9]{1,2})\s*(?:[:hg.]|giờ)\s*(?:[0-9]{2})?\s*(?:phút)?\s*(?<endHalf>sáng|chiều|tối)?\s*)?$",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
     )]
     private static partial Regex Form();

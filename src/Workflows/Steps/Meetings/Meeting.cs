@@ -141,6 +141,19 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         : IsConvened(look) ? Count(look, data, errors)
         : Invite(look, data, errors);
 
+    internal override void Lay(JsonObject example, JsonObject told)
+    {
+        var members = MeetingDuties.MembersOn(example);
+        base.Lay(example, told);
+        MeetingDuties.GiveToPresent(example, told, members);
+    }
+
+    internal override ImmutableArray<CaseEvent> Abandon(Look look, string reason) =>
+        MeetingInvitation.Cancelled(this, look, reason, staying: []);
+
+    internal override ImmutableArray<CaseEvent> FollowRoll(Look look) =>
+        Convening is null ? [] : MeetingInvitation.CancelledForLeavers(this, look);
+
     internal override void Miss(Look look, JsonElement data, Errors errors)
     {
         if (
@@ -190,7 +203,9 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         return Settled.Then(Hold, new($"Họp ngày {day:dd/MM/yyyy}", $"Meets on {day:dd/MM/yyyy}")) with
         {
             Record = MeetingPack.Of(this, look),
-            Brings = IsInvitedElsewhere(data) ? [] : [MeetingInvitation.Convened(this, look, data)],
+            Brings = IsInvitedElsewhere(data)
+                ? []
+                : [.. MeetingInvitation.CancelledForLeavers(this, look), MeetingInvitation.Convened(this, look, data)],
         };
     }
 
@@ -204,7 +219,11 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
                 // who was invited to a day that has not come yet
                 Brings =
                     Invited(look) is { } invited && invited.Day >= look.Today && !IsInvitedElsewhere(invited.Said)
-                        ? [MeetingInvitation.CalledOff(this, look, data, invited.Day, invited.Said)]
+                        ?
+                        [
+                            .. MeetingInvitation.CancelledForLeavers(this, look),
+                            MeetingInvitation.CalledOff(this, look, data, invited.Day, invited.Said),
+                        ]
                         : [],
             };
 
@@ -258,6 +277,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         var roll = MeetingForm.Roll(this, look, data, errors);
         if (!errors.IsEmpty)
             return null;
+        MeetingDuties.Check(roll, data, errors);
         var quorum = Quorum is { } share ? look.Rule(share).Threshold : null;
         var summoned = MeetingForm.Base(this, look, quorum?.Base, roll);
         var count = MeetingForm.Count(

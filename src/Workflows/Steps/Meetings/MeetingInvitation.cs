@@ -43,7 +43,63 @@ internal static class MeetingInvitation
             }
             : Of(meeting, look, MeetingNews.CalledOff, invitedFor, invitation);
 
-    private static MeetingCalled Of(Meeting meeting, Look look, MeetingNews news, DateOnly on, JsonElement said)
+    /// <summary>Whoever was invited and no longer belongs to the body hears that the meeting is off for him.</summary>
+    public static ImmutableArray<CaseEvent> CancelledForLeavers(Meeting meeting, Look look) =>
+        HasBegun(meeting, look)
+            ? Cancelled(meeting, look, "Đồng chí không còn thuộc thành phần cuộc họp này.", Invitees(meeting, look))
+            : [];
+
+    /// <summary>The cancellation for everybody who holds an invitation to a day that has not passed.</summary>
+    /// <param name="staying">the meeting goes on for these</param>
+    public static ImmutableArray<CaseEvent> Cancelled(
+        Meeting meeting,
+        Look look,
+        string reason,
+        ImmutableArray<Recipient> staying
+    )
+    {
+        if (!HasBegun(meeting, look))
+            return [];
+        var calls = look
+            .Facts.History()
+            .SelectMany(entry => entry.Events)
+            .OfType<MeetingCalled>()
+            .Where(call => call.Step == meeting.Id);
+        var lastCalls = calls
+            .SelectMany(call => call.To.Select(recipient => (Recipient: recipient, Call: call)))
+            .GroupBy(told => told.Recipient.Person, (_, all) => all.Last());
+        var invited = lastCalls
+            .Where(told => told.Call.News != MeetingNews.CalledOff && told.Call.On >= look.Today)
+            .Where(told => staying.All(member => member.Person != told.Recipient.Person))
+            .Where(told => look.Facts.Member(told.Recipient.Person, look.Today)?.State != MemberStates.Deceased)
+            .ToArray();
+        if (invited is not [.., var last])
+            return [];
+        return
+        [
+            last.Call with
+            {
+                News = MeetingNews.CalledOff,
+                To = [.. invited.Select(told => told.Recipient)],
+                Changed = null,
+                Reason = reason,
+            },
+        ];
+    }
+
+    /// <summary>Whether anybody may have been invited yet. Until then the history need not be read.</summary>
+    private static bool HasBegun(Meeting meeting, Look look) =>
+        meeting.Convening is not null && (!look.Case.PartsOf(meeting.Id).IsEmpty || look.Visit(meeting.Id) is not null);
+
+    private static MeetingCalled Of(Meeting meeting, Look look, MeetingNews news, DateOnly on, JsonElement said) =>
+        new(meeting.Id, news, on, Invitees(meeting, look))
+        {
+            Time = Words(said, MeetingFields.Time),
+            Place = Words(said, MeetingFields.Place),
+            Agenda = Words(said, MeetingFields.Agenda),
+        };
+
+    private static ImmutableArray<Recipient> Invitees(Meeting meeting, Look look)
     {
         // the roll of today: that of a day to come is not known yet
         var invited = MeetingForm
@@ -57,12 +113,7 @@ internal static class MeetingInvitation
                 .Where(one => !one.OnPaper)
                 .Select(one => new Recipient(one.Person, one.Name, one.Role))
             : [];
-        return new MeetingCalled(meeting.Id, news, on, [.. invited.Concat(follows).DistinctBy(one => one.Person)])
-        {
-            Time = Words(said, MeetingFields.Time),
-            Place = Words(said, MeetingFields.Place),
-            Agenda = Words(said, MeetingFields.Agenda),
-        };
+        return [.. invited.Concat(follows).DistinctBy(one => one.Person)];
     }
 
     private static Text? Changes(JsonElement before, JsonElement now)

@@ -18,6 +18,9 @@ internal sealed record Round(CaseEntry Entry, int? WorkItem, string Step, JsonEl
     public string? ReturnTo { get; init; }
     public string? From { get; init; }
     public bool OnBehalf { get; init; }
+
+    /// <summary>It puts the round before it right.</summary>
+    public bool IsCorrection { get; init; }
     public VoteRecord? Vote { get; init; }
 
     /// <summary>The result with its arithmetic.</summary>
@@ -85,12 +88,29 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
                         }
                     );
                     break;
+                case StepCorrected corrected when rounds.FindLast(round => round.Step == corrected.Step) is { } wrong:
+                    rounds.Add(
+                        wrong with
+                        {
+                            Entry = entry,
+                            Data = corrected.Data,
+                            Comment = $"Đính chính: {corrected.Reason}",
+                            OnBehalf = false,
+                            IsCorrection = true,
+                            Vote = corrected.Vote,
+                            Explanation = corrected.Vote is { } vote ? new(vote.Vi, vote.En) : corrected.Words,
+                        }
+                    );
+                    break;
                 case InterruptRaised raised:
                     rounds.Add(new Round(entry, null, raised.Interrupt, raised.Data, drawn));
                     break;
                 // what was taken back has not been said
                 case TakenBack taken:
                     rounds.RemoveAll(round => round.Entry.Number > taken.Before.Version);
+                    break;
+                case CaseRewound rewound:
+                    rounds.RemoveAll(round => round.Entry.Number >= rewound.Entry);
                     break;
                 case CommentAdded comment:
                     remarks.Add(new Remark(entry, comment.Text));
@@ -109,7 +129,7 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
         foreach (var round in rounds)
         {
             var before = steps.FindLastIndex(step => step.Last.Step == round.Step);
-            if (before >= 0 && round.Node is { StandsAlone: false })
+            if (before >= 0 && (round.IsCorrection || round.Node is { StandsAlone: false }))
             {
                 steps.Add(steps[before] with { Rounds = steps[before].Rounds.Add(round) });
                 steps.RemoveAt(before);

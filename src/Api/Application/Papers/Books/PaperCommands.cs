@@ -372,22 +372,14 @@ public sealed partial class PaperCommands(
         Viewer viewer,
         PaperPlace place,
         Idempotency? idempotency = null
-    ) => WriteAsync(viewer, place, null, idempotency, book =>
+    ) => WriteAsync(viewer, place, null, idempotency, async book =>
         {
             if (book.Ledger.Closes(book.Today, book.IsOpen) is { } refusal)
-                return Task.FromResult<Refusal?>(refusal);
+                return refusal;
             book.Add([PaperLedgerStore.Closing(book.Ledger.Book, clock.Now, viewer.Name)]);
-            book.Says(
-                PaperWords.BookClosed,
-                PaperRegisterQueries.NameOf(
-                    book.Ledger.Book,
-                    register.Current.Directory.Get(place.Issuer),
-                    Language.Vietnamese
-                ),
-                book.Ledger.InAll().Vi,
-                null
-            );
-            return Task.FromResult<Refusal?>(null);
+            var name = await queries.NameAsync(book.Ledger.Book, Language.Vietnamese);
+            book.Says(PaperWords.BookClosed, name, book.Ledger.InAll().Vi, null);
+            return null;
         });
 
     private static Refusal? Begin(PaperBookKeeping book, ImmutableArray<BookNumber> numbers)

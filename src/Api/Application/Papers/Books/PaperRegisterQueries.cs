@@ -61,7 +61,7 @@ public sealed class PaperRegisterQueries(
         CancellationToken cancel = default
     )
     {
-        var organisation = register.Current.Directory.Get(issuer);
+        var terms = await TermsAsync(issuer, cancel);
         var stored = await lines.BooksAsync(issuer, cancel);
         var names = new List<(PaperBookName Name, long Numbers)>();
         foreach (var series in stored.Count > 0 ? stored.Keys.Select(book => book.Series).Distinct() : Drawn(issuer))
@@ -74,7 +74,7 @@ public sealed class PaperRegisterQueries(
                     .Distinct()
                     .Select(book =>
                         (
-                            new PaperBookName(series, book.Begins, NameOf(book, organisation, language), book == open),
+                            new PaperBookName(series, book.Begins, NameOf(book, terms, language), book == open),
                             stored.GetValueOrDefault(book)
                         )
                     )
@@ -112,13 +112,13 @@ public sealed class PaperRegisterQueries(
         await summaries.WriteAsync(book, whole: !FilterOf(query).IsAny || cursor is not null, cancel);
         var ledger = await LedgerAsync(book, cancel);
         var (found, more) = await lines.PageAsync(viewer.ForReads(), book, FilterOf(query), cursor, size, cancel);
-        var organisation = register.Current.Directory.Get(book.Issuer);
+        var terms = await TermsAsync(book.Issuer, cancel);
         return new(
             Issuer(book.Issuer, language),
             new(
                 book.Series,
                 book.Begins,
-                NameOf(book, organisation, language),
+                NameOf(book, terms, language),
                 book == await OpenAsync(book.Issuer, book.Series, cancel)
             ),
             PaperNumbers.Written(ledger.Next, book.Series),
@@ -273,17 +273,26 @@ public sealed class PaperRegisterQueries(
                 : CommitteeNames.Of(register.Current.Directory.NameOf(id))
         );
 
-    public static string NameOf(PaperBook book, Organisation organisation, Language language) =>
-        $"{(book.Series.Length > 0 ? $"{book.Series}, " : "")}{TimeOf(book, organisation).In(language)}";
+    /// <summary>The names of the issuer's former terms and of its present one, by <see cref="PaperBook.Begins"/>.</summary>
+    private async Task<Dictionary<int, string>> TermsAsync(OrganisationId issuer, CancellationToken cancel = default)
+    {
+        var terms = await lines.TermsAsync(issuer, cancel);
+        if (register.Current.Directory.Get(issuer).Term is { } term)
+            terms[PaperBook.Of(term.From)] = term.Name;
+        return terms;
+    }
 
-    private static Text TimeOf(PaperBook book, Organisation organisation) =>
+    public async Task<string> NameAsync(PaperBook book, Language language) =>
+        NameOf(book, await TermsAsync(book.Issuer), language);
+
+    private static string NameOf(PaperBook book, Dictionary<int, string> terms, Language language) =>
+        $"{(book.Series.Length > 0 ? $"{book.Series}, " : "")}{TimeOf(book, terms).In(language)}";
+
+    private static Text TimeOf(PaperBook book, Dictionary<int, string> terms) =>
         book switch
         {
             { IsOfTerm: false } => new($"năm {book.Begins}", $"year {book.Begins}"),
-            _ when organisation.Term is { } term && PaperBook.Of(term.From) == book.Begins => new(
-                $"nhiệm kỳ {term.Name}",
-                $"term {term.Name}"
-            ),
+            _ when terms.TryGetValue(book.Begins, out var term) => new($"nhiệm kỳ {term}", $"term {term}"),
             _ => new(
                 $"nhiệm kỳ từ {DateOnly.ParseExact(book.Begins.ToString(CultureInfo.InvariantCulture), "yyyyMMdd", CultureInfo.InvariantCulture):dd/MM/yyyy}",
                 $"term from {DateOnly.ParseExact(book.Begins.ToString(CultureInfo.InvariantCulture), "yyyyMMdd", CultureInfo.InvariantCulture):dd/MM/yyyy}"

@@ -21,9 +21,7 @@ public sealed class PaperSummaries(
     PaperLineStore lines,
     CaseStore cases,
     PaperQueries papers,
-    Views views,
-    ReferenceDataCache register,
-    CaseClock clock
+    Views views
 )
 {
     /// <summary>What a page shows: nobody waits for more.</summary>
@@ -53,19 +51,7 @@ public sealed class PaperSummaries(
 
     private async Task WriteAsync(List<UnsummarisedPaper> untold, CancellationToken cancel)
     {
-        var root = register.Current.Directory.Root;
-        var anybody = new Viewer(
-            "",
-            default,
-            "",
-            "",
-            [new ViewerPost("", root, OrganisationDirectory.Everywhere)],
-            false,
-            clock.Today
-        )
-        {
-            Now = clock.Now,
-        };
+        var anybody = views.ProvinceReader();
         var calls = new List<Call>();
         foreach (var one in untold)
             if (await ReadAsync(anybody, one, cancel) is { } row)

@@ -259,6 +259,8 @@ internal static class CaseEndpoints
         cases.MapPost("{id}/verify", Verify).Describe("VerifyCase", "Check the hash chain of a case");
         cases.MapPut("{id}/dossier/{code}", Tick).Describe("TickDossierLine", "Tick a line of the dossier");
         cases.MapCircle();
+        cases.MapUndoing();
+        cases.MapCorrections();
         cases.MapScans();
         routes
             .MapGet("/api/deadlines", Deadlines)

@@ -22,7 +22,32 @@ internal static class ProposalEndpoints
     public static void MapProposals(this IEndpointRouteBuilder routes)
     {
         routes
-            .MapPost("/api/members/{id:int}/propose", Propose)
+            .MapPost(
+                "/api/members/{id:int}/report-death",
+                (
+                    int id,
+                    Dictionary<string, JsonElement> body,
+                    Asking asking,
+                    ProposalCommands acts,
+                    MemberQueries reads,
+                    HttpContext http
+                ) => Propose("report-death", id, body, asking, acts, reads, http)
+            )
+            .Describe("ReportDeath", "Report a member's death to the officer who confirms it")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Members");
+        routes
+            .MapPost(
+                "/api/members/{id:int}/propose",
+                (
+                    int id,
+                    Dictionary<string, JsonElement> body,
+                    Asking asking,
+                    ProposalCommands acts,
+                    MemberQueries reads,
+                    HttpContext http
+                ) => Propose("correct", id, body, asking, acts, reads, http)
+            )
             .Describe("ProposeMemberCorrection", "Propose a correction of a member's record")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Members");
@@ -63,6 +88,7 @@ internal static class ProposalEndpoints
     }
 
     private static async Task<Results<Ok<ProposalAnswer>, ProblemHttpResult>> Propose(
+        string kind,
         int id,
         Dictionary<string, JsonElement> body,
         Asking asking,
@@ -74,7 +100,7 @@ internal static class ProposalEndpoints
         if (await reads.SeenAsync(asking.Viewer, new PersonId(id)) is not { } seen)
             return Problems.Of(Refusals.NotFound, http);
         var form = new RegisterForm(RegisterEndpoints.Given(body));
-        var act = (EditMember)form.Member("correct", seen, asking.Viewer.Today)!;
+        var act = form.Member(kind, seen, asking.Viewer.Today)!;
         return form.Refusal is { } unread
             ? Problems.Of(unread, http)
             : Answer(await acts.ProposeAsync(asking.Viewer, act), asking, http);

@@ -48,8 +48,8 @@ internal static class RegisterEndpoints
             )
             .Describe("AddOrganisation", "Add an organisation");
         organisations
-            .MapPost("{id:int}/{act:regex(^(correct|change|move|end)$)}", OrganisationAsync)
-            .Describe("ChangeOrganisation", "Edit, move or end an organisation");
+            .MapPost("{id:int}/{act:regex(^(correct|change|move|end|restore)$)}", OrganisationAsync)
+            .Describe("ChangeOrganisation", "Edit, move, end or restore an organisation");
         var members = routes.MapGroup("/api/members").RequireAuthorization(Policies.SignedIn).WithTags("Members");
         members
             .MapPost(
@@ -65,7 +65,10 @@ internal static class RegisterEndpoints
             )
             .Describe("AddMember", "Add a person to the register");
         members
-            .MapPost("{id:int}/{act:regex(^(correct|change|move|recognise|end)$)}", MemberAsync)
+            .MapPost(
+                "{id:int}/{act:regex(^(correct|change|move|recognise|end|redate-end|undo-end|redate-move|undo-move|join|remove|undo-removal)$)}",
+                MemberAsync
+            )
             .Describe("ChangeMember", "Change a member's record");
     }
 

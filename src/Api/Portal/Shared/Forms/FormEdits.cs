@@ -6,6 +6,19 @@ namespace Procedures.Api.Portal.Shared.Forms;
 /// <summary>Edits of a form that are submit buttons: add a row, leave one out, put the picked member in its place.</summary>
 public static class FormEdits
 {
+    /// <summary>The form after a button that adds a row or leaves one out; any other button changes nothing.</summary>
+    public static JsonElement Pressed(JsonElement data, string? act) =>
+        act?.Split(':') switch
+        {
+            ["add-row", var path] => AddRow(data, path),
+            ["leave-out", var path, var row] when int.TryParse(row, out var index) && index >= 0 => LeaveOut(
+                data,
+                path,
+                index
+            ),
+            _ => data,
+        };
+
     public static JsonElement AddRow(JsonElement data, string path) => Change(data, path, node =>
         {
             var rows = node as JsonArray ?? [new JsonObject()];

@@ -132,14 +132,11 @@ public abstract class StepPageBase : PortalPage
                 else
                     await KeepAsync(typed, Here + "/preview");
                 return;
-            case ["add-row", var path]:
-                await KeepAsync(typed with { Data = FormEdits.AddRow(data, path) }, $"{Here}#{FieldPath.Id(path)}");
-                return;
-            case ["leave-out", var path, var row] when int.TryParse(row, out var index):
+            case ["add-row" or "leave-out", var path, ..]:
                 await KeepAsync(
                     typed with
                     {
-                        Data = FormEdits.LeaveOut(data, path, index),
+                        Data = FormEdits.Pressed(data, PostedWord("act")),
                     },
                     $"{Here}#{FieldPath.Id(path)}"
                 );

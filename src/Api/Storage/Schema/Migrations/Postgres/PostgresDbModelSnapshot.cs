@@ -46,6 +46,38 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.ToTable("absences", (string)null);
                 });
 
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessLogRow", b =>
+                {
+                    b.Property<Guid>("CaseId")
+                        .HasColumnType("uuid")
+                        .HasColumnName("case_id");
+
+                    b.Property<long>("Hour")
+                        .HasColumnType("bigint")
+                        .HasColumnName("hour");
+
+                    b.Property<int>("Person")
+                        .HasColumnType("integer")
+                        .HasColumnName("person");
+
+                    b.Property<long>("FirstAt")
+                        .HasColumnType("bigint")
+                        .HasColumnName("first_at");
+
+                    b.Property<long>("LastAt")
+                        .HasColumnType("bigint")
+                        .HasColumnName("last_at");
+
+                    b.Property<int>("Times")
+                        .HasColumnType("integer")
+                        .HasColumnName("times");
+
+                    b.HasKey("CaseId", "Hour", "Person")
+                        .HasName("pk_looks");
+
+                    b.ToTable("looks", (string)null);
+                });
+
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccountRow", b =>
                 {
                     b.Property<string>("UserName")
@@ -1254,6 +1286,48 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.ToTable("first_days", (string)null);
                 });
 
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FrozenPaperRow", b =>
+                {
+                    b.Property<Guid>("CaseId")
+                        .HasColumnType("uuid")
+                        .HasColumnName("case_id");
+
+                    b.Property<string>("Paper")
+                        .HasColumnType("text")
+                        .HasColumnName("paper")
+                        .UseCollation("C");
+
+                    b.Property<int>("Listed")
+                        .HasColumnType("integer")
+                        .HasColumnName("listed");
+
+                    b.Property<long>("At")
+                        .HasColumnType("bigint")
+                        .HasColumnName("at");
+
+                    b.Property<byte[]>("Content")
+                        .IsRequired()
+                        .HasColumnType("bytea")
+                        .HasColumnName("content");
+
+                    b.Property<bool>("IsOpen")
+                        .HasColumnType("boolean")
+                        .HasColumnName("is_open");
+
+                    b.Property<byte[]>("Seal")
+                        .IsRequired()
+                        .HasColumnType("bytea")
+                        .HasColumnName("seal");
+
+                    b.HasKey("CaseId", "Paper", "Listed")
+                        .HasName("pk_frozen_papers");
+
+                    b.HasIndex("At")
+                        .HasDatabaseName("ix_frozen_papers_at");
+
+                    b.ToTable("frozen_papers", (string)null);
+                });
+
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.IdempotencyRow", b =>
                 {
                     b.Property<byte[]>("Request")
@@ -1644,38 +1718,6 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.ToTable("circle", (string)null);
                 });
 
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessLogRow", b =>
-                {
-                    b.Property<Guid>("CaseId")
-                        .HasColumnType("uuid")
-                        .HasColumnName("case_id");
-
-                    b.Property<long>("Hour")
-                        .HasColumnType("bigint")
-                        .HasColumnName("hour");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
-
-                    b.Property<long>("FirstAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("first_at");
-
-                    b.Property<long>("LastAt")
-                        .HasColumnType("bigint")
-                        .HasColumnName("last_at");
-
-                    b.Property<int>("Times")
-                        .HasColumnType("integer")
-                        .HasColumnName("times");
-
-                    b.HasKey("CaseId", "Hour", "Person")
-                        .HasName("pk_looks");
-
-                    b.ToTable("looks", (string)null);
-                });
-
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MeetingRow", b =>
                 {
                     b.Property<int>("Organisation")
@@ -1783,6 +1825,36 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                         .HasDatabaseName("ix_member_rows_organisation_valid_from");
 
                     b.ToTable("member_rows", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.NotifiedWorkRow", b =>
+                {
+                    b.Property<int>("Person")
+                        .HasColumnType("integer")
+                        .HasColumnName("person");
+
+                    b.Property<Guid>("CaseId")
+                        .HasColumnType("uuid")
+                        .HasColumnName("case_id");
+
+                    b.Property<int>("Item")
+                        .HasColumnType("integer")
+                        .HasColumnName("item");
+
+                    b.Property<string>("Mail")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("mail")
+                        .UseCollation("C");
+
+                    b.Property<DateOnly>("ToldOn")
+                        .HasColumnType("date")
+                        .HasColumnName("told_on");
+
+                    b.HasKey("Person", "CaseId", "Item")
+                        .HasName("pk_told_work");
+
+                    b.ToTable("told_work", (string)null);
                 });
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OpenSubjectRow", b =>
@@ -2380,6 +2452,22 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                         .HasDatabaseName("ix_papers_issuer_series_book_serial");
 
                     b.ToTable("papers", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PaperToFreezeRow", b =>
+                {
+                    b.Property<Guid>("CaseId")
+                        .HasColumnType("uuid")
+                        .HasColumnName("case_id");
+
+                    b.Property<int>("Entry")
+                        .HasColumnType("integer")
+                        .HasColumnName("entry");
+
+                    b.HasKey("CaseId", "Entry")
+                        .HasName("pk_papers_to_freeze");
+
+                    b.ToTable("papers_to_freeze", (string)null);
                 });
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PersonRow", b =>
@@ -3241,34 +3329,50 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.ToTable("suggestions", (string)null);
                 });
 
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.NotifiedWorkRow", b =>
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.TermNameRow", b =>
                 {
-                    b.Property<int>("Person")
+                    b.Property<int>("Organisation")
                         .HasColumnType("integer")
-                        .HasColumnName("person");
+                        .HasColumnName("organisation");
 
+                    b.Property<DateOnly>("FirstDay")
+                        .HasColumnType("date")
+                        .HasColumnName("first_day");
+
+                    b.Property<string>("Name")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("name")
+                        .UseCollation("C");
+
+                    b.HasKey("Organisation", "FirstDay")
+                        .HasName("pk_term_names");
+
+                    b.ToTable("term_names", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WaitingCorrectionRow", b =>
+                {
                     b.Property<Guid>("CaseId")
                         .HasColumnType("uuid")
                         .HasColumnName("case_id");
 
-                    b.Property<int>("Item")
-                        .HasColumnType("integer")
-                        .HasColumnName("item");
-
-                    b.Property<string>("Mail")
-                        .IsRequired()
+                    b.Property<string>("Step")
                         .HasColumnType("text")
-                        .HasColumnName("mail")
+                        .HasColumnName("step")
                         .UseCollation("C");
 
-                    b.Property<DateOnly>("ToldOn")
-                        .HasColumnType("date")
-                        .HasColumnName("told_on");
+                    b.Property<int>("Person")
+                        .HasColumnType("integer")
+                        .HasColumnName("person");
 
-                    b.HasKey("Person", "CaseId", "Item")
-                        .HasName("pk_told_work");
+                    b.HasKey("CaseId", "Step", "Person")
+                        .HasName("pk_waiting_corrections");
 
-                    b.ToTable("told_work", (string)null);
+                    b.HasIndex("Person")
+                        .HasDatabaseName("ix_waiting_corrections_person");
+
+                    b.ToTable("waiting_corrections", (string)null);
                 });
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WorkItemAssigneeRow", b =>

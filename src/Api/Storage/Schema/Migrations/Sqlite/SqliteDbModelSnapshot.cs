@@ -41,6 +41,38 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.ToTable("absences", (string)null);
                 });
 
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessLogRow", b =>
+                {
+                    b.Property<byte[]>("CaseId")
+                        .HasColumnType("BLOB")
+                        .HasColumnName("case_id");
+
+                    b.Property<long>("Hour")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("hour");
+
+                    b.Property<int>("Person")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("person");
+
+                    b.Property<long>("FirstAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("first_at");
+
+                    b.Property<long>("LastAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("last_at");
+
+                    b.Property<int>("Times")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("times");
+
+                    b.HasKey("CaseId", "Hour", "Person")
+                        .HasName("pk_looks");
+
+                    b.ToTable("looks", (string)null);
+                });
+
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccountRow", b =>
                 {
                     b.Property<string>("UserName")
@@ -1168,6 +1200,47 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.ToTable("first_days", (string)null);
                 });
 
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.FrozenPaperRow", b =>
+                {
+                    b.Property<byte[]>("CaseId")
+                        .HasColumnType("BLOB")
+                        .HasColumnName("case_id");
+
+                    b.Property<string>("Paper")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("paper");
+
+                    b.Property<int>("Listed")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("listed");
+
+                    b.Property<long>("At")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("at");
+
+                    b.Property<byte[]>("Content")
+                        .IsRequired()
+                        .HasColumnType("BLOB")
+                        .HasColumnName("content");
+
+                    b.Property<bool>("IsOpen")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("is_open");
+
+                    b.Property<byte[]>("Seal")
+                        .IsRequired()
+                        .HasColumnType("BLOB")
+                        .HasColumnName("seal");
+
+                    b.HasKey("CaseId", "Paper", "Listed")
+                        .HasName("pk_frozen_papers");
+
+                    b.HasIndex("At")
+                        .HasDatabaseName("ix_frozen_papers_at");
+
+                    b.ToTable("frozen_papers", (string)null);
+                });
+
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.IdempotencyRow", b =>
                 {
                     b.Property<byte[]>("Request")
@@ -1527,38 +1600,6 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.ToTable("circle", (string)null);
                 });
 
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessLogRow", b =>
-                {
-                    b.Property<byte[]>("CaseId")
-                        .HasColumnType("BLOB")
-                        .HasColumnName("case_id");
-
-                    b.Property<long>("Hour")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("hour");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
-
-                    b.Property<long>("FirstAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("first_at");
-
-                    b.Property<long>("LastAt")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("last_at");
-
-                    b.Property<int>("Times")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("times");
-
-                    b.HasKey("CaseId", "Hour", "Person")
-                        .HasName("pk_looks");
-
-                    b.ToTable("looks", (string)null);
-                });
-
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MeetingRow", b =>
                 {
                     b.Property<int>("Organisation")
@@ -1659,6 +1700,35 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasDatabaseName("ix_member_rows_organisation_valid_from");
 
                     b.ToTable("member_rows", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.NotifiedWorkRow", b =>
+                {
+                    b.Property<int>("Person")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("person");
+
+                    b.Property<byte[]>("CaseId")
+                        .HasColumnType("BLOB")
+                        .HasColumnName("case_id");
+
+                    b.Property<int>("Item")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("item");
+
+                    b.Property<string>("Mail")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("mail");
+
+                    b.Property<DateOnly>("ToldOn")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("told_on");
+
+                    b.HasKey("Person", "CaseId", "Item")
+                        .HasName("pk_told_work");
+
+                    b.ToTable("told_work", (string)null);
                 });
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.OpenSubjectRow", b =>
@@ -2205,6 +2275,22 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasDatabaseName("ix_papers_issuer_series_book_serial");
 
                     b.ToTable("papers", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PaperToFreezeRow", b =>
+                {
+                    b.Property<byte[]>("CaseId")
+                        .HasColumnType("BLOB")
+                        .HasColumnName("case_id");
+
+                    b.Property<int>("Entry")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("entry");
+
+                    b.HasKey("CaseId", "Entry")
+                        .HasName("pk_papers_to_freeze");
+
+                    b.ToTable("papers_to_freeze", (string)null);
                 });
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.PersonRow", b =>
@@ -3002,33 +3088,48 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.ToTable("suggestions", (string)null);
                 });
 
-            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.NotifiedWorkRow", b =>
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.TermNameRow", b =>
                 {
-                    b.Property<int>("Person")
+                    b.Property<int>("Organisation")
                         .HasColumnType("INTEGER")
-                        .HasColumnName("person");
+                        .HasColumnName("organisation");
 
+                    b.Property<DateOnly>("FirstDay")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("first_day");
+
+                    b.Property<string>("Name")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("name");
+
+                    b.HasKey("Organisation", "FirstDay")
+                        .HasName("pk_term_names");
+
+                    b.ToTable("term_names", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WaitingCorrectionRow", b =>
+                {
                     b.Property<byte[]>("CaseId")
                         .HasColumnType("BLOB")
                         .HasColumnName("case_id");
 
-                    b.Property<int>("Item")
+                    b.Property<string>("Step")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("step");
+
+                    b.Property<int>("Person")
                         .HasColumnType("INTEGER")
-                        .HasColumnName("item");
+                        .HasColumnName("person");
 
-                    b.Property<string>("Mail")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("mail");
+                    b.HasKey("CaseId", "Step", "Person")
+                        .HasName("pk_waiting_corrections");
 
-                    b.Property<DateOnly>("ToldOn")
-                        .HasColumnType("TEXT")
-                        .HasColumnName("told_on");
+                    b.HasIndex("Person")
+                        .HasDatabaseName("ix_waiting_corrections_person");
 
-                    b.HasKey("Person", "CaseId", "Item")
-                        .HasName("pk_told_work");
-
-                    b.ToTable("told_work", (string)null);
+                    b.ToTable("waiting_corrections", (string)null);
                 });
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WorkItemAssigneeRow", b =>

@@ -1,0 +1,204 @@
+using System.Text.Json;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases.Content;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Running;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Cases.Correcting;
+
+/// <summary>What a correction changes, and what follows from it.</summary>
+/// <param name="Follows">the result of the step, records of the register, and suggestions that lose their ground</param>
+/// <param name="AskedOf">the officers of whom one has to agree; empty: it holds at once</param>
+public sealed record CorrectionPreview(
+    IReadOnlyList<FormChange> Changes,
+    IReadOnlyList<string> Follows,
+    IReadOnlyList<string> AskedOf
+);
+
+/// <summary>A correction that waits for an officer above.</summary>
+public sealed record WaitingCorrectionView(
+    CaseReference Case,
+    StepReference Step,
+    string By,
+    DateOnly On,
+    string Reason,
+    CorrectionPreview Preview,
+    bool MayAnswer
+);
+
+/// <summary>Reads what can be corrected in a case, and the corrections that wait for an answer.</summary>
+public sealed class CorrectionQueries(
+    CaseStore cases,
+    WaitingCorrectionStore waiting,
+    CaseDryRun dryRuns,
+    MemberStore members,
+    Suggesting suggesting,
+    Views views
+)
+{
+    /// <summary>The form of a finished step, with the fields that can be corrected. Null: the viewer may not correct it.</summary>
+    /// <param name="typed">what stands in the form now; null: what was sent</param>
+    public async Task<WorkItemView?> FormAsync(
+        Viewer viewer,
+        CaseId id,
+        string step,
+        Language language,
+        JsonElement? typed = null
+    )
+    {
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return null;
+        var context = views.Context(viewer, language);
+        var rights = RightsOf(found, context);
+        if (rights.RefusalToCorrect(step) is not null)
+            return null;
+        var sent = rights.SentAt(step)!;
+        var (state, item) = AsIfOpen(found, sent);
+        var data = typed is { } shown ? FormFields.Over(sent.Data, shown) : sent.Data;
+        var offer = await dryRuns.OfferAsync(
+            state,
+            item.Id,
+            CaseCommands.Actor(viewer, state.Organisation, context),
+            data
+        );
+
+        var named = FieldWords.Strangers([(found.Drawing.Step(step).Fields, sent.Data)], context);
+        context = context with { Members = await members.NamesAsync(named) };
+        var draft = new FormDraft(data, null, null, null, 0, item.Version);
+        var view = WorkItemViews.Of(
+            state,
+            item,
+            found.Drawing,
+            offer,
+            draft,
+            demo: false,
+            found.Drawing.SecretSteps(),
+            context
+        );
+        var correctable = CorrectableFields(found, sent, viewer);
+        return view with
+        {
+            Form = new([
+                .. view.Form.Fields.Where(field => correctable.Contains(field.Id) && field.Id != view.EventDate),
+            ]),
+        };
+    }
+
+    /// <summary>The proposals that the viewer is asked to answer.</summary>
+    public async Task<IReadOnlyList<WaitingCorrectionView>> AskedOfAsync(Viewer viewer, Language language)
+    {
+        var asked = new List<WaitingCorrectionView>();
+        foreach (var id in await waiting.CasesOfAsync(viewer.Person))
+            asked.AddRange((await WaitingInAsync(viewer, id, language)).Where(proposal => proposal.MayAnswer));
+        return asked;
+    }
+
+    public async Task<IReadOnlyList<WaitingCorrectionView>> WaitingInAsync(Viewer viewer, CaseId id, Language language)
+    {
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return [];
+        var context = views.Context(viewer, language);
+        var rights = RightsOf(found, context);
+        var proposals = new List<WaitingCorrectionView>();
+        foreach (var (entry, proposal) in rights.Waiting)
+        {
+            var step = proposal.Correction.Step;
+            proposals.Add(
+                new(
+                    CaseViews.Reference(found.State, found.Drawing, context),
+                    Words.Step(step, found.Drawing, context),
+                    entry.PersonName,
+                    entry.At.Day,
+                    proposal.Correction.Reason,
+                    await PreviewAsync(proposal, found, context),
+                    rights.IsOfficerAbove(step)
+                )
+            );
+        }
+        return proposals;
+    }
+
+    internal async Task<CorrectionPreview> PreviewAsync(
+        CorrectionProposed proposal,
+        FoundCase found,
+        ViewContext context
+    )
+    {
+        var correction = proposal.Correction;
+        var visit = found.State.Visits.GetValueOrDefault(correction.Step);
+        context = context with
+        {
+            Members = await members.NamesAsync(FormChanges.Strangers(correction, found.Drawing, context)),
+        };
+        var follows = new List<string>();
+        var (was, now) = (ResultOf(visit?.Vote, visit?.Words), ResultOf(correction.Vote, correction.Words));
+        if (now is not null)
+            follows.Add(now == was ? context.Say($"Không đổi: {now.Vi}", $"Unchanged: {now.En}") : context.Say(now));
+        follows.AddRange(proposal.Effects.Select(effect => context.Say(RegisterSentences.Of(effect, context))));
+        // a suggestion is known only to the post to which it is made
+        var groundless = await suggesting.GroundlessAsync(proposal.Effects, context.Now);
+        var posts = context.Viewer.Posts.Select(post => (post.Organisation, post.Role)).ToHashSet();
+        foreach (
+            var suggestion in groundless.Where(suggestion => posts.Contains((suggestion.Organisation, suggestion.Role)))
+        )
+            follows.Add(
+                context.Say(
+                    $"Rút lại gợi ý: {suggestion.Words.Vi}",
+                    $"The suggestion is withdrawn: {suggestion.Words.En}"
+                )
+            );
+
+        var seesPrivate = PrivateFields.MaySee(context.Viewer.Person, visit?.By, found.State);
+        return new(
+            FormChanges.Of(correction, found.Drawing, seesPrivate, context),
+            follows,
+            [.. proposal.To.Select(officer => officer.Name)]
+        );
+
+        static Text? ResultOf(VoteRecord? vote, Text? words) => vote is null ? words : new(vote.Vi, vote.En);
+    }
+
+    internal static CorrectionRights RightsOf(FoundCase found, ViewContext context) =>
+        new(found.State, found.Entries, found.Drawing, context.Organisations, context.Viewer.Person, context.Today);
+
+    /// <summary>Files stay as they were sent, and nobody corrects what he may not read.</summary>
+    internal static HashSet<string> CorrectableFields(FoundCase found, SentForm sent, Viewer viewer)
+    {
+        var seesPrivate = PrivateFields.MaySee(viewer.Person, sent.Done.By, found.State);
+        return
+        [
+            .. found
+                .Drawing.Step(sent.Done.Step)
+                .Fields.Where(field => !field.ReadOnly && IsTyped(field))
+                .Select(field => field.Id),
+        ];
+
+        bool IsTyped(Field field) =>
+            field.Type != FieldType.File && (seesPrivate || !field.Private) && field.Fields.All(IsTyped);
+    }
+
+    /// <summary>The case with the finished work open again, so that the engine offers its choices. Nothing is written.</summary>
+    private static (CaseState State, WorkItem Item) AsIfOpen(FoundCase found, SentForm sent)
+    {
+        var opened = found
+            .Entries.SelectMany(entry => entry.Events)
+            .OfType<WorkItemOpened>()
+            .Last(opened => opened.Item.Id == sent.Done.WorkItem);
+        var item = opened.Item with { Pending = null, Deadline = null, Together = null };
+        var state = found.State with
+        {
+            Status = CaseStatus.Running,
+            WorkItems = found.State.WorkItems.SetItem(item.Id, item),
+            Tokens = found.State.Tokens.SetItem(item.Token, new(item.Token, item.Step, 0, sent.Done.From)),
+            Visits = found.State.Visits.Remove(item.Step),
+        };
+        return (state, item);
+    }
+}

@@ -1,0 +1,117 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Running;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Cases;
+
+/// <summary>What becomes void when a case is discarded, or reopened from a step.</summary>
+/// <param name="Steps">finished steps that count no more</param>
+/// <param name="Papers">papers that lose their force; their numbers stay taken</param>
+/// <param name="Register">what the register takes back</param>
+/// <param name="Stays">what does not change by itself</param>
+public sealed record UndoPreview(
+    bool NeedsReason,
+    IReadOnlyList<string> Steps,
+    IReadOnlyList<string> Papers,
+    IReadOnlyList<string> Register,
+    IReadOnlyList<string> Stays,
+    IReadOnlyList<EndedWorkView> Ends
+);
+
+/// <summary>Discards cases and reopens them from a step, for pages and the API alike. The engine says who may.</summary>
+public sealed class UndoCommands(
+    CaseRunner runner,
+    CaseDryRun dryRuns,
+    CaseStore cases,
+    MemberStore members,
+    Views views
+)
+{
+    /// <param name="step">from which the case is reopened; null: it is discarded</param>
+    public async Task<ActResult> DoAsync(
+        Viewer viewer,
+        CaseId id,
+        string? step,
+        string? reason,
+        Idempotency? idempotency = null
+    )
+    {
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return ActResult.No(Refusal.NoSuchCase);
+        var command = CommandOf(found, step, reason, views.Context(viewer, Language.Vietnamese));
+        return CaseCommands.Result(await runner.HandleAsync(id, command, idempotency));
+    }
+
+    /// <summary>Writes nothing. It tells only of what the viewer may know of the case.</summary>
+    public async Task<(UndoPreview? Preview, Refusal? Refusal)> PreviewAsync(
+        Viewer viewer,
+        CaseId id,
+        string? step,
+        Language language
+    )
+    {
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return (null, Refusal.NoSuchCase);
+        var context = views.Context(viewer, language);
+        var decision = await dryRuns.TryAsync(found.State, CommandOf(found, step, "–", context));
+        if (decision is Refused refused)
+            return (null, refused.Refusal);
+
+        var first = step is null ? 1 : found.State.Visits[step].Number;
+        var voided = found.Entries.Where(entry => entry.Number >= first).SelectMany(entry => entry.Events).ToArray();
+        var effects = voided.OfType<RegisterChanged>().SelectMany(change => change.Effects).ToArray();
+        context = context with
+        {
+            Members = await members.NamesAsync([.. effects.Select(effect => effect.Of).OfType<PersonId>().Distinct()]),
+        };
+        var steps = found.State.Visits.Where(visit => visit.Value.Number >= first).OrderBy(visit => visit.Value.Number);
+        var papers = CasePapers
+            .Of(found.Entries, found.Drawing, context)
+            .Where(paper => paper.Entry >= first && paper.LapsedOn is null);
+        var preview = new UndoPreview(
+            NeedsReason: step is not null || RightsOf(found, context).NeedsReason,
+            Steps: [.. steps.Select(visit => Words.Step(visit.Key, found.Drawing, context).Name)],
+            Papers: [.. papers.Select(paper => $"{context.Say(paper.Drawn.Name)} {paper.Number}".Trim())],
+            Register:
+            [
+                .. effects
+                    .Where(effect => effect is not TreeEffect)
+                    .Select(effect => context.Say(RegisterSentences.Of(effect, context))),
+            ],
+            Stays: [.. Staying(voided, context)],
+            Ends: EndedWorkView.Of(decision, found.State, null, found.Drawing, viewer, context)
+        );
+        return (preview, null);
+    }
+
+    internal static UndoRights RightsOf(FoundCase found, ViewContext context) =>
+        new(found.State, found.Entries, found.Drawing, context.Organisations, context.Viewer.Person, context.Today);
+
+    private static Command CommandOf(FoundCase found, string? step, string? reason, ViewContext context)
+    {
+        var by = CaseCommands.Actor(context.Viewer, found.State.Organisation, context);
+        return step is null ? new Discard(reason) { By = by } : new ReopenFrom(step, reason) { By = by };
+    }
+
+    private static IEnumerable<string> Staying(CaseEvent[] voided, ViewContext context)
+    {
+        foreach (
+            var effect in voided.OfType<RegisterChanged>().SelectMany(change => change.Effects).OfType<TreeEffect>()
+        )
+            yield return context.Say(RegisterSentences.Of(effect, context));
+        if (voided.OfType<OtherOpened>().Any())
+            yield return context.Say(
+                "Hồ sơ khác đã mở từ các bước này vẫn tiếp tục.",
+                "Other cases that these steps have opened go on."
+            );
+        if (voided.OfType<CampaignLaunched>().Any())
+            yield return context.Say(
+                "Hồ sơ cấp dưới đã kết thúc giữ nguyên; hồ sơ còn mở bị hủy theo.",
+                "Sub-cases that have ended stay as they are. Those that are open are discarded too."
+            );
+    }
+}

@@ -1,0 +1,67 @@
+using System.Collections.Immutable;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Cases.Correcting;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Definitions;
+using Procedures.Papers;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Papers;
+
+/// <summary>Prints a correction (đính chính): what stood there, what is right, and why. Head and signature are the office's own.</summary>
+internal static class CorrectionSheet
+{
+    private const string Name = "correction-sheet";
+    private const string Template = """
+        {{> _head}}
+        <h1>Đính chính</h1>
+        <p class="about">{{corrects}}</p>
+        <p>{{paper.issuerName}} đính chính {{corrects}} như sau:</p>
+        <table>
+          <thead><tr><th>Mục</th><th>Đã ghi</th><th>Sửa thành</th></tr></thead>
+          <tbody>{{#each changes}}<tr><td>{{label}}</td><td class="words">{{was}}</td><td class="words">{{now}}</td></tr>{{/each}}</tbody>
+        </table>
+        <p>Lý do: <span class="words">{{reason}}</span></p>
+        <p>Các nội dung khác giữ nguyên.</p>
+        <div class="ends">
+          <ul class="to"><li>Nơi nhận:</li><li>- Như văn bản được đính chính;</li><li>- Lưu.</li></ul>
+          {{> _sign}}
+        </div>
+        """;
+
+    /// <param name="words">as any paper of the case has them</param>
+    public static string Print(
+        CasePaper paper,
+        Dictionary<string, object?> words,
+        PaperType type,
+        Definition definition,
+        ViewContext context
+    )
+    {
+        var (original, reason, step, amendment) = paper.Correction!;
+        var number = original.Number is null ? "" : $" số {original.Number}";
+        // whoever reads the corrected paper reads this one
+        var changes = amendment is null
+            ? FormChanges.Of(step!, definition, seesPrivate: false, context)
+            : [new FormChange("Nội dung", amendment.Wrong, amendment.Right)];
+
+        words["corrects"] = $"{original.Drawn.Name.Vi}{number} ngày {Written.Date(original.Date)}";
+        words["changes"] = changes
+            .Select(change => new
+            {
+                label = change.Label,
+                was = change.Was,
+                now = change.Now,
+            })
+            .ToList();
+        words["reason"] = reason;
+        return PaperPress.Trying(type, Name, Template).Print(Name, words);
+    }
+}

@@ -1,0 +1,134 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Papers;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Definitions;
+using Procedures.Papers;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Papers;
+
+/// <summary>
+/// Stores each paper once, and gives it out as it is stored. A job freezes a numbered paper right after its step.
+/// Any paper that is read before that, or has no number, is frozen when it is first read.
+/// </summary>
+public sealed class FrozenPapers(
+    FrozenPaperStore store,
+    PaperPrinter printer,
+    CaseStore cases,
+    Views views,
+    ILogger<FrozenPapers> log
+)
+{
+    private const int Block = 200;
+
+    /// <summary>The stored paper. Whoever may not know all that it says gets an extract, printed from what he may know.</summary>
+    /// <param name="seen">the case as the reader may know it</param>
+    public async Task<PaperContent> ReadAsync(CasePaper paper, FoundCase seen, Viewer reader)
+    {
+        var directory = views.Context(reader, Language.Vietnamese).Organisations;
+        var seesEveryRow =
+            HolderOf(paper, seen) == seen.State.Id || reader.Sees(directory.ReachAt(paper.Issuer, paper.Date));
+        if (
+            IsFinal(paper)
+            && seesEveryRow
+            && await FreezeAsync(paper, seen, default) is { } frozen
+            && (frozen.IsOpen || seen.Drawings.Whole)
+        )
+            return JsonSerializer.Deserialize<PaperContent>(frozen.Content, CaseJson.Options)!;
+        return await printer.PrintAsync(paper, seen, reader);
+    }
+
+    /// <summary>Freezes the papers of all cases that wait for it. It may stop anywhere, and run on several hosts at once.</summary>
+    public async Task FreezeWaitingAsync(CancellationToken cancel = default)
+    {
+        while (await store.WaitingAsync(Block, cancel) is { Count: > 0 } waiting)
+        {
+            // all cases of a list share one paper
+            var done = new HashSet<(CaseId, string)>();
+            foreach (var id in waiting.Select(row => row.Case).Distinct())
+                await FreezeAllAsync(id, done, cancel);
+            await store.DoneAsync(waiting, cancel);
+        }
+    }
+
+    private async Task FreezeAllAsync(CaseId id, HashSet<(CaseId, string)> done, CancellationToken cancel)
+    {
+        try
+        {
+            if (await cases.FindAsync(ReadScope.ForSystem, id, cancel) is not { } whole)
+                return;
+            foreach (var paper in PapersOf(whole).Where(IsFinal))
+                if (done.Add((HolderOf(paper, whole), KeyOf(paper))))
+                    await FreezeAsync(paper, whole, cancel);
+        }
+#pragma warning disable CA1031 // one paper that cannot be printed must not hold up all others
+        catch (Exception e) when (e is not OperationCanceledException && !DatabaseFaults.IsAway(e))
+#pragma warning restore CA1031
+        {
+            log.LogError(e, "A paper could not be frozen; that is tried again when it is read.");
+        }
+    }
+
+    /// <summary>Null: the paper exists only in what this reader is told of the case.</summary>
+    private async Task<FrozenPaper?> FreezeAsync(CasePaper seenPaper, FoundCase seen, CancellationToken cancel)
+    {
+        var (holder, key) = (HolderOf(seenPaper, seen), KeyOf(seenPaper));
+        var anybody = views.ProvinceReader();
+        var listed = await printer.CountListedAsync(seenPaper, seen, anybody);
+        if (await store.FindAsync(holder, key, cancel) is { } frozen && frozen.Listed >= listed)
+            return frozen;
+
+        var whole = (await cases.FindAsync(ReadScope.ForSystem, seen.State.Id, cancel))!;
+        if (PapersOf(whole).FirstOrDefault(paper => KeyOf(paper) == key) is not { } original)
+            return null;
+        var content = await printer.PrintAsync(original, whole, anybody);
+        var json = JsonSerializer.Serialize(content, CaseJson.Options);
+        return await store.AddAsync(
+            new(holder, key, listed, await IsOpenAsync(content, key, whole, anybody), json),
+            views.Context(anybody, Language.Vietnamese).Now,
+            cancel
+        );
+    }
+
+    /// <summary>Whether somebody outside the circle of the case would print the same.</summary>
+    private async Task<bool> IsOpenAsync(PaperContent content, string key, FoundCase whole, Viewer anybody)
+    {
+        if (cases.ForOutsiders(whole) is not { } told)
+            return false;
+        if (ReferenceEquals(told.State, whole.State))
+            return true;
+        if (PapersOf(told).FirstOrDefault(paper => KeyOf(paper) == key) is not { } known)
+            return false;
+        var extract = await printer.PrintAsync(known, told, anybody);
+        return extract.Html == content.Html
+            && extract.Grounds.SequenceEqual(content.Grounds)
+            && extract.Assumed.SequenceEqual(content.Assumed);
+    }
+
+    private ImmutableList<CasePaper> PapersOf(FoundCase found) =>
+        CasePapers.Of(found.Entries, found.Drawing, views.Context(views.ProvinceReader(), Language.Vietnamese));
+
+    /// <summary>A list without a number is a working sheet: it grows with every case that comes to its step.</summary>
+    private static bool IsFinal(CasePaper paper) => paper.Number is not null || !paper.Drawn.List;
+
+    private static CaseId HolderOf(CasePaper paper, FoundCase found) =>
+        paper.Drawn.List && found.State is { Parent: { } campaign } state && !state.Class.IsNeedToKnow()
+            ? campaign.Case
+            : found.State.Id;
+
+    private static string KeyOf(CasePaper paper) =>
+        paper.Drawn.List
+            ? $"{paper.Drawn.Code} {paper.Drawn.Template} {paper.Issuer} {paper.Number} {Written.Iso(paper.Date)}"
+            : FormattableString.Invariant($"{paper.Drawn.Code} {paper.Id} {paper.Entry}");
+}

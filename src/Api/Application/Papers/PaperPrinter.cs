@@ -1,0 +1,145 @@
+using System.Collections.Immutable;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Definitions;
+using Procedures.Papers;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Papers;
+
+/// <summary>What a paper says, and the rule values on which it stands. It is stored as JSON: its names never change.</summary>
+/// <param name="Assumed">values of which no text is known</param>
+public sealed record PaperContent(
+    string Html,
+    ImmutableArray<PaperGround> Grounds,
+    ImmutableArray<PaperGround> Assumed
+);
+
+/// <param name="Cited">false: no text is known for it, so the paper cannot cite it</param>
+public sealed record PaperGround(Text Words, string? Rule, bool Cited);
+
+/// <summary>
+/// Prints a paper from what somebody may know of its case. Templates, names and rule values are those that were
+/// known when the paper came about, whatever was entered since, and from whatever day.
+/// </summary>
+public sealed class PaperPrinter(
+    MemberStore members,
+    CaseDryRun dryRuns,
+    Views views,
+    PaperPress press,
+    ListedCases listed,
+    ReferenceDataCache register
+)
+{
+    /// <param name="reader">a paper that lists many cases has the rows that he may see</param>
+    public async Task<PaperContent> PrintAsync(CasePaper paper, FoundCase found, Viewer reader)
+    {
+        var (writer, type, context) = await PrepareAsync(paper, found, reader);
+        if (paper.Correction is not null)
+            return new(CorrectionSheet.Print(paper, writer.Write(), type, found.Drawing, context), [], []);
+        return new(
+            type.Print(paper.Drawn.Template, writer.Write()),
+            [
+                .. writer
+                    .Grounds()
+                    .Select(ground => new PaperGround(ground.Words, ground.Rule, ground.Cited is not null)),
+            ],
+            [
+                .. writer
+                    .Assumed(type.TextOf(paper.Drawn.Template))
+                    .Select(value => new PaperGround(value.Words, value.Rule, Cited: false)),
+            ]
+        );
+    }
+
+    /// <summary>The words that a template may merge.</summary>
+    public async Task<Dictionary<string, object?>> WordsAsync(CasePaper paper, FoundCase found, Viewer reader) =>
+        (await PrepareAsync(paper, found, reader)).Writer.Write();
+
+    /// <summary>How many cases a paper lists for a reader; 0: it is no list.</summary>
+    public async Task<int> CountListedAsync(CasePaper paper, FoundCase found, Viewer reader)
+    {
+        if (!paper.Drawn.List)
+            return 0;
+        var context = views.Context(reader, Language.Vietnamese);
+        return (await listed.OnAsync(paper, AsOf(found.Entries, paper.Entry), found.Drawings, reader, context)).Length;
+    }
+
+    private async Task<(PaperWriter Writer, PaperType Type, ViewContext Context)> PrepareAsync(
+        CasePaper paper,
+        FoundCase found,
+        Viewer reader
+    )
+    {
+        var (state, definition) = (AsOf(found.Entries, paper.Entry), found.Drawing);
+        var made = found.Entries.First(entry => entry.Number == paper.Entry);
+        var then = register.Current.AsEnteredUntil(made.At);
+        var type = press.On(then.Own, paper.Date);
+        var people = await members.NamesAsync(PaperWriter.PeopleIn(paper, state, definition, then.Directory), made.At);
+        var context = views.Context(reader, Language.Vietnamese) with
+        {
+            Now = made.At,
+            Organisations = then.Directory,
+            Competence = then.Competence,
+            Rules = then.Rules,
+            Members = people,
+        };
+
+        var rows = paper.Drawn.List ? await listed.OnAsync(paper, state, found.Drawings, reader, context) : [];
+        var tellsQuotas =
+            paper.Drawn.List
+            && type.TextOf(paper.Drawn.Template).Contains("{{#each quotas}}", StringComparison.Ordinal);
+        var citesCompetence = paper.Drawn.Grounds.Contains(PrintedPaper.ByCompetence);
+        var writer = new PaperWriter(paper, state, made, definition, context, people)
+        {
+            Comments = PaperWriter.CommentsIn(found.Entries, paper.Entry),
+            Competence = citesCompetence ? await dryRuns.CompetenceOfPaperAsync(state, paper.Date, then) : null,
+            List = [.. rows.Select(RowOf)],
+            Missing = paper.Drawn.List ? await listed.WithoutAsync(paper, state, found.Drawings, reader, context) : [],
+            Quotas = tellsQuotas ? await listed.QuotasAsync(paper, state, definition, rows, reader, context) : [],
+        };
+        return (writer, type, context);
+
+        Dictionary<string, object?> RowOf(ListedCase row, int index) =>
+            new PaperWriter(paper with { Step = row.Step }, row.State, made, row.Drawing, context, people).AsRow(
+                index + 1
+            );
+    }
+
+    /// <summary>The case as it stood after an entry, as far as papers speak of it. Where its tokens and work items were is of no concern here.</summary>
+    internal static CaseState AsOf(IEnumerable<CaseEntry> entries, int number) =>
+        CaseEntry.Fold(
+            entries
+                .Where(entry => entry.Number <= number)
+                .Select(entry =>
+                    entry with
+                    {
+                        Events =
+                        [
+                            .. entry.Events.Where(@event =>
+                                @event
+                                    is CaseOpened
+                                        or WorkItemCompleted
+                                        or InterruptRaised
+                                        or Lapsed
+                                        or PaperIssued
+                                        or SubjectLookedUp
+                                        or CaseMoved
+                                        or TakenBack
+                                        or CaseRewound
+                                        or StepCorrected
+                                        or RulesApplied
+                            ),
+                        ],
+                    }
+                )
+                .Where(entry => !entry.Events.IsEmpty)
+        );
+}

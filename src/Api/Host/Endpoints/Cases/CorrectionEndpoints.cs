@@ -1,0 +1,151 @@
+using System.Text.Json;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Cases.Correcting;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
+using Procedures.Running;
+
+namespace Procedures.Api.Host.Endpoints.Cases;
+
+/// <summary>Correcting finished steps and issued papers.</summary>
+internal static class CorrectionEndpoints
+{
+    /// <param name="Data">the fields that were wrong, with their right values; null empties a field</param>
+    public sealed record StepCorrectionRequest(JsonElement Data, string? Reason);
+
+    public sealed record CorrectionAnswerRequest(bool Agrees, string? Reason);
+
+    /// <param name="State">corrected, or proposed when an officer above has to agree</param>
+    public sealed record StepCorrectionAnswer(string State);
+
+    public static void MapCorrections(this RouteGroupBuilder cases)
+    {
+        cases
+            .MapGet("corrections", AskedOfMe)
+            .Describe("ListCorrectionsToAnswer", "The proposed corrections that wait for the caller");
+        cases
+            .MapGet("{id}/corrections", Waiting)
+            .Describe("ListCaseCorrections", "The proposed corrections that wait in a case");
+        cases
+            .MapPost("{id}/correct/{step}/preview", Preview)
+            .Describe("PreviewCorrection", "What correcting a finished step would change");
+        cases
+            .MapPost("{id}/correct/{step}", Correct)
+            .Describe("CorrectStep", "Correct a finished step, or propose that");
+        cases
+            .MapPost("{id}/correct/{step}/answer", Answer)
+            .Describe("AnswerCorrection", "Agree to a proposed correction, or decline it");
+        cases
+            .MapPost("{id}/papers/{paper}/correct", CorrectPaper)
+            .Describe("CorrectIssuedPaper", "Issue a paper that corrects an issued one");
+    }
+
+    private static async Task<Ok<Page<WaitingCorrectionView>>> AskedOfMe(
+        Asking asking,
+        CorrectionQueries corrections
+    ) =>
+        TypedResults.Ok(
+            new Page<WaitingCorrectionView>(await corrections.AskedOfAsync(asking.Viewer, asking.Language), null)
+        );
+
+    private static async Task<Ok<Page<WaitingCorrectionView>>> Waiting(
+        string id,
+        Asking asking,
+        CorrectionQueries corrections
+    )
+    {
+        var waiting = await corrections.WaitingInAsync(asking.Viewer, IdOf(id), asking.Language);
+        return TypedResults.Ok(new Page<WaitingCorrectionView>(waiting, null));
+    }
+
+    private static async Task<Results<Ok<CorrectionPreview>, ProblemHttpResult>> Preview(
+        string id,
+        string step,
+        StepCorrectionRequest body,
+        Asking asking,
+        CorrectionCommands corrections,
+        HttpContext http
+    )
+    {
+        var (preview, refusal) = await corrections.PreviewAsync(
+            asking.Viewer,
+            IdOf(id),
+            step,
+            body.Data,
+            body.Reason,
+            asking.Language
+        );
+        return refusal is null ? TypedResults.Ok(preview!) : Problems.Of(refusal, http);
+    }
+
+    private static async Task<Results<Ok<StepCorrectionAnswer>, ProblemHttpResult>> Correct(
+        string id,
+        string step,
+        StepCorrectionRequest body,
+        Asking asking,
+        CorrectionCommands corrections,
+        HttpContext http
+    )
+    {
+        var result = await corrections.CorrectAsync(
+            asking.Viewer,
+            IdOf(id),
+            step,
+            body.Data,
+            body.Reason,
+            http.IdempotencyOf(asking.Viewer)
+        );
+        return result is RunResult.Done done
+            ? TypedResults.Ok(new StepCorrectionAnswer(done.Answer.Outcome!))
+            : Problems.Of(CaseCommands.Result(result).Refusal!, http);
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Answer(
+        string id,
+        string step,
+        CorrectionAnswerRequest body,
+        Asking asking,
+        CorrectionCommands corrections,
+        HttpContext http
+    ) =>
+        Written(
+            await corrections.AnswerAsync(
+                asking.Viewer,
+                IdOf(id),
+                step,
+                body.Agrees,
+                body.Reason,
+                http.IdempotencyOf(asking.Viewer)
+            ),
+            http
+        );
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> CorrectPaper(
+        string id,
+        string paper,
+        PaperCorrectionRequest body,
+        Asking asking,
+        CorrectionCommands corrections,
+        HttpContext http
+    ) =>
+        Written(
+            await corrections.CorrectPaperAsync(
+                asking.Viewer,
+                IdOf(id),
+                paper,
+                body,
+                http.IdempotencyOf(asking.Viewer)
+            ),
+            http
+        );
+
+    private static Results<NoContent, ProblemHttpResult> Written(RunResult result, HttpContext http) =>
+        CaseCommands.Result(result).Refusal is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent();
+
+    /// <summary>What is no id names no case.</summary>
+    private static CaseId IdOf(string id) => CaseEndpoints.Id(id) ?? default;
+}

@@ -1,0 +1,48 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Procedures.Api.Storage.Running;
+using Procedures.Running;
+
+namespace Procedures.Api.Host.Http;
+
+/// <summary>
+/// Reads the free JSON of a request, and refuses a text that was cut in the middle of an emoji. JSON allows such a
+/// text, but nothing can store or print it.
+/// </summary>
+internal sealed class WholeTextJson : JsonConverter<JsonElement>
+{
+    public static readonly Refusal Refusal = new(
+        Refusals.BadRequest.Code,
+        "Nội dung có một ký tự bị cắt dở, thường là biểu tượng cảm xúc. Đề nghị xóa ký tự đó rồi gửi lại.",
+        "A text has half a character, usually a cut emoji. Delete it and send again."
+    );
+
+    public override JsonElement Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
+    {
+        var start = reader;
+        var value = JsonElement.ParseValue(ref reader);
+        do
+        {
+            if (start.ValueIsEscaped)
+                RequireWhole(ref start);
+        } while (start.BytesConsumed < reader.BytesConsumed && start.Read());
+        return value;
+    }
+
+    public override void Write(Utf8JsonWriter writer, JsonElement value, JsonSerializerOptions options) =>
+        value.WriteTo(writer);
+
+    private static void RequireWhole(ref Utf8JsonReader reader)
+    {
+        try
+        {
+            _ = reader.GetString();
+        }
+        catch (InvalidOperationException cut)
+        {
+            throw new HalfCharacterException(cut);
+        }
+    }
+}
+
+internal sealed class HalfCharacterException(Exception cause) : JsonException("A text has half a character.", cause);

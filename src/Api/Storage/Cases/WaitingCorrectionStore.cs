@@ -1,0 +1,50 @@
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+using Procedures.Papers;
+using Procedures.Running;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Cases;
+
+/// <summary>Which officers are asked to agree to corrections. No need-to-know step has such a row.</summary>
+public sealed class WaitingCorrectionStore(IDatabase database)
+{
+    private const int MostListed = 50;
+
+    private static readonly Statement Add = new(
+        "insert into waiting_corrections (case_id, step, person) values ($1, $2, $3)",
+        Case,
+        Str,
+        Int
+    );
+    private static readonly Statement Drop = new(
+        "delete from waiting_corrections where case_id = $1 and step = $2",
+        Case,
+        Str
+    );
+    private static readonly Statement Read = new(
+        "select distinct case_id from waiting_corrections where person = $1 order by case_id limit $2",
+        Int,
+        Int
+    );
+
+    /// <summary>The cases in which somebody is asked. The caller reads each of them through the gate.</summary>
+    public Task<List<CaseId>> CasesOfAsync(PersonId officer) =>
+        database.ListAsync(Read.With(officer, MostListed), row => row.Case(0));
+
+    /// <summary>To be written with the entry.</summary>
+    internal static IEnumerable<Call> Following(CaseId @case, CaseEntry entry)
+    {
+        foreach (var @event in entry.Events)
+            if (@event is CorrectionProposed { Correction.Step: var step } proposed)
+            {
+                yield return Drop.With(@case, step);
+                foreach (var officer in proposed.To.DistinctBy(officer => officer.Person))
+                    yield return Add.With(@case, step, officer.Person);
+            }
+            else if (CorrectionRights.AnsweredStep(@event) is { } answered)
+            {
+                yield return Drop.With(@case, answered);
+            }
+    }
+}

@@ -1,0 +1,112 @@
+using System.Text;
+using System.Text.Json;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+using Procedures.Papers;
+using Procedures.Running;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Papers;
+
+/// <summary>A paper as it is stored.</summary>
+/// <param name="Case">the case that issued it, or the campaign whose cases it lists</param>
+/// <param name="Listed">how many cases it lists</param>
+/// <param name="IsOpen">it says nothing of need-to-know steps</param>
+/// <param name="Content">JSON</param>
+public sealed record FrozenPaper(CaseId Case, string Paper, int Listed, bool IsOpen, string Content);
+
+/// <summary>Keeps papers as they were issued, and the cases whose papers wait for that. It asks no gate: its caller has.</summary>
+public sealed class FrozenPaperStore(IDatabase database)
+{
+    private const string Columns = "case_id, paper, listed, is_open, content, at, seal";
+
+    private static readonly Statement ReadLatest = new(
+        $"select {Columns} from frozen_papers where case_id = $1 and paper = $2 order by listed desc limit 1",
+        Case,
+        Str
+    );
+    private static readonly Statement Add = new(
+        $"insert into frozen_papers ({Columns}) values ($1, $2, $3, $4, $5, $6, $7) on conflict do nothing",
+        Case,
+        Str,
+        Int,
+        Flag,
+        Bytes,
+        Long,
+        Bytes
+    );
+    private static readonly Statement Enqueue = new(
+        "insert into papers_to_freeze (case_id, entry) values ($1, $2)",
+        Case,
+        Int
+    )
+    {
+        PutsRow = true,
+    };
+
+    // what is issued today does not wait behind an upgrade
+    private static readonly Statement ReadWaiting = new(
+        "select case_id, entry from papers_to_freeze order by entry desc limit $1",
+        Int
+    );
+    private static readonly Statement Dequeue = new(
+        "delete from papers_to_freeze where case_id = $1 and entry = $2",
+        Case,
+        Int
+    );
+
+    internal static readonly Statement ReadOfCase = new(
+        $"select {Columns} from frozen_papers where case_id = $1",
+        Case
+    );
+
+    public async Task<FrozenPaper?> FindAsync(CaseId @case, string paper, CancellationToken cancel) =>
+        (await database.ListAsync(ReadLatest.With(@case, paper), Read, cancel)).SingleOrDefault();
+
+    /// <returns>the paper as it is stored: of two hosts that freeze it at once, the first one counts</returns>
+    public async Task<FrozenPaper> AddAsync(FrozenPaper paper, Instant now, CancellationToken cancel)
+    {
+        var row = Add.With(
+            paper.Case,
+            paper.Paper,
+            paper.Listed,
+            paper.IsOpen,
+            Packed.Of(paper.Content),
+            now,
+            SealOf(paper, now)
+        );
+        await database.WriteAsync([row], cancel);
+        return (await FindAsync(paper.Case, paper.Paper, cancel))!;
+    }
+
+    public Task<List<(CaseId Case, int Entry)>> WaitingAsync(int count, CancellationToken cancel) =>
+        database.ListAsync(ReadWaiting.With(count), row => (row.Case(0), row.Int(1)), cancel);
+
+    public Task DoneAsync(IEnumerable<(CaseId Case, int Entry)> done, CancellationToken cancel) =>
+        database.WriteAsync([.. done.Select(row => Dequeue.With(row.Case, row.Entry))], cancel);
+
+    /// <summary>To be written with the entry that issues a paper.</summary>
+    internal static Call Enqueuing(CaseId @case, int entry) => Enqueue.With(@case, entry);
+
+    /// <summary>Whether a row of <see cref="ReadOfCase"/> still fits its seal.</summary>
+    internal static bool IsIntact(Row row)
+    {
+        try
+        {
+            return SealOf(Read(row), row.Instant(5)).AsSpan().SequenceEqual(row.Bytes(6));
+        }
+        catch (Exception unreadable) when (unreadable is InvalidDataException or ZstdSharp.ZstdException)
+        {
+            return false;
+        }
+    }
+
+    private static FrozenPaper Read(Row row) =>
+        new(row.Case(0), row.Text(1), row.Int(2), row.Flag(3), Encoding.UTF8.GetString(Packed.Open(row.Bytes(4))));
+
+    private static byte[] SealOf(FrozenPaper paper, Instant at)
+    {
+        object[] envelope = [paper.Case.ToString(), paper.Paper, paper.Listed, paper.IsOpen, at.Milliseconds];
+        return Hashes.Of(JsonSerializer.SerializeToUtf8Bytes(envelope), Encoding.UTF8.GetBytes(paper.Content));
+    }
+}

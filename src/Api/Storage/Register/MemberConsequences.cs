@@ -1,0 +1,65 @@
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Organisations;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Register;
+
+/// <summary>What follows from a change of somebody's record in the same commit, whether a case or an officer made it.</summary>
+public static class MemberConsequences
+{
+    /// <summary>Begins the stamp of an account that the end of a membership has disabled, and no administrator.</summary>
+    private const string Ended = "ended-";
+
+    private static readonly Statement Disable = new(
+        "update accounts set enabled = false, stamp = $2 where person = $1 and enabled",
+        Int,
+        Str
+    );
+    private static readonly Statement Enable = new(
+        $"update accounts set enabled = true where person = $1 and stamp like '{Ended}%'",
+        Int
+    );
+
+    /// <summary>The last administrator keeps his account: nobody else could enable one again.</summary>
+    public static bool DisablesAccount(
+        MemberRecord before,
+        MemberRecord after,
+        OrganisationDirectory directory,
+        DateOnly today
+    ) => !IsGone(before) && IsGone(after) && !IsLastAdministrator(after.Id, directory, today);
+
+    internal static IEnumerable<Call> Of(
+        MemberRecord? before,
+        MemberRecord after,
+        OrganisationDirectory directory,
+        DateOnly today
+    )
+    {
+        if (before is null)
+            yield break;
+        if (DisablesAccount(before, after, directory, today))
+            yield return Disable.With(after.Id, Ended + Credentials.NewStamp());
+        if (IsGone(before) && after.IsMember)
+            yield return Enable.With(after.Id);
+
+        if ((before.State == MemberStates.Deceased) != (after.State == MemberStates.Deceased))
+            yield return ReroutingStore.Adding(new(RoutingChangeKind.Life, null, [after.Id], new("")));
+        var hasLeftCell = before.IsMember && (!after.IsMember || after.Cell != before.Cell);
+        if (hasLeftCell && directory.Find(before.Cell) is { Dissolved: null })
+            yield return ReroutingStore.Adding(
+                new(RoutingChangeKind.Roll, before.Cell, [], new("Danh sách đảng viên của chi bộ đã thay đổi."))
+            );
+    }
+
+    private static bool IsGone(MemberRecord record) =>
+        MemberStates.HasEnded(record.State) || record.State is MemberStates.Elsewhere or MemberStates.Out;
+
+    private static bool IsLastAdministrator(PersonId person, OrganisationDirectory directory, DateOnly today) =>
+        directory
+            .AllPosts.Where(post => post.Role == Roles.Administrator && post.Covers(today))
+            .Select(post => post.Person)
+            .Distinct()
+            .SequenceEqual([person]);
+}

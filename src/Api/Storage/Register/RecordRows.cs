@@ -1,0 +1,105 @@
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+using Procedures.Organisations;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Register;
+
+/// <summary>A row of the table of records, by what it stands on.</summary>
+internal sealed record RecordLink(long Id, long? Replaces, string Cause, string? State);
+
+/// <summary>Takes records back, or gives them to another entry of the same person. Rows are only ever added.</summary>
+public static class RecordRows
+{
+    private const string Insert =
+        "insert into records (kind, person, organisation, unit_path, valid_from, valid_to, recorded_at, cause, state, replaces, data, personal_key, card_key)";
+
+    private static readonly Statement ReadOfPerson = new(
+        "select id, replaces, cause, state from records where person = $1",
+        Int
+    );
+    private static readonly Statement ReadOfPlace = new(
+        "select id, replaces, cause, state from records where organisation = $1",
+        Int
+    );
+
+    private static readonly Statement Replace = new(
+        $"{Insert} select kind, person, organisation, unit_path, valid_from, valid_to, $2, $3, $4, $5, data, personal_key, card_key from records where id = $1",
+        Long,
+        Long,
+        Str,
+        Str,
+        Long
+    );
+
+    // where both entries have a rating of the same year, that of the entry that stays counts
+    private static readonly Statement Copy = new(
+        $"""
+        {Insert} select r.kind, $2, null, coalesce((select p.unit_path from persons p where p.id = $2), r.unit_path),
+        r.valid_from, r.valid_to, $3, $4, r.state, null, r.data, r.personal_key, r.card_key from records r
+        where r.id = $1 and not exists (select 1 from records k where k.person = $2 and k.kind = r.kind and k.cause <> $4
+        and (k.valid_from = r.valid_from and k.data = r.data or r.kind = '{RecordKinds.Rating}' and k.year = r.year and k.object = r.object))
+        """,
+        Long,
+        Int,
+        Long,
+        Str
+    );
+
+    /// <summary>Annuls what counts of somebody, after copying it to the entry that stays.</summary>
+    public static async Task<List<Call>> JoiningAsync(
+        FactLoader loader,
+        PersonId person,
+        PersonId kept,
+        Instant now,
+        string cause
+    )
+    {
+        var calls = new List<Call>();
+        foreach (var row in Standing(await OfAsync(loader, person)).Where(row => row.State != RegisterRecord.Annulled))
+        {
+            calls.Add(Copy.With(row.Id, kept, now, cause));
+            calls.Add(Replace.With(row.Id, now, cause, RegisterRecord.Annulled, row.Id));
+        }
+        return calls;
+    }
+
+    /// <summary>Whether any record of a person counts.</summary>
+    public static async Task<bool> AnyAsync(FactLoader loader, PersonId person) =>
+        Standing(await OfAsync(loader, person)).Any(row => row.State != RegisterRecord.Annulled);
+
+    internal static Task<List<RecordLink>> OfAsync(FactLoader loader, PersonId person) =>
+        ReadAsync(loader, ReadOfPerson.With(person));
+
+    internal static Task<List<RecordLink>> OfAsync(FactLoader loader, OrganisationId organisation) =>
+        ReadAsync(loader, ReadOfPlace.With(organisation));
+
+    /// <summary>What one of these causes wrote gives way to what it had replaced, or is annulled. What another cause has replaced since stays.</summary>
+    internal static IEnumerable<Call> Undoing(List<RecordLink> rows, HashSet<string> undone, Instant now, string cause)
+    {
+        var byId = rows.ToDictionary(row => row.Id);
+        foreach (var row in Standing(rows).Where(row => undone.Contains(row.Cause)))
+        {
+            var earlier = row;
+            while (earlier is not null && undone.Contains(earlier.Cause))
+                earlier = earlier.Replaces is { } replaced ? byId.GetValueOrDefault(replaced) : null;
+            yield return earlier is null
+                ? Replace.With(row.Id, now, cause, RegisterRecord.Annulled, row.Id)
+                : Replace.With(earlier.Id, now, cause, earlier.State, row.Id);
+        }
+    }
+
+    private static IEnumerable<RecordLink> Standing(List<RecordLink> rows) =>
+        rows.ExceptBy(rows.Select(row => row.Replaces), row => row.Id);
+
+    private static async Task<List<RecordLink>> ReadAsync(FactLoader loader, Call call)
+    {
+        var rows = new List<RecordLink>();
+        await loader.ReadAsync(
+            new Query(call, row =>
+                rows.Add(new(row.Long(0), row.IsNull(1) ? null : row.Long(1), row.Text(2), row.TextOrNull(3)))
+            )
+        );
+        return rows;
+    }
+}

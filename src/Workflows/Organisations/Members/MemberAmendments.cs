@@ -1,0 +1,281 @@
+using System.Collections.Immutable;
+using Procedures.Running;
+
+namespace Procedures.Organisations;
+
+/// <summary>Puts mistakes of the register right: a wrong death, end or move, and an entry that should not be there.</summary>
+public static class MemberAmendments
+{
+    private static readonly Refusal NothingToAmend = new(
+        "nothing-to-undo",
+        "Sổ không ghi việc này về đồng chí đó.",
+        "The register notes no such event of this person."
+    );
+
+    private static readonly Refusal DecidedInCase = new(
+        "decided-in-case",
+        "Việc này ghi theo một hồ sơ. Đề nghị cấp trên mở lại hồ sơ đó để sửa.",
+        "A case has noted this. Ask the level above to reopen that case."
+    );
+
+    /// <summary>The day of a person's last event of a kind; null: there is none.</summary>
+    public static DateOnly? DayOf(MemberEvent @event, IReadOnlyList<MemberRow> history, Instant now)
+    {
+        var timeline = MemberTimeline.Of(history, now);
+        return @event switch
+        {
+            MemberEvent.End => LastEnd(timeline)?.Day,
+            MemberEvent.Move => LastMove(timeline)?.Day,
+            MemberEvent.Removal => RemovalOf(history, now)?.RecordedAt.Day,
+        };
+    }
+
+    internal static MemberDecision Amend(AmendMember amend, MemberFacts facts)
+    {
+        if (string.IsNullOrWhiteSpace(amend.Reason))
+            return No("reason", Refusal.ReasonMissing.Sentence);
+        return amend.Event switch
+        {
+            MemberEvent.End => AmendEnd(amend.From, facts),
+            MemberEvent.Move => AmendMove(amend.From, facts),
+            MemberEvent.Removal => UndoRemoval(facts),
+        };
+    }
+
+    internal static MemberDecision Remove(RemoveMember remove, MemberRecord record, MemberFacts facts)
+    {
+        if (string.IsNullOrWhiteSpace(remove.Reason))
+            return No("reason", Refusal.ReasonMissing.Sentence);
+        if (RemovalOf(facts.History, facts.Now) is not null)
+            return MemberDecision.No(MemberActs.Unchanged);
+        if (facts.Directory.AllPostsOf(record.Id).Any(post => post.IsOpenAt(facts.Today)))
+            return MemberDecision.No(
+                new(
+                    "holds-posts",
+                    "Mục này đang giữ chức danh. Đề nghị giữ mục này và bỏ mục kia, hoặc kết thúc chức danh trước.",
+                    "This entry holds a post. Keep it and remove the other one, or end the post first."
+                )
+            );
+        var kept = facts.SameAs;
+        if (remove.SameAs is not null && (kept is null || kept.Id == record.Id || kept.State == MemberStates.Out))
+            return No(
+                "sameAs",
+                new(
+                    "Đề nghị chọn mục được giữ lại của cùng người này.",
+                    "Choose the entry of the same person that stays."
+                )
+            );
+
+        var before = MemberTimeline.Of(facts.History, facts.Now);
+        var after = before.Change(
+            before.Stretches[0].From,
+            _ => true,
+            known => known with { State = MemberStates.Out }
+        );
+        var rows = after.RowsSince(before, facts.Now, facts.Cause);
+        if (kept is null)
+            return new(
+                null,
+                rows,
+                [],
+                new("Mục ghi nhầm; không tính vào ngày nào.", "Entered by mistake; it counts on no day."),
+                []
+            );
+        var cell = facts.Directory.NameOf(kept.Cell);
+        Text detail = new(
+            $"Cùng một người với {kept.Name}, sinh {kept.Born}, {cell}.",
+            $"The same person as {kept.Name}, born {kept.Born}, {cell}."
+        );
+        Text follows = new(
+            "Hồ sơ và các ghi nhận chuyển sang mục được giữ và không tách lại được. Mục này không còn được tính.",
+            "Cases and records go to the entry that stays, and cannot be parted again. This entry counts no more."
+        );
+        return new(null, rows, [], detail, [follows]);
+    }
+
+    private static MemberDecision AmendEnd(DateOnly? rightDay, MemberFacts facts)
+    {
+        var before = MemberTimeline.Of(facts.History, facts.Now);
+        if (LastEnd(before) is not var (day, member, ended))
+            return MemberDecision.No(NothingToAmend);
+        if (IsOfCase(facts, day, row => row.Record.State == ended.State))
+            return MemberDecision.No(DecidedInCase);
+        if (rightDay == day)
+            return MemberDecision.No(MemberActs.Unchanged);
+
+        var after = before.Change(
+            day,
+            _ => true,
+            record => record with { State = member.State, ExitDecisionNo = member.ExitDecisionNo }
+        );
+        var posts = PostsEndedBefore(day, member.Id, at: null, facts);
+        var name = new Text(MemberStates.OpenNameOf(ended.State), MemberStates.OpenNameOf(ended.State, true));
+        if (rightDay is not { } right)
+            return Decided(before, after, Reopened(posts, facts), Undone(name, day), facts);
+        if (MemberActs.FaultOfEndDay(after, right, facts.Directory) is { } fault)
+            return No("from", fault);
+        after = after.Change(
+            right,
+            _ => true,
+            record => record with { State = ended.State, ExitDecisionNo = ended.ExitDecisionNo }
+        );
+        return Decided(
+            before,
+            after,
+            [.. posts.Select(post => post.EndedBefore(right))],
+            Redated(name, day, right),
+            facts
+        );
+    }
+
+    private static MemberDecision AmendMove(DateOnly? rightDay, MemberFacts facts)
+    {
+        var before = MemberTimeline.Of(facts.History, facts.Now);
+        if (LastMove(before) is not var (day, left, arrived))
+            return MemberDecision.No(NothingToAmend);
+        if (IsOfCase(facts, day, row => row.Cell == arrived.Cell))
+            return MemberDecision.No(DecidedInCase);
+        if (rightDay == day)
+            return MemberDecision.No(MemberActs.Unchanged);
+        if (MemberActs.IsMerger(day, left, arrived, facts.Directory))
+            return No("from", TreeCheck.EndedOn(facts.Directory.Get(left.Cell)));
+
+        var after = before.Change(day, _ => true, record => record with { Cell = left.Cell });
+        var postsLeft = PostsEndedBefore(day, left.Id, left.Cell, facts);
+        var postsThere = facts
+            .Directory.AllPostsOf(left.Id)
+            .Where(post => post.Organisation == arrived.Cell && post.Role != Roles.Administrator && post.IsOpenAt(day));
+        var cell = facts.Directory.NameOf(arrived.Cell);
+        var name = new Text($"Chuyển đến {cell}", $"Move to {cell}");
+        if (rightDay is not { } right)
+            return Decided(
+                before,
+                after,
+                [.. Reopened(postsLeft, facts), .. postsThere.Select(post => post.EndedBefore(day))],
+                Undone(name, day),
+                facts
+            );
+        var cameOn = after
+            .Changes(record => record.Cell)
+            .Select(move => move.Day)
+            .DefaultIfEmpty(after.Stretches[0].From)
+            .Last();
+        if (right <= cameOn)
+            return No(
+                "from",
+                new(
+                    $"Ngày chuyển phải sau {cameOn:dd/MM/yyyy}, ngày vào chi bộ trước.",
+                    $"The move must be after {cameOn:dd/MM/yyyy}, when he came to the cell before."
+                )
+            );
+        if (LastEnd(after) is { Day: var end } && right >= end)
+            return No(
+                "from",
+                new(
+                    $"Ngày chuyển phải trước {end:dd/MM/yyyy}, ngày ra khỏi danh sách.",
+                    $"The move must be before {end:dd/MM/yyyy}, when he left the lists."
+                )
+            );
+        after = after.Change(right, _ => true, record => record with { Cell = arrived.Cell });
+        return Decided(
+            before,
+            after,
+            [.. postsLeft.Select(post => post.EndedBefore(right))],
+            Redated(name, day, right),
+            facts
+        );
+    }
+
+    private static MemberDecision UndoRemoval(MemberFacts facts)
+    {
+        if (RemovalOf(facts.History, facts.Now) is not { } removal)
+            return MemberDecision.No(NothingToAmend);
+        var before = MemberTimeline.Of(facts.History, facts.Now);
+        var after = MemberTimeline.Of([.. facts.History.TakeWhile(row => row.Cause != removal.Cause)], facts.Now);
+        return Decided(
+            before,
+            after,
+            [],
+            new("Mục này được tính lại như trước khi bỏ.", "The entry counts again as before its removal."),
+            facts
+        );
+    }
+
+    private static MemberDecision Decided(
+        MemberTimeline before,
+        MemberTimeline after,
+        ImmutableArray<Position> posts,
+        Text detail,
+        MemberFacts facts
+    )
+    {
+        after = after.FollowingMergers(facts.Directory);
+        if (after.FaultSince(before, facts.Directory) is { } fault)
+            return No("from", fault);
+        var rows = after.RowsSince(before, facts.Now, facts.Cause);
+        if (rows.IsEmpty)
+            return MemberDecision.No(MemberActs.Unchanged);
+        var heldAgain = posts
+            .Where(post => post.To is null)
+            .Select(post => new Text(
+                $"Giữ lại chức danh {facts.Directory.Roles.NameOf(post.Role).ToLowerInvariant()}.",
+                $"The post of {facts.Directory.Roles.NameOf(post.Role, true).ToLowerInvariant()} is held again."
+            ));
+        return new(null, rows, posts, detail, [.. heldAgain]);
+    }
+
+    private static (DateOnly Day, MemberRecord Before, MemberRecord After)? LastEnd(MemberTimeline timeline) =>
+        timeline.Changes(record => record.State).ToArray() is [.., var last] && MemberStates.HasEnded(last.After.State)
+            ? last
+            : null;
+
+    private static (DateOnly Day, MemberRecord Before, MemberRecord After)? LastMove(MemberTimeline timeline) =>
+        timeline.Changes(record => record.Cell).ToArray() is [.., var last] ? last : null;
+
+    /// <summary>The last row of a removal: it left the person on no list on any day, and no case wrote it.</summary>
+    private static MemberRow? RemovalOf(IReadOnlyList<MemberRow> history, Instant now)
+    {
+        var isOut = MemberTimeline.Of(history, now).Stretches.All(stretch => stretch.Record.State == MemberStates.Out);
+        var wasIn = history.Any(row => row.Record.State != MemberStates.Out);
+        return isOut && wasIn && !IsOfCase(history[^1]) ? history[^1] : null;
+    }
+
+    /// <summary>Whether a case was the first to say so of that day, since the day last said something else.</summary>
+    private static bool IsOfCase(MemberFacts facts, DateOnly day, Func<MemberRow, bool> saysSo) =>
+        facts.History.Where(row => row.Covers(day)).Reverse().TakeWhile(saysSo).LastOrDefault() is { } first
+        && IsOfCase(first);
+
+    private static bool IsOfCase(MemberRow row) => row.Cause.Contains('/', StringComparison.Ordinal);
+
+    private static Position[] PostsEndedBefore(DateOnly day, PersonId person, OrganisationId? at, MemberFacts facts) =>
+        [
+            .. facts
+                .Directory.AllPostsOf(person)
+                .Where(post => post.To == day.AddDays(-1) && (at is null || post.Organisation == at)),
+        ];
+
+    /// <summary>A post that somebody else has been given since stays with that person.</summary>
+    private static ImmutableArray<Position> Reopened(IEnumerable<Position> ended, MemberFacts facts) =>
+        [
+            .. ended
+                .Where(post => facts.Directory.Find(post.Organisation)?.Dissolved is null)
+                .Where(post =>
+                    !facts.Directory.AllPosts.Any(other =>
+                        (other.Organisation, other.Role) == (post.Organisation, post.Role) && other.From > post.To
+                    )
+                )
+                .Select(post => post with { To = null }),
+        ];
+
+    private static Text Undone(Text name, DateOnly day) =>
+        new(
+            $"Bỏ việc ghi nhầm “{name.Vi}” ngày {day:dd/MM/yyyy}.",
+            $"“{name.En}” of {day:dd/MM/yyyy} was noted by mistake and is undone."
+        );
+
+    private static Text Redated(Text name, DateOnly day, DateOnly right) =>
+        Changes.Say(name, new($"{day:dd/MM/yyyy}"), new($"{right:dd/MM/yyyy}"));
+
+    private static MemberDecision No(string field, Text sentence) =>
+        MemberDecision.No(Refusal.At(field, "invalid", sentence));
+}

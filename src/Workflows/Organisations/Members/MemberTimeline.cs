@@ -1,0 +1,138 @@
+using System.Collections.Immutable;
+
+namespace Procedures.Organisations;
+
+/// <summary>Days on which a person's record stays the same, both included.</summary>
+internal sealed record MemberStretch(MemberRecord Record, DateOnly From, DateOnly? To);
+
+/// <summary>
+/// A person's history as the register knows it now, day after day. A correction changes the timeline, checks it as a whole,
+/// and then writes the days that differ as new rows.
+/// </summary>
+internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
+{
+    public ImmutableArray<MemberStretch> Stretches => stretches;
+
+    public static MemberTimeline Of(IReadOnlyList<MemberRow> rows, Instant now) =>
+        new([.. MemberHistory.Known(rows, now).Select(known => new MemberStretch(known.Record, known.From, known.To))]);
+
+    public MemberRecord? On(DateOnly day) =>
+        stretches.FirstOrDefault(stretch => stretch.From <= day && !(stretch.To < day))?.Record;
+
+    /// <summary>The days on which a value became another, the earliest first.</summary>
+    public IEnumerable<(DateOnly Day, MemberRecord Before, MemberRecord After)> Changes<T>(
+        Func<MemberRecord, T> value
+    ) =>
+        stretches
+            .Zip(stretches.Skip(1))
+            .Where(pair => !Equals(value(pair.First.Record), value(pair.Second.Record)))
+            .Select(pair => (pair.Second.From, pair.First.Record, pair.Second.Record));
+
+    /// <summary>The same, with a stretch beginning on each of these days.</summary>
+    public MemberTimeline SplitAt(IEnumerable<DateOnly> days)
+    {
+        var split = stretches.ToList();
+        foreach (var day in days)
+        {
+            var at = split.FindIndex(stretch => stretch.From < day && !(stretch.To < day));
+            if (at < 0)
+                continue;
+            split.Insert(at + 1, split[at] with { From = day });
+            split[at] = split[at] with { To = day.AddDays(-1) };
+        }
+        return new([.. split]);
+    }
+
+    /// <summary>Changes the record from a day on, up to the first day on which <paramref name="applies"/> does not hold.</summary>
+    public MemberTimeline Change(
+        DateOnly from,
+        Func<MemberRecord, bool> applies,
+        Func<MemberRecord, MemberRecord> change
+    )
+    {
+        var split = SplitAt([from]).Stretches;
+        var changing = split
+            .Where(stretch => stretch.From >= from)
+            .TakeWhile(stretch => applies(stretch.Record))
+            .ToHashSet();
+        return new([
+            .. split.Select(stretch =>
+                changing.Contains(stretch) ? stretch with { Record = change(stretch.Record) } : stretch
+            ),
+        ]);
+    }
+
+    /// <summary>Whoever stands on the lists of a cell after its merger stands on those of its successor.</summary>
+    public MemberTimeline FollowingMergers(OrganisationDirectory directory)
+    {
+        var mergers = stretches
+            .Select(stretch => stretch.Record.Cell)
+            .Distinct()
+            .SelectMany(cell => MergersOf(cell, directory));
+        return new([.. SplitAt(mergers).Stretches.Select(Followed)]);
+
+        MemberStretch Followed(MemberStretch stretch) =>
+            !MemberStates.HasEnded(stretch.Record.State)
+            && directory.SuccessorAt(stretch.Record.Cell, stretch.From) is { } successor
+                ? stretch with
+                {
+                    Record = stretch.Record with { Cell = successor },
+                }
+                : stretch;
+    }
+
+    private static IEnumerable<DateOnly> MergersOf(OrganisationId cell, OrganisationDirectory directory)
+    {
+        var seen = new HashSet<OrganisationId>();
+        while (seen.Add(cell) && directory.Find(cell) is { Dissolved: { } lastDay, Successor: { } successor })
+        {
+            yield return lastDay.AddDays(1);
+            cell = successor;
+        }
+    }
+
+    /// <summary>
+    /// Why no existing cell would count the member on some day; null: one does on every day. A day that was no better before
+    /// is no reason to refuse.
+    /// </summary>
+    public Text? FaultSince(MemberTimeline before, OrganisationDirectory directory)
+    {
+        foreach (var stretch in SplitAt(before.Stretches.Select(known => known.From)).Stretches)
+        {
+            var record = stretch.Record;
+            var wasSo = before.On(stretch.From) is { IsMember: true } then && then.Cell == record.Cell;
+            if (record.IsMember && !wasSo && FaultOfCell(stretch, directory) is { } fault)
+                return fault;
+        }
+        return null;
+    }
+
+    private static Text? FaultOfCell(MemberStretch stretch, OrganisationDirectory directory)
+    {
+        if (directory.Find(stretch.Record.Cell) is not { } cell)
+            return null;
+        if (stretch.From < cell.Founded)
+            return TreeCheck.FoundedOn(cell);
+        if (cell.Dissolved < (stretch.To ?? DateOnly.MaxValue))
+            return TreeCheck.EndedOn(cell);
+        var wasNoCell = cell.Types.Any(type =>
+            !OrganisationTypes.IsCell(type.Value) && !(type.To < stretch.From) && !(stretch.To < type.From)
+        );
+        return wasNoCell
+            ? new(
+                $"{cell.Name} có lúc không phải là chi bộ trong thời gian này.",
+                $"{cell.NameEn} was no cell during a part of this time."
+            )
+            : null;
+    }
+
+    /// <summary>The rows that turn an earlier timeline into this one.</summary>
+    public ImmutableArray<MemberRow> RowsSince(MemberTimeline before, Instant now, string cause)
+    {
+        var rows = ImmutableArray.CreateBuilder<MemberRow>();
+        foreach (var stretch in SplitAt(before.Stretches.Select(known => known.From)).Stretches)
+            if (before.On(stretch.From) != stretch.Record)
+                MemberHistory.Add(rows, new(stretch.Record, stretch.From, stretch.To, now, cause));
+        return rows.ToImmutable();
+    }
+}

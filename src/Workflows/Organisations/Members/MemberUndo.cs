@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+
+namespace Procedures.Organisations;
+
+/// <summary>Takes back what some causes wrote into a person's history. What others have written since stays.</summary>
+public static class MemberUndo
+{
+    private static readonly Text Unnamed = new("");
+
+    /// <summary>Every value of a record: those that people edit, and those that only decisions set.</summary>
+    private static readonly ImmutableArray<MemberField> Fields =
+    [
+        .. MemberField.All,
+        new("helper", Unnamed, record => record.Helper, (record, from) => record with { Helper = from.Helper }),
+        new("place", Unnamed, record => record.Place, (record, from) => record with { Place = from.Place }),
+        new(
+            "exitDecisionNo",
+            Unnamed,
+            record => record.ExitDecisionNo,
+            (record, from) => record with { ExitDecisionNo = from.ExitDecisionNo }
+        ),
+        new(
+            "committeeSuspended",
+            Unnamed,
+            record => record.CommitteeSuspended,
+            (record, from) => record with { CommitteeSuspended = from.CommitteeSuspended }
+        ),
+    ];
+
+    /// <summary>The rows to add, or why it cannot be done.</summary>
+    /// <param name="cause">of the new rows</param>
+    public static (ImmutableArray<MemberRow> Rows, Text? Fault) Of(
+        IReadOnlyList<MemberRow> history,
+        IReadOnlySet<string> undone,
+        OrganisationDirectory directory,
+        Instant now,
+        string cause
+    )
+    {
+        var current = MemberTimeline.Of(history, now);
+        var timeline = current;
+        var groups = history
+            .Index()
+            .Where(row => undone.Contains(row.Item.Cause))
+            .GroupBy(row => row.Item.Cause, row => row.Index);
+        foreach (var written in groups.Reverse())
+        {
+            var before = MemberTimeline.Of([.. history.Take(written.Min())], now);
+            var after = MemberTimeline.Of([.. history.Take(written.Max() + 1)], now);
+            if (Reverted(timeline, before, after) is not { } reverted)
+                return ([], StandsOnIt(history[^1].Record.Name));
+            timeline = reverted;
+        }
+        return timeline.FaultSince(current, directory) is { } fault
+            ? ([], fault)
+            : (timeline.RowsSince(current, now, cause), null);
+    }
+
+    /// <summary>Null when a later act has changed the same state or cell again.</summary>
+    private static MemberTimeline? Reverted(MemberTimeline timeline, MemberTimeline before, MemberTimeline after)
+    {
+        var borders = before.Stretches.Concat(after.Stretches).Select(stretch => stretch.From);
+        var reverted = ImmutableArray.CreateBuilder<MemberStretch>();
+        foreach (var stretch in timeline.SplitAt(borders).Stretches)
+        {
+            var written = after.On(stretch.From) ?? stretch.Record;
+            // whom the register did not know on that day stands on no list
+            var earlier = before.On(stretch.From)
+                ?? (after.On(stretch.From) is null ? written : written with { State = MemberStates.Out });
+            var record = stretch.Record;
+            foreach (var field in Fields.Where(field => !Same(field, earlier, written)))
+            {
+                if (Same(field, stretch.Record, written))
+                    record = field.Take(record, earlier);
+                else if (field.Id is "state" or "cell" && !Same(field, stretch.Record, earlier))
+                    return null;
+            }
+            reverted.Add(stretch with { Record = record });
+        }
+        return new(reverted.ToImmutable());
+    }
+
+    private static bool Same(MemberField field, MemberRecord first, MemberRecord second) =>
+        Equals(field.Read(first), field.Read(second));
+
+    private static Text StandsOnIt(string name) =>
+        new(
+            $"Sau việc này, sổ đảng viên đã ghi thay đổi khác về {name}. Đề nghị hủy thay đổi đó trước.",
+            $"The register has noted a later change of {name} that stands on this one. Undo that first."
+        );
+}

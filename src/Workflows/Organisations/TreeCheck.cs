@@ -1,0 +1,81 @@
+using System.Collections.Immutable;
+
+namespace Procedures.Organisations;
+
+/// <summary>Checks an act with a past day against the tree of that day and of every later day.</summary>
+internal static class TreeCheck
+{
+    /// <summary>What would be impossible on some day; null: nothing. A day that was no better before is no reason to refuse.</summary>
+    public static Text? FaultOf(OrganisationDirectory directory, ImmutableArray<Organisation> changed)
+    {
+        var changedById = changed.ToDictionary(organisation => organisation.Id);
+        Organisation? After(OrganisationId id) => changedById.GetValueOrDefault(id) ?? directory.Find(id);
+
+        var children = directory.All.Where(child =>
+            child.Parents.Any(row => row.Value is { } parent && changedById.ContainsKey(parent))
+        );
+        foreach (var id in changed.Concat(children).Select(organisation => organisation.Id).Distinct())
+        foreach (var day in DaysOfChange(id, After).Union(DaysOfChange(id, directory.Find)).Order())
+            if (FaultOn(id, day, After) is { } fault && FaultOn(id, day, directory.Find) is null)
+                return fault;
+        return null;
+    }
+
+    public static Text FoundedOn(Organisation organisation) =>
+        new(
+            $"{organisation.Name} thành lập ngày {organisation.Founded:dd/MM/yyyy}.",
+            $"{organisation.NameEn} was founded on {organisation.Founded:dd/MM/yyyy}."
+        );
+
+    public static Text EndedOn(Organisation organisation) =>
+        new(
+            $"{organisation.Name} đã kết thúc hoạt động ngày {organisation.Dissolved:dd/MM/yyyy}.",
+            $"{organisation.NameEn} ended on {organisation.Dissolved:dd/MM/yyyy}."
+        );
+
+    /// <summary>The days on which something changes about an organisation, or about any that ever stood above it.</summary>
+    private static HashSet<DateOnly> DaysOfChange(OrganisationId id, Func<OrganisationId, Organisation?> find)
+    {
+        var days = new HashSet<DateOnly>();
+        var seen = new HashSet<OrganisationId> { id };
+        var waiting = new Queue<OrganisationId>([id]);
+        while (waiting.TryDequeue(out var next))
+        {
+            if (find(next) is not { } organisation)
+                continue;
+            days.Add(organisation.Founded);
+            if (organisation.Dissolved is { } lastDay)
+                days.Add(lastDay.AddDays(1));
+            days.UnionWith(organisation.Parents.Select(row => row.From));
+            days.UnionWith(organisation.Types.Select(row => row.From));
+            foreach (
+                var parent in organisation.Parents.Select(row => row.Value).OfType<OrganisationId>().Where(seen.Add)
+            )
+                waiting.Enqueue(parent);
+        }
+        return days;
+    }
+
+    private static Text? FaultOn(OrganisationId id, DateOnly day, Func<OrganisationId, Organisation?> find)
+    {
+        Organisation? ParentOf(Organisation child) => child.Parents.RowAt(day)?.Value is { } above ? find(above) : null;
+
+        if (find(id) is not { } organisation || !organisation.Exists(day) || ParentOf(organisation) is not { } parent)
+            return null;
+        if (day < parent.Founded)
+            return FoundedOn(parent);
+        if (!parent.Exists(day) || OrganisationTypes.IsCell(parent.Types.RowAt(day)!.Value))
+            return new(
+                $"Ngày {day:dd/MM/yyyy}, {organisation.Name} trực thuộc {parent.Name} và sẽ không còn cấp trên hợp lệ.",
+                $"On {day:dd/MM/yyyy} {organisation.NameEn} hangs below {parent.NameEn} and would have nothing valid above it."
+            );
+        var seen = new HashSet<OrganisationId> { id };
+        for (var above = parent; above is not null; above = ParentOf(above))
+            if (!seen.Add(above.Id))
+                return new(
+                    $"Ngày {day:dd/MM/yyyy}, {above.Name} sẽ nằm trong chính mình.",
+                    $"On {day:dd/MM/yyyy} {above.NameEn} would lie within itself."
+                );
+        return null;
+    }
+}

@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Organisations;
+
+namespace Procedures.Running;
+
+/// <summary>What was sent at a step is put right. The entry that finished the step stays as it is.</summary>
+/// <param name="Entry">the entry that finished the step</param>
+/// <param name="Before">the whole form as it stood</param>
+/// <param name="Data">the whole form as it stands now</param>
+public sealed record StepCorrected(string Step, int Entry, JsonElement Before, JsonElement Data, string Reason)
+    : CaseEvent
+{
+    /// <summary>What the step finds in the corrected form, as in <see cref="WorkItemCompleted"/>.</summary>
+    public JsonElement? Record { get; init; }
+    public Text? Words { get; init; }
+    public VoteRecord? Vote { get; init; }
+
+    /// <summary>The name of the person who asked for it; null: the author of the entry did.</summary>
+    public string? ProposedBy { get; init; }
+
+    public override CaseState ApplyTo(CaseState @case)
+    {
+        var visit = @case.Visits[Step];
+        // a visit also holds the fields of the step's earlier parts
+        var kept = visit.Data.EnumerateObject().Where(field => !Before.TryGetProperty(field.Name, out _));
+        var corrected = visit with
+        {
+            Data = FormFields.Of([.. kept, .. Data.EnumerateObject()]),
+            Record = Record,
+            Words = Words,
+            Vote = Vote,
+        };
+        return @case with { Visits = @case.Visits.SetItem(Step, corrected) };
+    }
+}
+
+/// <summary>A correction waits for an officer above. It replaces an earlier proposal for the same step.</summary>
+/// <param name="Effects">what the register would note</param>
+/// <param name="To">the officers who are asked</param>
+public sealed record CorrectionProposed(
+    StepCorrected Correction,
+    ImmutableArray<RegisterEffect> Effects,
+    ImmutableArray<Recipient> To
+) : CaseEvent
+{
+    public override CaseState ApplyTo(CaseState @case) => @case;
+}
+
+/// <summary>The officer above has declined a proposed correction.</summary>
+public sealed record CorrectionDeclined(string Step, string Reason) : CaseEvent
+{
+    public override CaseState ApplyTo(CaseState @case) => @case;
+}
+
+/// <summary>What a correcting paper says of the paper that it corrects.</summary>
+/// <param name="Number">of the corrected paper</param>
+public sealed record PaperAmendment(string Number, string Wrong, string Right, string Reason);

@@ -1,0 +1,173 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>A finished step as it can be corrected: the form of its last part, with all corrections so far.</summary>
+/// <param name="Entry">the entry that finished it</param>
+public sealed record SentForm(CaseEntry Entry, WorkItemCompleted Done, JsonElement Data);
+
+/// <summary>Who may correct what was sent at a step. The engine and the pages ask the same questions here.</summary>
+public sealed class CorrectionRights(
+    CaseState @case,
+    IReadOnlyList<CaseEntry> history,
+    Definition definition,
+    OrganisationDirectory directory,
+    PersonId person,
+    DateOnly today
+)
+{
+    /// <summary>For how long the author corrects by himself: a rule value.</summary>
+    public const string AuthorRule = "correction.by-author";
+
+    /// <summary>The steps that he may correct, or propose to correct, in the order in which they were done.</summary>
+    public IEnumerable<string> Correctable =>
+        @case
+            .Visits.OrderBy(visit => visit.Value.Number)
+            .Select(visit => visit.Key)
+            .Where(step => RefusalToCorrect(step) is null);
+
+    /// <summary>The proposals that wait for an answer, each with its entry.</summary>
+    public IEnumerable<(CaseEntry Entry, CorrectionProposed Proposal)> Waiting
+    {
+        get
+        {
+            var waiting = new Dictionary<string, (CaseEntry, CorrectionProposed)>();
+            foreach (var entry in history)
+            foreach (var @event in entry.Events)
+                if (@event is CorrectionProposed proposed)
+                    waiting[proposed.Correction.Step] = (entry, proposed);
+                else if (AnsweredStep(@event) is { } step)
+                    waiting.Remove(step);
+            return waiting.Values;
+        }
+    }
+
+    /// <summary>The step whose proposal an event settles; null: it settles none.</summary>
+    public static string? AnsweredStep(CaseEvent @event) =>
+        @event switch
+        {
+            StepCorrected corrected => corrected.Step,
+            CorrectionDeclined declined => declined.Step,
+            _ => null,
+        };
+
+    /// <summary>Null: the step has no form that counts.</summary>
+    public SentForm? SentAt(string step)
+    {
+        if (@case.Visits.GetValueOrDefault(step) is not { Lapsed: false } visit)
+            return null;
+        var entry = history.FirstOrDefault(written => written.Number == visit.Number);
+        if (entry?.Events.OfType<WorkItemCompleted>().LastOrDefault(done => done.Step == step) is not { } done)
+            return null;
+        var data = done.Data;
+        var versions = new Stack<(int Entry, JsonElement Before)>();
+        foreach (var later in history.Where(written => written.Number > entry.Number))
+        foreach (var @event in later.Events)
+            if (@event is StepCorrected corrected && corrected.Step == step && corrected.Entry == entry.Number)
+            {
+                versions.Push((later.Number, data));
+                data = corrected.Data;
+            }
+            else if (@event is CaseRewound rewound)
+            {
+                // a reopening voids the corrections that came after its step
+                while (versions.TryPeek(out var last) && last.Entry >= rewound.Entry)
+                    data = versions.Pop().Before;
+            }
+        return new(entry, done, data);
+    }
+
+    public Refusal? RefusalToCorrect(string step)
+    {
+        if (
+            definition.Nodes.GetValueOrDefault(step) is not HumanStep drawn
+            || SentAt(step) is not { } sent
+            || !IsCorrectable(drawn, sent)
+        )
+            return new(
+                "cannot-correct",
+                "Bước này không có nội dung đính chính được.",
+                "This step has nothing that can be corrected."
+            );
+        if (@case.Outcome == CaseEnds.Discarded || @case.Parent?.AnswersClosed is not null)
+            return Refusal.CaseClosed;
+        if (person == @case.Subject.Person || !(IsAuthor(sent) || HoldsPostOfAuthor(sent) || IsOfficerAbove(step)))
+            return new(
+                Refusal.NotAllowed.Code,
+                "Chỉ người đã gửi, người giữ cùng chức danh hoặc cán bộ cấp trên mới đính chính được.",
+                "Only its author, a holder of the same post or an officer above may correct it."
+            );
+        return null;
+    }
+
+    public bool IsAuthor(SentForm sent) => sent.Done.By == person;
+
+    /// <summary>Whether he corrects the step without asking anybody, and answers proposals.</summary>
+    public bool IsOfficerAbove(string step) => IsOfficerAbove(step, person);
+
+    /// <summary>The nearest officers who may agree to a correction of the step.</summary>
+    public ImmutableArray<Recipient> OfficersAbove(string step)
+    {
+        foreach (var organisation in directory.AncestorsAt(@case.Organisation, today))
+        {
+            ImmutableArray<Recipient> officers =
+            [
+                .. directory
+                    .Holders(Roles.OrganisationOfficer, organisation, today)
+                    .Where(officer => IsOfficerAbove(step, officer.Person))
+                    .Select(officer => new Recipient(officer.Person, officer.Name, officer.Role)),
+            ];
+            if (!officers.IsEmpty)
+                return officers;
+        }
+        return [];
+    }
+
+    /// <summary>Whether he may issue a paper that corrects this one: he has issued it, or keeps its issuer's books.</summary>
+    public bool MayCorrect(IssuedPaper paper)
+    {
+        var hasIssuedIt = @case.Visits.GetValueOrDefault(paper.Step)?.By == person;
+        var keepsBooks = directory
+            .PostsOf(person, today)
+            .Any(post =>
+                post.Organisation == paper.Issuer
+                && (post.Role == Roles.Clerk || directory.Roles.May(post.Role, PostRight.Lead))
+            );
+        return !paper.Lapsed && person != @case.Subject.Person && (hasIssuedIt || keepsBooks);
+    }
+
+    private bool IsOfficerAbove(string step, PersonId officer)
+    {
+        var visit = @case.Visits.GetValueOrDefault(step);
+        var acted = visit?.Body?.Organisation ?? visit?.Handler ?? @case.Organisation;
+        return officer != @case.Subject.Person
+            && new Oversight(@case, directory, today).Has(officer, [acted], fromAbove: true);
+    }
+
+    private bool HoldsPostOfAuthor(SentForm sent) =>
+        directory
+            .PostsOf(person, today)
+            .Any(post => post.Role == sent.Entry.Role && post.Organisation == sent.Entry.Organisation);
+
+    /// <summary>A step that issues a paper is put right by a correcting paper, and a launch by its scope.</summary>
+    private bool IsCorrectable(HumanStep step, SentForm sent)
+    {
+        var hasForm = sent.Data.ValueKind == JsonValueKind.Object && step.Fields.Any(field => !field.ReadOnly);
+        var endedOpenly =
+            step.Outcome(sent.Done.Outcome) is { Unfinished: false } outcome && !outcome.Class.IsNeedToKnow();
+        var wasRedrawn = history.Any(entry =>
+            entry.Number > sent.Entry.Number && entry.Events.Any(@event => @event is CaseMigrated)
+        );
+        var isDueAgain = @case.WorkItems.Values.Any(item => item.Step == step.Id);
+        return hasForm
+            && endedOpenly
+            && !wasRedrawn
+            && !isDueAgain
+            && sent.Entry.Number > 1
+            && step is { Issues: null, Campaign: null };
+    }
+}

@@ -1,0 +1,157 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Papers;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Corrections of what was sent: who asks, who agrees, and what is written.</summary>
+internal sealed partial class Run
+{
+    private static readonly Answer Corrected = new("corrected", null),
+        Proposed = new("proposed", null);
+
+    private CorrectionRights Corrections =>
+        new(State, facts.History(), definition, facts.Organisations, by.Person ?? default, Today);
+
+    internal Decision Correct(CorrectStep correct)
+    {
+        var rights = Corrections;
+        if (rights.RefusalToCorrect(correct.Step) is { } refusal)
+            return Decision.Refuse(refusal);
+        RequireReason(correct.Reason);
+        var sent = rights.SentAt(correct.Step)!;
+        var (correction, effects) = Examine(sent, FormFields.Over(sent.Data, correct.Data), correct.Reason!.Trim());
+
+        var isAuthorInTime = rights.IsAuthor(sent) && Today <= LastDayOfAuthor(sent);
+        var concernsOthers = !effects.IsEmpty || definition.Step(correct.Step).IsConfirmed;
+        return rights.IsOfficerAbove(correct.Step) || (isAuthorInTime && !concernsOthers)
+            ? Write(correction, effects)
+            : Propose(correction, effects, rights.OfficersAbove(correct.Step));
+    }
+
+    internal Decision AnswerCorrection(AnswerCorrection answer)
+    {
+        var rights = Corrections;
+        RefuseUnless(rights.IsOfficerAbove(answer.Step), Refusal.NotAllowed);
+        var (asked, proposal) = rights.Waiting.FirstOrDefault(waiting =>
+            waiting.Proposal.Correction.Step == answer.Step
+        );
+        RefuseUnless(proposal is not null, Refusal.AlreadyDone);
+        var label = definition.Nodes.GetValueOrDefault(answer.Step)?.Label ?? new Text(answer.Step);
+        ImmutableArray<Recipient> proposer = [new(asked.Person!.Value, asked.PersonName, "author")];
+        if (!answer.Agrees)
+        {
+            RequireReason(answer.Reason);
+            var reason = answer.Reason!.Trim();
+            Emit(new CorrectionDeclined(answer.Step, reason));
+            Emit(
+                new NoticeSent(
+                    answer.Step,
+                    proposer,
+                    new($"Đính chính “{label.Vi}” không được đồng ý", $"The correction of “{label.En}” was declined"),
+                    new(reason)
+                )
+            );
+            return Accept(Nothing);
+        }
+
+        var wanted = proposal!.Correction;
+        var sent = rights.RefusalToCorrect(answer.Step) is null ? rights.SentAt(answer.Step) : null;
+        RefuseUnless(
+            sent?.Entry.Number == wanted.Entry && JsonElement.DeepEquals(sent.Data, wanted.Before),
+            new(
+                "correction-outdated",
+                "Bước này đã thay đổi sau khi có đề nghị. Đề nghị từ chối để người gửi xem lại.",
+                "The step has changed since the proposal. Decline it, so that its author looks again."
+            )
+        );
+        var (correction, effects) = Examine(sent!, wanted.Data, wanted.Reason);
+        Emit(
+            new NoticeSent(
+                answer.Step,
+                proposer,
+                new($"Đính chính “{label.Vi}” đã được đồng ý", $"The correction of “{label.En}” was agreed to"),
+                new("Nội dung đã được sửa. Lịch sử giữ bản cũ.", "It is corrected. The history keeps the old version.")
+            )
+        );
+        return Write(correction with { ProposedBy = asked.PersonName }, effects);
+    }
+
+    internal Decision CorrectPaper(CorrectPaper correct)
+    {
+        var paper = State.Papers.LastOrDefault(issued =>
+            issued.Code == correct.Code && issued.Number == correct.Number
+        );
+        RefuseUnless(paper is not null && Corrections.MayCorrect(paper), Refusal.NotAllowed);
+        var errors = new Errors([]);
+        if (Blank(correct.Wrong) is null)
+            errors.Add("wrong", new("Đề nghị chép lại chỗ đã ghi sai.", "Copy the words that are wrong."));
+        if (Blank(correct.Right) is null || Blank(correct.Right) == Blank(correct.Wrong))
+            errors.Add("right", new("Đề nghị ghi nội dung đúng.", "Give the right words."));
+        if (Blank(correct.Reason) is null)
+            errors.Add("reason", Refusal.ReasonMissing.Sentence);
+        RefuseOn(errors);
+
+        var series = EventsSince(1).OfType<PaperIssued>().Last(issued => issued.Paper == paper).Series;
+        var book = facts.BookOn(paper!.Issuer, series, Today);
+        var number = PaperNumbers.Written(facts.NextPaperNumber(book), series);
+        Emit(
+            new PaperIssued(paper with { Number = number, Date = Today }, series, Today.Year)
+            {
+                Term = book.IsOfTerm ? book.Begins : 0,
+                Amends = new(paper.Number, correct.Wrong!.Trim(), correct.Right!.Trim(), correct.Reason!.Trim()),
+            }
+        );
+        return Accept(Nothing);
+    }
+
+    private DateOnly LastDayOfAuthor(SentForm sent)
+    {
+        var time = facts.Rules.At(CorrectionRights.AuthorRule, Today, facts.Province).Duration.Duration;
+        return DeadlineArithmetic.Due(sent.Entry.At.Day, time, Calendar);
+    }
+
+    private Accepted Write(StepCorrected correction, ImmutableArray<RegisterEffect> effects)
+    {
+        Emit(correction);
+        NameCase(definition.Step(correction.Step));
+        if (!effects.IsEmpty)
+            Emit(new RegisterChanged(correction.Step, effects));
+        return Accept(Corrected);
+    }
+
+    /// <summary>Nobody outside the circle of a need-to-know step is asked: he would learn of it.</summary>
+    private Accepted Propose(
+        StepCorrected correction,
+        ImmutableArray<RegisterEffect> effects,
+        ImmutableArray<Recipient> officers
+    )
+    {
+        var step = definition.Step(correction.Step);
+        RefuseUnless(
+            !officers.IsEmpty && !State.Class.IsNeedToKnow() && !step.Class.IsNeedToKnow(),
+            new(
+                Refusal.NotAllowed.Code,
+                "Việc đính chính này do cán bộ cấp trên thực hiện. Đề nghị trao đổi trực tiếp.",
+                "An officer above has to make this correction. Speak with that officer."
+            )
+        );
+        Emit(new CorrectionProposed(correction, effects, officers));
+        Emit(
+            new NoticeSent(
+                step.Id,
+                officers,
+                new($"Đề nghị đính chính “{step.Label.Vi}”", $"A correction of “{step.Label.En}” is proposed"),
+                new(
+                    $"{by.Name} đề nghị đính chính. Đồng chí mở hồ sơ để xem và trả lời.",
+                    $"{by.Name} proposes a correction. Open the case to answer."
+                )
+            )
+        );
+        return Accept(Proposed);
+    }
+}

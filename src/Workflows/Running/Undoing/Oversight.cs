@@ -1,0 +1,32 @@
+using Procedures.Definitions;
+using Procedures.Organisations;
+
+namespace Procedures.Running;
+
+/// <summary>Which officers are responsible for what organisations have done in a case.</summary>
+internal sealed class Oversight(CaseState @case, OrganisationDirectory directory, DateOnly today)
+{
+    /// <param name="fromAbove">an officer of one of these organisations will not do; nobody is above the province</param>
+    public bool Has(PersonId person, IEnumerable<OrganisationId> organisations, bool fromAbove)
+    {
+        var acted = organisations
+            .Append(@case.Organisation)
+            .Where(organisation => directory.Find(organisation) is not null)
+            .ToHashSet();
+        return directory.PostsOf(person, today).Any(post => IsOfficer(post.Role) && Reaches(post));
+
+        bool Reaches(Position post)
+        {
+            if (post.Organisation == directory.Root || directory.Roles.May(post.Role, PostRight.KeepRegister))
+                return true;
+            var hasActedItself = acted.Contains(post.Organisation);
+            return !(fromAbove && hasActedItself)
+                && acted.All(organisation => directory.IsWithin(organisation, post.Organisation, today));
+        }
+    }
+
+    private bool IsOfficer(string role) =>
+        @case.Class.IsNeedToKnow()
+            ? directory.Roles.IsInspection(role)
+            : directory.Roles.May(role, PostRight.KeepMembers) || directory.Roles.May(role, PostRight.KeepRegister);
+}

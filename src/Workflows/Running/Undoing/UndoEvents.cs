@@ -1,0 +1,50 @@
+using System.Collections.Immutable;
+using Procedures.Organisations;
+
+namespace Procedures.Running;
+
+/// <summary>The case is given up. Its end follows as an event of its own.</summary>
+public sealed record CaseDiscarded(string? Reason) : CaseEvent
+{
+    public override CaseState ApplyTo(CaseState @case) => @case;
+}
+
+/// <summary>The case stands as before an entry. That entry and those after it are void, and stay in the history.</summary>
+/// <param name="Step">the step that is due again; null: a death was undone</param>
+public sealed record CaseRewound(string? Step, int Entry, string Reason, CaseState Before) : CaseEvent
+{
+    public override CaseState ApplyTo(CaseState @case) => TakenBack.Restore(Before, @case);
+}
+
+/// <summary>The register takes back what the case wrote from an entry on. The host adds its rows in the same transaction.</summary>
+public sealed record RegisterUndone(
+    int Entry,
+    ImmutableArray<PersonId> People,
+    ImmutableArray<OrganisationId> Organisations
+) : CaseEvent
+{
+    public override CaseState ApplyTo(CaseState @case) => @case;
+
+    /// <summary>The causes of the rows that are taken back.</summary>
+    /// <param name="last">the last entry before this event</param>
+    public HashSet<string> Causes(CaseId @case, int last) =>
+        [.. Enumerable.Range(Entry, last - Entry + 1).Select(entry => MemberRow.CauseOf(@case, entry))];
+}
+
+/// <summary>The register says that the person concerned has died, or that this was a mistake.</summary>
+public sealed record DeathNoted(bool IsUndone) : CaseEvent
+{
+    public const string Name = "death-noted";
+
+    public override CaseState ApplyTo(CaseState @case) => @case;
+}
+
+/// <summary>The case is about another entry of the same person.</summary>
+public sealed record SubjectJoined(PersonId Person, string Name) : CaseEvent
+{
+    public override CaseState ApplyTo(CaseState @case) =>
+        @case with
+        {
+            Subject = @case.Subject with { Person = Person, Name = Name },
+        };
+}

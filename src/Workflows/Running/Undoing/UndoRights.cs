@@ -1,0 +1,83 @@
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Who may give up a case, or reopen it from a step. The engine and the pages ask the same questions here.</summary>
+public sealed class UndoRights(
+    CaseState @case,
+    IReadOnlyList<CaseEntry> history,
+    Definition definition,
+    OrganisationDirectory directory,
+    PersonId person,
+    DateOnly today
+)
+{
+    /// <summary>A case of a campaign leaves by the campaign's scope.</summary>
+    public bool IsDiscardable => !@case.IsClosed && @case.Parent is null && definition.AllowsDiscarding;
+
+    /// <summary>He opened it, nobody else has acted, and no paper has a number.</summary>
+    public bool IsAloneInIt =>
+        history is [var first, ..]
+        && first.Person == person
+        && @case.Papers.IsEmpty
+        && history.All(entry => entry.Person is null || entry.Person == person || !entry.Events.Any(IsAct));
+
+    /// <summary>Others are at work in the cases that a launch has opened.</summary>
+    public bool NeedsReason => !IsAloneInIt || history.Any(entry => entry.Events.Only<CampaignLaunched>().Any());
+
+    public bool MayDiscard =>
+        IsDiscardable && person != @case.Subject.Person && (IsAloneInIt || Oversees(since: 1, fromAbove: false));
+
+    /// <summary>The steps from which he may reopen it, in the order in which they were done.</summary>
+    public IEnumerable<string> Reopenable =>
+        @case
+            .Visits.OrderBy(visit => visit.Value.Number)
+            .Select(visit => visit.Key)
+            .Where(step => RefusalToReopen(step) is null);
+
+    public Refusal? RefusalToReopen(string step)
+    {
+        var isDrawn = definition.Nodes.GetValueOrDefault(step) is HumanStep { Campaign: null };
+        if (!isDrawn || @case.Visits.GetValueOrDefault(step) is not { Lapsed: false, Number: > 1 } visit)
+            return Refusal.At(
+                "step",
+                "invalid",
+                new("Đề nghị chọn một bước đã làm xong.", "Choose a step that is done.")
+            );
+        if (person == @case.Subject.Person || !Oversees(visit.Number, fromAbove: true))
+            return new(
+                Refusal.NotAllowed.Code,
+                "Chỉ cán bộ cấp trên của các tổ chức đã xử lý từ bước này mới mở lại được.",
+                "Only an officer above all organisations that have acted since this step may reopen it."
+            );
+        if (
+            @case.Outcome is CaseEnds.Discarded or CaseEnds.SubjectDied or PeriodEnds.OutOfScope
+            || @case.Parent?.AnswersClosed is not null
+        )
+            return Refusal.CaseClosed;
+        return Since(visit.Number).Any(@event => @event is CampaignLaunched or CaseMigrated or PapersHandedOver)
+            ? new(
+                "cannot-reopen",
+                "Sau bước này hồ sơ đã phát động đợt, nhập vào hồ sơ khác hoặc đổi phiên bản quy trình, nên không mở lại từ đây được.",
+                "After this step the case launched a campaign, joined another case or changed its version. It cannot be reopened from here."
+            )
+            : null;
+    }
+
+    private static bool IsAct(CaseEvent @event) =>
+        @event is WorkItemCompleted or SheetEntered or SheetDisputed or InterruptRaised;
+
+    private IEnumerable<CaseEvent> Since(int entry) =>
+        history.Where(written => written.Number >= entry).SelectMany(written => written.Events);
+
+    /// <summary>Whether he is an officer responsible for the case and for all who have acted since an entry. </summary>
+    private bool Oversees(int since, bool fromAbove)
+    {
+        var acted = Since(since)
+            .OfType<WorkItemCompleted>()
+            .Select(done => done.Body?.Organisation ?? done.Handler ?? @case.Organisation);
+        return new Oversight(@case, directory, today).Has(person, acted, fromAbove);
+    }
+}

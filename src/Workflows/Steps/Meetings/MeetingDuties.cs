@@ -1,0 +1,65 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Votes;
+
+namespace Procedures.Steps;
+
+/// <summary>The chair, the minutes taker and the second person of a meeting were present at it.</summary>
+internal static class MeetingDuties
+{
+    private static readonly string[] Duties =
+    [
+        MeetingFields.Chair,
+        MeetingFields.MinutesTaker,
+        MeetingFields.SecondPerson,
+    ];
+
+    public static Text Absent(string name) =>
+        new(
+            $"Đồng chí {name} không có mặt theo điểm danh. Đề nghị chọn người có mặt, hoặc sửa điểm danh.",
+            $"The roll says that {name} was not present. Choose somebody who was, or correct the roll."
+        );
+
+    /// <summary>A guest may lead a class: whoever is not on the roll is not asked about.</summary>
+    public static void Check(MeetingRoll roll, JsonElement data, Errors errors)
+    {
+        foreach (var duty in Duties)
+        {
+            var holder = Value.At(data, duty).Whole;
+            var row = roll.Rows.FirstOrDefault(row => row.Member.Person.Value == holder);
+            if (row is { State: not RollStates.Present })
+                errors.Add(duty, Absent(row.Member.Name));
+        }
+    }
+
+    /// <summary>A scenario names the absent and leaves the duties to the example. Those go to people who came.</summary>
+    public static void GiveToPresent(JsonObject example, JsonObject told, IReadOnlyCollection<int> members)
+    {
+        var form = JsonSerializer.SerializeToElement(example);
+        var absent = Value
+            .At(form, MeetingFields.Roll)
+            .Items.OfType<ObjectValue>()
+            .Where(row => Value.TextAt(row.Json, MeetingFields.State) is not (null or RollStates.Present))
+            .Select(row => Value.At(row.Json, MeetingFields.Member).Whole)
+            .ToHashSet();
+        int? present = members
+            .Where(member => !absent.Contains(member))
+            .Select(member => (int?)member)
+            .FirstOrDefault();
+        foreach (var duty in Duties.Where(duty => !told.ContainsKey(duty)))
+            if (present is not null && Value.At(form, duty).Whole is { } holder && absent.Contains(holder))
+                example[duty] = present;
+    }
+
+    /// <summary>Everybody on the roll of a form.</summary>
+    public static int[] MembersOn(JsonObject form) =>
+        [
+            .. Value
+                .At(JsonSerializer.SerializeToElement(form), MeetingFields.Roll)
+                .Items.OfType<ObjectValue>()
+                .Select(row => Value.At(row.Json, MeetingFields.Member).Whole)
+                .OfType<int>(),
+        ];
+}

@@ -1,0 +1,149 @@
+using System.Net.Http.Json;
+using System.Text.Json;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Papers.Books;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Seeds;
+using Procedures.Papers;
+using static Procedures.Api.Tests.Records.TheRecords;
+
+namespace Procedures.Api.Tests.Records;
+
+/// <summary>An issued paper never changes. Each test has a demo of its own.</summary>
+public sealed class FrozenPaperTests : IAsyncLifetime
+{
+    private readonly AHost host = new();
+
+    public ValueTask InitializeAsync() => host.InitializeAsync();
+
+    public ValueTask DisposeAsync() => host.DisposeAsync();
+
+    [Fact]
+    public async Task A_frozen_paper_stays_when_the_register_says_that_another_held_the_post()
+    {
+        var (meeting, paper) = await IssuedAsync();
+        await host.Get<FrozenPapers>().FreezeWaitingAsync();
+        var issued = await host.WordAsync(meeting, paper);
+
+        await RunAsync("delete from positions where organisation = 21 and role = 'cell-secretary'");
+        await host.DoAsync(Province, "/api/organisations/21/correct", new { name = "Chi bộ Tên Mới", reason = "Thử" });
+
+        (await host.WordAsync(meeting, paper)).ShouldBe(issued);
+    }
+
+    [Fact]
+    public async Task Verify_notices_a_stored_paper_that_was_altered_or_taken_away()
+    {
+        var (meeting, paper) = await IssuedAsync();
+        await host.WordAsync(meeting, paper);
+        await host.MoveClockAsync("2026-01-06");
+        await host.ShouldVerifyAsync();
+
+        var forged = new Statement("update frozen_papers set content = $1", Column.Bytes).With(
+            Packed.Of("""{"html":"Khác"}""")
+        );
+        await host.Get<IDatabase>().WriteAsync([forged]);
+        (await FaultsAsync()).ShouldHaveSingleItem().ShouldContain("does not fit its seal");
+
+        await RunAsync("delete from frozen_papers");
+        (await FaultsAsync()).ShouldHaveSingleItem().ShouldContain("the anchor of 2026-01-05");
+    }
+
+    [Fact]
+    public async Task A_correcting_paper_takes_the_next_number_and_both_stay_readable()
+    {
+        var (meeting, paper) = await IssuedAsync();
+        var issued = await host.WordAsync(meeting, paper);
+        var address = $"/api/cases/{meeting}/papers/{paper}/correct";
+        var correction = new
+        {
+            wrong = "quý I",
+            right = "quý II",
+            reason = "Lỗi đánh máy",
+        };
+
+        await host.TryAsync(Province, address, correction).ProblemAsync(403, "not-allowed");
+        await host.TryAsync(SecretaryOf(21), address, new { correction.wrong, correction.reason })
+            .ProblemAsync(422, "invalid");
+        await host.DoAsync(SecretaryOf(21), address, correction);
+
+        var papers = (await host.CaseAsync(meeting)).Items("papers");
+        var (original, correcting) = (papers[^2].Text("number"), papers[^1].Text("number"));
+        PaperNumbers.SerialOf(correcting).ShouldBe(PaperNumbers.SerialOf(original) + 1);
+        (await host.WordAsync(meeting, paper)).ShouldBe(issued);
+        var sheet = await host.WordAsync(meeting, papers[^1].Text("id"));
+        Array.ForEach([original, correcting, "quý II", "Lỗi đánh máy"], words => sheet.ShouldContain(words));
+        await host.ShouldVerifyAsync();
+    }
+
+    [Fact]
+    public async Task A_book_keeps_the_name_of_its_term_when_the_next_one_begins()
+    {
+        await host.DoAsync(
+            Province,
+            "/api/organisations/21/correct",
+            new
+            {
+                termFrom = "2025-06-01",
+                termName = "2025–2027",
+                reason = "Thử",
+            }
+        );
+        await IssuedAsync();
+        var books = host.Get<PaperRegisterQueries>();
+        var book = (await books.BooksAsync(new(21), Language.Vietnamese)).Single();
+
+        await host.DoAsync(
+            Province,
+            "/api/organisations/21/correct",
+            new
+            {
+                termFrom = "2026-01-05",
+                termName = "2026–2030",
+                reason = "Thử",
+            }
+        );
+
+        book.Name.ShouldEndWith("nhiệm kỳ 2025–2027");
+        (await books.BooksAsync(new(21), Language.Vietnamese))
+            .Single(old => old.Begins == book.Begins)
+            .Name.ShouldBe(book.Name);
+    }
+
+    /// <summary>A resolution of a cell's meeting.</summary>
+    private async Task<(string Case, string Paper)> IssuedAsync()
+    {
+        var meeting = await host.MeetingAsync(21);
+        await host.SendAsync(
+                meeting,
+                new Dictionary<string, object?>(Held()) { ["numbered"] = true, ["paper"] = "resolution" }
+            )
+            .JsonAsync();
+        await host.SendAsync(meeting, new { resolutionDate = "2026-01-03" }).JsonAsync();
+        return (meeting, "resolution-1");
+    }
+
+    private Task<int[]> RunAsync(string sql) => host.Get<IDatabase>().WriteAsync([new Statement(sql).With()]);
+
+    private async Task<IEnumerable<string>> FaultsAsync() => (await host.Get<Verification>().RunAsync()).Faults;
+}
+
+/// <summary>The demo with the cases of some months.</summary>
+public sealed class DemoPapersTests(LivedInHost host) : IClassFixture<LivedInHost>
+{
+    [Fact]
+    public async Task No_paper_of_the_demo_changes_with_templates_names_and_rules_of_a_past_day()
+    {
+        var before = await host.PrintAllAsync(stored: false);
+        before.Count.ShouldBeGreaterThan(50);
+
+        await host.ChangeEverythingAsync(await host.AsAsync(Administrator));
+        await host.Get<FrozenPapers>().FreezeWaitingAsync();
+
+        (await host.CountAsync("select count(*) from papers_to_freeze")).ShouldBe(0);
+        (await host.PrintAllAsync(stored: true)).ShouldBeAs(before);
+        await host.ShouldVerifyAsync();
+    }
+}

@@ -1,0 +1,106 @@
+using System.Globalization;
+using System.Net.Http.Json;
+using System.Text.Json;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Own;
+using Procedures.Papers;
+
+namespace Procedures.Api.Tests.Records;
+
+/// <summary>Prints every paper of an installation, and changes all that papers are printed from.</summary>
+internal static class PapersOfAnOffice
+{
+    private const string LongAgo = "2025-01-01";
+
+    /// <summary>The text of each paper, by its case and its name.</summary>
+    /// <param name="stored">false: nothing is read from the store, and nothing is frozen</param>
+    public static async Task<Dictionary<string, string>> PrintAllAsync(this AHost host, bool stored)
+    {
+        var reader = host.Get<Views>().ProvinceReader();
+        var texts = new Dictionary<string, string>();
+        foreach (var (found, paper) in await host.PapersAsync())
+        {
+            var content = stored
+                ? await host.Get<FrozenPapers>().ReadAsync(paper, found, reader)
+                : await host.Get<PaperPrinter>().PrintAsync(paper, found, reader);
+            texts[$"{found.State.Number} {paper.Id}"] = content.Html;
+        }
+        return texts;
+    }
+
+    private static async Task<List<(FoundCase Case, CasePaper Paper)>> PapersAsync(this AHost host)
+    {
+        var context = host.Get<Views>().Context(host.Get<Views>().ProvinceReader(), Language.Vietnamese);
+        var papers = new List<(FoundCase, CasePaper)>();
+        foreach (
+            var id in await host.Get<IDatabase>()
+                .ListAsync(new Statement("select id from cases").With(), row => row.Case(0))
+        )
+        {
+            var found = (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!;
+            papers.AddRange(CasePapers.Of(found.Entries, found.Drawing, context).Select(paper => (found, paper)));
+        }
+        return papers;
+    }
+
+    /// <summary>Gives every template, every official, every organisation and every cited rule another text from a past day.</summary>
+    public static async Task ChangeEverythingAsync(this AHost host, HttpClient administrator)
+    {
+        var register = await host.Get<ReferenceDataCache>().RefreshAsync();
+        // saving a template checks every drawing, so only those are saved by which a paper here is printed
+        var drawn = (await host.PapersAsync()).Select(printed => printed.Paper.Drawn).ToArray();
+        var used = register.Shipped.Templates.Where(template =>
+            template.Key[0] == TemplateKind.Part || drawn.Any(paper => paper.Template == template.Key)
+        );
+        foreach (var (name, html) in used)
+            await administrator.EnteredAsync(
+                $"template/{name}",
+                await administrator.AskedAsync($"template/{name}", LongAgo, ("html", $"{html}<p>Câu mới thêm.</p>"))
+            );
+        var cited = drawn.SelectMany(paper => paper.Grounds);
+        foreach (
+            var rule in cited
+                .Where(rule => rule != PrintedPaper.ByCompetence)
+                .Distinct()
+                .Where(rule => register.Rules.TryAt(rule, DateOnly.Parse(LongAgo, CultureInfo.InvariantCulture), out _))
+        )
+            await administrator.EnteredAsync($"rule/{rule}", await administrator.AskedAsync($"rule/{rule}", LongAgo));
+
+        var officer = await host.AsAsync(TheRecords.Province);
+        var me = (await officer.GetAsync("/api/me").JsonAsync()).Id("person");
+        foreach (
+            var person in register
+                .Directory.AllPosts.Select(post => post.Person.Value)
+                .Distinct()
+                .Where(person => person != me)
+        )
+            await officer
+                .PostAsJsonAsync($"/api/members/{person}/correct", new { name = $"Tên Mới {person}", reason = "Thử" })
+                .JsonAsync();
+        foreach (var organisation in register.Directory.All)
+            await officer
+                .PostAsJsonAsync(
+                    $"/api/organisations/{organisation.Id}/correct",
+                    new
+                    {
+                        name = $"Tổ chức mới {organisation.Id}",
+                        place = "Nơi Mới",
+                        reason = "Thử",
+                    }
+                )
+                .JsonAsync();
+    }
+
+    public static void ShouldBeAs(this Dictionary<string, string> after, Dictionary<string, string> before)
+    {
+        after.Keys.ShouldBe(before.Keys, ignoreOrder: true);
+        foreach (var (paper, html) in before)
+            after[paper].ShouldBe(html, paper);
+    }
+}

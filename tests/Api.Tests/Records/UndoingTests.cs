@@ -1,0 +1,197 @@
+using System.Net.Http.Json;
+using System.Text;
+using System.Text.Json;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Tests.Endpoints;
+using static Procedures.Api.Tests.Records.TheRecords;
+
+namespace Procedures.Api.Tests.Records;
+
+/// <summary>Giving up a case, and what the register's corrections do to cases and accounts.</summary>
+public abstract class UndoingTests(AHost host)
+{
+    private static readonly object Why = new { reason = "Ghi nhầm người" },
+        Died = new { state = "deceased", from = "2026-01-02" };
+
+    [Fact]
+    public async Task The_opener_discards_a_case_and_it_bars_no_new_one()
+    {
+        var first = (await host.OpenAdmissionAsync("Lò Văn Lập Nhầm")).Text("id");
+
+        await host.DoAsync(host.Secretary, $"/api/cases/{first}/discard", new { });
+
+        var discarded = await host.CaseAsync(first);
+        (discarded.Text("outcome"), discarded.Items("openWorkItems").Length).ShouldBe(("discarded", 0));
+        await host.OpenAdmissionAsync("Lò Văn Lập Nhầm");
+        await host.ShouldVerifyAsync();
+    }
+
+    [Fact]
+    public async Task Once_others_have_acted_only_the_officer_withdraws_it_and_says_why()
+    {
+        var (_, _, item) = await host.UntilAsync("cell-resolution");
+        var address = $"/api/cases/{item.GetProperty("case").Text("id")}/discard";
+
+        await host.TryAsync(host.Secretary, address, Why).ProblemAsync(403, "not-allowed");
+        await host.TryAsync(Province, address, new { }).ProblemAsync(422, "reason-missing");
+        await host.DoAsync(Province, address, Why);
+
+        await host.ShouldVerifyAsync();
+    }
+
+    [Fact]
+    public async Task A_death_ends_his_open_case_and_its_undoing_brings_both_back()
+    {
+        var member = (await host.PlainMembersAsync(19))[0];
+        var commendation = await host.OpenAboutAsync("commendation", 19, member);
+
+        await host.DoAsync(Commune, $"/api/members/{member}/end", Died);
+        await FollowedAsync();
+        (await host.CaseAsync(commendation)).Text("outcome").ShouldBe("subject-died");
+
+        await host.DoAsync(Commune, $"/api/members/{member}/undo-end", Why);
+        await FollowedAsync();
+        (await host.MemberAsync(member)).Text("state").ShouldBe("official");
+        (await host.CaseAsync(commendation)).Items("openWorkItems").ShouldHaveSingleItem();
+        await host.ShouldVerifyAsync();
+    }
+
+    [Fact]
+    public async Task The_account_of_the_dead_is_disabled_and_comes_back_with_the_undoing()
+    {
+        const string User = "kiemphieu.o16";
+        var member = (await host.GetAsync(User, "/api/me")).Id("person");
+        Task<HttpResponseMessage> SignInAsync() =>
+            host.Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = User, password = "demo" });
+
+        await host.DoAsync(Province, $"/api/members/{member}/end", Died);
+        (await SignInAsync()).IsSuccessStatusCode.ShouldBeFalse();
+
+        await host.DoAsync(Province, $"/api/members/{member}/undo-end", Why);
+        (await SignInAsync()).IsSuccessStatusCode.ShouldBeTrue();
+    }
+
+    [Fact]
+    public async Task The_right_day_of_a_death_and_of_a_move_decides_who_was_counted()
+    {
+        var members = await host.PlainMembersAsync(21);
+        var (dead, moved) = (members[0], members[1]);
+        await host.DoAsync(Province, $"/api/members/{dead}/end", Died);
+        await host.DoAsync(
+            Province,
+            $"/api/members/{moved}/move",
+            new
+            {
+                to = 22,
+                from = "2026-01-02",
+                paperNumber = "7-QĐ/ĐU",
+                paperDate = "2026-01-02",
+            }
+        );
+        (await CountedIn2025Async(21)).Intersect([dead, moved]).Count().ShouldBe(2);
+
+        var earlier = new { from = "2025-12-28", reason = "Ghi nhầm ngày" };
+        await host.DoAsync(Province, $"/api/members/{dead}/redate-end", earlier);
+        await host.DoAsync(Province, $"/api/members/{moved}/redate-move", earlier);
+
+        (await CountedIn2025Async(21)).Intersect([dead, moved]).ShouldBeEmpty();
+        (await CountedIn2025Async(22)).ShouldContain(moved);
+    }
+
+    [Fact]
+    public async Task Two_entries_of_one_person_are_joined_with_their_cases_and_records()
+    {
+        var members = await host.PlainMembersAsync(31);
+        var (twice, kept) = (members[^1], members[^2]);
+        var commendation = await host.OpenAboutAsync("commendation", 31, twice);
+        await host.SendAsync(await host.MeetingAsync(31), Held(twice)).JsonAsync();
+
+        await host.DoAsync(Province, $"/api/members/{twice}/join", new { sameAs = kept, reason = "Ghi hai lần" });
+        await FollowedAsync();
+
+        (await host.CaseAsync(commendation)).GetProperty("subject").Id().ShouldBe(kept);
+        (await host.RecordsAsync("absence", twice), await host.RecordsAsync("absence", kept)).ShouldBe((0, 1));
+        (await CountedIn2025Async(31)).Intersect([twice, kept]).ShouldBe([kept]);
+        await host.ShouldVerifyAsync();
+    }
+
+    [Fact]
+    public async Task A_merger_that_was_noted_by_mistake_is_undone_with_its_members()
+    {
+        var members = await host.PlainMembersAsync(28);
+        await host.DoAsync(Province, "/api/organisations/28/end", new { lastDay = "2026-01-02", into = 27 });
+        (await host.MemberAsync(members[0])).GetProperty("cell").Id().ShouldBe(27);
+
+        await host.DoAsync(Province, "/api/organisations/28/restore", new { reason = "Nhầm chi bộ" });
+
+        (await host.MemberAsync(members[0])).GetProperty("cell").Id().ShouldBe(28);
+        (await host.Get<NightlyCount>().RunAsync(host.Get<CaseClock>().Now)).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task The_people_of_a_meeting_are_those_of_its_day_and_were_present()
+    {
+        var (here, came) = (await host.PlainMembersAsync(23), (await host.PlainMembersAsync(24))[0]);
+        var left = here[0];
+        foreach (var (member, to) in new[] { (left, 24), (came, 23) })
+            await host.DoAsync(
+                Province,
+                $"/api/members/{member}/move",
+                new
+                {
+                    to,
+                    from = "2026-01-04",
+                    paperNumber = "8-QĐ/ĐU",
+                    paperDate = "2026-01-04",
+                }
+            );
+        var meeting = await host.MeetingAsync(23);
+
+        foreach (var notThere in new[] { came, here[1] })
+        {
+            var refused = await host.SendAsync(meeting, ChairedBy(notThere)).ProblemAsync(422, "invalid");
+            refused.GetProperty("errors").EnumerateObject().Select(error => error.Name).ShouldBe(["chair"]);
+        }
+        await host.SendAsync(meeting, ChairedBy(left)).JsonAsync();
+
+        Dictionary<string, object?> ChairedBy(int member) => new(Held(here[1])) { ["chair"] = member };
+    }
+
+    [Fact]
+    public async Task Half_an_emoji_is_refused_in_words()
+    {
+        var item = ACase.FirstItem(await host.CaseAsync(await host.MeetingAsync(33)));
+        using var body = new StringContent(
+            """{"data":{"conclusion":"Nhất trí \ud83d"}}""",
+            Encoding.UTF8,
+            "application/json"
+        );
+
+        var refused = await (await host.AsAsync(SecretaryOf(33)))
+            .PostAsync($"/api/work-items/{item}/complete", body)
+            .ProblemAsync(400, "bad-request");
+
+        refused.Text("title").ShouldContain("cắt dở");
+    }
+
+    /// <summary>A request waits only some seconds for the cases to follow.</summary>
+    private Task<int> FollowedAsync() => host.Get<Rerouting>().FollowAsync();
+
+    private async Task<int[]> CountedIn2025Async(int cell) =>
+        [
+            .. (await host.GetAsync(Province, $"/api/figures/list/members?unit={cell}&period=2025"))
+                .Items()
+                .Select(row => row.Id("person")),
+        ];
+}
+
+public sealed class SqliteUndoingTests(SqliteUndoingTests.Host host)
+    : UndoingTests(host),
+        IClassFixture<SqliteUndoingTests.Host>
+{
+    public sealed class Host : AHost;
+}
+
+[Trait("needs", "postgres")]
+public sealed class PostgresUndoingTests(APostgresHost host) : UndoingTests(host), IClassFixture<APostgresHost>;

@@ -1,0 +1,152 @@
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace Procedures.Journeys.Portal;
+
+/// <summary>The mistakes of an office's first month, each put right on the screen. Every page suits both widths.</summary>
+[Trait("needs", "browser")]
+public sealed class MistakesJourney(Browser browser)
+{
+    private const string Officer = "tochuc.xa01",
+        Province = "chuyenvien.tinh",
+        Secretary = "bithu.o21";
+    private const int Cell = 21;
+
+    private Official official = null!;
+
+    private IPage Page => official.Page;
+
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    public async Task An_absentee_a_merger_a_death_and_a_second_entry_are_put_right(int width)
+    {
+        await using var demo = await DemoApp.StartAsync();
+        using var onlooker = new Onlooker(demo.Url, Province);
+        official = await Official.AtAsync(browser, demo.Url, width);
+        var members = (await onlooker.ReadAsync($"/api/members?organisation={Cell}"))
+            .GetProperty("items")
+            .EnumerateArray()
+            .Where(member =>
+                member.GetProperty("state").GetString() == "official"
+                && member.GetProperty("posts").GetArrayLength() == 0
+            )
+            .Select(member => new Member(member.GetProperty("id").GetInt32(), member.GetProperty("name").GetString()!))
+            .ToArray();
+
+        await AbsenteeAsync(onlooker, members[^1]);
+        await MergerAsync(onlooker);
+        await DeathAsync(members[^2]);
+        await SecondEntryAsync(members[^3], kept: members[^4]);
+    }
+
+    private async Task AbsenteeAsync(Onlooker onlooker, Member member)
+    {
+        var meeting = await onlooker.HoldWithAbsenteeAsync(Secretary, Cell, member.Id);
+        await onlooker.MoveToAsync("2026-01-12");
+        await official.SignInAsync(Secretary);
+        var suggestion = Page.Locator("main").GetByText(new Regex($"{member.Name}.*vắng", RegexOptions.IgnoreCase));
+        await Page.GotoAsync("/work");
+        await Expect(suggestion).ToBeVisibleAsync();
+
+        await Page.GotoAsync($"/cases/{meeting}");
+        await FollowAsync("Đính chính nội dung đã gửi");
+        await Page.GetByLabel("Điểm danh").CheckAsync();
+        await PressAsync("Tiếp tục");
+        var state = Page.GetByRole(AriaRole.Radiogroup, new() { Name = member.Name, Exact = true });
+        await state.GetByText("Có mặt").ClickAsync();
+        // the reason is forgotten, and the roll stays as it was touched
+        await PressAsync("Tiếp tục");
+        await Expect(Page.Locator(".errors")).ToContainTextAsync("lý do");
+        await Expect(state.GetByLabel("Có mặt")).ToBeCheckedAsync();
+        await Page.GetByLabel("Vì sao phải sửa").FillAsync("Bấm nhầm hai tên gần giống nhau.");
+        await PressAsync("Tiếp tục");
+        await Expect(Page.Locator(".changes li"))
+            .ToHaveTextAsync(new Regex($"{member.Name}\\s+Vắng không lý do.*Có mặt", RegexOptions.Singleline));
+        await Expect(Page.Locator("main")).ToContainTextAsync("Rút lại gợi ý");
+        await Page.PictureAsync("correction", 360, 900);
+        await PressAsync("Gửi đề nghị");
+
+        await official.SignInAsync(Officer);
+        await Page.GotoAsync("/work");
+        await Page.Locator("main a[href$='/answer']").ClickAsync();
+        await LookAsync();
+        await PressAsync("Đồng ý");
+        await Expect(Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã đính chính");
+
+        await official.SignInAsync(Secretary);
+        await Page.GotoAsync("/work");
+        await Expect(suggestion).ToHaveCountAsync(0);
+        await Page.GotoAsync($"/cases/{meeting}?tab=papers");
+        await FollowAsync("Đính chính: ");
+        await Expect(Page.Locator(".paper")).ToContainTextAsync(member.Name);
+    }
+
+    private async Task MergerAsync(Onlooker onlooker)
+    {
+        var merger = await onlooker.BeginAsync(Officer, "cell-merge", 2, null);
+        await official.SignInAsync(Officer);
+        await Page.GotoAsync($"/cases/{merger}");
+        await FollowAsync("Hủy hồ sơ lập nhầm");
+        await PressAsync("Hủy hồ sơ");
+        (await onlooker.CaseAsync(merger)).GetProperty("outcome").GetString().ShouldBe("discarded");
+    }
+
+    private async Task DeathAsync(Member member)
+    {
+        await official.SignInAsync(Secretary);
+        await Page.GotoAsync($"/members/{member.Id}");
+        await FollowAsync("Báo từ trần");
+        await Page.GetByLabel("Ngày từ trần").FillAsync("10/01/2026");
+        await PressAsync("Tiếp tục");
+        await PressAsync("Gửi đề nghị");
+
+        await official.SignInAsync(Officer);
+        await Page.GotoAsync($"/members/{member.Id}");
+        await Page.Locator("main form button[name=accept]").ClickAsync();
+        await Page.GotoAsync($"/members/{member.Id}/edit");
+        await FollowAsync("Hủy việc từ trần");
+        await Page.GetByLabel("Lý do").FillAsync("Báo nhầm người.");
+        await PressAsync("Tiếp tục");
+        await PressAsync("Ghi vào sổ");
+        await Page.GotoAsync($"/members/{member.Id}/edit");
+        await Expect(Page.GetByRole(AriaRole.Link, new() { Name = "Ghi từ trần hoặc ra khỏi Đảng" }))
+            .ToBeVisibleAsync();
+    }
+
+    private async Task SecondEntryAsync(Member twice, Member kept)
+    {
+        await Page.GotoAsync($"/members/{twice.Id}/edit");
+        await FollowAsync("Gộp với mục khác");
+        await Page.GetByLabel("Tìm theo tên").Last.FillAsync(kept.Name);
+        await Page.Locator("main button[name=find]").ClickAsync();
+        await Page.Locator($"#f-sameAs-{kept.Id}").CheckAsync();
+        await Page.GetByLabel("Lý do").FillAsync("Ghi hai lần.");
+        await PressAsync("Tiếp tục");
+        await PressAsync("Ghi vào sổ");
+        await Page.GotoAsync($"/members?organisation={Cell}");
+        await Expect(Page.Locator($"main a[href='/members/{kept.Id}']")).ToBeVisibleAsync();
+        await Expect(Page.Locator($"main a[href='/members/{twice.Id}']")).ToHaveCountAsync(0);
+    }
+
+    private async Task FollowAsync(string link)
+    {
+        await Page.LeaveAsync(() => Page.Locator("main").GetByRole(AriaRole.Link, new() { Name = link }).ClickAsync());
+        await LookAsync();
+    }
+
+    private async Task PressAsync(string button)
+    {
+        await Page.LeaveAsync(() =>
+            Page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync()
+        );
+        await LookAsync();
+    }
+
+    private async Task LookAsync()
+    {
+        await Page.LoadedAsync();
+        await Page.ShouldSuitBothWidthsAsync();
+    }
+
+    private sealed record Member(int Id, string Name);
+}
