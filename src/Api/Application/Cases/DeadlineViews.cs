@@ -56,6 +56,12 @@ internal static class DeadlineViews
                     $"Paused, still on {context.Day(deadline.Due)}"
                 )
                 : Words(state, left, deadline.Due, context);
+        // the law's day stands, but nobody has let this case lie for all those days
+        if (state == Late && definition.Start.OpensByItself && deadline.Due < @case.OpenedAt.Day)
+            words = context.Say(
+                $"Hạn {context.Day(deadline.Due)} đã qua trước khi mở hồ sơ",
+                $"Due on {context.Day(deadline.Due)}, before the case was opened"
+            );
         return new DeadlineView(
             deadline.Id,
             deadline.Of,

@@ -87,7 +87,7 @@ internal sealed partial class Run
             deadline = Count(deadline with { Length = length });
             deadline = deadline with { OriginalDue = deadline.Due };
         }
-        Emit(new DeadlineChanged(Afresh(deadline), "started", null));
+        Emit(new DeadlineChanged(Afresh(CaughtUp(deadline)), "started", null));
         Attach(item, deadline.Id);
     }
 
@@ -433,13 +433,11 @@ internal sealed partial class Run
         };
         if (fixedDay is null)
             deadline = Count(deadline with { Length = RuleOn(span.Rule!, start).Duration.Duration });
-        Emit(
-            new DeadlineChanged(
-                Afresh(deadline with { OriginalDue = deadline.Due }),
-                running is null ? "started" : "restarted",
-                null
-            )
-        );
+        deadline = deadline with { OriginalDue = deadline.Due };
+        // a span that is only watched names a day of the person's life, such as the end of probation
+        if (!span.ComesByItself)
+            deadline = CaughtUp(deadline);
+        Emit(new DeadlineChanged(Afresh(deadline), running is null ? "started" : "restarted", null));
     }
 
     private void EndSpans(string step, DateOnly on, string? reason, string? outcome = null)
