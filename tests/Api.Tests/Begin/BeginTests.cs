@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.RegularExpressions;
 using Procedures.Api.Host.Operation;
 using Procedures.Api.Storage.Setup;
 using Procedures.Api.Tests.Designer;
@@ -86,6 +87,60 @@ public sealed class BeginTests
             .ShouldBe(day);
         (await office.Services.GetRequiredService<FirstDayStore>().AllAsync())["recognition"]
             .ShouldBe(SampleRegister.Today.AddDays(1));
+    }
+
+    [Fact]
+    public async Task The_API_counts_and_sets_a_first_day_for_pilots_and_refuses_an_unknown_one()
+    {
+        await using var office = new Office();
+        await office.InitializeAsync();
+        var http = office.Administrator;
+        const string Address = "/api/begin/first-days/thematic-meeting";
+        var day = $"{SampleRegister.Today.Year + 1}-05-20";
+        var ward = SampleRegister.At("52.202").Value;
+        async Task<int> OpensAsync(string query) =>
+            (await http.GetAsync($"{Address}?day={day}{query}").JsonAsync()).GetProperty("opens").GetInt32();
+
+        (await OpensAsync("")).ShouldBe(8);
+        (await OpensAsync($"&pilots={ward}")).ShouldBe(3);
+        (await OpensAsync("&fromNextPeriod=true")).ShouldBe(0);
+        await http.PostAsJsonAsync(Address, new { day, pilots = new[] { 9_999 } }).ProblemAsync(422, "invalid");
+
+        var set = await http.PostAsJsonAsync(Address, new { day, pilots = new[] { ward } }).JsonAsync();
+        set.GetProperty("pilots").EnumerateArray().Select(pilot => pilot.GetInt32()).ShouldBe([ward]);
+        (await OpensAsync("")).ShouldBe(3);
+
+        await http.PostAsJsonAsync(Address, new { }).JsonAsync();
+        (await office.Services.GetRequiredService<FirstDayStore>().RolloutsAsync()).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task The_page_offers_the_next_period_and_shows_the_count_of_a_changed_choice_before_it_saves()
+    {
+        await using var office = new Office();
+        await office.InitializeAsync();
+        var pages = new PortalSession(office.Client());
+        await pages.SignInAsync(SampleRegister.Administrator, SampleRegister.Password);
+        const string Address = "/administration/first-days";
+        var ward = SampleRegister.At("52.202");
+        var day = $"20/05/{SampleRegister.Today.Year + 1}";
+        (string, string)[] typed = [("day", day), ("pilot", $"{ward.Value}")];
+        var store = office.Services.GetRequiredService<FirstDayStore>();
+
+        var page = await pages.GetAsync(Address);
+        page.ShouldMatch("id=\"next-thematic-meeting\"[^>]*checked");
+        page.ShouldNotContain("next-recognition");
+
+        var looked = await pages.PostAsync(Address, page, "day-thematic-meeting", typed);
+        page = WebUtility.HtmlDecode(await looked.Content.ReadAsStringAsync());
+        page.ShouldContain($"Sáng {day} lúc 6 giờ, hệ thống tự mở 3 hồ sơ.");
+        page.ShouldContain("Chưa lưu.");
+        (await store.RolloutsAsync()).ShouldBeEmpty();
+
+        var seen = Regex.Match(page, $"name=\"seen\" value=\"({day}[^\"]*)\"").Groups[1].Value;
+        await pages.PostAsync(Address, page, "day-thematic-meeting", [.. typed, ("seen", seen)]);
+        (await store.RolloutsAsync())["thematic-meeting"].Pilots.ShouldBe([ward]);
+        WebUtility.HtmlDecode(await pages.GetAsync(Address)).ShouldContain($"Thí điểm ở 1 tổ chức từ ngày {day}.");
     }
 
     private sealed class Office(IReadOnlyDictionary<string, string?>? settings = null) : AnOffice

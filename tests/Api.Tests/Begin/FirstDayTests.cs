@@ -1,6 +1,9 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Setup;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Setup;
 using Procedures.Api.Tests.Timers;
 
@@ -10,6 +13,7 @@ namespace Procedures.Api.Tests.Begin;
 public sealed class FirstDayTests
 {
     private const string Recognition = "recognition";
+    private const string Quarterly = "thematic-meeting";
 
     [Fact]
     public async Task Procedures_applied_from_18_12_open_one_recognition_at_six_that_morning()
@@ -31,6 +35,76 @@ public sealed class FirstDayTests
         await using var host = await StartAsync();
         (await host.MoveToAsync("2027-03-01T08:00")).Opened.ShouldBe(0);
         (await host.Get<FirstDayStore>().AllAsync()).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task From_the_next_period_the_running_quarter_gets_no_case_and_the_next_one_does()
+    {
+        await using var host = await StartAsync();
+        await SetAsync(host, Quarterly, new(2026, 12, 18), fromNextPeriod: true);
+
+        (await host.MoveToAsync("2026-12-31T08:00")).Opened.ShouldBe(0);
+        await host.MoveToAsync("2027-01-05T08:00");
+
+        (await OpenedAsync(host, Quarterly)).Select(opened => opened.Period).Distinct().ShouldBe(["2027-Q1"]);
+    }
+
+    [Fact]
+    public async Task A_pilot_goes_on_when_the_rest_of_the_province_joins_with_the_next_period()
+    {
+        await using var host = await StartAsync();
+        var pilot = SampleRegister.At("52.202.001");
+        await SetAsync(host, Quarterly, new(2026, 12, 18), fromNextPeriod: false, "52.202.001");
+        await host.MoveToAsync("2026-12-21T08:00");
+        (await OpenedAsync(host, Quarterly)).ShouldBe([(pilot, "2026-Q4")]);
+
+        await SetAsync(host, Quarterly, new(2027, 2, 1), fromNextPeriod: true);
+        await host.MoveToAsync("2027-02-02T08:00");
+        (await OpenedAsync(host, Quarterly)).ShouldBe([(pilot, "2026-Q4"), (pilot, "2027-Q1")], ignoreOrder: true);
+
+        await host.MoveToAsync("2027-04-02T08:00");
+        (await OpenedAsync(host, Quarterly)).Count(opened => opened.Period == "2027-Q2").ShouldBe(8);
+    }
+
+    [Fact]
+    public async Task Cases_about_members_open_only_below_the_pilot()
+    {
+        await using var host = await StartAsync();
+        await SetAsync(host, Recognition, new(2026, 12, 18), fromNextPeriod: false, "52.202");
+
+        await host.MoveToAsync("2027-05-03T08:00");
+
+        // the days of three probationers of the other commune have come too
+        (await host.CasesAsync(Recognition)).ShouldHaveSingleItem().SubjectPerson.ShouldBe(new PersonId(33));
+    }
+
+    private static async Task SetAsync(
+        TimersHost host,
+        string procedure,
+        DateOnly day,
+        bool fromNextPeriod,
+        params string[] pilots
+    )
+    {
+        var commands = ActivatorUtilities.CreateInstance<FirstDayCommands>(host.Get<IServiceProvider>());
+        var viewer = Viewer.Of(
+            SampleRegister.Administrator,
+            SampleRegister.AdministratorId,
+            SampleRegister.Administrator,
+            "Quản trị",
+            host.Get<ReferenceDataCache>().Current.Directory,
+            host.Clock.Today
+        );
+        var choice = new FirstDayChoice(fromNextPeriod, [.. pilots.Select(code => SampleRegister.At(code).Value)]);
+        (await commands.SetAsync(ActingUser.Of(viewer), procedure, day, choice)).ShouldBeNull();
+    }
+
+    private static async Task<List<(OrganisationId Cell, string Period)>> OpenedAsync(TimersHost host, string procedure)
+    {
+        var opened = new List<(OrganisationId, string)>();
+        foreach (var row in await host.CasesAsync(procedure))
+            opened.Add((row.Organisation, (await host.StateAsync(row.Id)).Occasion!.Period!.Id));
+        return opened;
     }
 
     private static async Task<TimersHost> StartAsync()

@@ -239,6 +239,10 @@ public sealed class UserQueries(UserStore users, Views views)
                 $"Quy trình {row.OtherName} không tự mở hồ sơ nữa.",
                 $"The procedure {row.OtherName} opens nothing by itself any more."
             ),
+            "first-day-set" when row.Detail is not null => context.Say(
+                $"Áp dụng quy trình {row.OtherName} từ {From()}: {row.Detail}.",
+                $"Applied the procedure {row.OtherName} from {From()} on: {row.Detail}."
+            ),
             "first-day-set" => context.Say(
                 $"Áp dụng quy trình {row.OtherName} từ {From()}.",
                 $"Applied the procedure {row.OtherName} from {From()} on."

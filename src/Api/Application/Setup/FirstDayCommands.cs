@@ -6,6 +6,8 @@ using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Setup;
+using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Rules;
 using Procedures.Running;
 
@@ -15,7 +17,24 @@ namespace Procedures.Api.Application.Setup;
 /// <param name="FirstDay">null: it opens nothing by itself</param>
 /// <param name="On">the day that is looked at</param>
 /// <param name="Opens">how many cases it would open on the morning of <paramref name="On"/>, as the register stands now</param>
-public sealed record FirstDayView(string Procedure, string Name, DateOnly? FirstDay, DateOnly On, int Opens);
+public sealed record FirstDayView(string Procedure, string Name, DateOnly? FirstDay, DateOnly On, int Opens)
+{
+    /// <summary>Its cases belong to periods, so that it can begin with the next one.</summary>
+    public bool HasPeriods { get; init; }
+
+    /// <summary>As it is set: a period that began before the first day gets no case.</summary>
+    public bool FromNextPeriod { get; init; }
+
+    /// <summary>As it is set: the ids of the pilot organisations. Empty: the whole province.</summary>
+    public IReadOnlyList<int> Pilots { get; init; } = [];
+}
+
+/// <summary>What an administrator chooses beside the day.</summary>
+/// <param name="Pilots">the ids of organisations; empty: the whole province</param>
+public sealed record FirstDayChoice(bool FromNextPeriod, IReadOnlyList<int> Pilots);
+
+/// <summary>An organisation that is offered as a pilot.</summary>
+public sealed record PilotOption(int Id, string Name);
 
 /// <summary>What an office should look at before a procedure begins.</summary>
 /// <param name="Assumed">the values in force that the procedure names and that nobody has confirmed</param>
@@ -31,25 +50,65 @@ public sealed class FirstDayCommands(
     DefinitionStore definitions
 )
 {
+    private static readonly Refusal UnknownPilot = Refusal.At(
+        "pilots",
+        "invalid",
+        new(
+            "Có tổ chức thí điểm không có trong sổ vào ngày áp dụng. Đề nghị chọn lại.",
+            "A pilot organisation is not in the register on the first day. Choose again."
+        )
+    );
+
     /// <summary>Null for a procedure that is not in force or opens nothing by itself.</summary>
     /// <param name="on">without it: its first day, else tomorrow</param>
-    public async Task<FirstDayView?> LookAsync(string procedure, DateOnly? on, Language language)
+    /// <param name="choice">with which the cases of that morning are counted; without it: as it is set</param>
+    public async Task<FirstDayView?> LookAsync(
+        string procedure,
+        DateOnly? on,
+        Language language,
+        FirstDayChoice? choice = null
+    )
     {
         if (register.Current.Definitions.Latest(procedure) is not { Start.OpensByItself: true } definition)
             return null;
-        var first = (await days.AllAsync()).TryGetValue(procedure, out var day) ? day : (DateOnly?)null;
+        var stored = await RolloutAsync(procedure);
+        var asSet = ChoiceOf(stored);
         var tomorrow = clock.Today.AddDays(1);
-        var at = on ?? (first > tomorrow ? first.Value : tomorrow);
-        return new FirstDayView(
-            procedure,
-            definition.Name.In(language),
-            first,
-            at,
-            await openings.ForecastAsync(definition, at)
-        );
+        var day = on ?? (stored?.Day > tomorrow ? stored.Day : tomorrow);
+        var opens = await openings.ForecastAsync(definition, day, RolloutOf(day, choice ?? asSet, stored));
+        return new FirstDayView(procedure, definition.Name.In(language), stored?.Day, day, opens)
+        {
+            HasPeriods = HasPeriods(definition),
+            FromNextPeriod = asSet.FromNextPeriod,
+            Pilots = asSet.Pilots,
+        };
     }
 
-    public async Task<Refusal?> SetAsync(ActingUser by, string procedure, DateOnly? day)
+    /// <summary>What a form begins with: what is set, or else the next period where there are periods.</summary>
+    public async Task<FirstDayChoice> SuggestedAsync(string procedure)
+    {
+        if (await RolloutAsync(procedure) is { } stored)
+            return ChoiceOf(stored);
+        var definition = register.Current.Definitions.Latest(procedure);
+        return new(FromNextPeriod: definition is not null && HasPeriods(definition), Pilots: []);
+    }
+
+    /// <summary>The organisations directly below the province, and those that are chosen already.</summary>
+    public IReadOnlyList<PilotOption> PilotOptions(IEnumerable<int> chosen, Language language)
+    {
+        var directory = register.Current.Directory;
+        var english = language == Language.English;
+        return
+        [
+            .. directory
+                .ChildrenAt(directory.Root, clock.Today)
+                .Union(chosen.Select(id => new OrganisationId(id)).Where(id => directory.Find(id) is not null))
+                .Select(id => new PilotOption(id.Value, directory.NameOf(id, english))),
+        ];
+    }
+
+    /// <param name="day">null: it opens nothing by itself any more</param>
+    public async Task<Refusal?> SetAsync(ActingUser by, string procedure, DateOnly? day, FirstDayChoice choice)
     {
         if (!by.Administrator)
             return Refusal.NotAllowed;
@@ -61,19 +120,26 @@ public sealed class FirstDayCommands(
                 "invalid",
                 new("Ngày này đã qua. Đề nghị chọn từ hôm nay trở đi.", "This day is past. Choose today or later.")
             );
+        Rollout? rollout = null;
+        if (day is { } first)
+        {
+            rollout = RolloutOf(first, choice, await RolloutAsync(procedure));
+            if (rollout.Pilots.Any(pilot => register.Current.Directory.Find(pilot)?.Exists(first) != true))
+                return UnknownPilot;
+        }
         await database.RunAsync(
             async session =>
             {
                 var number = await AuditLog.NextAsync(session);
                 await session.CommitAsync([
-                    FirstDayStore.Setting(procedure, day),
+                    .. FirstDayStore.Setting(procedure, rollout),
                     AuditLog.Adding(
                         number,
                         clock.Now,
                         by.Person,
                         by.Name,
                         "first-day-set",
-                        new(First: day, Other: definition.Name.Vi)
+                        new(First: day, Other: definition.Name.Vi, Detail: DetailOf(rollout))
                     ),
                 ]);
                 return number;
@@ -96,5 +162,40 @@ public sealed class FirstDayCommands(
             found.Add(new(procedure.Id, procedure.Name, [.. named]));
         }
         return found;
+    }
+
+    private static bool HasPeriods(Definition definition) =>
+        definition.Start.Openings.Any(opening => opening is { Every: not null, Suggest: null });
+
+    private static FirstDayChoice ChoiceOf(Rollout? rollout) =>
+        rollout is null
+            ? new(FromNextPeriod: false, Pilots: [])
+            : new(rollout.FromNextPeriod, [.. rollout.Pilots.Select(pilot => pilot.Value)]);
+
+    private async Task<Rollout?> RolloutAsync(string procedure) =>
+        (await days.RolloutsAsync()).GetValueOrDefault(procedure);
+
+    private Rollout RolloutOf(DateOnly day, FirstDayChoice choice, Rollout? before)
+    {
+        var chosen = new Rollout(day)
+        {
+            FromNextPeriod = choice.FromNextPeriod,
+            Pilots = [.. choice.Pilots.Distinct().Select(id => new OrganisationId(id))],
+        };
+        return chosen.After(before, register.Current.Directory, clock.Today);
+    }
+
+    /// <summary>What the audit log keeps beside the day; null: nothing was chosen.</summary>
+    private string? DetailOf(Rollout? rollout)
+    {
+        var parts = new List<string>();
+        if (rollout is { FromNextPeriod: true })
+            parts.Add("từ kỳ tiếp theo");
+        if (rollout is { Pilots.Count: > 0 })
+        {
+            var names = rollout.Pilots.Select(pilot => register.Current.Directory.NameOf(pilot));
+            parts.Add($"thí điểm tại {string.Join(", ", names)}");
+        }
+        return parts.Count == 0 ? null : string.Join("; ", parts);
     }
 }

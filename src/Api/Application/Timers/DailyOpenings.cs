@@ -45,12 +45,13 @@ public sealed class DailyOpenings(
         if (due > now)
             return 0;
         var register = await registers.RefreshAsync(cancel);
-        var begun = (await firstDays.AllAsync(cancel)).Where(one => one.Value <= now.Day).ToDictionary();
+        var rollouts = await firstDays.RolloutsAsync(cancel);
+        var begun = rollouts.Where(rollout => rollout.Value.EarliestDay() <= now.Day).ToDictionary();
         var opened = 0;
         foreach (var definition in register.Definitions.Published.Where(one => begun.ContainsKey(one.Id)))
         {
             if (definition.Start.Daily is { } daily)
-                opened += await OpenAsync(definition, daily, register, now.Day, cancel);
+                opened += await OpenAsync(definition, daily, begun[definition.Id], register, now.Day, cancel);
             if (definition.Start.Openings.Any(opening => opening.Suggest is null))
                 opened += await OpenPeriodsAsync(definition, begun[definition.Id], now, cancel);
         }
@@ -74,28 +75,37 @@ public sealed class DailyOpenings(
     }
 
     /// <summary>How many cases a procedure would open on the morning of a day, as the register stands now.</summary>
-    public async Task<int> ForecastAsync(Definition definition, DateOnly day, CancellationToken cancel = default)
+    /// <param name="rollout">null: the whole province begins on that day</param>
+    public async Task<int> ForecastAsync(
+        Definition definition,
+        DateOnly day,
+        Rollout? rollout = null,
+        CancellationToken cancel = default
+    )
     {
+        rollout ??= new Rollout(day);
         var count = definition.Start.Openings.All(opening => opening.Suggest is not null)
             ? 0
-            : await periods.CountAsync(definition, day, day, cancel);
-        if (definition.Start.Daily is { } daily)
-            await foreach (var _ in DueAsync(definition, daily, await registers.RefreshAsync(cancel), day, cancel))
-                count++;
+            : await periods.CountAsync(definition, rollout, day, cancel);
+        if (definition.Start.Daily is not { } daily)
+            return count;
+        var register = await registers.RefreshAsync(cancel);
+        await foreach (var _ in DueAsync(definition, daily, rollout, register, day, cancel))
+            count++;
         return count;
     }
 
     /// <summary>A rule that has no value today keeps back its own procedure alone.</summary>
     private async Task<int> OpenPeriodsAsync(
         Definition definition,
-        DateOnly since,
+        Rollout rollout,
         Instant now,
         CancellationToken cancel
     )
     {
         try
         {
-            return await periods.RunAsync(definition, since, now, cancel);
+            return await periods.RunAsync(definition, rollout, now, cancel);
         }
         catch (RuleFaultException fault)
         {
@@ -107,6 +117,7 @@ public sealed class DailyOpenings(
     private async IAsyncEnumerable<MemberRecord> DueAsync(
         Definition definition,
         DailyStart daily,
+        Rollout rollout,
         ReferenceData register,
         DateOnly today,
         [EnumeratorCancellation] CancellationToken cancel
@@ -115,13 +126,17 @@ public sealed class DailyOpenings(
         await foreach (
             var record in reads.MembersWithoutOpenCaseAsync(definition.Id, StateAskedBy(daily.Members), today, cancel)
         )
-            if (await IsDueAsync(definition, daily, record, register, today, cancel))
+        {
+            var takesPart = rollout.Opens(record.Cell, period: null, register.Directory, today);
+            if (takesPart && await IsDueAsync(definition, daily, record, register, today, cancel))
                 yield return record;
+        }
     }
 
     private async Task<int> OpenAsync(
         Definition definition,
         DailyStart daily,
+        Rollout rollout,
         ReferenceData register,
         DateOnly today,
         CancellationToken cancel
@@ -129,7 +144,7 @@ public sealed class DailyOpenings(
     {
         var opened = 0;
         var block = new List<OpenCase>(Block);
-        await foreach (var record in DueAsync(definition, daily, register, today, cancel))
+        await foreach (var record in DueAsync(definition, daily, rollout, register, today, cancel))
         {
             block.Add(
                 new OpenCase(CaseIds.New(), record.Cell, SubjectValues.Of(record), NothingGiven) { By = Actor.Clock }

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Setup;
 using Procedures.Api.Storage.Timers;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -28,11 +29,10 @@ public sealed class PeriodOpenings(
     private const int Block = 8;
     private static readonly JsonElement NothingGiven = JsonSerializer.SerializeToElement(new { });
 
-    /// <param name="since">the procedure's first day</param>
     /// <returns>how many were opened</returns>
     public async Task<int> RunAsync(
         Definition definition,
-        DateOnly since,
+        Rollout rollout,
         Instant now,
         CancellationToken cancel = default
     )
@@ -40,7 +40,7 @@ public sealed class PeriodOpenings(
         var opened = 0;
         var noted = new Dictionary<FactKey, object?>();
         var block = new List<OpenCase>(Block);
-        await foreach (var due in DueAsync(definition, since, now, noted, cancel))
+        await foreach (var due in DueAsync(definition, rollout, now, noted, cancel))
         {
             block.Add(due);
             if (block.Count < Block)
@@ -54,13 +54,13 @@ public sealed class PeriodOpenings(
     /// <summary>How many it would open on the morning of a day, as the register stands now.</summary>
     public async Task<int> CountAsync(
         Definition definition,
-        DateOnly since,
+        Rollout rollout,
         DateOnly day,
         CancellationToken cancel = default
     )
     {
         var count = 0;
-        await foreach (var _ in DueAsync(definition, since, Instant.StartOf(day), [], cancel))
+        await foreach (var _ in DueAsync(definition, rollout, Instant.StartOf(day), [], cancel))
             count++;
         return count;
     }
@@ -68,13 +68,14 @@ public sealed class PeriodOpenings(
     /// <param name="noted">is given what was read of all organisations, for whoever opens their cases</param>
     private async IAsyncEnumerable<OpenCase> DueAsync(
         Definition definition,
-        DateOnly since,
+        Rollout rollout,
         Instant now,
         Dictionary<FactKey, object?> noted,
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
         var register = await registers.RefreshAsync(cancel);
+        var since = rollout.EarliestDay();
         var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), now);
         if (Own(definition).Any(opening => opening.OfOrganisations))
         {
@@ -130,11 +131,14 @@ public sealed class PeriodOpenings(
             Func<string, bool> had
         )
         {
+            bool Opens(Period? period) => rollout.Opens(organisation, period, register.Directory, now.Day);
+            if (!Opens(period: null))
+                return [];
             while (true)
             {
                 var due = Openings.Due(definition, facts, subject, organisation, now, since, had);
                 if (due.Needs.IsEmpty)
-                    return due.Occasions;
+                    return [.. due.Occasions.Where(occasion => Opens(occasion.Period))];
                 await loader.AddAsync(facts, due.Needs);
             }
         }

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using static Procedures.Api.Storage.Database.Column;
 
@@ -9,7 +10,17 @@ namespace Procedures.Api.Storage.Setup;
 /// </summary>
 public sealed class FirstDayStore(IDatabase database)
 {
+    /// <summary>The setting of this name, followed by the procedure, holds its <see cref="Rollout"/>.</summary>
+    private const string RolloutSetting = "rollout.";
+
     private static readonly Statement Read = new("select procedure, first_day from first_days");
+    private static readonly Statement ReadRollouts = new(
+        $"""
+        select d.procedure, d.first_day, s.value from first_days d
+        left join settings s on s.name = '{RolloutSetting}' || d.procedure
+        """
+    );
+    private static readonly Statement RemoveRollout = new("delete from settings where name = $1", Str);
     private static readonly Statement Put = new(
         "insert into first_days (procedure, first_day) values ($1, $2) on conflict (procedure) do update set first_day = $2",
         Str,
@@ -34,12 +45,33 @@ public sealed class FirstDayStore(IDatabase database)
         return days;
     }
 
+    /// <summary>By procedure. A first day that was set alone holds for the whole province and the running period.</summary>
+    public async Task<IReadOnlyDictionary<string, Rollout>> RolloutsAsync(CancellationToken cancel = default)
+    {
+        var rollouts = new Dictionary<string, Rollout>();
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadRollouts.With(), row =>
+                rollouts[row.Text(0)] = row.TextOrNull(2) is { } json
+                    ? JsonSerializer.Deserialize<Rollout>(json)!
+                    : new Rollout(row.Day(1))
+            )
+        );
+        return rollouts;
+    }
+
     /// <param name="day">null: it opens nothing by itself any more</param>
     public Task SetAsync(string procedure, DateOnly? day, CancellationToken cancel = default) =>
-        database.WriteAsync([Setting(procedure, day)], cancel);
+        database.WriteAsync(Setting(procedure, day is { } first ? new Rollout(first) : null), cancel);
 
-    public static Call Setting(string procedure, DateOnly? day) =>
-        day is { } first ? Put.With(procedure, first) : Remove.With(procedure);
+    /// <param name="rollout">null: it opens nothing by itself any more</param>
+    public static Call[] Setting(string procedure, Rollout? rollout)
+    {
+        var name = RolloutSetting + procedure;
+        if (rollout is null)
+            return [Remove.With(procedure), RemoveRollout.With(name)];
+        return [Put.With(procedure, rollout.Day), SettingStore.Setting(name, JsonSerializer.Serialize(rollout))];
+    }
 
     /// <summary>Whoever publishes a procedure that was never published here before means it from that day on.</summary>
     internal static Call OfNew(string procedure, string versionId, DateOnly today) =>

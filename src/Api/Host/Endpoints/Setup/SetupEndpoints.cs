@@ -11,7 +11,9 @@ namespace Procedures.Api.Host.Endpoints.Setup;
 /// <summary>The first day of an office over HTTP, for administrators.</summary>
 internal static class SetupEndpoints
 {
-    public sealed record FirstDayRequest(DateOnly? Day);
+    /// <param name="FromNextPeriod">a period that began before the day gets no case</param>
+    /// <param name="Pilots">only these organisations and those below them take part; none: the whole province</param>
+    public sealed record FirstDayRequest(DateOnly? Day, bool FromNextPeriod = false, IReadOnlyList<int>? Pilots = null);
 
     public sealed record PaperBooksRequest(IReadOnlyDictionary<string, int> Last);
 
@@ -102,13 +104,19 @@ internal static class SetupEndpoints
     private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Look(
         string procedure,
         DateOnly? day,
+        bool? fromNextPeriod,
+        int[]? pilots,
         Asking asking,
         FirstDayCommands acts,
         HttpContext http
-    ) =>
-        await acts.LookAsync(procedure, day, asking.Language) is { } found
+    )
+    {
+        var isChosen = fromNextPeriod is not null || pilots is { Length: > 0 };
+        var choice = isChosen ? new FirstDayChoice(fromNextPeriod ?? false, pilots ?? []) : null;
+        return await acts.LookAsync(procedure, day, asking.Language, choice) is { } found
             ? TypedResults.Ok(found)
             : Problems.Of(Refusals.NotFound, http);
+    }
 
     private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Set(
         string procedure,
@@ -116,8 +124,11 @@ internal static class SetupEndpoints
         Asking asking,
         FirstDayCommands acts,
         HttpContext http
-    ) =>
-        await acts.SetAsync(ActingUser.Of(asking.Viewer), procedure, request.Day) is { } refusal
+    )
+    {
+        var choice = new FirstDayChoice(request.FromNextPeriod, request.Pilots ?? []);
+        return await acts.SetAsync(ActingUser.Of(asking.Viewer), procedure, request.Day, choice) is { } refusal
             ? Problems.Of(refusal, http)
             : TypedResults.Ok((await acts.LookAsync(procedure, request.Day, asking.Language))!);
+    }
 }
