@@ -115,7 +115,7 @@ public sealed class FileKindTests : IDisposable
     }
 
     [Fact]
-    public void Where_the_month_stands_first_all_days_of_the_column_are_read_so_and_the_office_is_asked()
+    public void Where_the_month_stands_first_all_days_of_the_file_are_read_so_and_the_office_is_asked()
     {
         var read = Read(
             Encoding.UTF8.GetBytes(
@@ -130,7 +130,7 @@ public sealed class FileKindTests : IDisposable
         read.Members()
             .Select(line => line.BirthDate.ToString())
             .ShouldBe(["14/06/1966", "20/07/1970", "25/08/1980", "10/02/1972"]);
-        read.Members().ShouldAllBe(line => line.JoinDate!.Value.First == new DateOnly(1995, 5, 1));
+        read.Members().ShouldAllBe(line => line.JoinDate!.Value.First == new DateOnly(1995, 1, 5));
         read.Head.Questions.ShouldContain(question =>
             question.Id == Questions.DayMonth && question.Words.Vi.Contains("02/10/1972 hay 10/02/1972")
         );

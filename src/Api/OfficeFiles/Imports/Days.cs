@@ -1,11 +1,12 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text.RegularExpressions;
 using Procedures.Organisations;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>Days as people write them: the day first, always.</summary>
-internal static class Days
+/// <summary>Days as people write them: the day first, unless a whole file has it otherwise.</summary>
+internal static partial class Days
 {
     private const int FirstYear = 1900,
         LastYear = 2100;
@@ -78,6 +79,19 @@ internal static class Days
             ? day
             : null;
     }
+
+    /// <summary>Whether a text has a day whose order its writer chose: "4/3/1970", but not "1970-03-04" or "4 tháng 3".</summary>
+    public static bool IsInFigures(string text) => InFigures().IsMatch(text);
+
+    /// <summary>The days of a cell of a file that has the month first. Null: read so, they are no days.</summary>
+    public static ImmutableArray<KnownDay>? OfMonthFirst(string text, DateOnly today) =>
+        Of(InFigures().Replace(text, "${second}/${first}/${year}"), today);
+
+    [GeneratedRegex(
+        "(?<![0-9])(?<first>[0-9]{1,2})[/.-](?<second>[0-9]{1,2})[/.-](?<year>[0-9]{2,4})",
+        RegexOptions.CultureInvariant
+    )]
+    private static partial Regex InFigures();
 
     private static KnownDay? One(string text, DateOnly today)
     {

@@ -98,7 +98,7 @@ internal sealed class ListFile : IListFile
             kind == ListKind.Members ? context.Scope : context.Directory.Root
         );
         var sheets = ImmutableArray.CreateBuilder<ReadSheet>();
-        var looked = new List<(SheetPlan, Survey)>();
+        var looked = new List<(SheetPlan Plan, Survey Survey)>();
         var (asOf, otherKind, firstRows) = ((DateOnly?)null, false, ImmutableArray<ImmutableArray<string>>.Empty);
         for (var sheet = 0; sheet < book.Sheets.Count; sheet++)
         {
@@ -117,6 +117,7 @@ internal sealed class ListFile : IListFile
             asOf ??= look.AsOf;
             looked.Add((look.Plan!, look.Survey!));
         }
+        Survey.AgreeOnOrder([.. looked.Select(sheet => sheet.Survey)]);
         if (looked.Count > 0)
             return new ListFile(book, kind, context, sheets.ToImmutable(), looked, names, asOf);
         if (otherKind)

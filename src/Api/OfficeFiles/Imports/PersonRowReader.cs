@@ -304,13 +304,9 @@ internal sealed class PersonRowReader(
         else if (
             exchanges
             && plan.MonthFirst.Contains(header[field])
-            && (
-                Days.MonthFirst(text, context.Today)
-                ?? (Days.Of(text, context.Today) is [var read] ? Days.Exchanged(read) : null)
-            )
-                is { } exchanged
+            && Days.OfMonthFirst(text, context.Today) is { } exchanged
         )
-            return [exchanged];
+            return exchanged.Sort((a, b) => a.First.CompareTo(b.First));
         else if (Days.Of(text, context.Today) is { } days)
             return days.Sort((a, b) => a.First.CompareTo(b.First));
         Fault("no-such-day", id, $"{text} không phải là ngày.", $"{text} is no date.");

@@ -41,6 +41,8 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
             OtherDays,
             SureTexts,
             OtherTexts,
+            AmbiguousTexts,
+            DayFirst,
             MonthFirst,
             TwoFigures,
             Filled;
@@ -132,14 +134,19 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
             return true;
         if (cell.Kind != CellKind.Day)
         {
+            if (day.First.Day > 12 && Days.IsInFigures(text))
+                column.DayFirst++;
             // what could not be a month when it was typed stayed text
             if (day.First.Day > 12)
                 column.SureTexts++;
             else if (text.Any(letter => !char.IsAsciiDigit(letter)))
             {
                 column.OtherTexts++;
-                if (day.First.Day != day.First.Month)
+                if (day.First.Day != day.First.Month && Days.IsInFigures(text))
+                {
+                    column.AmbiguousTexts++;
                     column.TextExample ??= (name, day, field);
+                }
             }
         }
         else if (day.First.Day > 12)
@@ -153,6 +160,34 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
             column.Example ??= (name, day, field);
         }
         return true;
+    }
+
+    /// <summary>
+    /// One program wrote all days of a file. If some can only have the month first and none can only have the day first,
+    /// every column is read with the month first, and the office is asked once.
+    /// </summary>
+    public static void AgreeOnOrder(IReadOnlyCollection<Survey> sheets)
+    {
+        var all = sheets.SelectMany(sheet => sheet.columns.Values).ToArray();
+        var hasMonthFirst = all.Any(column => column.MonthFirst > 0);
+        var hasDayFirst = all.Any(column => column.DayFirst > 0);
+        // without a day that can be read both ways there is nothing to ask, and a lone odd day stays an error
+        var canAsk = all.Any(column => column.TextExample is not null);
+        if (!hasMonthFirst || hasDayFirst || !canAsk)
+            return;
+        foreach (var sheet in sheets)
+            sheet.ReadMonthFirst();
+    }
+
+    private void ReadMonthFirst()
+    {
+        foreach (var (number, column) in columns)
+        {
+            if (!plan.MonthFirst.Add(number))
+                continue;
+            ExchangedCells += column.MonthFirst + column.AmbiguousTexts;
+            Example ??= column.TextExample;
+        }
     }
 
     public void End(IReadOnlyList<Merge> merges)
@@ -176,7 +211,7 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
             {
                 plan.MonthFirst.Add(number);
                 plan.Exchanged.Add(number);
-                ExchangedCells += column.MonthFirst + column.OtherTexts + column.Differing;
+                ExchangedCells += column.MonthFirst + column.AmbiguousTexts + column.Differing;
                 Example ??= column.TextExample ?? column.Example;
             }
             if (
