@@ -71,7 +71,7 @@ internal sealed class MemberRows(
 
     public DateOnly AsOf { get; } = asOf;
 
-    /// <summary>The register's own first day: no history begins before it.</summary>
+    /// <summary>The register's own first day. Only the day of an older list lies before it.</summary>
     public DateOnly First { get; set; } = asOf;
 
     public Func<OrganisationId, bool> Within(OrganisationId above)
@@ -213,14 +213,18 @@ internal sealed class MemberRows(
             UnitPath = Path(cell),
             Email = listed.Email,
             Told = Told(line, [], null, []),
-            ValidFrom =
-                record is { State: MemberStates.Probationary, JoinDate: { } joined } && joined < AsOf
-                    ? joined > First
-                        ? joined
-                        : First
-                    : AsOf,
+            ValidFrom = HistoryBegins(record),
             Card = listed.CardNumber is null && line.Personal == 0 ? null : RegisterPeople.CardOf(listed.CardNumber),
         };
+    }
+
+    /// <summary>On the day of the list. A probationer is known from his admission, as far as the register reaches back.</summary>
+    private DateOnly HistoryBegins(MemberRecord record)
+    {
+        if (record is not { State: MemberStates.Probationary, JoinDate: { } joined })
+            return AsOf;
+        var known = joined > First ? joined : First;
+        return known < AsOf ? known : AsOf;
     }
 
     public static StagedLine Numbered(StagedLine line, PersonId person) =>

@@ -35,6 +35,8 @@ internal static class RegisterWords
         act switch
         {
             "register-corrected" => new("Sửa", "Corrected"),
+            "register-imported" => new("Nhập từ tệp", "Imported from a file"),
+            "import-undone" => new("Hoàn tác đợt nhập", "Import undone"),
             "member-added" => new("Thêm đảng viên", "Member added"),
             "member-changed" or "organisation-changed" => new("Ghi thay đổi", "Changed"),
             "member-moved" => new("Chuyển sinh hoạt", "Moved to another cell"),
