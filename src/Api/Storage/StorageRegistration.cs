@@ -115,6 +115,7 @@ public static class StorageRegistration
         services.AddSingleton<FormFactStore>();
         services.AddSingleton<FigureLockStore>();
         services.AddSingleton<ImportStore>();
+        services.AddSingleton<MarkedNameStore>();
         services.AddSingleton<OverrideImpactStore>();
         services.AddSingleton<SuggestionStore>();
         services.AddSingleton<RatingStore>();

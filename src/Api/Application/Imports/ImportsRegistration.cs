@@ -19,6 +19,7 @@ internal static class ImportsRegistration
         services.AddHostedService(it => it.GetRequiredService<ImportService>());
         services.AddSingleton<ImportCommands>();
         services.AddSingleton<ImportQueries>();
+        services.AddSingleton<DamagedNames>();
         services.AddSingleton<MemberList>();
         services.AddSingleton<ITakenList>(it => it.GetRequiredService<MemberList>());
         return services;

@@ -1,0 +1,27 @@
+using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Storage.Imports;
+
+public sealed record MarkedName(PersonId Person, string Name, OrganisationId Cell);
+
+/// <summary>Finds the members whose names have a mark that Unicode cannot join with its letter, such as the breve of "ơ̆".</summary>
+public sealed class MarkedNameStore(IDatabase database)
+{
+    /// <summary>Within the units of whoever asks, in the order of the list of members.</summary>
+    public async Task<IReadOnlyList<MarkedName>> ListAsync(ReadScope scope, CancellationToken cancel = default)
+    {
+        await using var db = database.Open();
+        return await db
+            .Persons.Where(Gate.WithinAny<PersonRow>(scope.UnitPaths, row => row.UnitPath))
+            .Where(row => row.State == MemberStates.Official || row.State == MemberStates.Probationary)
+            // the search column has the same letters without their marks
+            .Where(row => row.Name.Length > row.Search.Length)
+            .OrderBy(row => row.Sorted)
+            .Select(row => new MarkedName(row.Id, row.Name, row.Cell))
+            .ToListAsync(cancel);
+    }
+}
