@@ -53,7 +53,7 @@ public sealed class FileKindTests : IDisposable
             { "a picture named .xlsx", [0xFF, 0xD8, 0xFF, 0xE0, 0, 16, 0x4A, 0x46, 0x49, 0x46, 0, 1], "no-table" },
             { "a PDF", "%PDF-1.7\n1 0 obj"u8.ToArray(), "no-table" },
             {
-                "a file of Excel 2003",
+                "a damaged file of Excel 2003",
                 [0xD0, 0xCF, 0x11, 0xE0, 0xA1, 0xB1, 0x1A, 0xE1, .. Encoding.Unicode.GetBytes("  Workbook ")],
                 "old-excel"
             },

@@ -19,13 +19,10 @@ internal static class FileKinds
             return OfZip(path);
         // the container of Office before 2007; a workbook with a password is put into one as well
         if (head.AsSpan().StartsWith((ReadOnlySpan<byte>)[0xD0, 0xCF, 0x11, 0xE0]))
-            throw new UnreadableException(
-                Contains(path, "EncryptedPackage") ? ReadRefusals.Locked
-                : Contains(path, "Workbook") || Contains(path, "Book") ? ReadRefusals.OldExcel
-                : ReadRefusals.NoTable
-            );
+            return OfContainer(path);
+        // Excel 4 and earlier wrote their records without a container
         if (head is [0x09, 0x00 or 0x02 or 0x04 or 0x08, ..])
-            throw new UnreadableException(ReadRefusals.OldExcel);
+            return new XlsBook(path);
         var encoding = TextEncodings.Of(path, head) ?? throw new UnreadableException(ReadRefusals.NoTable);
         var start = encoding.GetString(head).TrimStart('\uFEFF', ' ', '\r', '\n', '\t');
         if (
@@ -42,6 +39,15 @@ internal static class FileKinds
         using var file = File.OpenRead(path);
         var head = new byte[HeadLength];
         return head[..file.ReadAtLeast(head, HeadLength, throwOnEndOfStream: false)];
+    }
+
+    private static XlsBook OfContainer(string path)
+    {
+        if (Contains(path, "EncryptedPackage"))
+            throw new UnreadableException(ReadRefusals.Locked);
+        if (!Contains(path, "Workbook") && !Contains(path, "Book"))
+            throw new UnreadableException(ReadRefusals.NoTable);
+        return new XlsBook(path);
     }
 
     private static XlsxBook OfZip(string path)

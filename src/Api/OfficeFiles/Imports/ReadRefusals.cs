@@ -7,8 +7,8 @@ internal static class ReadRefusals
 {
     public static readonly Refusal OldExcel = new(
         "old-excel",
-        "Đây là tệp Excel đời cũ. Mở bằng Excel, chọn Lưu thành → Excel Workbook (.xlsx).",
-        "This is a file of an old Excel. Open it in Excel and save it as .xlsx."
+        "Không đọc được tệp Excel đời cũ này. Mở bằng Excel, chọn Lưu thành → Excel Workbook (.xlsx).",
+        "This file of an old Excel cannot be read. Open it in Excel and save it as .xlsx."
     );
     public static readonly Refusal OtherOffice = new(
         "other-office",
