@@ -1,6 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
-using System.Text.Json;
 using Procedures.Api.Storage.Meetings;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Endpoints;
@@ -160,6 +158,22 @@ public abstract class CorrectionTests(AHost host)
         (await host.CaseAsync(meeting)).Text("outcome").ShouldBe("held");
         (await host.RecordsAsync("absence", members[^2])).ShouldBe(1);
         await host.ShouldVerifyAsync();
+    }
+
+    [Fact]
+    public async Task No_officer_corrects_his_own_absence_alone()
+    {
+        var officer = (await host.GetAsync(Commune, "/api/me")).Id("person");
+        var meeting = await host.MeetingAsync((await host.MemberAsync(officer)).GetProperty("cell").Id());
+        await host.SendAsync(meeting, Held(officer)).JsonAsync();
+        var address = $"/api/cases/{meeting}/correct/meeting";
+
+        (await host.DoAsync(Commune, address, Correction(new { roll = Roll(), rest = "present" })))
+            .Text("state")
+            .ShouldBe("proposed");
+
+        (await host.TryAsync(Commune, $"{address}/answer", new { agrees = true })).IsSuccessStatusCode.ShouldBeFalse();
+        (await host.RecordsAsync("absence", officer)).ShouldBe(1);
     }
 
     private async Task<string[]> AskedAsync() =>

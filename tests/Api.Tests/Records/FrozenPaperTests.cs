@@ -1,11 +1,8 @@
-using System.Net.Http.Json;
-using System.Text.Json;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Endpoints;
-using Procedures.Api.Tests.Seeds;
 using Procedures.Papers;
 using static Procedures.Api.Tests.Records.TheRecords;
 
@@ -128,22 +125,4 @@ public sealed class FrozenPaperTests : IAsyncLifetime
     private Task<int[]> RunAsync(string sql) => host.Get<IDatabase>().WriteAsync([new Statement(sql).With()]);
 
     private async Task<IEnumerable<string>> FaultsAsync() => (await host.Get<Verification>().RunAsync()).Faults;
-}
-
-/// <summary>The demo with the cases of some months.</summary>
-public sealed class DemoPapersTests(LivedInHost host) : IClassFixture<LivedInHost>
-{
-    [Fact]
-    public async Task No_paper_of_the_demo_changes_with_templates_names_and_rules_of_a_past_day()
-    {
-        var before = await host.PrintAllAsync(stored: false);
-        before.Count.ShouldBeGreaterThan(50);
-
-        await host.ChangeEverythingAsync(await host.AsAsync(Administrator));
-        await host.Get<FrozenPapers>().FreezeWaitingAsync();
-
-        (await host.CountAsync("select count(*) from papers_to_freeze")).ShouldBe(0);
-        (await host.PrintAllAsync(stored: true)).ShouldBeAs(before);
-        await host.ShouldVerifyAsync();
-    }
 }

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Net.Http.Json;
-using System.Text.Json;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Storage.Cases;

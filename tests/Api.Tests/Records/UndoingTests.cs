@@ -1,9 +1,9 @@
 using System.Net.Http.Json;
 using System.Text;
-using System.Text.Json;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Own;
 using static Procedures.Api.Tests.Records.TheRecords;
 
 namespace Procedures.Api.Tests.Records;
@@ -156,6 +156,17 @@ public abstract class UndoingTests(AHost host)
         await host.SendAsync(meeting, ChairedBy(left)).JsonAsync();
 
         Dictionary<string, object?> ChairedBy(int member) => new(Held(here[1])) { ["chair"] = member };
+    }
+
+    [Fact]
+    public async Task A_rule_value_outside_its_bounds_is_refused_at_its_field()
+    {
+        var keeper = await host.AsAsync(Administrator);
+        var asked = await keeper.AskedAsync("rule/meeting.day", "2026-02-01", ("count", 32));
+
+        var refused = await keeper.PostAsJsonAsync("/api/rules/rule/meeting.day", asked).ProblemAsync(422, "invalid");
+
+        refused.GetProperty("errors").EnumerateObject().Select(error => error.Name).ShouldBe(["typed.count"]);
     }
 
     [Fact]

@@ -44,7 +44,7 @@ public sealed class MistakesJourney(Browser browser)
         var meeting = await onlooker.HoldWithAbsenteeAsync(Secretary, Cell, member.Id);
         await onlooker.MoveToAsync("2026-01-12");
         await official.SignInAsync(Secretary);
-        var suggestion = Page.Locator("main").GetByText(new Regex($"{member.Name}.*vắng", RegexOptions.IgnoreCase));
+        var suggestion = Page.Locator("main p").GetByText($"{member.Name}: nên xem xét");
         await Page.GotoAsync("/work");
         await Expect(suggestion).ToBeVisibleAsync();
 
@@ -53,7 +53,7 @@ public sealed class MistakesJourney(Browser browser)
         await Page.GetByLabel("Điểm danh").CheckAsync();
         await PressAsync("Tiếp tục");
         var state = Page.GetByRole(AriaRole.Radiogroup, new() { Name = member.Name, Exact = true });
-        await state.GetByText("Có mặt").ClickAsync();
+        await state.GetByLabel("Có mặt").CheckAsync();
         // the reason is forgotten, and the roll stays as it was touched
         await PressAsync("Tiếp tục");
         await Expect(Page.Locator(".errors")).ToContainTextAsync("lý do");

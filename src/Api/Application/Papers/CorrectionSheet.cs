@@ -1,16 +1,10 @@
-using System.Collections.Immutable;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Application.WorkItems;
-using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Register;
-using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
-using Procedures.Papers;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers;

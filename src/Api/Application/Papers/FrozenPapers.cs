@@ -8,12 +8,10 @@ using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Register;
-using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
-using Procedures.Papers;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers;

@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Shared;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;

@@ -6,7 +6,6 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Register;
-using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;

@@ -1,6 +1,5 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
-using Procedures.Papers;
 using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;
 

@@ -104,13 +104,18 @@ public sealed class CorrectionRights(
         return null;
     }
 
+    /// <summary>Files stay as they were sent, and so do rows that the system has filled in.</summary>
+    public static bool IsTyped(Field field) =>
+        field is { ReadOnly: false, Type: not FieldType.File } && field.Fields.All(IsTyped);
+
     public bool IsAuthor(SentForm sent) => sent.Done.By == person;
 
     /// <summary>Whether he corrects the step without asking anybody, and answers proposals.</summary>
     public bool IsOfficerAbove(string step) => IsOfficerAbove(step, person);
 
     /// <summary>The nearest officers who may agree to a correction of the step.</summary>
-    public ImmutableArray<Recipient> OfficersAbove(string step)
+    /// <param name="concerned">nobody agrees to a change of his own records</param>
+    public ImmutableArray<Recipient> OfficersAbove(string step, IReadOnlySet<PersonId> concerned)
     {
         foreach (var organisation in directory.AncestorsAt(@case.Organisation, today))
         {
@@ -118,7 +123,7 @@ public sealed class CorrectionRights(
             [
                 .. directory
                     .Holders(Roles.OrganisationOfficer, organisation, today)
-                    .Where(officer => IsOfficerAbove(step, officer.Person))
+                    .Where(officer => !concerned.Contains(officer.Person) && IsOfficerAbove(step, officer.Person))
                     .Select(officer => new Recipient(officer.Person, officer.Name, officer.Role)),
             ];
             if (!officers.IsEmpty)
@@ -156,7 +161,9 @@ public sealed class CorrectionRights(
     /// <summary>A step that issues a paper is put right by a correcting paper, and a launch by its scope.</summary>
     private bool IsCorrectable(HumanStep step, SentForm sent)
     {
-        var hasForm = sent.Data.ValueKind == JsonValueKind.Object && step.Fields.Any(field => !field.ReadOnly);
+        var hasForm =
+            sent.Data.ValueKind == JsonValueKind.Object
+            && step.Fields.Any(field => IsTyped(field) && field.Id != step.EventDate);
         var endedOpenly =
             step.Outcome(sent.Done.Outcome) is { Unfinished: false } outcome && !outcome.Class.IsNeedToKnow();
         var wasRedrawn = history.Any(entry =>

@@ -28,9 +28,11 @@ internal sealed partial class Run
 
         var isAuthorInTime = rights.IsAuthor(sent) && Today <= LastDayOfAuthor(sent);
         var concernsOthers = !effects.IsEmpty || definition.Step(correct.Step).IsConfirmed;
-        return rights.IsOfficerAbove(correct.Step) || (isAuthorInTime && !concernsOthers)
+        var concerned = PeopleOf(effects);
+        var decidesAlone = rights.IsOfficerAbove(correct.Step) && !concerned.Contains(by.Person!.Value);
+        return decidesAlone || (isAuthorInTime && !concernsOthers)
             ? Write(correction, effects)
-            : Propose(correction, effects, rights.OfficersAbove(correct.Step));
+            : Propose(correction, effects, rights.OfficersAbove(correct.Step, concerned));
     }
 
     internal Decision AnswerCorrection(AnswerCorrection answer)
@@ -70,6 +72,7 @@ internal sealed partial class Run
             )
         );
         var (correction, effects) = Examine(sent!, wanted.Data, wanted.Reason);
+        RefuseUnless(!PeopleOf(effects).Contains(by.Person!.Value), Refusal.PersonConcerned);
         Emit(
             new NoticeSent(
                 answer.Step,
@@ -108,6 +111,9 @@ internal sealed partial class Run
         );
         return Accept(Nothing);
     }
+
+    private static HashSet<PersonId> PeopleOf(ImmutableArray<RegisterEffect> effects) =>
+        [.. effects.Select(effect => effect.Of).OfType<PersonId>()];
 
     private DateOnly LastDayOfAuthor(SentForm sent)
     {

@@ -31,12 +31,17 @@ internal sealed partial class Run
     {
         var (entry, done) = (sent.Entry, sent.Done);
         var before = facts.StateBefore(entry.Number);
-        var (wasRead, _, _) = AsWhenSent(before, entry).ReadAgain(done, sent.Data);
+        var (wasRead, _, errorsBefore) = AsWhenSent(before, entry).ReadAgain(done, sent.Data);
         var (isRead, settled, errors) = AsWhenSent(before, entry).ReadAgain(done, typed);
-        RefuseOn(errors);
 
         // what merely reads differently today, such as a computed field, stays as it was sent
         var changedIds = FormFields.Differing(wasRead, isRead);
+        // an untouched field may fail its check today because of what the case has done since, such as awarding the badge
+        RefuseOn(
+            errors.Without(path =>
+                settled is not null && errorsBefore.Has(path) && !changedIds.Contains(path.Split('.', '[')[0])
+            )
+        );
         RefuseUnless(changedIds.Length > 0, new("nothing-changed", "Chưa có gì thay đổi.", "Nothing was changed."));
         var data = FormFields.Of([
             .. sent.Data.EnumerateObject().Where(field => !changedIds.Contains(field.Name)),

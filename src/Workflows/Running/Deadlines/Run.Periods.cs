@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Steps;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Steps;
@@ -20,6 +19,8 @@ internal sealed class Errors(IEnumerable<KeyValuePair<string, ImmutableArray<Tex
 
     public void Add(string path, Text sentence) =>
         byPath = byPath.SetItem(path, [.. byPath.GetValueOrDefault(path, []), sentence]);
+
+    public Errors Without(Func<string, bool> isIgnored) => new(byPath.Where(error => !isIgnored(error.Key)));
 
     public Refusal ToRefusal() => Refusal.Invalid(byPath);
 }

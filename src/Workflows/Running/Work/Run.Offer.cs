@@ -3,9 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Definitions;
 using Procedures.Organisations;
-using Procedures.Rules;
 using Procedures.Steps;
-using Procedures.Votes;
 
 namespace Procedures.Running;
 

@@ -5,7 +5,6 @@ using Procedures.Organisations;
 using Procedures.Rules;
 using Procedures.Running;
 using Procedures.Votes;
-using Procedures.Votes.Elections;
 
 namespace Procedures.Steps;
 

@@ -94,7 +94,9 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
                         {
                             Entry = entry,
                             Data = corrected.Data,
-                            Comment = $"Đính chính: {corrected.Reason}",
+                            Comment = corrected.ProposedBy is { } name
+                                ? $"Đính chính theo đề nghị của {name}: {corrected.Reason}"
+                                : $"Đính chính: {corrected.Reason}",
                             OnBehalf = false,
                             IsCorrection = true,
                             Vote = corrected.Vote,

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases.Content;
-using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Register;
@@ -168,7 +167,7 @@ public sealed class CorrectionQueries(
     internal static CorrectionRights RightsOf(FoundCase found, ViewContext context) =>
         new(found.State, found.Entries, found.Drawing, context.Organisations, context.Viewer.Person, context.Today);
 
-    /// <summary>Files stay as they were sent, and nobody corrects what he may not read.</summary>
+    /// <summary>Nobody corrects what he may not read.</summary>
     internal static HashSet<string> CorrectableFields(FoundCase found, SentForm sent, Viewer viewer)
     {
         var seesPrivate = PrivateFields.MaySee(viewer.Person, sent.Done.By, found.State);
@@ -176,12 +175,11 @@ public sealed class CorrectionQueries(
         [
             .. found
                 .Drawing.Step(sent.Done.Step)
-                .Fields.Where(field => !field.ReadOnly && IsTyped(field))
+                .Fields.Where(field => CorrectionRights.IsTyped(field) && IsSeen(field))
                 .Select(field => field.Id),
         ];
 
-        bool IsTyped(Field field) =>
-            field.Type != FieldType.File && (seesPrivate || !field.Private) && field.Fields.All(IsTyped);
+        bool IsSeen(Field field) => (seesPrivate || !field.Private) && field.Fields.All(IsSeen);
     }
 
     /// <summary>The case with the finished work open again, so that the engine offers its choices. Nothing is written.</summary>

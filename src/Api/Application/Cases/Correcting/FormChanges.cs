@@ -1,10 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases.Content;
-using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.WorkItems;
-using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Running;
 using Procedures.Definitions;

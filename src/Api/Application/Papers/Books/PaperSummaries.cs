@@ -3,7 +3,6 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Papers;
-using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Organisations;

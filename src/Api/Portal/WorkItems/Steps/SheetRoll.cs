@@ -1,6 +1,4 @@
-using System.Text.Json;
 using Procedures.Api.Application.WorkItems;
-using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Steps;
 using Procedures.Votes;
 

@@ -1,7 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 using Procedures.Organisations;
-using Procedures.Papers;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 

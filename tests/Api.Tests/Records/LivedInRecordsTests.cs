@@ -1,0 +1,79 @@
+using System.Text.Json;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Tests.Designer;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Seeds;
+using static Procedures.Api.Tests.Records.TheRecords;
+
+namespace Procedures.Api.Tests.Records;
+
+/// <summary>The demo with the cases of some months.</summary>
+public sealed class LivedInRecordsTests(LivedInHost host) : IClassFixture<LivedInHost>
+{
+    [Fact]
+    public async Task No_paper_of_the_demo_changes_with_templates_names_and_rules_of_a_past_day()
+    {
+        var before = await host.PrintAllAsync(stored: false);
+        before.Count.ShouldBeGreaterThan(50);
+
+        await host.ChangeEverythingAsync(await host.AsAsync(Administrator));
+        await host.Get<FrozenPapers>().FreezeWaitingAsync();
+
+        (await host.CountAsync("select count(*) from papers_to_freeze")).ShouldBe(0);
+        (await host.PrintAllAsync(stored: true)).ShouldBeAs(before);
+        await host.ShouldVerifyAsync();
+    }
+
+    /// <summary>Finds the next kind of step whose form cannot be read again, or shown again.</summary>
+    [Fact]
+    public async Task Every_step_that_is_offered_for_correction_or_reopening_can_be_looked_at()
+    {
+        var pages = await PortalSession.SignInAsync(host, Province);
+        var seen = new HashSet<string>();
+        await foreach (var row in AllCasesAsync())
+        {
+            var @case = await host.CaseAsync(row.Text("id"));
+            var (home, procedure, may) = (
+                $"/cases/{row.Text("id")}",
+                @case.GetProperty("procedure").Text("id"),
+                @case.GetProperty("may")
+            );
+            foreach (
+                var step in may.Items("correct")
+                    .Select(step => step.Text("id"))
+                    .Where(step => seen.Add($"correct {procedure} {step}"))
+            )
+            {
+                await host.TryAsync(
+                        Province,
+                        $"/api{home}/correct/{step}/preview",
+                        new { data = new { }, reason = "Thử" }
+                    )
+                    .ProblemAsync(422, "nothing-changed");
+                (await pages.GetAsync($"{home}/correct/{step}")).ShouldContain(
+                    "name=\"field\"",
+                    customMessage: $"{procedure} {step}"
+                );
+            }
+            foreach (
+                var step in may.Items("reopenFrom")
+                    .Select(step => step.Text("id"))
+                    .Where(step => seen.Add($"reopen {procedure} {step}"))
+            )
+                (await host.GetAsync(Province, $"/api{home}/reopen-from/{step}")).Texts("steps").ShouldNotBeEmpty();
+        }
+        seen.Count.ShouldBeGreaterThan(50);
+    }
+
+    private async IAsyncEnumerable<JsonElement> AllCasesAsync()
+    {
+        for (var cursor = ""; cursor is not null; )
+        {
+            var page = await host.GetAsync(Province, $"/api/cases?cursor={Uri.EscapeDataString(cursor)}");
+            foreach (var row in page.Items())
+                yield return row;
+            cursor = page.GetProperty("next").GetString();
+        }
+    }
+}
