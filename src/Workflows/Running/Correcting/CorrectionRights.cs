@@ -104,8 +104,12 @@ public sealed class CorrectionRights(
         return null;
     }
 
+    /// <summary>The fields that were asked with the step's outcome, and that people type.</summary>
+    public static IEnumerable<Field> FieldsOf(HumanStep step, SentForm sent) =>
+        step.Fields.Where(field => IsTyped(field) && (step.OnlyWith(field) ?? sent.Done.Outcome) == sent.Done.Outcome);
+
     /// <summary>Files stay as they were sent, and so do rows that the system has filled in.</summary>
-    public static bool IsTyped(Field field) =>
+    private static bool IsTyped(Field field) =>
         field is { ReadOnly: false, Type: not FieldType.File } && field.Fields.All(IsTyped);
 
     public bool IsAuthor(SentForm sent) => sent.Done.By == person;
@@ -163,7 +167,7 @@ public sealed class CorrectionRights(
     {
         var hasForm =
             sent.Data.ValueKind == JsonValueKind.Object
-            && step.Fields.Any(field => IsTyped(field) && field.Id != step.EventDate);
+            && FieldsOf(step, sent).Any(field => field.Id != step.EventDate);
         var endedOpenly =
             step.Outcome(sent.Done.Outcome) is { Unfinished: false } outcome && !outcome.Class.IsNeedToKnow();
         var wasRedrawn = history.Any(entry =>

@@ -114,7 +114,11 @@ internal sealed partial class Run
     private IEnumerable<Mention> LookedAtSince(SentForm sent)
     {
         var step = sent.Done.Step;
-        var passed = EventsSince(sent.Entry.Number).Select(NodeOf).Append(step).OfType<string>().Distinct();
+        // a refusal must not tell whether the case has passed a need-to-know step, so there every node counts
+        var hasSecrets = definition.Nodes.Values.OfType<HumanStep>().Any(drawn => drawn.Class.IsNeedToKnow());
+        var passed = hasSecrets
+            ? definition.Nodes.Keys
+            : EventsSince(sent.Entry.Number).Select(NodeOf).Append(step).OfType<string>().Distinct();
         var ofNodes = passed
             .Select(definition.Nodes.GetValueOrDefault)
             .OfType<Node>()

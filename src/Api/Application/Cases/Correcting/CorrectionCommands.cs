@@ -137,14 +137,19 @@ public sealed class CorrectionCommands(
             };
             var asIssued = await printer.PrintAsync(paper, found, viewer);
             if (asIssued.Html != (await printer.PrintAsync(paper, corrected, viewer)).Html)
-                return new(
-                    ChangesPaper,
-                    $"Nội dung này đã ghi trong {paper.Drawn.Name.Vi} số {paper.Number}. Đề nghị ban hành văn bản đính chính, hoặc đề nghị cấp trên mở lại hồ sơ từ bước này.",
-                    $"{paper.Drawn.Name.En} no. {paper.Number} says this. Issue a correcting paper, or ask the level above to reopen the case from this step."
-                );
+                return SaidIn(paper);
         }
         return null;
     }
+
+    private static Refusal SaidIn(CasePaper paper) =>
+        new(
+            ChangesPaper,
+            $"Nội dung này đã ghi trong {paper.Drawn.Name.Vi} số {paper.Number}. "
+                + "Đề nghị ban hành văn bản đính chính, hoặc đề nghị cấp trên mở lại hồ sơ từ bước này.",
+            $"{paper.Drawn.Name.En} no. {paper.Number} says this. "
+                + "Issue a correcting paper, or ask the level above to reopen the case from this step."
+        );
 
     private CorrectStep CommandOf(Viewer viewer, FoundCase found, string step, JsonElement data, string? reason)
     {

@@ -171,13 +171,8 @@ public sealed class CorrectionQueries(
     internal static HashSet<string> CorrectableFields(FoundCase found, SentForm sent, Viewer viewer)
     {
         var seesPrivate = PrivateFields.MaySee(viewer.Person, sent.Done.By, found.State);
-        return
-        [
-            .. found
-                .Drawing.Step(sent.Done.Step)
-                .Fields.Where(field => CorrectionRights.IsTyped(field) && IsSeen(field))
-                .Select(field => field.Id),
-        ];
+        var fields = CorrectionRights.FieldsOf(found.Drawing.Step(sent.Done.Step), sent);
+        return [.. fields.Where(IsSeen).Select(field => field.Id)];
 
         bool IsSeen(Field field) => (seesPrivate || !field.Private) && field.Fields.All(IsSeen);
     }
