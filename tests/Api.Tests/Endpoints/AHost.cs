@@ -30,7 +30,7 @@ public class AHost : IAsyncLifetime
             foreach (var (name, value) in settings)
                 host.UseSetting(name, value);
         });
-        Anonymous = factory.CreateClient(new WebApplicationFactoryClientOptions { AllowAutoRedirect = false });
+        Anonymous = NewClient();
         Accounts =
         [
             .. (await Anonymous.GetFromJsonAsync<JsonElement>("/api/demo/accounts"))
@@ -76,8 +76,16 @@ public class AHost : IAsyncLifetime
                 .GetProperty("accessToken")
                 .GetString()!;
         }
-        var client = factory!.CreateClient(new WebApplicationFactoryClientOptions { AllowAutoRedirect = false });
+        var client = NewClient();
         client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
+        return client;
+    }
+
+    /// <summary>One request may move the clock by a year. Beside other tests that takes longer than the usual 100 seconds.</summary>
+    private HttpClient NewClient()
+    {
+        var client = factory!.CreateClient(new WebApplicationFactoryClientOptions { AllowAutoRedirect = false });
+        client.Timeout = TimeSpan.FromMinutes(10);
         return client;
     }
 }
