@@ -29,7 +29,8 @@ public sealed record ProposalView(
 );
 
 /// <summary>
-/// “Đề nghị sửa”: a cell secretary who sees a mistake proposes the right value, or reports a death; the organisation officers above accept or decline it. Accepting is the officer's own
+/// “Đề nghị sửa”: a cell secretary who sees a mistake proposes the right value, or reports a death; the organisation
+/// officers above accept or decline it. Accepting is the officer's own
 /// correction of the register, in one commit with the answer.
 /// </summary>
 public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands acts, CaseClock clock, Views views)

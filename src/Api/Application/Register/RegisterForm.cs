@@ -19,7 +19,10 @@ public sealed partial class RegisterForm(Func<string, string?> given)
             ? null
             : Procedures.Running.Refusal.Invalid(errors.ToImmutableSortedDictionary(StringComparer.Ordinal));
 
-    /// <param name="act">add, correct, propose (what somebody else is to correct), change, move, recognise, end, report-death, redate-end, undo-end, redate-move, undo-move, join, remove or undo-removal</param>
+    /// <param name="act">
+    /// add, correct, propose (what somebody else is to correct), change, move, recognise, end, report-death,
+    /// redate-end, undo-end, redate-move, undo-move, join, remove or undo-removal
+    /// </param>
     /// <param name="seen">the record as it stands; of somebody new an empty one</param>
     public MemberAct? Member(string act, MemberRecord seen, DateOnly today) =>
         act switch

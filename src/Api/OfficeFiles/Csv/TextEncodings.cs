@@ -3,7 +3,10 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Api.OfficeFiles.Csv;
 
-/// <summary>In which code a text was saved: its own mark, else UTF-8 when it is that, else Windows' Vietnamese code page, else the one that old fonts were typed over.</summary>
+/// <summary>
+/// In which code a text was saved: its own mark, else UTF-8 when it is that, else Windows' Vietnamese code page, else
+/// the one that old fonts were typed over.
+/// </summary>
 internal static partial class TextEncodings
 {
     /// <returns>null: it is no text</returns>

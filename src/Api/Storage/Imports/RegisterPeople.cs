@@ -32,7 +32,12 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
 
     private static readonly Statement Count = new("select count(*) from persons");
     private static readonly Statement Cards = new(
-        "select person, personal_key, card_key from records where kind = 'card' and state is null and id not in (select replaces from records where replaces is not null) order by id"
+        """
+        select person, personal_key, card_key from records
+        where kind = 'card' and state is null
+        and id not in (select replaces from records where replaces is not null)
+        order by id
+        """
     );
     private static readonly Statement Everybody = new(
         "select person, id, record, valid_from, valid_to from member_rows order by person, id"
@@ -42,7 +47,12 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
         Long
     );
     private static readonly Statement CardsSince = new(
-        "select person, personal_key, card_key from records where kind = 'card' and state is null and id not in (select replaces from records where replaces is not null) and person in (select person from member_rows where id > $1) order by id",
+        """
+        select person, personal_key, card_key from records
+        where kind = 'card' and state is null
+        and id not in (select replaces from records where replaces is not null)
+        and person in (select person from member_rows where id > $1) order by id
+        """,
         Long
     );
     private static readonly Statement Histories = new(
@@ -50,7 +60,12 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
         Ints
     );
     private static readonly Statement CardsOf = new(
-        $"select person, data, personal_key, card_key from records where kind = 'card' and state is null and id not in (select replaces from records where replaces is not null) and person in ({These}) order by id",
+        $"""
+        select person, data, personal_key, card_key from records
+        where kind = 'card' and state is null
+        and id not in (select replaces from records where replaces is not null)
+        and person in ({These}) order by id
+        """,
         Ints
     );
     private static readonly Statement Emails = new(

@@ -92,7 +92,12 @@ public sealed class RatingStore(IDatabase database)
         Int
     );
     private static readonly ManyStatement ReadAwards = new(
-        "select r.person, r.year, r.data from records r where r.person in ($keys) and r.kind = 'award' and r.state is null and r.id not in (select replaces from records where replaces is not null) and r.year is not null",
+        """
+        select r.person, r.year, r.data from records r
+        where r.person in ($keys) and r.kind = 'award' and r.state is null
+        and r.id not in (select replaces from records where replaces is not null)
+        and r.year is not null
+        """,
         Int
     );
 

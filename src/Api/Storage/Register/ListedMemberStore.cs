@@ -21,7 +21,12 @@ public sealed class ListedMemberStore(IDatabase database)
         Int
     );
     private static readonly ManyStatement Cards = new(
-        $"select person, number from records where kind = '{RecordRow.Card}' and state is null and id not in (select replaces from records where replaces is not null) and person in ($keys) order by id",
+        $"""
+        select person, number from records
+        where kind = '{RecordRow.Card}' and state is null
+        and id not in (select replaces from records where replaces is not null)
+        and person in ($keys) order by id
+        """,
         Int
     );
     private static readonly ManyStatement Emails = new(

@@ -1,6 +1,9 @@
 namespace Procedures.Organisations.Matching;
 
-/// <summary>Whether two spellings are one name: capitals, spaces, kinds of apostrophe, the place of a tone mark (Hòa, Hoà) and composed or decomposed letters aside. Marks count: Hùng is not Hưng.</summary>
+/// <summary>
+/// Whether two spellings are one name: capitals, spaces, kinds of apostrophe, the place of a tone mark (Hòa, Hoà) and
+/// composed or decomposed letters aside. Marks count: Hùng is not Hưng.
+/// </summary>
 public static class SameWords
 {
     public static bool Are(string? a, string? b) => string.Equals(Of(a), Of(b), StringComparison.Ordinal);
