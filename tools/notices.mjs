@@ -14,7 +14,10 @@ import { fileURLToPath } from 'node:url';
 /** A package under any other licence stops the build, until somebody has read that licence. */
 const accepted = ['MIT', 'ISC', 'Apache-2.0', 'BSD-3-Clause', 'PostgreSQL', 'blessing'];
 /** Packages that state their licence only as a file. */
-const licenceOf = new Map([['sqlite', 'blessing']]);
+const licenceOf = new Map([
+  ['otp.net', 'MIT'],
+  ['sqlite', 'blessing'],
+]);
 /** The designer's other dependencies only build it. */
 const bundled = ['@xyflow/react', 'lucide-static', 'react', 'react-dom'];
 

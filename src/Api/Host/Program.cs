@@ -67,6 +67,7 @@ try
     app.MapMetrics();
     app.MapOpenApi().AllowAnonymous();
     app.MapAccess();
+    app.MapSessions();
     app.MapDemo();
     app.MapProcedures();
     app.MapChecks();

@@ -67,6 +67,8 @@ public static class StorageRegistration
         services.AddSingleton<AnchorStore>();
         services.AddSingleton<ReroutingStore>();
         services.AddSingleton<AccountStore>();
+        services.AddSingleton<SessionStore>();
+        services.AddSingleton<SignInLogStore>();
         services.AddSingleton<DraftStore>();
         services.AddSingleton<SheetDraftStore>();
         services.AddSingleton<Outbox>();

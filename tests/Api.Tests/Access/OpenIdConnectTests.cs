@@ -157,8 +157,7 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
     {
         using var visitor = new ProviderVisitor(host);
         await visitor.SignInAsync(OidcPeer.First);
-        var leaving = await visitor.PostAsync("/sign-out", "sign-out");
-        var end = new Uri(leaving.Headers.GetValues("Refresh").Single().Split("url=", 2)[1]);
+        var end = await visitor.SignOutAsync();
         end.AbsoluteUri.ShouldStartWith(host.Provider.Issuer);
         var query = HttpUtility.ParseQueryString(end.Query);
         query["id_token_hint"].ShouldNotBeNullOrEmpty();

@@ -128,6 +128,16 @@ internal sealed partial class ProviderVisitor(ProviderHost host) : IDisposable
         );
     }
 
+    public Task<HttpResponseMessage> GetAsync(Uri address) => here.GetAsync(address);
+
+    /// <summary>Signs out here; returns the address at the provider to which the page leads on.</summary>
+    public async Task<Uri> SignOutAsync()
+    {
+        var page = await PostAsync("/sign-out", "sign-out").PageAsync();
+        var refresh = page.QuerySelector("meta[http-equiv=refresh]").ShouldNotBeNull();
+        return new Uri(refresh.GetAttribute("content")!.Split("url=", 2)[1]);
+    }
+
     /// <summary>His user name here; null: nobody.</summary>
     public async Task<string?> WhoAmIAsync()
     {

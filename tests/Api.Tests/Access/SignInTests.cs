@@ -114,6 +114,21 @@ public sealed class SignInTests(AHost host) : IClassFixture<AHost>
                 .JsonAsync();
     }
 
+    [Theory]
+    [InlineData("https", "max-age=31536000")]
+    [InlineData("http", "")]
+    public async Task Behind_a_proxy_with_https_browsers_are_told_to_stay_with_it(string scheme, string header)
+    {
+        var http = await host.Factory.Server.SendAsync(http =>
+        {
+            http.Connection.RemoteIpAddress = IPAddress.Loopback;
+            http.Request.Host = new("thutuc.example");
+            http.Request.Path = "/health/live";
+            http.Request.Headers["X-Forwarded-Proto"] = scheme;
+        });
+        http.Response.Headers.StrictTransportSecurity.ToString().ShouldBe(header);
+    }
+
     [Fact]
     public async Task A_forged_token_is_no_sign_in()
     {

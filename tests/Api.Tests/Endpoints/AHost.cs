@@ -18,6 +18,8 @@ public class AHost : IAsyncLifetime
 
     protected virtual IReadOnlyDictionary<string, string?> Settings => new Dictionary<string, string?>();
 
+    protected virtual void AddServices(IServiceCollection services) { }
+
     public async ValueTask InitializeAsync()
     {
         var settings = new Dictionary<string, string?>(Settings);
@@ -29,6 +31,7 @@ public class AHost : IAsyncLifetime
         {
             foreach (var (name, value) in settings)
                 host.UseSetting(name, value);
+            host.ConfigureServices(AddServices);
         });
         Anonymous = NewClient();
         Accounts =

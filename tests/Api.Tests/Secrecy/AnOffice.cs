@@ -80,6 +80,9 @@ internal sealed class AnOffice : IAsyncDisposable
     {
         var office = new AnOffice { hasSecret = withSecret && !wholeCase, hasCase = withSecret && wholeCase };
         await office.Host.InitializeAsync();
+        // Sign-ins take numbers of the audit log. Those who do the secret work sign in at both offices.
+        await office.Host.AsAsync(office.Host.UserWith(Roles.InspectionOfficer, DemoProvince.MainCommittee.Value));
+        await office.Host.AsAsync(office.Host.UserWith(Roles.OrganisationHead, DemoProvince.Commune.Value));
         await office.PrepareAsync(wholeCase);
         return office;
     }

@@ -141,7 +141,9 @@ internal sealed partial record Answer(int Status, string Text, string Told)
     [GeneratedRegex(@"(\{(?:case|past|id)\})[-.:][\d.]+")]
     private static partial Regex Within();
 
-    [GeneratedRegex("""\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)?|(?<="(?:at|\w+At|came)":)\d{13}|\b\d\d:\d\d\b""")]
+    [GeneratedRegex(
+        """\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)?|(?<="(?:at|\w+At|came)":)\d{13}|(?<="expiresIn":)\d+|\b\d\d:\d\d\b"""
+    )]
     private static partial Regex Time();
 
     /// <summary>A day with its time, as Excel counts it.</summary>

@@ -9,7 +9,7 @@ internal sealed record Form(string Address, string Name, IReadOnlyList<KeyValueP
     private static readonly string[] OfEveryPage = ["/language", "/sign-out"];
 
     /// <summary>They end the session or the day of the walk: their calls come last in it.</summary>
-    private static readonly string[] Ends = ["sign-out-everywhere", "clock"];
+    private static readonly string[] Ends = ["sign-out-everywhere", "end-session", "clock"];
 
     public static IReadOnlyList<Form> On(string page, string address) =>
         [

@@ -251,6 +251,7 @@ internal sealed partial class Walk
                 {
                     ("cases" or "workflow-instances" or "instances" or "q", "id") => scene.CaseOf(names).ToString(),
                     ("work-items", "id") or ("reassign", "item") or ("take-back", "of") => item,
+                    ("sessions", "id") => "unknown",
                     ("campaigns", "id") => office.Campaign,
                     ("sheets", _) => names == Names.Known
                         ? $"decisions.{DemoProvince.MainCommittee}"

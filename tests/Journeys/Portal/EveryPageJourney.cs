@@ -80,6 +80,8 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app)
             ("/figures", null),
             ("/figures/list/admitted?period=2025", null),
             ("/digest", null),
+            ("/account/sessions", null),
+            ("/account/second-factor", null),
             ("/guide", null),
             ("/clock", null),
             ("/no-right", null),

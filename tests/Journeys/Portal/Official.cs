@@ -30,19 +30,6 @@ internal sealed class Official(IPage page, string url)
         await page.GetByRole(AriaRole.Button, new() { Name = "Đăng nhập", Exact = true }).ClickAsync();
         // by the address alone: the event "loaded" of a page that is quick can pass before anybody waits for it
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/(work)?$"));
-        Sessions[(url, user)] =
-        [
-            .. (await page.Context.CookiesAsync()).Select(one => new Cookie
-            {
-                Name = one.Name,
-                Value = one.Value,
-                Domain = one.Domain,
-                Path = one.Path,
-                HttpOnly = one.HttpOnly,
-                Secure = one.Secure,
-                SameSite = one.SameSite,
-            }),
-        ];
         _user = user;
         return this;
     }
@@ -55,6 +42,20 @@ internal sealed class Official(IPage page, string url)
         if (!Sessions.TryGetValue((url, user), out var session))
         {
             await SignInAsync(user);
+            // Only these sessions are shared: a journey may end one that it began itself.
+            Sessions[(url, user)] =
+            [
+                .. (await page.Context.CookiesAsync()).Select(one => new Cookie
+                {
+                    Name = one.Name,
+                    Value = one.Value,
+                    Domain = one.Domain,
+                    Path = one.Path,
+                    HttpOnly = one.HttpOnly,
+                    Secure = one.Secure,
+                    SameSite = one.SameSite,
+                }),
+            ];
             return;
         }
         await page.Context.ClearCookiesAsync();

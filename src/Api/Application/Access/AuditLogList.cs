@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Exports;
 using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Api.Storage.Access;
 
 namespace Procedures.Api.Application.Access;
 
@@ -42,7 +43,12 @@ internal sealed class AuditLogList(UserQueries users) : ITakenList
             )
             {
                 Title = new("Nhật ký", "Protocol"),
-                Narrowed = act == TakenLists.Act ? [new("danh sách đã tải về", "lists taken")] : [],
+                Narrowed = act switch
+                {
+                    TakenLists.Act => [new("danh sách đã tải về", "lists taken")],
+                    SignInActs.Filter => [new("đăng nhập", "sign-ins")],
+                    _ => [],
+                },
             }
         );
     }

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Options;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
@@ -5,7 +6,13 @@ using Procedures.Api.Storage.Running;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>Finds the account behind a sign-in, and the viewer behind a session.</summary>
-public sealed class Logins(AccountStore accounts, ReferenceDataCache referenceData, CaseClock clock)
+public sealed class Logins(
+    AccountStore accounts,
+    ReferenceDataCache referenceData,
+    CaseClock clock,
+    Sessions sessions,
+    IOptions<AccessOptions> options
+)
 {
     /// <summary>A user name as it is stored, however it was typed.</summary>
     public static string KeyOf(string userName) => AccountStore.Key(userName);
@@ -15,14 +22,21 @@ public sealed class Logins(AccountStore accounts, ReferenceDataCache referenceDa
     public Task RenewHashAsync(Account account, string password) =>
         accounts.RenewHashAsync(account, PasswordHashes.Hash(password));
 
-    /// <summary>Null when the account was closed, or its password changed, after the session began.</summary>
+    /// <summary>Null when the session has ended, also because the account was closed or its password changed.</summary>
     /// <param name="stamp">the account's stamp when the session began</param>
-    public async Task<Viewer?> ViewerAsync(string userName, string stamp)
+    /// <param name="sessionId">null for a token of a release that kept no sessions; it works until it expires</param>
+    public async Task<Viewer?> ViewerAsync(string userName, string stamp, string? sessionId)
     {
         // another host may have ended a post, or the account, a moment ago
-        var (current, account) = await referenceData.RefreshWithAccountAsync(userName);
+        var (current, account, session) = await referenceData.RefreshWithAccountAsync(userName, sessionId);
         if (account is not { Enabled: true } || account.Stamp != stamp)
             return null;
+        if (sessionId is not null)
+        {
+            if (session is null || !sessions.IsAlive(session))
+                return null;
+            await sessions.TouchAsync(session);
+        }
         var viewer = Viewer.Of(
             account.UserName,
             account.Person,
@@ -31,6 +45,12 @@ public sealed class Logins(AccountStore accounts, ReferenceDataCache referenceDa
             current.Directory,
             clock.Today
         );
-        return viewer with { Now = clock.Now };
+        var byPasswordAlone = account.SecondFactor is null && session?.Kind != SessionKind.Provider;
+        return viewer with
+        {
+            Now = clock.Now,
+            Session = session,
+            LacksSecondFactor = byPasswordAlone && options.Value.RequiresSecondFactorOf(viewer),
+        };
     }
 }

@@ -61,7 +61,18 @@ internal sealed class UserDesk(
         return null;
     }
 
-    public Refusal? PutOneTime(Account of) => Put(of.WithOneTime(hash, oneTimeEnd));
+    public Refusal? PutOneTime(Account of)
+    {
+        if (of.SecondFactor is not null)
+        {
+            Warn(
+                "Xác thực hai bước của tài khoản này cũng bị tắt.",
+                "The second factor of this account is removed too."
+            );
+            changes.Tell(SignInActs.FactorRemoved, new(person, name, of.UserName));
+        }
+        return Put(of.WithOneTime(hash, oneTimeEnd));
+    }
 
     /// <summary>Whether from that day on somebody else is an administrator, without an end, who can sign in.</summary>
     /// <param name="exceptPost">the one that ends; 0: the person himself does not count</param>

@@ -351,6 +351,7 @@ public sealed class UserQueries(UserStore users, Views views)
             ),
             _ => RegisterWords.Sentence(row, context)
                 ?? Procedures.Api.Application.Papers.Books.PaperWords.Sentence(row, context)
+                ?? SignInWords.Sentence(row, context)
                 ?? row.Act,
         };
     }

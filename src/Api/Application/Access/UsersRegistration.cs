@@ -13,6 +13,9 @@ internal static class UsersRegistration
     public static IServiceCollection AddUsers(this IServiceCollection services, IConfiguration configuration)
     {
         services.AddSingleton<Logins>().AddSingleton<DemoChoices>();
+        AccessOptions.Register(services, configuration);
+        services.AddSingleton<Sessions>().AddSingleton<SessionQueries>();
+        services.AddSingleton<SecondFactors>().AddSingleton<SignInLog>();
         services
             .AddSingleton<UserQueries>()
             .AddSingleton<ITakenList, AccountList>()

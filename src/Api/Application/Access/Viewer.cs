@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 
@@ -24,6 +25,12 @@ public sealed record Viewer(
 {
     /// <summary>Came in with a one-time password: all he can do is choose his own.</summary>
     public bool OneTime { get; init; }
+
+    /// <summary>His post requires a second factor that he does not have: all he can do is set it up.</summary>
+    public bool LacksSecondFactor { get; init; }
+
+    /// <summary>The session in which he asks. Null in background work, and with a token of a release that kept no sessions.</summary>
+    public Session? Session { get; init; }
 
     /// <summary>Posts that he held and holds no more.</summary>
     public ImmutableArray<(string Role, OrganisationId Organisation)> Lost { get; init; } = [];

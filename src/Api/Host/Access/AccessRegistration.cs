@@ -4,7 +4,6 @@ using System.Text;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Authorization;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Shared.Http;
@@ -28,12 +27,10 @@ internal static class AccessRegistration
         services.AddAllowances();
         services.AddSingleton<Guesses>();
         services.AddSingleton<KnownBrowsers>();
-        services.AddSingleton(provider => new SignIns(
-            provider.GetRequiredService<Logins>(),
-            provider.GetRequiredService<Guesses>(),
-            provider.GetRequiredService<KnownBrowsers>(),
-            TimeProvider.System
-        ));
+        services.AddSingleton<PasswordProofs>();
+        services.AddSingleton<SignIns>();
+        services.AddSingleton<BrowserSessions>();
+        services.AddSingleton<TokenSessions>();
         services.AddSingleton<IAuthorizationHandler, KnownViewerHandler>();
         services.AddSingleton<IAuthorizationMiddlewareResultHandler, SessionAnswers>();
         services.AddAuthorization(Policies.Add);
@@ -66,8 +63,9 @@ internal static class AccessRegistration
                 options.Cookie.HttpOnly = true;
                 options.Cookie.SameSite = SameSiteMode.Lax;
                 options.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
-                options.ExpireTimeSpan = AccessTokens.Lifetime;
-                options.SlidingExpiration = true;
+                // The session on the server decides when a cookie ends.
+                options.SlidingExpiration = false;
+                options.Events.OnValidatePrincipal = RequireSession;
                 options.LoginPath = "/sign-in";
                 options.AccessDeniedPath = "/no-right";
                 options.ReturnUrlParameter = "to";
@@ -93,6 +91,14 @@ internal static class AccessRegistration
                 return next(http);
             }
         );
+
+    /// <summary>A cookie of a release that kept no sessions could not be ended by signing out, so its owner signs in again.</summary>
+    private static Task RequireSession(CookieValidatePrincipalContext context)
+    {
+        if (context.Principal?.FindFirst(AccountClaims.Session) is null)
+            context.RejectPrincipal();
+        return Task.CompletedTask;
+    }
 
     private static Task Answer(RedirectContext<CookieAuthenticationOptions> context, int status)
     {

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
+using Procedures.Api.Application.Access;
 using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Host.Access;
@@ -26,7 +27,7 @@ public sealed class AccessTokenKey
 /// <summary>Issues and checks the bearer tokens of local accounts. On the real clock always: a case's clock may be moved, a sign-in's may not.</summary>
 public sealed class AccessTokens
 {
-    public static readonly TimeSpan Lifetime = TimeSpan.FromHours(8);
+    public static readonly TimeSpan Lifetime = Sessions.TokenLifetime;
 
     private const string Issuer = "procedures",
         Audience = "procedures-api";
@@ -61,7 +62,8 @@ public sealed class AccessTokens
     /// <param name="account">The account's lasting id, not its user name.</param>
     /// <param name="stamp">the account's; another one ends the token</param>
     /// <param name="oneTime">signed in with a password that is good for choosing one's own</param>
-    public string Issue(string account, string name, string stamp = "", bool oneTime = false)
+    /// <param name="session">the token ends with this session</param>
+    public string Issue(string account, string name, string stamp = "", bool oneTime = false, string? session = null)
     {
         // a token's times are whole seconds: issued within this second, valid at once
         var now = new DateTime(Now.Ticks / TimeSpan.TicksPerSecond * TimeSpan.TicksPerSecond, DateTimeKind.Utc);
@@ -70,7 +72,7 @@ public sealed class AccessTokens
             {
                 Issuer = Issuer,
                 Audience = Audience,
-                Subject = new ClaimsIdentity(AccountClaims.Of(account, name, stamp, oneTime)),
+                Subject = new ClaimsIdentity(AccountClaims.Of(account, name, stamp, oneTime, session)),
                 IssuedAt = now,
                 NotBefore = now,
                 Expires = now + Lifetime,

@@ -4,6 +4,7 @@ using System.Text;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.OpenIdConnect;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
+using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Access;
@@ -13,6 +14,9 @@ namespace Procedures.Api.Host.Access;
 /// <summary>What is ours in a sign-in at the identity provider: whose answer is taken, who somebody is here, and where he lands.</summary>
 internal sealed class OpenIdConnectAnswers(
     AccountStore accounts,
+    Sessions sessions,
+    BrowserSessions browser,
+    SignInLog signInLog,
     IConfiguration configuration,
     ILogger<OpenIdConnectAnswers> log
 ) : OpenIdConnectEvents
@@ -79,33 +83,36 @@ internal sealed class OpenIdConnectAnswers(
                 ProtocolMessage = context.TokenEndpointResponse,
             }
         );
-        context.Properties!.StoreTokens([
-            new AuthenticationToken { Name = ProviderSignIn.IdToken, Value = context.TokenEndpointResponse!.IdToken },
-        ]);
+        var http = context.HttpContext;
+        var idToken = context.TokenEndpointResponse!.IdToken;
 
         // by issuer and subject alone: e-mail addresses change hands
-        var account = await accounts.FindAsync(token.Issuer, token.Subject, context.HttpContext.RequestAborted);
-        if (account is { Enabled: true })
-            context.Principal = SignIns.Principal(account with { OneTime = false });
-        else if (account is not null)
-            context.Fail("The account is disabled here.");
+        var account = await accounts.FindAsync(token.Issuer, token.Subject, http.RequestAborted);
+        if (account is null)
+        {
+            await AskAsync(context, idToken);
+        }
+        else if (account.Enabled)
+        {
+            await browser.SignInAsync(http, account, idToken);
+            context.HandleResponse();
+            context.Response.Redirect(Addresses.Local(context.Properties!.RedirectUri));
+        }
         else
-            await AskAsync(
-                context,
-                new NewcomerFromProvider(
-                    token.Issuer,
-                    token.Subject,
-                    context.Principal!.FindFirstValue(configuration["OpenIdConnect:NameClaim"] ?? AccountClaims.Name)
-                )
-            );
+        {
+            await signInLog.RecordFailureAsync(SignInActs.Failed, account, http.Origin());
+            context.Fail("The account is disabled here.");
+        }
     }
 
     /// <summary>Somebody new: he says once who he is here.</summary>
-    private static async Task AskAsync(TokenValidatedContext context, NewcomerFromProvider newcomer)
+    private async Task AskAsync(TokenValidatedContext context, string idToken)
     {
-        var tokens = new AuthenticationProperties();
-        tokens.StoreTokens(context.Properties!.GetTokens());
-        await context.HttpContext.SignInAsync(ProviderSignIn.Linking, newcomer.Principal, tokens);
+        var token = context.SecurityToken;
+        var name = context.Principal!.FindFirstValue(configuration["OpenIdConnect:NameClaim"] ?? AccountClaims.Name);
+        var session = await sessions.BeginWithoutAccountAsync(context.HttpContext.Origin(), idToken);
+        var newcomer = new NewcomerFromProvider(token.Issuer, token.Subject, name, session.Id);
+        await context.HttpContext.SignInAsync(ProviderSignIn.Linking, newcomer.Principal);
         context.HandleResponse();
         context.Response.Redirect(Addresses.With("/sign-in/link", ("to", context.Properties!.RedirectUri)));
     }
@@ -113,6 +120,7 @@ internal sealed class OpenIdConnectAnswers(
     /// <summary>Says where to sign out at the provider; whoever asked leads there. Null where the provider has no such place.</summary>
     public override Task RedirectToIdentityProviderForSignOut(RedirectContext context)
     {
+        context.ProtocolMessage.IdTokenHint = context.Properties.GetParameter<string>(ProviderSignIn.IdToken);
         context.Properties.RedirectUri = string.IsNullOrEmpty(context.ProtocolMessage.IssuerAddress)
             ? null
             : context.ProtocolMessage.CreateLogoutRequestUrl();

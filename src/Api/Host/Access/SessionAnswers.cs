@@ -9,7 +9,7 @@ namespace Procedures.Api.Host.Access;
 
 /// <summary>
 /// Answers who may not, by his session: one that was ended (account closed, password changed, signed out everywhere) has to sign in again; one opened with
-/// a one-time password is led to where an own one is chosen.
+/// a one-time password is led to where an own one is chosen; one that lacks a required second factor is led to where it is set up.
 /// </summary>
 internal sealed class SessionAnswers : IAuthorizationMiddlewareResultHandler
 {
@@ -18,6 +18,11 @@ internal sealed class SessionAnswers : IAuthorizationMiddlewareResultHandler
         "password-to-choose",
         "Đồng chí đang dùng mật khẩu một lần. Đề nghị đặt mật khẩu của mình trước.",
         "You came in with a one-time password. Choose your own first."
+    );
+    private static readonly Refusal ToSetUp = new(
+        "second-factor-to-set-up",
+        "Chức danh của đồng chí bắt buộc có xác thực hai bước. Đề nghị đăng nhập bằng trình duyệt để cài.",
+        "Your post requires a second factor. Sign in with a browser to set it up."
     );
 
     public async Task HandleAsync(
@@ -32,11 +37,19 @@ internal sealed class SessionAnswers : IAuthorizationMiddlewareResultHandler
             : null;
         if (authorizeResult.Forbidden && viewer is null)
             await http.ChallengeAsync();
-        else if (viewer is not { OneTime: true })
-            await Otherwise.HandleAsync(next, http, policy, authorizeResult);
-        else if (http.IsApi())
-            await Problems.Of(ToChoose, http).ExecuteAsync(http);
+        else if (viewer is { OneTime: true })
+            await LeadAsync(http, "/account/password", ToChoose);
+        else if (viewer is { LacksSecondFactor: true })
+            await LeadAsync(http, "/account/second-factor", ToSetUp);
         else
-            http.Response.Redirect("/account/password");
+            await Otherwise.HandleAsync(next, http, policy, authorizeResult);
+    }
+
+    private static async Task LeadAsync(HttpContext http, string page, Refusal refusalOfApi)
+    {
+        if (http.IsApi())
+            await Problems.Of(refusalOfApi, http).ExecuteAsync(http);
+        else
+            http.Response.Redirect(page);
     }
 }

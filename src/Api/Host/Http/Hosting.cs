@@ -43,6 +43,7 @@ internal static class Hosting
         builder.Services.AddDataProtection().SetApplicationName("procedures").AddKeysFromStorage();
         builder.Services.AddSystemd();
         builder.Services.AddProxies(builder.Configuration);
+        builder.Services.AddHsts(options => options.MaxAge = TimeSpan.FromDays(365));
         builder.Services.AddSingleton<Readiness>();
         builder.Services.AddSingleton<IListeningAddress, ServerAddress>();
         builder.Services.AddApiDescription();
@@ -59,6 +60,7 @@ internal static class Hosting
     public static void UseHost(this WebApplication app)
     {
         app.UseForwardedHeaders();
+        app.UseHsts();
         app.UseSecurityHeaders();
         app.UseProblems("/status/500");
         app.UseAuthentication();

@@ -16,7 +16,10 @@ public static class AccountClaims
     /// <summary>The session was opened with a one-time password: all it can do is choose another.</summary>
     public const string OneTime = "one-time";
 
-    public static IEnumerable<Claim> Of(string account, string name, string stamp, bool oneTime = false)
+    /// <summary>The id of the session on the server.</summary>
+    public const string Session = "sid";
+
+    public static IEnumerable<Claim> Of(string account, string name, string stamp, bool oneTime, string? session)
     {
         yield return new Claim(Account, account);
         yield return new Claim(Name, name);
@@ -24,5 +27,7 @@ public static class AccountClaims
             yield return new Claim(Stamp, stamp);
         if (oneTime)
             yield return new Claim(OneTime, "true");
+        if (session is not null)
+            yield return new Claim(Session, session);
     }
 }

@@ -24,7 +24,8 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
             return null;
         if (found is { } known && known.Account == id)
             return known.Viewer;
-        var viewer = await logins.ViewerAsync(id, user.FindFirstValue(AccountClaims.Stamp) ?? "");
+        var stamp = user.FindFirstValue(AccountClaims.Stamp) ?? "";
+        var viewer = await logins.ViewerAsync(id, stamp, user.FindFirstValue(AccountClaims.Session));
         if (viewer is not null)
             viewer = viewer with { OneTime = user.HasClaim(claim => claim.Type == AccountClaims.OneTime) };
         found = (id, viewer);

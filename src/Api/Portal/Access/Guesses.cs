@@ -18,11 +18,18 @@ public sealed class Guesses : IDisposable
     public const int MostAtOnePlace = 5,
         MostOfStrangers = 300;
 
+    /// <summary>Wrong codes in an hour. Six digits are easier to guess than a password, so all known browsers share one count, and all other places another.</summary>
+    public const int MostCodes = 10;
+
     private readonly PartitionedRateLimiter<(string Account, string Place)> places = Limiter<(string, string)>(
         MostAtOnePlace,
         TimeSpan.FromMinutes(5)
     );
     private readonly PartitionedRateLimiter<string> strangers = Limiter<string>(MostOfStrangers, TimeSpan.FromHours(1));
+    private readonly PartitionedRateLimiter<(string Account, bool IsKnown)> codes = Limiter<(string, bool)>(
+        MostCodes,
+        TimeSpan.FromHours(1)
+    );
 
     public bool AreSpent(string account, SignInPlace place) =>
         IsSpent(places, (account, place.Name)) || !place.IsKnown && IsSpent(strangers, account);
@@ -35,8 +42,15 @@ public sealed class Guesses : IDisposable
             strangers.AttemptAcquire(account).Dispose();
     }
 
+    public bool AreCodesSpent(string account, SignInPlace place) => IsSpent(codes, (account, place.IsKnown));
+
+    /// <summary>A code of the second factor was wrong.</summary>
+    public void CountCode(string account, SignInPlace place) =>
+        codes.AttemptAcquire((account, place.IsKnown)).Dispose();
+
     public void Dispose()
     {
+        codes.Dispose();
         places.Dispose();
         strangers.Dispose();
     }

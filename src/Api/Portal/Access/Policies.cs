@@ -9,7 +9,7 @@ public static class Policies
     /// <summary>An enabled account. What it shows follows posts and the tree.</summary>
     public const string SignedIn = "signed-in";
 
-    /// <summary>As <see cref="SignedIn"/>, also with a one-time password: to choose one's own.</summary>
+    /// <summary>As <see cref="SignedIn"/>, also for somebody who must first choose a password or set up a second factor.</summary>
     public const string Account = "account";
 
     /// <summary>Holds the post of administrator.</summary>
@@ -32,7 +32,9 @@ public static class Policies
                 .AddRequirements(new KnownViewer(Administrator: false) { KeepsRules = true })
         );
         options.AddPolicy(Account, policy =>
-            policy.RequireAuthenticatedUser().AddRequirements(new KnownViewer(Administrator: false, OneTime: true))
+            policy
+                .RequireAuthenticatedUser()
+                .AddRequirements(new KnownViewer(Administrator: false, AllowsUnfinishedAccount: true))
         );
         options.DefaultPolicy = options.GetPolicy(SignedIn)!;
         options.FallbackPolicy = options.DefaultPolicy;
@@ -40,7 +42,7 @@ public static class Policies
 }
 
 /// <summary>The signed-in account is enabled here and, if asked, holds the administrator's post today.</summary>
-public sealed record KnownViewer(bool Administrator, bool OneTime = false) : IAuthorizationRequirement
+public sealed record KnownViewer(bool Administrator, bool AllowsUnfinishedAccount = false) : IAuthorizationRequirement
 {
     public bool KeepsRules { get; init; }
 }
@@ -57,7 +59,7 @@ public sealed class KnownViewerHandler(IHttpContextAccessor accessor) : Authoriz
         var viewer = await http.RequestServices.GetRequiredService<CurrentViewer>().OfAsync(context.User);
         if (
             viewer is not null
-            && (!viewer.OneTime || requirement.OneTime)
+            && (viewer is { OneTime: false, LacksSecondFactor: false } || requirement.AllowsUnfinishedAccount)
             && (!requirement.Administrator || viewer.Administrator)
             && (!requirement.KeepsRules || viewer.KeepsRules())
         )

@@ -12,7 +12,7 @@ public static partial class ProviderSignIn
     /// <summary>Somebody whom the provider has vouched for and of whom it is not known yet who he is here.</summary>
     public const string Linking = "linking";
 
-    /// <summary>The one token that is kept, to sign out with.</summary>
+    /// <summary>The parameter of a sign-out that holds the id_token of its session.</summary>
     public const string IdToken = "id_token";
 
     public static async Task<IResult> BeginAsync(
@@ -36,14 +36,11 @@ public static partial class ProviderSignIn
         }
     }
 
-    /// <summary>Ends the session here. Returns where the browser signs out at the provider too, if it came in that way.</summary>
-    public static async Task<string?> SignOutAsync(HttpContext http, IConfiguration configuration)
+    /// <summary>Where the browser signs out at the provider. Null when the provider has no such page or does not answer.</summary>
+    public static async Task<string?> SignOutAddressAsync(HttpContext http, string idToken)
     {
-        var there = configuration.NamesIdentityProvider() && await http.GetTokenAsync(IdToken) is not null;
-        await http.SignOutAsync();
-        if (!there)
-            return null;
         var end = new AuthenticationProperties();
+        end.SetParameter(IdToken, idToken);
         try
         {
             await http.SignOutAsync(Scheme, end);

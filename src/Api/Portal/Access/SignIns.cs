@@ -1,6 +1,3 @@
-using System.Security.Claims;
-using Microsoft.AspNetCore.Authentication;
-using Microsoft.AspNetCore.Authentication.Cookies;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Shared.Http;
@@ -9,11 +6,27 @@ using Procedures.Running;
 
 namespace Procedures.Api.Portal.Access;
 
+/// <param name="Account">null unless everything that was asked for is right</param>
+public sealed record SignInResult(Account? Account, Refusal? Refusal = null)
+{
+    /// <summary>The password was right and the form must ask for the code. It sends this back with it.</summary>
+    public string? Proof { get; init; }
+    public bool UsedRecoveryCode { get; init; }
+}
+
 /// <summary>
-/// Checks the password of a local account. The same answer for a wrong name and a wrong password, after the same work. On the real clock: a demo's clock may
+/// Checks password and second factor of a local account. The same answer for a wrong name and a wrong password, after the same work. On the real clock: a demo's clock may
 /// be moved, a guesser's may not.
 /// </summary>
-public sealed class SignIns(Logins logins, Guesses guesses, KnownBrowsers browsers, TimeProvider clock)
+public sealed class SignIns(
+    Logins logins,
+    Guesses guesses,
+    KnownBrowsers browsers,
+    SecondFactors factors,
+    PasswordProofs proofs,
+    SignInLog log,
+    TimeProvider clock
+)
 {
     public static readonly Refusal WrongPassword = new(
         "wrong-password",
@@ -24,6 +37,21 @@ public sealed class SignIns(Logins logins, Guesses guesses, KnownBrowsers browse
         "locked",
         "Ở đây đã nhập sai nhiều lần. Đề nghị thử lại sau 5 phút, hoặc đăng nhập ở máy đã dùng trước đây.",
         "Too many failures here. Try again in five minutes, or in a browser that you used before."
+    );
+    private static readonly Refusal WrongOwnPassword = new(
+        WrongPassword.Code,
+        "Mật khẩu hiện tại không đúng.",
+        "The present password is wrong."
+    );
+    private static readonly Refusal CodeNeeded = new(
+        "code-needed",
+        "Đề nghị nhập mã trong ứng dụng xác thực, hoặc một mã dự phòng.",
+        "Enter the code of your authenticator app, or a recovery code."
+    );
+    private static readonly Refusal TooManyCodes = new(
+        TooManyFailures.Code,
+        $"Đã nhập sai mã {Guesses.MostCodes} lần. Đề nghị thử lại sau một giờ.",
+        $"{Guesses.MostCodes} codes were wrong. Try again in an hour."
     );
 
     /// <summary>Said only to who has the right password.</summary>
@@ -37,67 +65,122 @@ public sealed class SignIns(Logins logins, Guesses guesses, KnownBrowsers browse
         );
     }
 
-    /// <summary>The account, or why not.</summary>
-    public async Task<(Account? Account, Refusal? Refusal)> CheckAsync(
+    /// <summary>A program sends password and code at once.</summary>
+    public async Task<SignInResult> CheckAsync(HttpContext http, string userName, string password, string? code)
+    {
+        var result = await CheckPasswordAsync(http, userName, password);
+        return result.Account is { } account ? await CheckCodeAsync(http, account, code) : result;
+    }
+
+    /// <summary>A browser posts <see cref="SignInFields"/>: first the password, and then the code if the account needs one.</summary>
+    /// <param name="password">in place of the form's</param>
+    public async Task<SignInResult> CheckFormAsync(HttpContext http, string? password = null)
+    {
+        var form = http.Request.Form;
+        if (form["proof"].ToString() is { Length: > 0 } proof)
+            return await CheckSecondStepAsync(http, proof, form["code"]);
+        var result = await CheckPasswordAsync(
+            http,
+            form["userName"].ToString(),
+            password ?? form["password"].ToString()
+        );
+        if (result.Account is not { } account)
+            return result;
+        return account.SecondFactor is null
+            ? Admit(http, account)
+            : new(Account: null) { Proof = proofs.Write(account) };
+    }
+
+    /// <summary>Asks somebody who is signed in for the password again. The session has its own count of failures, so a stranger cannot block this.</summary>
+    public async Task<SignInResult> ConfirmPasswordAsync(HttpContext http, Viewer viewer, string password)
+    {
+        var place = new SignInPlace($"session {viewer.Session?.Id}", IsKnown: true);
+        var result = await CheckPasswordAsync(http, viewer.Account, password, place);
+        return result.Refusal == WrongPassword ? new(null, WrongOwnPassword) : result;
+    }
+
+    private async Task<SignInResult> CheckSecondStepAsync(HttpContext http, string proof, string? code)
+    {
+        if (await proofs.ReadAsync(proof, http.RequestAborted) is not { NewKey: null } proven)
+            return new(null, PasswordProofs.Expired);
+        var result = await CheckCodeAsync(http, proven.Account, code);
+        return result.Account is null ? result with { Proof = proof } : result;
+    }
+
+    private async Task<SignInResult> CheckPasswordAsync(
         HttpContext http,
         string userName,
-        string password
+        string password,
+        SignInPlace? knownPlace = null
     )
     {
         userName = Logins.KeyOf(userName);
         if (userName.Length is 0 or > 100 || password.Length is 0 or > 1000)
-            return (null, WrongPassword);
-        var place = browsers.PlaceOf(http, userName);
+            return new(null, WrongPassword);
+        var place = knownPlace ?? browsers.PlaceOf(http, userName);
         if (guesses.AreSpent(userName, place))
-            return (null, TooManyFailures);
+            return new(null, TooManyFailures);
         var account = await logins.FindAsync(userName, http.RequestAborted);
         // a quick hash must not tell that there is such an account: the slow work is done for everybody
-        if (account?.PasswordHash is null || OneTimePasswords.IsHash(account.PasswordHash))
+        if (account is not { Enabled: true, PasswordHash: not null } || OneTimePasswords.IsHash(account.PasswordHash))
             PasswordHashes.CheckAgainstNobody(password);
         var form = account is { Enabled: true, PasswordHash: { } hash }
             ? PasswordHashes.FormThatFits(hash, password)
             : null;
-        if (form is null)
-            guesses.Count(userName, place);
         // looked at again: of many guesses at once no more are answered than of one after the other
-        if (guesses.AreSpent(userName, place) && form is not null)
-            return (null, TooManyFailures);
-        if (form is null)
-            return (null, WrongPassword);
+        if (guesses.AreSpent(userName, place))
+            return new(null, TooManyFailures);
+        if (account is null || form is null)
+        {
+            guesses.Count(userName, place);
+            await RecordAsync(http, SignInActs.Failed, account, locksOut: guesses.AreSpent(userName, place));
+            return new(null, WrongPassword);
+        }
         if (account is { OneTime: true, OneTimeUntil: { } until } && Instant.From(clock.GetUtcNow()) >= until)
-            return (null, OneTimeOver(until));
-        if (!OneTimePasswords.IsHash(account!.PasswordHash) && form != Credentials.Normalized(password))
+        {
+            await RecordAsync(http, SignInActs.Failed, account, locksOut: false);
+            return new(null, OneTimeOver(until));
+        }
+        if (!OneTimePasswords.IsHash(account.PasswordHash) && form != Credentials.Normalized(password))
             await logins.RenewHashAsync(account, password);
-        if (!http.IsApi())
-            browsers.Remember(http, userName);
-        return (account, null);
+        return new(account);
     }
 
-    /// <summary>Signs the browser in by cookie. Pages use it; the API gives a bearer token instead.</summary>
-    /// <param name="provider">what is kept of a sign-in at the identity provider</param>
-    public static Task SignInAsync(HttpContext http, Account account, AuthenticationProperties? provider = null)
+    private async Task<SignInResult> CheckCodeAsync(HttpContext http, Account account, string? code)
     {
-        var kept = new AuthenticationProperties();
-        if (provider is not null)
-            kept.StoreTokens(provider.GetTokens());
-        return http.SignInAsync(CookieAuthenticationDefaults.AuthenticationScheme, Principal(account), kept);
+        if (account.SecondFactor is not { } factor)
+            return Admit(http, account);
+        if (string.IsNullOrWhiteSpace(code))
+            return new(null, CodeNeeded);
+        var place = browsers.PlaceOf(http, account.UserName);
+        if (guesses.AreCodesSpent(account.UserName, place))
+            return new(null, TooManyCodes);
+        // A wrong code is counted before anything is awaited, so that many guesses at once gain nothing.
+        if (!factors.Accepts(factor, code) || !await factors.UseAsync(account, code, http.Origin()))
+        {
+            guesses.CountCode(account.UserName, place);
+            await RecordAsync(
+                http,
+                SignInActs.CodeFailed,
+                account,
+                locksOut: guesses.AreCodesSpent(account.UserName, place)
+            );
+            return new(null, SecondFactors.WrongCode);
+        }
+        return Admit(http, account) with { UsedRecoveryCode = SecondFactors.IsRecoveryCode(factor, code) };
     }
 
-    /// <summary>Goes on with a new session after an act that has ended all of them.</summary>
-    public static async Task SignInAgainAsync(HttpContext http, Account account) =>
-        await SignInAsync(
-            http,
-            account,
-            (await http.AuthenticateAsync(CookieAuthenticationDefaults.AuthenticationScheme)).Properties
-        );
+    private SignInResult Admit(HttpContext http, Account account)
+    {
+        if (!http.IsApi())
+            browsers.Remember(http, account.UserName);
+        return new(account);
+    }
 
-    public static ClaimsPrincipal Principal(Account account) =>
-        new(
-            new ClaimsIdentity(
-                AccountClaims.Of(account.UserName, account.Name, account.Stamp, account.OneTime),
-                CookieAuthenticationDefaults.AuthenticationScheme,
-                AccountClaims.Name,
-                null
-            )
-        );
+    private async Task RecordAsync(HttpContext http, string failure, Account? account, bool locksOut)
+    {
+        await log.RecordFailureAsync(failure, account, http.Origin());
+        if (locksOut)
+            await log.RecordFailureAsync(SignInActs.LockedOut, account, http.Origin());
+    }
 }

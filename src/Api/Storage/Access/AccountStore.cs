@@ -26,13 +26,16 @@ public sealed record Account(
     /// <summary>From when on a one-time password is good for nothing, in real time; null: no end.</summary>
     public Instant? OneTimeUntil { get; init; }
 
-    /// <summary>With a password that somebody else gives out: the one before ends, and so does every session.</summary>
+    public SecondFactor? SecondFactor { get; init; }
+
+    /// <summary>With a password that somebody else gives out: the one before ends, and so do the second factor and every session.</summary>
     public Account WithOneTime(string? hash, Instant until) =>
         this with
         {
             PasswordHash = hash,
             OneTime = true,
             OneTimeUntil = until,
+            SecondFactor = null,
             Stamp = Credentials.NewStamp(),
         };
 }
@@ -40,7 +43,7 @@ public sealed record Account(
 public sealed class AccountStore(IDatabase database)
 {
     private const string Columns =
-        "a.user_name, a.password_hash, a.person, a.enabled, coalesce(p.name, a.user_name), a.issuer, a.sub, p.email, a.place, a.stamp, a.one_time, a.one_time_until from accounts a left join persons p on p.id = a.person";
+        "a.user_name, a.password_hash, a.person, a.enabled, coalesce(p.name, a.user_name), a.issuer, a.sub, p.email, a.place, a.stamp, a.one_time, a.one_time_until, a.totp_secret, a.totp_step, a.recovery_hashes from accounts a left join persons p on p.id = a.person";
 
     private static readonly Statement ByName = new($"select {Columns} where a.user_name = $1", Str);
     private static readonly Statement BySubject = new($"select {Columns} where a.issuer = $1 and a.sub = $2", Str, Str);
@@ -59,8 +62,10 @@ public sealed class AccountStore(IDatabase database)
     );
     private static readonly Statement Put = new(
         """
-        insert into accounts (user_name, password_hash, person, enabled, issuer, sub, place, stamp, one_time, one_time_until) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)
-        on conflict (user_name) do update set password_hash = $2, person = $3, enabled = $4, issuer = $5, sub = $6, place = $7, stamp = $8, one_time = $9, one_time_until = $10
+        insert into accounts (user_name, password_hash, person, enabled, issuer, sub, place, stamp, one_time, one_time_until, totp_secret, totp_step, recovery_hashes)
+        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+        on conflict (user_name) do update set password_hash = $2, person = $3, enabled = $4, issuer = $5, sub = $6, place = $7, stamp = $8, one_time = $9, one_time_until = $10,
+        totp_secret = $11, totp_step = $12, recovery_hashes = $13
         """,
         Str,
         Str,
@@ -71,7 +76,10 @@ public sealed class AccountStore(IDatabase database)
         Int,
         Str,
         Flag,
-        Long
+        Long,
+        Str,
+        Long,
+        Str
     );
     private static readonly Statement PutHash = new(
         "update accounts set password_hash = $3 where user_name = $1 and password_hash = $2",
@@ -134,7 +142,7 @@ public sealed class AccountStore(IDatabase database)
     public Task RenewHashAsync(Account account, string hash) =>
         database.WriteAsync([PutHash.With(account.UserName, account.PasswordHash, hash)], default);
 
-    internal static Call Putting(Account account) =>
+    public static Call Putting(Account account) =>
         Put.With(
             Key(account.UserName),
             account.PasswordHash,
@@ -145,14 +153,17 @@ public sealed class AccountStore(IDatabase database)
             account.Place,
             account.Stamp,
             account.OneTime,
-            account.OneTime ? account.OneTimeUntil : null
+            account.OneTime ? account.OneTimeUntil : null,
+            account.SecondFactor?.Secret,
+            account.SecondFactor?.LastStep,
+            account.SecondFactor is { } factor ? string.Join(' ', factor.RecoveryHashes) : null
         );
 
     /// <summary>Reads within a step.</summary>
     internal static Query Reading(PersonId person, Action<Account> each) =>
         new(ByPerson.With(person), row => each(Read(row)));
 
-    internal static Query Reading(string userName, Action<Account> each) =>
+    public static Query Reading(string userName, Action<Account> each) =>
         new(ByName.With(Key(userName)), row => each(Read(row)));
 
     internal static Query Reading(string issuer, string sub, Action<Account> each) =>
@@ -190,5 +201,8 @@ public sealed class AccountStore(IDatabase database)
             Stamp = row.Text(9),
             OneTime = row.Flag(10),
             OneTimeUntil = row.InstantOrNull(11),
+            SecondFactor = row.TextOrNull(12) is { } secret
+                ? new(secret, row.Long(13), [.. row.Text(14).Split(' ', StringSplitOptions.RemoveEmptyEntries)])
+                : null,
         };
 }

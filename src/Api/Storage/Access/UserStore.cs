@@ -144,7 +144,7 @@ public sealed class UserStore
     }
 
     /// <summary>The newest first.</summary>
-    /// <param name="act">only acts of this name</param>
+    /// <param name="act">only acts of this name; without one, all but the <see cref="SignInActs"/></param>
     public async Task<(ImmutableArray<AuditLogRow> Items, string? Next)> ProtocolAsync(
         PersonId? person = null,
         string? cursor = null,
@@ -157,8 +157,12 @@ public sealed class UserStore
         IQueryable<AdministrationActRow> rows = db.AdministrationActs;
         if (person is { } one)
             rows = rows.Where(row => row.Person == one);
-        if (act is not null)
-            rows = rows.Where(row => row.Act == act);
+        rows = act switch
+        {
+            null => rows.Where(row => !SignInActs.All.Contains(row.Act)),
+            SignInActs.Filter => rows.Where(row => SignInActs.All.Contains(row.Act)),
+            _ => rows.Where(row => row.Act == act),
+        };
         if (
             Cursor.Read(cursor, 1) is [var text]
             && int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var before)

@@ -27,6 +27,7 @@ internal static class TestCopy
     private static readonly string[] Credentials =
     [
         "update accounts set password_hash = null, one_time = false, one_time_until = null, issuer = null, sub = null",
+        "update accounts set totp_secret = null, totp_step = null, recovery_hashes = null",
         // with this key and these hashes, anybody finds personal numbers by trying them all
         $"delete from settings where name = '{PersonNumbers.Setting}'",
         "update records set personal_key = null, card_key = null",

@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Secrecy;
 using static Procedures.Api.Storage.Database.Column;
@@ -94,7 +95,7 @@ internal static class ImportStatements
         $"""
         update import_rows set kept = true where import = $1 and state in ('new', 'changed') and (
         exists (select 1 from {CaseRows.ForAnybody} c where c.subject_person = import_rows.person and c.opened_at >= $2)
-        or exists (select 1 from administration_acts a where a.person = import_rows.person and a.number > $3)
+        or exists (select 1 from administration_acts a where a.person = import_rows.person and a.number > $3 and a.act not in ({SignInActs.SqlList}))
         or exists (select 1 from member_rows m where m.person = import_rows.person and m.cause <> $4 and m.recorded_at >= $2))
         """,
         Int,

@@ -21,15 +21,22 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     /// <summary>Reads the version row, and the register when it has moved.</summary>
     public Task<ReferenceData> RefreshAsync(CancellationToken cancel = default) => RefreshAsync([], cancel);
 
-    /// <summary>The same, and whose account this is: every request asks both, in one round trip.</summary>
-    public async Task<(ReferenceData Register, Account? Account)> RefreshWithAccountAsync(
+    /// <summary>The same, with an account and its session: every request asks for all three, in one round trip.</summary>
+    public async Task<(ReferenceData Register, Account? Account, Session? Session)> RefreshWithAccountAsync(
         string userName,
+        string? sessionId,
         CancellationToken cancel = default
     )
     {
         Account? account = null;
-        var now = await RefreshAsync([AccountStore.Reading(userName, found => account ??= found)], cancel);
-        return (now, account);
+        Session? session = null;
+        Query[] beside =
+        [
+            AccountStore.Reading(userName, found => account ??= found),
+            SessionStore.Reading(sessionId, found => session = found),
+        ];
+        var now = await RefreshAsync(beside, cancel);
+        return (now, account, session);
     }
 
     /// <summary>Reads the register after this host has stored these definitions. They are not parsed a second time.</summary>

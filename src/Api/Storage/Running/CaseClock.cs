@@ -19,13 +19,16 @@ public sealed class CaseClock
 
     public bool IsMovable => start is not null;
 
-    public Instant Now => new(Real.Milliseconds + Interlocked.Read(ref offset));
+    public Instant Now => FromReal(Real);
 
     /// <summary>The day in Vietnam.</summary>
     public DateOnly Today => Now.Day;
 
     /// <summary>The real time, for what must not move.</summary>
     public Instant Real => Instant.From(time.GetUtcNow());
+
+    /// <summary>A real instant as this clock shows it.</summary>
+    public Instant FromReal(Instant real) => new(real.Milliseconds + Interlocked.Read(ref offset));
 
     /// <summary>Moves to a later instant and goes on from there.</summary>
     public async Task MoveToAsync(Instant to, SettingStore settings, CancellationToken cancel = default)

@@ -11,7 +11,8 @@ namespace Procedures.Api.Host.Endpoints.Access;
 /// <summary>Signing in by API, and who one is.</summary>
 internal static class AccessEndpoints
 {
-    public sealed record SignInRequest(string? UserName, string? Password);
+    /// <param name="Code">for an account with a second factor: the code of its app, or a recovery code</param>
+    public sealed record SignInRequest(string? UserName, string? Password, string? Code = null);
 
     public sealed record SignInAnswer(string AccessToken, int ExpiresIn);
 
@@ -32,19 +33,20 @@ internal static class AccessEndpoints
     private static async Task<Results<Ok<SignInAnswer>, ProblemHttpResult>> SignIn(
         SignInRequest request,
         SignIns signIns,
-        AccessTokens tokens,
+        TokenSessions tokens,
         HttpContext http
     )
     {
-        var (account, refusal) = await signIns.CheckAsync(http, request.UserName ?? "", request.Password ?? "");
-        return refusal is null
-            ? TypedResults.Ok(
-                new SignInAnswer(
-                    tokens.Issue(account!.UserName, account.Name, account.Stamp, account.OneTime),
-                    (int)AccessTokens.Lifetime.TotalSeconds
-                )
-            )
-            : Problems.Of(refusal, http);
+        var (account, refusal) = await signIns.CheckAsync(
+            http,
+            request.UserName ?? "",
+            request.Password ?? "",
+            request.Code
+        );
+        if (account is null)
+            return Problems.Of(refusal!, http);
+        var token = await tokens.SignInAsync(http, account);
+        return TypedResults.Ok(new SignInAnswer(token.AccessToken, token.ExpiresIn));
     }
 
     private static Ok<MeView> Me(Asking asking, Views views, DemoMode demo) =>

@@ -62,7 +62,7 @@ internal static class UserEndpoints
                     )
                 )
             )
-            .Describe("ListAuditLog", "The audit log, the newest first");
+            .Describe("ListAuditLog", "The audit log, the newest first; sign-ins only with act=sign-ins");
         users.MapGet("{person:int}", One).Describe("GetUser", "A person's account, posts and absences");
         users
             .MapPost(
@@ -220,14 +220,14 @@ internal static class UserEndpoints
                     )
             )
             .Describe("EndOwnAbsence", "End one's own absence");
-        own.MapPost("sign-out-everywhere", (Asking asking, UserCommands acts, AccessTokens tokens, HttpContext http) =>
+        own.MapPost("sign-out-everywhere", (Asking asking, UserCommands acts, TokenSessions tokens, HttpContext http) =>
                 AnewAsync(new SignOutEverywhere(asking.Viewer.Person), asking, acts, tokens, http)
             )
             .Describe("SignOutEverywhere", "End all of one's own sessions");
         routes
             .MapPost(
                 "/api/account/password",
-                (PasswordRequest request, Asking asking, UserCommands acts, AccessTokens tokens, HttpContext http) =>
+                (PasswordRequest request, Asking asking, UserCommands acts, TokenSessions tokens, HttpContext http) =>
                     AnewAsync(
                         new ChangePassword(asking.Viewer.Person, request.Old ?? "", request.New ?? ""),
                         asking,
@@ -287,7 +287,7 @@ internal static class UserEndpoints
         UserAct act,
         Asking asking,
         UserCommands acts,
-        AccessTokens tokens,
+        TokenSessions tokens,
         HttpContext http
     )
     {
@@ -295,11 +295,7 @@ internal static class UserEndpoints
         if (result.Refusal is { } refusal)
             return Problems.Of(refusal, http);
         http.Response.Headers.CacheControl = "no-store";
-        return TypedResults.Ok(
-            new SessionAnswer(
-                tokens.Issue(result.Account!.UserName, result.Account.Name, result.Account.Stamp),
-                (int)AccessTokens.Lifetime.TotalSeconds
-            )
-        );
+        var token = await tokens.KeepAsync(http, asking.Viewer, result.Account!);
+        return TypedResults.Ok(new SessionAnswer(token.AccessToken, token.ExpiresIn));
     }
 }

@@ -24,6 +24,13 @@ internal sealed class AccountRow
     /// <summary>From when on a one-time password is good for nothing; null: no end.</summary>
     public Instant? OneTimeUntil { get; init; }
 
+    /// <summary>With the next two, the <see cref="Access.SecondFactor"/>; null without one.</summary>
+    public string? TotpSecret { get; init; }
+    public long? TotpStep { get; init; }
+
+    /// <summary>Separated by spaces.</summary>
+    public string? RecoveryHashes { get; init; }
+
     /// <summary>Place in the list of demo accounts.</summary>
     public int Place { get; init; }
 

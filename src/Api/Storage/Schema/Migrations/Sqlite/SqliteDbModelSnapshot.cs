@@ -109,6 +109,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasColumnType("INTEGER")
                         .HasColumnName("place");
 
+                    b.Property<string>("RecoveryHashes")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("recovery_hashes");
+
                     b.Property<string>("Stamp")
                         .IsRequired()
                         .ValueGeneratedOnAdd()
@@ -119,6 +123,14 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.Property<string>("Sub")
                         .HasColumnType("TEXT")
                         .HasColumnName("sub");
+
+                    b.Property<string>("TotpSecret")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("totp_secret");
+
+                    b.Property<long?>("TotpStep")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("totp_step");
 
                     b.HasKey("UserName")
                         .HasName("pk_accounts");
@@ -2768,6 +2780,68 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasName("pk_schedules");
 
                     b.ToTable("schedules", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SessionRow", b =>
+                {
+                    b.Property<string>("Id")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("id");
+
+                    b.Property<string>("Address")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("address");
+
+                    b.Property<int>("AuditEntry")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("audit_entry");
+
+                    b.Property<long>("BeganAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("began_at");
+
+                    b.Property<string>("Device")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("device");
+
+                    b.Property<long>("EndsAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("ends_at");
+
+                    b.Property<string>("IdToken")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("id_token");
+
+                    b.Property<int>("Kind")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("kind");
+
+                    b.Property<long>("SeenAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("seen_at");
+
+                    b.Property<string>("Stamp")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("stamp");
+
+                    b.Property<string>("UserName")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("user_name");
+
+                    b.HasKey("Id")
+                        .HasName("pk_sessions");
+
+                    b.HasIndex("EndsAt")
+                        .HasDatabaseName("ix_sessions_ends_at");
+
+                    b.HasIndex("UserName")
+                        .HasDatabaseName("ix_sessions_user_name");
+
+                    b.ToTable("sessions", (string)null);
                 });
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SettingRow", b =>

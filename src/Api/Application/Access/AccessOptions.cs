@@ -1,0 +1,33 @@
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Access;
+
+/// <summary>The settings under "Access".</summary>
+public sealed class AccessOptions
+{
+    /// <summary>A browser's session ends this long after its last request.</summary>
+    public int IdleMinutes { get; set; } = 8 * 60;
+
+    /// <summary>A browser's session ends this long after the sign-in, however much it is used.</summary>
+    public int SessionHours { get; set; } = 24;
+
+    /// <summary>Administrators and holders of inspection posts must have a second factor to work with a password.</summary>
+    public bool RequireSecondFactor { get; set; }
+
+    public bool RequiresSecondFactorOf(Viewer viewer) =>
+        RequireSecondFactor && (viewer.Administrator || viewer.May(PostRight.Inspect));
+
+    internal static void Register(IServiceCollection services, IConfiguration configuration) =>
+        services
+            .AddOptions<AccessOptions>()
+            .Bind(configuration.GetSection("Access"))
+            .Validate(
+                options => options.IdleMinutes >= 5,
+                "Access:IdleMinutes: đề nghị ghi từ 5 trở lên.\nAccess:IdleMinutes: write 5 or more."
+            )
+            .Validate(
+                options => options.SessionHours is >= 1 and <= 720,
+                "Access:SessionHours: đề nghị ghi từ 1 đến 720.\nAccess:SessionHours: write 1 to 720."
+            )
+            .ValidateOnStart();
+}

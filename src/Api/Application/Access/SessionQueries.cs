@@ -1,0 +1,51 @@
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Running;
+
+namespace Procedures.Api.Application.Access;
+
+/// <param name="Origin">browser, system and address, as far as they are known</param>
+/// <param name="SeenAt">the last request of a browser; null for a token</param>
+/// <param name="Current">this session is the one that asks</param>
+public sealed record SessionView(
+    string Id,
+    SessionKind Kind,
+    string Origin,
+    DateTimeOffset BeganAt,
+    DateTimeOffset? SeenAt,
+    bool Current
+);
+
+public sealed record PastSignInView(DateTimeOffset At, string Origin);
+
+/// <param name="LastSignIn">the latest sign-in apart from the one that asks</param>
+public sealed record SessionsView(IReadOnlyList<SessionView> Items, PastSignInView? LastSignIn);
+
+/// <summary>Shows people where they are signed in.</summary>
+public sealed class SessionQueries(SessionStore store, SignInLogStore signIns, Sessions sessions, CaseClock clock)
+{
+    public async Task<SessionsView> OwnAsync(Viewer viewer)
+    {
+        var stored = await store.OfAccountAsync(viewer.Account);
+        var open = stored
+            .Where(sessions.IsAlive)
+            .Select(session => ViewOf(session, viewer))
+            .OrderByDescending(session => session.Current);
+        return new([.. open], await LastSignInAsync(viewer));
+    }
+
+    public async Task<PastSignInView?> LastSignInAsync(Viewer viewer)
+    {
+        var last = await signIns.LatestAsync(viewer.Person, exceptEntry: viewer.Session?.AuditEntry ?? 0);
+        return last is null ? null : new(last.At.InVietnam, SignInWords.Of(last.Origin));
+    }
+
+    private SessionView ViewOf(Session session, Viewer viewer) =>
+        new(
+            session.Id,
+            session.Kind,
+            SignInWords.Of(session.Origin),
+            BeganAt: clock.FromReal(session.BeganAt).InVietnam,
+            SeenAt: session.Kind == SessionKind.Token ? null : clock.FromReal(session.SeenAt).InVietnam,
+            Current: session.Id == viewer.Session?.Id
+        );
+}

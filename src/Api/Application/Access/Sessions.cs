@@ -1,0 +1,102 @@
+using System.Security.Cryptography;
+using Microsoft.Extensions.Options;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+
+namespace Procedures.Api.Application.Access;
+
+/// <summary>Begins, prolongs and ends sessions. They follow the real clock, also in a demo.</summary>
+public sealed class Sessions(
+    IDatabase database,
+    SessionStore store,
+    SignInLog signInLog,
+    CaseClock clock,
+    IOptions<AccessOptions> options,
+    ILogger<Sessions> log
+)
+{
+    public static readonly TimeSpan TokenLifetime = TimeSpan.FromHours(8);
+
+    /// <summary>A browser's requests cause one write in this time at most.</summary>
+    private static readonly TimeSpan TouchInterval = TimeSpan.FromMinutes(1);
+
+    /// <summary>No account has this name, so a session with it opens nothing.</summary>
+    private const string Nobody = "";
+
+    /// <summary>Stores the session and its entry in the audit log.</summary>
+    public Task<Session> BeginAsync(Account account, SessionKind kind, SignInOrigin origin, string? idToken = null) =>
+        database.RunAsync(
+            async transaction =>
+            {
+                var number = await AuditLog.NextAsync(transaction);
+                var session = New(kind, origin) with
+                {
+                    UserName = account.UserName,
+                    Stamp = account.Stamp,
+                    AuditEntry = number,
+                };
+                await transaction.CommitAsync([
+                    SessionStore.DroppingExpired(session.BeganAt),
+                    SessionStore.Adding(session, idToken),
+                    signInLog.Adding(number, SignInActs.SignedIn, account, origin),
+                ]);
+                return session;
+            },
+            alone: true
+        );
+
+    /// <summary>Keeps the id_token of somebody whom the provider knows, until that person has named an account here.</summary>
+    public async Task<Session> BeginWithoutAccountAsync(SignInOrigin origin, string idToken)
+    {
+        var session = New(SessionKind.Provider, origin);
+        await database.WriteAsync([SessionStore.Adding(session, idToken)]);
+        return session;
+    }
+
+    /// <summary>Lets one session go on after an act that gave its account a new stamp. Its absolute limit stays.</summary>
+    public Task KeepAsync(Session session, Account account) => store.RestampAsync(session.Id, account.Stamp);
+
+    /// <returns>false when the account has no such session</returns>
+    public Task<bool> EndAsync(string userName, string id) => store.DropAsync(userName, id);
+
+    /// <summary>Null unless the session began at the identity provider.</summary>
+    public Task<string?> IdTokenAsync(string id) => store.IdTokenAsync(id);
+
+    public TimeSpan TimeLeft(Session session) => -Since(session.EndsAt);
+
+    internal bool IsAlive(Session session)
+    {
+        var idleTime = TimeSpan.FromMinutes(options.Value.IdleMinutes);
+        var isIdle = session.Kind != SessionKind.Token && Since(session.SeenAt) >= idleTime;
+        return !isIdle && clock.Real < session.EndsAt;
+    }
+
+    /// <summary>Starts the idle time anew.</summary>
+    internal async Task TouchAsync(Session session)
+    {
+        var isDue = session.Kind != SessionKind.Token && Since(session.SeenAt) >= TouchInterval;
+        if (isDue && !await store.TryTouchAsync(session.Id, clock.Real))
+            log.LogWarning("A session was not prolonged: the database refuses to write.");
+    }
+
+    private TimeSpan Since(Instant instant) =>
+        TimeSpan.FromMilliseconds(clock.Real.Milliseconds - instant.Milliseconds);
+
+    private Session New(SessionKind kind, SignInOrigin origin)
+    {
+        var now = clock.Real;
+        var lifetime = kind == SessionKind.Token ? TokenLifetime : TimeSpan.FromHours(options.Value.SessionHours);
+        return new()
+        {
+            Id = RandomNumberGenerator.GetHexString(32, lowercase: true),
+            UserName = Nobody,
+            Stamp = "",
+            Kind = kind,
+            BeganAt = now,
+            SeenAt = now,
+            EndsAt = Instant.From(now.InVietnam + lifetime),
+            Origin = origin,
+        };
+    }
+}

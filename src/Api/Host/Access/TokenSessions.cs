@@ -1,0 +1,32 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Storage.Access;
+
+namespace Procedures.Api.Host.Access;
+
+/// <param name="ExpiresIn">seconds</param>
+internal sealed record IssuedToken(string AccessToken, int ExpiresIn);
+
+/// <summary>Ties the bearer token of a program to a session on the server.</summary>
+internal sealed class TokenSessions(Sessions sessions, AccessTokens tokens)
+{
+    private static readonly int LifetimeSeconds = (int)AccessTokens.Lifetime.TotalSeconds;
+
+    public async Task<IssuedToken> SignInAsync(HttpContext http, Account account)
+    {
+        var session = await sessions.BeginAsync(account, SessionKind.Token, http.Origin());
+        var token = tokens.Issue(account.UserName, account.Name, account.Stamp, account.OneTime, session.Id);
+        return new(token, LifetimeSeconds);
+    }
+
+    /// <summary>Gives the caller a new token after an act that has ended all sessions. It lasts no longer than the session that asked.</summary>
+    public async Task<IssuedToken> KeepAsync(HttpContext http, Viewer viewer, Account account)
+    {
+        if (viewer.Session is not { } session)
+            return await SignInAsync(http, account);
+        await sessions.KeepAsync(session, account);
+        var token = tokens.Issue(account.UserName, account.Name, account.Stamp, session: session.Id);
+        var secondsLeft = (int)sessions.TimeLeft(session).TotalSeconds;
+        return new(token, Math.Min(secondsLeft, LifetimeSeconds));
+    }
+}

@@ -1,0 +1,35 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
+
+namespace Procedures.Api.Host.Endpoints.Access;
+
+/// <summary>One's own sessions. A program signs out by ending its current one.</summary>
+internal static class SessionEndpoints
+{
+    public static void MapSessions(this IEndpointRouteBuilder routes)
+    {
+        var sessions = routes
+            .MapGroup("/api/account/sessions")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Account");
+        sessions.MapGet("", List).Describe("ListOwnSessions", "One's own sessions and last sign-in");
+        sessions.MapPost("{id}/end", End).Describe("EndOwnSession", "End one of one's own sessions");
+    }
+
+    private static async Task<Ok<SessionsView>> List(Asking asking, SessionQueries sessions) =>
+        TypedResults.Ok(await sessions.OwnAsync(asking.Viewer));
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> End(
+        string id,
+        Asking asking,
+        Sessions sessions,
+        HttpContext http
+    ) =>
+        await sessions.EndAsync(asking.Viewer.Account, id)
+            ? TypedResults.NoContent()
+            : Problems.Of(Refusals.NotFound, http);
+}

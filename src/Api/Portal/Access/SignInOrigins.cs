@@ -1,0 +1,44 @@
+using Procedures.Api.Storage.Access;
+
+namespace Procedures.Api.Portal.Access;
+
+/// <summary>Names the origin of a request well enough for people to recognise their own. No text of the sender is kept.</summary>
+public static class SignInOrigins
+{
+    // The first match counts: Edge also calls itself Chrome, and Chrome also calls itself Safari.
+    private static readonly (string Mark, string Name)[] Browsers =
+    [
+        ("Zalo", "Zalo"),
+        ("coc_coc", "Cốc Cốc"),
+        ("Edg", "Edge"),
+        ("Firefox", "Firefox"),
+        ("Chrome", "Chrome"),
+        ("CriOS", "Chrome"),
+        ("Safari", "Safari"),
+    ];
+    private static readonly (string Mark, string Name)[] Systems =
+    [
+        ("Android", "Android"),
+        ("iPhone", "iPhone"),
+        ("iPad", "iPad"),
+        ("Windows", "Windows"),
+        ("Macintosh", "Mac"),
+        ("Linux", "Linux"),
+    ];
+
+    public static SignInOrigin Origin(this HttpContext http)
+    {
+        var agent = http.Request.Headers.UserAgent.ToString();
+        var device = string.Join(", ", FirstIn(agent, Browsers).Concat(FirstIn(agent, Systems)));
+        var address = http.Connection.RemoteIpAddress;
+        if (address is { IsIPv4MappedToIPv6: true })
+            address = address.MapToIPv4();
+        return new(device, address?.ToString() ?? "");
+    }
+
+    private static IEnumerable<string> FirstIn(string agent, (string Mark, string Name)[] products) =>
+        products
+            .Where(product => agent.Contains(product.Mark, StringComparison.Ordinal))
+            .Select(product => product.Name)
+            .Take(1);
+}

@@ -1,0 +1,41 @@
+namespace Procedures.Api.Storage.Access;
+
+/// <summary>How a session began. The numbers are stored.</summary>
+public enum SessionKind
+{
+    /// <summary>A browser signed in with a password.</summary>
+    Password = 0,
+
+    /// <summary>A browser signed in at the identity provider.</summary>
+    Provider = 1,
+
+    /// <summary>A program got a bearer token.</summary>
+    Token = 2,
+}
+
+/// <summary>Where a sign-in comes from.</summary>
+/// <param name="Device">browser and system, such as "Chrome, Windows"; empty when they are unknown</param>
+/// <param name="Address">the IP address</param>
+public sealed record SignInOrigin(string Device, string Address);
+
+/// <summary>One sign-in, as the server keeps it. A cookie or token works only while its session exists. All times are real times.</summary>
+public sealed record Session
+{
+    public required string Id { get; init; }
+    public required string UserName { get; init; }
+
+    /// <summary>The session has ended when its account has another stamp.</summary>
+    public required string Stamp { get; init; }
+    public required SessionKind Kind { get; init; }
+    public required Instant BeganAt { get; init; }
+
+    /// <summary>The last request of a browser, to the minute.</summary>
+    public required Instant SeenAt { get; init; }
+
+    /// <summary>The session ends then, however much it is used.</summary>
+    public required Instant EndsAt { get; init; }
+    public required SignInOrigin Origin { get; init; }
+
+    /// <summary>The number of its sign-in in the audit log.</summary>
+    public int AuditEntry { get; init; }
+}

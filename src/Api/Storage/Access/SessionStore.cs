@@ -1,0 +1,100 @@
+using System.Data.Common;
+using Procedures.Api.Storage.Database;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Access;
+
+/// <summary>Keeps the sessions of all hosts.</summary>
+public sealed class SessionStore(IDatabase database)
+{
+    private const string Columns =
+        "id, user_name, stamp, kind, began_at, seen_at, ends_at, device, address, audit_entry";
+
+    private static readonly Statement ById = new($"select {Columns} from sessions where id = $1", Str);
+    private static readonly Statement ByAccount = new(
+        $"select {Columns} from sessions where user_name = $1 and stamp = (select stamp from accounts where user_name = $1) order by audit_entry desc",
+        Str
+    );
+    private static readonly Statement ReadIdToken = new(
+        "select id_token from sessions where id = $1 and id_token is not null",
+        Str
+    );
+    private static readonly Statement Add = new(
+        $"insert into sessions ({Columns}, id_token) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)",
+        Str,
+        Str,
+        Str,
+        Int,
+        Long,
+        Long,
+        Long,
+        Str,
+        Str,
+        Int,
+        Str
+    );
+    private static readonly Statement PutSeen = new("update sessions set seen_at = $2 where id = $1", Str, Long);
+    private static readonly Statement PutStamp = new("update sessions set stamp = $2 where id = $1", Str, Str);
+    private static readonly Statement Drop = new("delete from sessions where id = $1 and user_name = $2", Str, Str);
+    private static readonly Statement DropExpired = new("delete from sessions where ends_at <= $1", Long);
+
+    /// <summary>The sessions that have the account's present stamp, the newest first.</summary>
+    public Task<List<Session>> OfAccountAsync(string userName) => database.ListAsync(ByAccount.With(userName), Read);
+
+    public async Task<string?> IdTokenAsync(string id) =>
+        (await database.ListAsync(ReadIdToken.With(id), row => row.Text(0))).SingleOrDefault();
+
+    /// <summary>A failed write is no exception here, so that people can go on reading while the disk is full.</summary>
+    public async Task<bool> TryTouchAsync(string id, Instant now)
+    {
+        try
+        {
+            await database.WriteAsync([PutSeen.With(id, now)]);
+            return true;
+        }
+        catch (DbException)
+        {
+            return false;
+        }
+    }
+
+    public Task RestampAsync(string id, string stamp) => database.WriteAsync([PutStamp.With(id, stamp)]);
+
+    /// <returns>false when the account has no such session</returns>
+    public async Task<bool> DropAsync(string userName, string id) =>
+        await database.WriteAsync([Drop.With(id, userName)]) is [1];
+
+    public static Call DroppingExpired(Instant now) => DropExpired.With(now);
+
+    public static Call Adding(Session session, string? idToken) =>
+        Add.With(
+            session.Id,
+            session.UserName,
+            session.Stamp,
+            (int)session.Kind,
+            session.BeganAt,
+            session.SeenAt,
+            session.EndsAt,
+            session.Origin.Device,
+            session.Origin.Address,
+            session.AuditEntry,
+            idToken
+        );
+
+    internal static Query Reading(string? id, Action<Session> found) =>
+        new(ById.With(id ?? ""), row => found(Read(row)));
+
+    private static Session Read(Row row) =>
+        new()
+        {
+            Id = row.Text(0),
+            UserName = row.Text(1),
+            Stamp = row.Text(2),
+            Kind = (SessionKind)row.Int(3),
+            BeganAt = row.Instant(4),
+            SeenAt = row.Instant(5),
+            EndsAt = row.Instant(6),
+            Origin = new(row.Text(7), row.Text(8)),
+            AuditEntry = row.Int(9),
+        };
+}

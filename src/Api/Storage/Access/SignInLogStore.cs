@@ -1,0 +1,47 @@
+using Procedures.Api.Storage.Database;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Access;
+
+public sealed record PastSignIn(Instant At, SignInOrigin Origin);
+
+/// <summary>Reads the entries of the audit log about signing in.</summary>
+public sealed class SignInLogStore(IDatabase database)
+{
+    private const string SignIns = $"administration_acts where act = '{SignInActs.SignedIn}'";
+    private const string Count = "select count(*) from administration_acts where person = $1 and act = $2";
+
+    private static readonly Statement Latest = new(
+        $"select at, other_name, detail from {SignIns} and person = $1 and number <> $2 order by number desc limit 1",
+        Int,
+        Int
+    );
+    private static readonly Statement CountSinceOwn = new(
+        $"{Count} and number > coalesce((select max(number) from {SignIns} and person = $1), 0)",
+        Int,
+        Str
+    );
+    private static readonly Statement CountSinceAny = new(
+        $"{Count} and number > coalesce((select max(number) from {SignIns}), 0)",
+        Int,
+        Str
+    );
+
+    public async Task<PastSignIn?> LatestAsync(PersonId person, int exceptEntry)
+    {
+        var found = await database.ListAsync(Latest.With(person, exceptEntry), row => new PastSignIn(
+            row.Instant(0),
+            new(row.Text(1), row.Text(2))
+        ));
+        return found.SingleOrDefault();
+    }
+
+    /// <summary>Counts the entries of an act about a person since that person last signed in.</summary>
+    /// <param name="person">null counts the entries about nobody, since anybody last signed in</param>
+    public static async Task<long> CountSinceSignInAsync(ITransaction transaction, PersonId? person, string act)
+    {
+        var statement = person is null ? CountSinceAny : CountSinceOwn;
+        var counts = await transaction.ListAsync(statement.With(person.GetValueOrDefault(), act), row => row.Long(0));
+        return counts.Single();
+    }
+}

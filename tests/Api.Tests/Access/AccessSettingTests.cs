@@ -1,0 +1,66 @@
+using Procedures.Api.Host.Operation;
+using Procedures.Api.Tests.Designer;
+using Procedures.Api.Tests.Endpoints;
+
+namespace Procedures.Api.Tests.Access;
+
+public sealed class AccessSettingTests(AccessSettingTests.StrictHost host)
+    : IClassFixture<AccessSettingTests.StrictHost>
+{
+    public sealed class StrictHost : AccountsHost
+    {
+        protected override IReadOnlyDictionary<string, string?> Settings =>
+            new Dictionary<string, string?> { ["Access:RequireSecondFactor"] = "true", ["Access:IdleMinutes"] = "30" };
+    }
+
+    [Theory]
+    [InlineData("inspection-head")]
+    [InlineData("inspection-officer")]
+    public Task An_inspection_post_works_only_with_a_second_factor(string role) =>
+        ShouldBeMadeToSetUpAsync(host.UserWith(role));
+
+    [Fact]
+    public async Task An_administrator_works_only_with_a_second_factor_and_the_servers_command_removes_a_lost_one()
+    {
+        var administrator = host.UserWith("administrator");
+        await ShouldBeMadeToSetUpAsync(administrator);
+
+        using var line = CommandLine.Read([CommandLine.ResetAdministrator]);
+        using var said = new StringWriter();
+        (await host.Factory.Services.RunAsync(line, said, said)).ShouldBe(0);
+        var oneTime = said.ToString().Trim().Split(' ')[^1];
+        var program = await host.ProgramAsync(administrator, oneTime);
+        var chosen = await program
+            .PostAsJsonAsync("/api/account/password", new { old = oneTime, @new = "Sáng sớm tưới vườn cải 24" })
+            .JsonAsync();
+
+        await host.ProgramWith(chosen.Text("accessToken"))
+            .GetAsync("/api/users")
+            .ProblemAsync(403, "second-factor-to-set-up");
+    }
+
+    [Fact]
+    public async Task Other_posts_need_no_second_factor_and_the_idle_time_ends_browsers_but_not_tokens()
+    {
+        var browser = (await PortalSession.SignInAsync(host, host.Secretary)).Client;
+        var program = await host.ProgramAsync(host.Secretary);
+        await browser.GetAsync("/api/cases").JsonAsync();
+        host.Pass(TimeSpan.FromMinutes(30));
+        await browser.GetAsync("/api/cases").ProblemAsync(401, "signed-out");
+        await program.GetAsync("/api/cases").JsonAsync();
+    }
+
+    private async Task ShouldBeMadeToSetUpAsync(string user)
+    {
+        var program = await host.ProgramAsync(user);
+        await program.GetAsync("/api/cases").ProblemAsync(403, "second-factor-to-set-up");
+        var browser = await PortalSession.SignInAsync(host, user);
+        (await browser.Client.GetAsync("/cases")).Headers.Location!.OriginalString.ShouldBe(Phone.Page);
+
+        await Phone.SetUpAsync(browser, host.Now);
+
+        await browser.Client.GetAsync("/api/cases").JsonAsync();
+        await program.GetAsync("/api/cases").ProblemAsync(401, "signed-out");
+        (await Phone.PostAsync(browser, ("password", "demo"), ("act", "remove"))).Errors().ShouldContain("bắt buộc");
+    }
+}

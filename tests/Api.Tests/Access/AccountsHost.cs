@@ -1,0 +1,80 @@
+using System.Text.Json;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Tests;
+
+namespace Procedures.Api.Tests.Access;
+
+/// <summary>A demo whose real time stands still until a test lets it pass. Each test takes an account of its own.</summary>
+public class AccountsHost : AHost
+{
+    private readonly StoppedClock clock = new();
+    private int taken;
+
+    public DateTimeOffset Now => clock.Now;
+
+    public void Pass(TimeSpan time) => clock.Now += time;
+
+    /// <summary>An account that no other test uses. The administrator and the clerk are left for tests that name them.</summary>
+    public string NextUser() =>
+        Accounts
+            .Select(account => account.Text("userName"))
+            .Except([UserWith("administrator"), UserWith("clerk")])
+            .ElementAt(taken++);
+
+    public Task<HttpResponseMessage> TrySignInAsync(string userName, string password = "demo", string? code = null) =>
+        Anonymous.PostAsJsonAsync(
+            "/api/sign-in",
+            new
+            {
+                userName,
+                password,
+                code,
+            }
+        );
+
+    /// <summary>A program with a new token.</summary>
+    public async Task<HttpClient> ProgramAsync(string userName, string password = "demo", string? code = null) =>
+        ProgramWith((await TrySignInAsync(userName, password, code).JsonAsync()).Text("accessToken"));
+
+    public HttpClient ProgramWith(string token)
+    {
+        var client = Factory.CreateClient();
+        client.DefaultRequestHeaders.Authorization = new("Bearer", token);
+        return client;
+    }
+
+    public async Task<Account> AccountAsync(string userName) =>
+        (await Factory.Services.GetRequiredService<AccountStore>().FindAsync(userName)).ShouldNotBeNull();
+
+    public async Task<JsonElement[]> AuditLogAsync(string query)
+    {
+        var administrator = await ProgramAsync(UserWith("administrator"));
+        return (await administrator.GetAsync($"/api/users/protocol?{query}").JsonAsync()).Items();
+    }
+
+    /// <summary>The oldest first.</summary>
+    public async Task<string[]> SignInActsAsync(string userName)
+    {
+        var account = await AccountAsync(userName);
+        var entries = await AuditLogAsync($"act=sign-ins&person={account.Person.Value}");
+        return [.. entries.Select(entry => entry.Text("act")).Reverse()];
+    }
+
+    protected override void AddServices(IServiceCollection services) => services.AddSingleton<TimeProvider>(clock);
+
+    private sealed class StoppedClock : TimeProvider
+    {
+        public DateTimeOffset Now { get; set; } = System.GetUtcNow();
+
+        public override DateTimeOffset GetUtcNow() => Now;
+    }
+}
+
+public sealed class PostgresAccountsHost(PostgresServer server) : AccountsHost
+{
+    private readonly string connection = server.NewDatabaseAsync().GetAwaiter().GetResult();
+
+    protected override IReadOnlyDictionary<string, string?> Settings =>
+        new Dictionary<string, string?> { ["Database:Postgres"] = connection };
+}

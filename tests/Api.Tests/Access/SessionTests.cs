@@ -1,0 +1,198 @@
+using System.Net;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Host.Access;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Tests.Designer;
+using Procedures.Api.Tests.Endpoints;
+
+namespace Procedures.Api.Tests.Access;
+
+public sealed class SqliteSessionTests(AccountsHost host) : SessionTests(host), IClassFixture<AccountsHost>;
+
+[Trait("needs", "postgres")]
+public sealed class PostgresSessionTests(PostgresAccountsHost host)
+    : SessionTests(host),
+        IClassFixture<PostgresAccountsHost>;
+
+/// <summary>Sessions on the server, and what the audit log says of sign-ins.</summary>
+public abstract class SessionTests(AccountsHost host)
+{
+    private const string OwnSessions = "/api/account/sessions";
+
+    private readonly string user = host.NextUser();
+
+    [Fact]
+    public async Task A_copied_cookie_opens_nothing_after_signing_out_and_other_browsers_stay_signed_in()
+    {
+        var elsewhere = await PortalSession.SignInAsync(host, user);
+        var (browser, copy) = await SignInAndCopyCookieAsync();
+
+        await browser.PostAsync("/sign-out", await browser.GetAsync("/sign-out"), "sign-out");
+
+        await ShouldBeSignedOutAsync(copy);
+        await ShouldBeSignedInAsync(elsewhere.Client);
+    }
+
+    [Fact]
+    public async Task Signing_in_again_ends_the_session_that_the_browser_had()
+    {
+        var (browser, copy) = await SignInAndCopyCookieAsync();
+        await browser.SignInAsync(user);
+        await ShouldBeSignedOutAsync(copy);
+        await ShouldBeSignedInAsync(browser.Client);
+    }
+
+    [Fact]
+    public async Task A_session_ends_eight_hours_after_its_last_request()
+    {
+        var browser = (await PortalSession.SignInAsync(host, user)).Client;
+        host.Pass(TimeSpan.FromHours(3));
+        await ShouldBeSignedInAsync(browser);
+        host.Pass(new TimeSpan(7, 59, 0));
+        await ShouldBeSignedInAsync(browser);
+        host.Pass(TimeSpan.FromHours(8));
+        await ShouldBeSignedOutAsync(browser);
+    }
+
+    [Fact]
+    public async Task A_session_ends_after_a_day_however_it_is_used_and_its_row_is_deleted()
+    {
+        var browser = await PortalSession.SignInAsync(host, user);
+        for (var visit = 0; visit < 3; visit++)
+        {
+            host.Pass(TimeSpan.FromHours(7));
+            await browser.PostAsync("/account", await browser.GetAsync("/account"), "sign-out-everywhere");
+            await ShouldBeSignedInAsync(browser.Client);
+        }
+        host.Pass(TimeSpan.FromHours(3));
+        await ShouldBeSignedOutAsync(browser.Client);
+
+        await host.ProgramAsync(host.UserWith("administrator"));
+        (await host.Factory.Services.GetRequiredService<SessionStore>().OfAccountAsync(user)).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task A_token_cannot_prolong_itself()
+    {
+        var program = await host.ProgramAsync(user);
+        host.Pass(TimeSpan.FromHours(7));
+        var answer = await program.PostAsync("/api/account/sign-out-everywhere", null).JsonAsync();
+        answer.GetProperty("expiresIn").GetInt32().ShouldBe(3600);
+        var renewed = host.ProgramWith(answer.Text("accessToken"));
+        await ShouldBeSignedInAsync(renewed);
+        await ShouldBeSignedOutAsync(program);
+        host.Pass(TimeSpan.FromHours(1));
+        await ShouldBeSignedOutAsync(renewed);
+    }
+
+    [Fact]
+    public async Task People_see_and_end_their_own_sessions_only()
+    {
+        var phone = await PortalSession.OpenAsync(host, "/sign-in");
+        phone.Client.DefaultRequestHeaders.Add(
+            "User-Agent",
+            "Mozilla/5.0 (Linux; Android 14) Chrome/130.0 Safari/537.36"
+        );
+        await phone.SignInAsync(user);
+        var program = await host.ProgramAsync(user);
+
+        var sessions = await program.GetAsync(OwnSessions).JsonAsync();
+        sessions.Items().Select(session => session.Text("kind")).ShouldBe(["token", "password"]);
+        sessions.GetProperty("lastSignIn").Text("origin").ShouldBe("Chrome, Android");
+
+        var endPhone = $"{OwnSessions}/{sessions.Items()[1].Text("id")}/end";
+        var administrator = await host.ProgramAsync(host.UserWith("administrator"));
+        await administrator.PostAsync(endPhone, null).ProblemAsync(404, "not-found");
+        await ShouldBeSignedInAsync(phone.Client);
+        (await program.PostAsync(endPhone, null)).StatusCode.ShouldBe(HttpStatusCode.NoContent);
+        await ShouldBeSignedOutAsync(phone.Client);
+
+        await program.PostAsync($"{OwnSessions}/{sessions.Items()[0].Text("id")}/end", null);
+        await ShouldBeSignedOutAsync(program);
+    }
+
+    [Fact]
+    public async Task A_program_of_an_earlier_release_keeps_its_token_and_signs_in_as_before()
+    {
+        var account = await host.AccountAsync(user);
+        var withoutSession = host
+            .Factory.Services.GetRequiredService<AccessTokens>()
+            .Issue(user, account.Name, account.Stamp);
+        await ShouldBeSignedInAsync(host.ProgramWith(withoutSession));
+
+        var answer = await host
+            .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = user, password = "demo" })
+            .JsonAsync();
+        answer.GetProperty("expiresIn").GetInt32().ShouldBe(28800);
+        host.Pass(new TimeSpan(7, 59, 0));
+        await ShouldBeSignedInAsync(host.ProgramWith(answer.Text("accessToken")));
+    }
+
+    [Fact]
+    public async Task Sign_ins_failures_and_lock_outs_are_in_the_audit_log_for_whoever_asks_for_them()
+    {
+        await host.ProgramAsync(user);
+        for (var guess = 0; guess < 20; guess++)
+            await host.TrySignInAsync(user, "wrong");
+
+        var failures = Enumerable.Repeat("sign-in-failed", Guesses.MostAtOnePlace);
+        (await host.SignInActsAsync(user)).ShouldBe(["signed-in", .. failures, "sign-in-locked"]);
+        (await host.AuditLogAsync($"person={(await host.AccountAsync(user)).Person.Value}")).ShouldBeEmpty();
+        (await host.AuditLogAsync("")).Select(entry => entry.Text("act")).Intersect(SignInActs.All).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Failures_from_many_addresses_stop_being_recorded_until_the_owner_signs_in()
+    {
+        var log = host.Factory.Services.GetRequiredService<SignInLog>();
+        var account = await host.AccountAsync(user);
+        await Task.WhenAll(
+            Enumerable
+                .Range(1, 20)
+                .Select(number => log.RecordFailureAsync(SignInActs.Failed, account, new("", $"192.0.2.{number}")))
+        );
+        await host.ProgramAsync(user);
+        await host.TrySignInAsync(user, "wrong");
+
+        var failures = Enumerable.Repeat("sign-in-failed", SignInLog.MostFailuresOfAccount);
+        (await host.SignInActsAsync(user)).ShouldBe([.. failures, "signed-in", "sign-in-failed"]);
+    }
+
+    [Fact]
+    public async Task Unknown_names_make_one_entry_and_are_not_stored()
+    {
+        for (var number = 0; number < 3; number++)
+            await host.TrySignInAsync($"a password by mistake {number}").ProblemAsync(401, "wrong-password");
+
+        var entries = await host
+            .Factory.Services.GetRequiredService<UserStore>()
+            .ProtocolAsync(new PersonId(0), act: SignInActs.Filter);
+        entries.Items.ShouldHaveSingleItem().ToString().ShouldNotContain("mistake");
+    }
+
+    private async Task<(PortalSession Browser, HttpClient Copy)> SignInAndCopyCookieAsync()
+    {
+        var browser = await PortalSession.OpenAsync(host, "/sign-in");
+        var answer = await browser.PostAsync(
+            "/sign-in",
+            browser.Page,
+            "sign-in",
+            ("userName", user),
+            ("password", "demo")
+        );
+        var cookie = answer
+            .Headers.GetValues("Set-Cookie")
+            .Single(header => header.StartsWith("session=", StringComparison.Ordinal));
+        var copy = host.Factory.CreateDefaultClient();
+        copy.DefaultRequestHeaders.Add("Cookie", cookie.Split(';')[0]);
+        await ShouldBeSignedInAsync(copy);
+        return (browser, copy);
+    }
+
+    private async Task ShouldBeSignedInAsync(HttpClient client) =>
+        (await client.GetAsync("/api/me").JsonAsync()).Text("userName").ShouldBe(user);
+
+    private static async Task ShouldBeSignedOutAsync(HttpClient client) =>
+        await client.GetAsync("/api/me").ProblemAsync(401, "signed-out");
+}
