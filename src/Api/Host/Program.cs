@@ -24,6 +24,7 @@ using Procedures.Api.Host.Operation;
 using Procedures.Api.Host.Timers;
 using Procedures.Api.Portal;
 using Procedures.Api.Storage;
+using Procedures.Api.Storage.Encryption;
 
 // What is written down is the same on every host, whatever language it speaks.
 CultureInfo.DefaultThreadCurrentCulture = CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
@@ -59,6 +60,7 @@ try
         return await app.Services.RunAsync(line, Console.Out, Console.Error);
     await app.Services.OwnStorageAsync();
     await app.Services.PrepareStorageAsync();
+    app.Services.GetRequiredService<DatabaseEncryption>().ThrowIfPending();
     await app.Services.SeedDemoAsync();
 
     app.UsePortalStates();

@@ -8,6 +8,7 @@ using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Mail;
@@ -62,7 +63,16 @@ public static class StorageRegistration
         services.AddSingleton<CaseMarks>();
         services.AddSingleton<RestrictedFaultStore>();
         services.AddSingleton(_ => new BackupKey(configuration));
-        services.AddSingleton(provider => new Backups(Store(provider), provider.GetRequiredService<BackupKey>()));
+        services.AddSingleton(provider => new Backups(
+            Store(provider),
+            provider.GetRequiredService<BackupKey>(),
+            provider.GetRequiredService<DatabaseKey>()
+        ));
+        services.AddSingleton(_ => new DatabaseKey(configuration));
+        services.AddSingleton(provider => new DatabaseEncryption(
+            Store(provider),
+            provider.GetRequiredService<DatabaseKey>()
+        ));
         services.AddSingleton<ScheduleStore>();
         services.AddSingleton<AnchorStore>();
         services.AddSingleton<ReroutingStore>();
@@ -142,6 +152,7 @@ public static class StorageRegistration
     public static async Task PrepareStorageAsync(this IServiceProvider services, CancellationToken cancel = default)
     {
         await Store(services).MigrateAsync(cancel);
+        await services.GetRequiredService<DatabaseEncryption>().UnlockAsync(cancel);
         var settings = services.GetRequiredService<SettingStore>();
         await settings.LoadAsync(cancel);
         await new StoredSpelling(Store(services), settings).RenewAsync(cancel);

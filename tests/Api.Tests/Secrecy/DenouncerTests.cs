@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text;
 using System.Text.Json;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases.Content;
@@ -91,7 +90,10 @@ public sealed class DenouncerTests
         await host.MoveToAsync("2027-01-20T08:00");
         @case = await DoAsync(host, await host.StateAsync(@case.Id), "classify", "accept", officer, new { });
 
-        (await StandsInAsync(host, "Vọng Nguyệt")).ShouldBe(["case_events.payload", "cases.state"], ignoreOrder: true);
+        (await host.Get<IDatabase>().ColumnsWithAsync("Vọng Nguyệt")).ShouldBe(
+            ["case_events.payload", "cases.state"],
+            ignoreOrder: true
+        );
         foreach (
             var (person, reads) in new[] { (officer.Person!.Value, false), (head.Person!.Value, false), (keeper, true) }
         )
@@ -144,44 +146,4 @@ public sealed class DenouncerTests
                     : null
             )
             .Case;
-
-    /// <summary>Every column of every table that holds the words, spelled or folded as search does, in packed texts too.</summary>
-    private static async Task<ImmutableArray<string>> StandsInAsync(TimersHost host, string words)
-    {
-        var store = host.Get<IStore>();
-        var columns = new List<(string Table, string Column)>();
-        await store.ReadAsync(
-            default,
-            new Query(
-                new Statement(
-                    "select m.name, p.name from sqlite_master m join pragma_table_info(m.name) p where m.type = 'table'"
-                ).With(),
-                row => columns.Add((row.Text(0), row.Text(1)))
-            )
-        );
-        var found = ImmutableArray.CreateBuilder<string>();
-        foreach (var (table, column) in columns)
-        {
-            var stands = false;
-            await store.ReadAsync(
-                default,
-                new Query(
-                    new Statement(
-                        $"select cast(\"{column}\" as blob) from \"{table}\" where \"{column}\" is not null"
-                    ).With(),
-                    row =>
-                        stands |= Folded
-                            .Of(Opened(row.BytesOrNull(0) ?? []))
-                            .Contains(Folded.Of(words), StringComparison.Ordinal)
-                )
-            );
-            if (stands)
-                found.Add($"{table}.{column}");
-        }
-        return found.ToImmutable();
-    }
-
-    /// <summary>What packed texts say, with whichever dictionary; all else as it lies there.</summary>
-    private static string Opened(byte[] stored) =>
-        Encoding.UTF8.GetString(stored is [_, 0x28, 0xB5, 0x2F, 0xFD, ..] ? Packed.Open(stored) : stored);
 }

@@ -64,7 +64,7 @@ internal static class Filler
                 now.Day,
                 accepted.Events
             );
-            var rows = new StepRows();
+            var rows = new StepRows(cipher: new());
             rows.AddEntry(after.Id, entry, head);
             rows.AddProjected(after, entry, Projection.Of(before, after, entry, definition, path, before is null), now);
             calls.AddRange(rows.Calls);
@@ -72,7 +72,7 @@ internal static class Filler
             before = after;
         }
         // one row for the case as it stands in the end
-        var last = new StepRows();
+        var last = new StepRows(cipher: new());
         last.AddCase(null, before!, path, true);
         last.AddSubject(
             null,

@@ -60,7 +60,7 @@ internal static class PartsBenchmark
                 Each(() => Projection.Of(was, after, entry, definition, "/1/2/3/", was is null)),
                 Each(() =>
                 {
-                    var rows = new StepRows();
+                    var rows = new StepRows(cipher: new());
                     rows.AddEntry(after.Id, entry, EventChain.Start);
                     rows.AddCase(was, after, "/1/2/3/", was is null);
                     rows.AddProjected(

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema;
 using Procedures.Benchmarks.Approval;
@@ -98,6 +99,7 @@ internal static class CaseOf
 /// <summary>The real store; remembers what every step commits.</summary>
 internal sealed class RecordingStore(IStore real, List<ImmutableArray<Call>> commits) : IStore
 {
+    public DataCipher Cipher => real.Cipher;
     public string SkipLocked => real.SkipLocked;
 
     public Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, bool alone, CancellationToken cancel) =>

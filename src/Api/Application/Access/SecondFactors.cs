@@ -68,7 +68,8 @@ public sealed class SecondFactors(
         if (key.StepOf(code, clock.Real) is not { } step)
             return new(null, WrongCode);
         var recoveryCodes = Enumerable.Range(0, RecoveryCodeCount).Select(_ => OneTimePasswords.New()).ToArray();
-        var factor = new SecondFactor(key.Base32, step, [.. recoveryCodes.Select(OneTimePasswords.Hash)]);
+        var secret = database.Cipher.Encrypt(key.Base32);
+        var factor = new SecondFactor(secret, step, [.. recoveryCodes.Select(OneTimePasswords.Hash)]);
         var result = await ReplaceAsync(account, factor, origin);
         return result.Refusal is null ? result with { RecoveryCodes = recoveryCodes } : result;
     }
@@ -109,7 +110,7 @@ public sealed class SecondFactors(
     /// <summary>The factor that no longer accepts this code. Null when it does not accept it now.</summary>
     private SecondFactor? AfterUse(SecondFactor factor, string code)
     {
-        var key = new AuthenticatorKey(factor.Secret);
+        var key = new AuthenticatorKey(database.Cipher.Decrypt(factor.Secret));
         if (key.StepOf(code, clock.Real) is { } step && step > factor.LastStep)
             return factor with { LastStep = step };
         var used = RecoveryHashOf(factor, code);

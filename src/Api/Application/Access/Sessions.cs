@@ -38,7 +38,7 @@ public sealed class Sessions(
                 };
                 await transaction.CommitAsync([
                     SessionStore.DroppingExpired(session.BeganAt),
-                    SessionStore.Adding(session, idToken),
+                    store.Adding(session, idToken),
                     signInLog.Adding(number, SignInActs.SignedIn, account, origin),
                 ]);
                 return session;
@@ -50,7 +50,7 @@ public sealed class Sessions(
     public async Task<Session> BeginWithoutAccountAsync(SignInOrigin origin, string idToken)
     {
         var session = New(SessionKind.Provider, origin);
-        await database.WriteAsync([SessionStore.Adding(session, idToken)]);
+        await database.WriteAsync([store.Adding(session, idToken)]);
         return session;
     }
 

@@ -1,5 +1,4 @@
 using System.Security.Claims;
-using System.Security.Cryptography;
 using System.Text;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
@@ -130,13 +129,7 @@ internal static class AccessRegistration
             return new AccessTokenKey(Encoding.UTF8.GetBytes(configured));
         var settings = provider.GetRequiredService<SettingStore>();
         // asked for once, when the first token is issued or checked; there is no caller to await
-        var key = Task.Run(() =>
-                settings.GetOrAddAsync(SignInKeys.TokenKeySetting, () =>
-                    Convert.ToBase64String(RandomNumberGenerator.GetBytes(AccessTokenKey.LeastOctets))
-                )
-            )
-            .GetAwaiter()
-            .GetResult();
-        return new AccessTokenKey(Convert.FromBase64String(key));
+        var key = Task.Run(() => settings.GetOrAddKeyAsync(SignInKeys.TokenKeySetting)).GetAwaiter().GetResult();
+        return new AccessTokenKey(key);
     }
 }

@@ -33,7 +33,7 @@ internal static class Hosting
         // Faults writes what failed, once
         builder.Logging.AddFilter("Microsoft.AspNetCore.Diagnostics.ExceptionHandlerMiddleware", LogLevel.None);
         builder.Logging.AddFilter("Quartz", LogLevel.Warning);
-        // Keys lie in the database, as safe as everything else in it; the framework would rather have a certificate for them.
+        // Keys lie in the database, encrypted where Database:Key is set; the framework would rather have a certificate for them.
         builder.Logging.AddFilter("Microsoft.AspNetCore.DataProtection", LogLevel.Error);
         builder.WebHost.ConfigureKestrel(options =>
         {

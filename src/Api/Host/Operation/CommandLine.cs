@@ -19,6 +19,7 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
         CreateAdministrator = "create-administrator",
         ResetAdministrator = "reset-administrator";
     public const string ReplaceKeys = "replace-keys";
+    public const string ChangeDatabaseKey = "change-database-key";
     public const string Version = "--version";
     private const string Demo = "demo",
         DatabaseFile = "procedures.db";
@@ -31,6 +32,7 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
         procedures restore FILE                 into a database that is not there yet; verifies it
         procedures verify [FILE]                replays every case, of the database or of a backup, and compares
         procedures replace-keys                 new keys for tokens and cookies; everybody signs in again
+        procedures change-database-key          encrypts the database with Database:Key; an earlier key goes into Database:OldKey
         procedures create-administrator --user-name NAME --name "FULL NAME"
         procedures reset-administrator --user-name NAME
         procedures --version                    version, commit and data format
@@ -70,11 +72,8 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
                 [.. Spelled(args[2..], demo: false)]
             ),
             Verify when file is not null => OfBackup(Path.GetFullPath(file), args[2..]),
-            Verify or ReplaceKeys or CreateAdministrator or ResetAdministrator when file is null => new(
-                args[0],
-                null,
-                [.. Spelled(args[1..], demo: false)]
-            ),
+            Verify or ReplaceKeys or ChangeDatabaseKey or CreateAdministrator or ResetAdministrator when file is null =>
+                new(args[0], null, [.. Spelled(args[1..], demo: false)]),
             _ => throw new ConfigurationFaultException(Usage),
         };
     }

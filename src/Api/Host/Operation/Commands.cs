@@ -3,6 +3,7 @@ using Procedures.Api.Storage;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Encryption;
 
 namespace Procedures.Api.Host.Operation;
 
@@ -35,9 +36,18 @@ internal static class Commands
                 );
                 if (line.Command == CommandLine.TestCopy)
                     await said.WriteLineAsync(HowToSignIn(Path.GetFileName(line.File!)));
+                else if (services.GetRequiredService<DatabaseKey>().IsSet)
+                    await said.WriteLineAsync(
+                        StartFaults.Both(
+                            "Khi khôi phục cần cả Database:Key hiện nay.",
+                            "Restoring it also needs the present Database:Key."
+                        )
+                    );
                 return 0;
             case CommandLine.ReplaceKeys:
                 return await ReplaceKeysAsync(services, said);
+            case CommandLine.ChangeDatabaseKey:
+                return await ChangeDatabaseKeyAsync(services, said);
             case CommandLine.Restore:
                 await services.GetRequiredService<Backups>().RestoreAsync(line.File!);
                 await said.WriteLineAsync(
@@ -47,6 +57,8 @@ internal static class Commands
                     )
                 );
                 await services.PrepareStorageAsync();
+                if (services.GetRequiredService<DatabaseEncryption>() is { IsPending: true } encryption)
+                    await encryption.ChangeKeyAsync();
                 return await services.VerifyAsync(said);
             case CommandLine.Verify:
                 if (line.File is { } backup)
@@ -73,6 +85,20 @@ internal static class Commands
               procedures {CommandLine.Restore} {copy}
               procedures {CommandLine.ResetAdministrator}
             """;
+
+    private static async Task<int> ChangeDatabaseKeyAsync(IServiceProvider services, TextWriter said)
+    {
+        await services.RequireStorageAsync();
+        await services.OwnStorageAsync();
+        await services.GetRequiredService<DatabaseEncryption>().ChangeKeyAsync();
+        await said.WriteLineAsync(
+            StartFaults.Both(
+                "Đã mã hóa bằng Database:Key. Mất khóa là mất mọi hồ sơ: đề nghị cất khóa ở nơi khác máy chủ này. Bản sao lưu cũ vẫn cần khóa của ngày sao lưu.",
+                "The database is encrypted with Database:Key. Without the key every case is lost: keep it on another machine, too. Earlier backups still need the key of their day."
+            )
+        );
+        return 0;
+    }
 
     private static async Task<int> ReplaceKeysAsync(IServiceProvider services, TextWriter said)
     {

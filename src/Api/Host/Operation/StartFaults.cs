@@ -7,6 +7,7 @@ using Npgsql;
 using Procedures.Api.Application.Mail.Smtp;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Encryption;
 
 namespace Procedures.Api.Host.Operation;
 
@@ -26,6 +27,7 @@ internal static partial class StartFaults
         CheckPostgres(app.Configuration["Database:Postgres"]);
         // a key that is none is said now, and not in the night in which it is wanted
         app.Services.GetService<BackupKey>();
+        app.Services.GetService<DatabaseKey>();
     }
 
     private static void CheckPostgres(string? connection)

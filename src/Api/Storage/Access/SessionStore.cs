@@ -42,7 +42,7 @@ public sealed class SessionStore(IDatabase database)
     public Task<List<Session>> OfAccountAsync(string userName) => database.ListAsync(ByAccount.With(userName), Read);
 
     public async Task<string?> IdTokenAsync(string id) =>
-        (await database.ListAsync(ReadIdToken.With(id), row => row.Text(0))).SingleOrDefault();
+        (await database.ListAsync(ReadIdToken.With(id), row => row.DecryptedText(0))).SingleOrDefault();
 
     /// <summary>A failed write is no exception here, so that people can go on reading while the disk is full.</summary>
     public async Task<bool> TryTouchAsync(string id, Instant now)
@@ -66,7 +66,7 @@ public sealed class SessionStore(IDatabase database)
 
     public static Call DroppingExpired(Instant now) => DropExpired.With(now);
 
-    public static Call Adding(Session session, string? idToken) =>
+    public Call Adding(Session session, string? idToken) =>
         Add.With(
             session.Id,
             session.UserName,
@@ -78,7 +78,7 @@ public sealed class SessionStore(IDatabase database)
             session.Origin.Device,
             session.Origin.Address,
             session.AuditEntry,
-            idToken
+            database.Cipher.Encrypt(idToken)
         );
 
     internal static Query Reading(string? id, Action<Session> found) =>

@@ -19,7 +19,10 @@ internal sealed class StoredKeys(IDatabase database) : IXmlRepository
     {
         var keys = new List<XElement>();
         database
-            .ReadAsync(CancellationToken.None, new Query(Read.With(), row => keys.Add(XElement.Parse(row.Text(0)))))
+            .ReadAsync(
+                CancellationToken.None,
+                new Query(Read.With(), row => keys.Add(XElement.Parse(row.DecryptedText(0))))
+            )
             .GetAwaiter()
             .GetResult();
         return keys;
@@ -27,7 +30,9 @@ internal sealed class StoredKeys(IDatabase database) : IXmlRepository
 
     public void StoreElement(XElement element, string friendlyName) =>
         database
-            .WriteAsync([Add.With(friendlyName, element.ToString(SaveOptions.DisableFormatting))])
+            .WriteAsync([
+                Add.With(friendlyName, database.Cipher.Encrypt(element.ToString(SaveOptions.DisableFormatting))),
+            ])
             .GetAwaiter()
             .GetResult();
 }

@@ -32,22 +32,10 @@ internal sealed record BackupTable(string Name, string[] Columns, Column[] Types
         {
             var values = new object?[Types.Length];
             for (var i = 0; i < values.Length; i++)
-                values[i] = reader.IsDBNull(i) ? null : Value(new Row(reader), i);
+                values[i] = reader.IsDBNull(i) ? null : new Row(reader).Value(i, Types[i]);
             yield return values;
         }
     }
-
-    private object Value(Row row, int column) =>
-        Types[column] switch
-        {
-            Column.Case => row.Case(column),
-            Column.Int => row.Int(column),
-            Column.Long => row.Long(column),
-            Column.Str => row.Text(column),
-            Column.Day => row.Day(column),
-            Column.Bytes => row.Bytes(column),
-            Column.Flag => row.Flag(column),
-        };
 
     private static Column ColumnOf(IProperty column)
     {

@@ -3,6 +3,7 @@ using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Secrecy;
 
 namespace Procedures.Api.Storage.Backup;
@@ -17,8 +18,14 @@ public sealed class Backups
 
     private readonly IStore store;
     private readonly BackupKey key;
+    private readonly DatabaseKey databaseKey;
 
-    internal Backups(IStore store, BackupKey key) => (this.store, this.key) = (store, key);
+    internal Backups(IStore store, BackupKey key, DatabaseKey databaseKey)
+    {
+        this.store = store;
+        this.key = key;
+        this.databaseKey = databaseKey;
+    }
 
     // every host that starts notes some
     private static readonly Statement AnySetting = new("select 1 from settings limit 1");
@@ -57,7 +64,7 @@ public sealed class Backups
             else
                 await SaveAsync(clear, cancel);
             if (forTests)
-                await TestCopy.MakeAsync(clear, cancel);
+                await TestCopy.MakeAsync(clear, databaseKey, cancel);
             if (key.Value is { } secret)
             {
                 await using var from = File.OpenRead(clear);

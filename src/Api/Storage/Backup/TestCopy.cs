@@ -1,6 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
@@ -34,7 +35,7 @@ internal static class TestCopy
         "update import_rows set personal_key = null, card_key = null",
     ];
 
-    public static async Task MakeAsync(string file, CancellationToken cancel)
+    public static async Task MakeAsync(string file, DatabaseKey key, CancellationToken cancel)
     {
         var whole = $"{file}.{Path.GetRandomFileName()}";
         File.Move(file, whole);
@@ -46,6 +47,7 @@ internal static class TestCopy
                 cancel
             );
             await SignInKeys.ReplaceAsync(copy, cancel);
+            await new DatabaseEncryption(copy, key).DecryptAsync(cancel);
             await using (File.Open(file, Backups.Private(FileMode.Create))) { }
             await copy.SaveAsync(file, cancel);
         }

@@ -92,6 +92,10 @@ public sealed class Verification(
         "select subject_key, period from openings where case_id = $1",
         Case
     );
+    private static readonly Statement IsRestricted = new(
+        $"select 1 from {CaseRows.ForSystem} where id = $1 and {ByClass.NeedToKnow}",
+        Case
+    );
     private static readonly Statement CountRecordsOf = new(
         "select count(*) from records where person = $1 and cause = $2",
         Int,
@@ -155,7 +159,15 @@ public sealed class Verification(
         async Task<(Count Found, bool Restricted)> LookAsync(CaseId id)
         {
             var found = new Count();
-            return (found, await VerifyAsync(id, found, cancel));
+            try
+            {
+                return (found, await VerifyAsync(id, found, cancel));
+            }
+            catch (InvalidDataException)
+            {
+                found.Add(id, "its content cannot be read");
+                return (found, await database.AnyAsync(IsRestricted.With(id), cancel));
+            }
         }
     }
 
@@ -178,7 +190,7 @@ public sealed class Verification(
                     row.Text(4),
                     ((Confidentiality)row.Int(6)).IsNeedToKnow()
                 );
-                (stored, digest) = (row.BytesOrNull(0), row.BytesOrNull(5));
+                (stored, digest) = (row.DecryptedBytesOrNull(0), row.BytesOrNull(5));
             }), new Query(ReadEntries.With(id), row =>
             {
                 entries.Add(Entries.Read(row));

@@ -452,7 +452,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
         var digest = row.Bytes(9);
         return entry.Number == number
             && (
-                row.BytesOrNull(7) is not { } payload
+                row.DecryptedBytesOrNull(7) is not { } payload
                 || EventChain.DigestOf(Packed.Open(payload)).AsSpan().SequenceEqual(digest)
             )
             && EventChain.HashOf(id, entry, row.Int(8), digest, previous).AsSpan().SequenceEqual(row.Bytes(10));

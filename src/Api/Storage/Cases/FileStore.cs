@@ -111,7 +111,8 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
                     return refused;
                 }
                 hash.AppendData(buffer, 0, read);
-                await database.WriteAsync([AddPart.With(id, number, buffer.AsSpan(0, read).ToArray())], cancel);
+                var part = database.Cipher.Encrypt(buffer[..read]);
+                await database.WriteAsync([AddPart.With(id, number, part)], cancel);
                 read = await content.ReadAtLeastAsync(
                     buffer.AsMemory(0, PartSize),
                     PartSize,
@@ -179,7 +180,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
             byte[] part = [];
             await database.ReadAsync(
                 cancel,
-                new Query(ReadPart.With(file.Id, (int)number), row => part = row.Bytes(0))
+                new Query(ReadPart.With(file.Id, (int)number), row => part = row.DecryptedBytes(0))
             );
             if (part.Length == 0)
                 throw new InvalidDataException($"Part {number} of file {file.Id} is missing.");

@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Database;
@@ -33,6 +34,9 @@ public interface IDatabase
     /// them, and never half of one. The first commit after it has ended brings all of them there.
     /// </summary>
     void Hurry(bool on) { }
+
+    /// <summary>Encrypts what a stolen copy of this database must not show.</summary>
+    DataCipher Cipher { get; }
 
     /// <summary>How many have had to share the database with others so far: while it grows, whoever writes a great deal writes less at a time.</summary>
     long Waited => 0;

@@ -3,6 +3,7 @@ using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Storage;
 using Npgsql;
 using NpgsqlTypes;
+using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Database;
@@ -56,6 +57,8 @@ internal sealed class PostgresStore : IStore
             .UseQueryTrackingBehavior(QueryTrackingBehavior.NoTracking)
             .Options;
     }
+
+    public DataCipher Cipher { get; } = new();
 
     public string SkipLocked => " for update skip locked";
 
@@ -211,7 +214,7 @@ internal sealed class PostgresStore : IStore
         foreach (var query in queries)
         {
             while (await reader.ReadAsync(cancel))
-                query.Each(new Row(reader));
+                query.Each(new Row(reader, Cipher));
             await reader.NextResultAsync(cancel);
         }
     }

@@ -1,11 +1,13 @@
 using System.Data.Common;
 using System.Globalization;
 using Microsoft.Data.Sqlite;
+using Procedures.Api.Storage.Encryption;
 
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>A row that is being read; the same on both databases.</summary>
-internal readonly struct Row(DbDataReader reader)
+/// <param name="cipher">null where values are only copied</param>
+internal readonly struct Row(DbDataReader reader, DataCipher? cipher = null)
 {
     public CaseId Case(int column) =>
         reader.GetValue(column) switch
@@ -32,6 +34,13 @@ internal readonly struct Row(DbDataReader reader)
 
     public byte[] Bytes(int column) => reader.GetFieldValue<byte[]>(column);
 
+    /// <summary>The plain value of an <see cref="EncryptedColumn"/>.</summary>
+    public byte[] DecryptedBytes(int column) => Cipher.Decrypt(Bytes(column));
+
+    public byte[]? DecryptedBytesOrNull(int column) => reader.IsDBNull(column) ? null : DecryptedBytes(column);
+
+    public string DecryptedText(int column) => Cipher.Decrypt(Text(column));
+
     public bool Flag(int column) => reader.GetBoolean(column);
 
     public DateOnly Day(int column) =>
@@ -50,6 +59,21 @@ internal readonly struct Row(DbDataReader reader)
     public OrganisationId Organisation(int column) => new(reader.GetInt32(column));
 
     public OrganisationId? OrganisationOrNull(int column) => reader.IsDBNull(column) ? null : Organisation(column);
+
+    /// <summary>A value as a statement takes it back.</summary>
+    public object Value(int column, Column type) =>
+        type switch
+        {
+            Column.Case => Case(column),
+            Column.Int => Int(column),
+            Column.Long => Long(column),
+            Column.Str => Text(column),
+            Column.Day => Day(column),
+            Column.Bytes => Bytes(column),
+            Column.Flag => Flag(column),
+        };
+
+    private DataCipher Cipher => cipher ?? throw new InvalidOperationException("This row is read without a cipher.");
 
     /// <summary>SQLite keeps a day as text, always in one form: a morning reads thousands, and the provider would look for the culture of each.</summary>
     private static DateOnly DayOf(ReadOnlySpan<char> text) =>

@@ -6,7 +6,8 @@ namespace Procedures.Api.Storage.Database;
 /// <summary>Values that the installation keeps for itself, shared by all hosts.</summary>
 public sealed class SettingStore(IDatabase database)
 {
-    private const string SubjectKeySetting = "subject-key";
+    internal const string SubjectKeySetting = "subject-key";
+    private const int KeyBytes = 32;
 
     private static readonly Statement Read = new("select value from settings where name = $1", Str);
     private static readonly Statement Put = new(
@@ -29,6 +30,9 @@ public sealed class SettingStore(IDatabase database)
         return value;
     }
 
+    internal static async Task<string?> GetAsync(ITransaction transaction, string name) =>
+        (await transaction.ListAsync(Read.With(name), row => row.Text(0))).SingleOrDefault();
+
     public Task SetAsync(string name, string value, CancellationToken cancel = default) =>
         database.WriteAsync([Setting(name, value)], cancel);
 
@@ -43,17 +47,20 @@ public sealed class SettingStore(IDatabase database)
         return (await GetAsync(name, cancel))!;
     }
 
+    /// <summary>A random key that is made at its first use and stored encrypted. <see cref="Encryption.EncryptedColumn"/> must list its name.</summary>
+    public async Task<byte[]> GetOrAddKeyAsync(string name, CancellationToken cancel = default)
+    {
+        var stored = await GetOrAddAsync(name, NewKey, cancel);
+        return Convert.FromBase64String(database.Cipher.Decrypt(stored));
+
+        string NewKey() => database.Cipher.Encrypt(Convert.ToBase64String(RandomNumberGenerator.GetBytes(KeyBytes)));
+    }
+
     /// <summary>The key of the hashes in open_subjects: the table alone does not say about whom there is a case.</summary>
     public byte[] SubjectKey =>
         subjectKey
         ?? throw new InvalidOperationException("The settings are read when the host has prepared its storage.");
 
     internal async Task LoadAsync(CancellationToken cancel) =>
-        subjectKey = Convert.FromBase64String(
-            await GetOrAddAsync(
-                SubjectKeySetting,
-                () => Convert.ToBase64String(RandomNumberGenerator.GetBytes(32)),
-                cancel
-            )
-        );
+        subjectKey = await GetOrAddKeyAsync(SubjectKeySetting, cancel);
 }

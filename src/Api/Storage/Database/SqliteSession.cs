@@ -1,5 +1,6 @@
 using System.Globalization;
 using Microsoft.Data.Sqlite;
+using Procedures.Api.Storage.Encryption;
 using SQLitePCL;
 
 namespace Procedures.Api.Storage.Database;
@@ -46,13 +47,15 @@ internal sealed class SqliteSession : IDisposable
         settings.ExecuteNonQuery();
     }
 
+    public DataCipher? Cipher { get; init; }
+
     public void Read(IEnumerable<Query> queries)
     {
         foreach (var query in queries)
         {
             using var reader = Bind(query.Call).ExecuteReader();
             while (reader.Read())
-                query.Each(new Row(reader));
+                query.Each(new Row(reader, Cipher));
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Database;
@@ -44,7 +45,7 @@ internal sealed class SqliteStore : IStore
             .Options;
         writer = new(() =>
             new SqliteWriter(
-                new SqliteSession(connectionString, cache: 16_000, watch),
+                new SqliteSession(connectionString, cache: 16_000, watch) { Cipher = Cipher },
                 new SqliteLog(new SqliteSession(connectionString))
             )
         );
@@ -59,6 +60,8 @@ internal sealed class SqliteStore : IStore
     public int BlocksInCommit => 16;
 
     public string File { get; }
+
+    public DataCipher Cipher { get; } = new();
 
     public string SkipLocked => "";
 
@@ -224,7 +227,9 @@ internal sealed class SqliteStore : IStore
     }
 
     private SqliteSession Take() =>
-        readers.TryTake(out var reader) ? reader : new SqliteSession(connectionString, watch: watch);
+        readers.TryTake(out var reader)
+            ? reader
+            : new SqliteSession(connectionString, watch: watch) { Cipher = Cipher };
 
     /// <summary>A step that reads here and hands its rows to the writer.</summary>
     private sealed class Outside(SqliteSession reader, SqliteWriter writer) : ITransaction

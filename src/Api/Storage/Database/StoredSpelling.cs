@@ -95,7 +95,7 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
             yield return PutCase.With(row.Case(0), search);
         // the key by earlier rules stays until the case is closed: nobody has it any more
         if (
-            row.BytesOrNull(4) is { } first
+            row.DecryptedBytesOrNull(4) is { } first
             && CaseJson.ReadEvents(Packed.Open(first)).OfType<CaseOpened>().FirstOrDefault() is { } opened
         )
             yield return KeepSubject.With(

@@ -21,13 +21,7 @@ public sealed class PersonNumbers(SettingStore settings, string? configured)
     public async Task LoadAsync(CancellationToken cancel = default) =>
         key ??= configured is { Length: > 0 } own
             ? SHA256.HashData(Encoding.UTF8.GetBytes(own))
-            : Convert.FromBase64String(
-                await settings.GetOrAddAsync(
-                    Setting,
-                    () => Convert.ToBase64String(RandomNumberGenerator.GetBytes(32)),
-                    cancel
-                )
-            );
+            : await settings.GetOrAddKeyAsync(Setting, cancel);
 
     /// <summary>0 without a number.</summary>
     public long Personal(string? number) => Of('p', number);

@@ -70,7 +70,7 @@ public sealed class FrozenPaperStore(IDatabase database)
             paper.Paper,
             paper.Listed,
             paper.IsOpen,
-            Packed.Of(paper.Content),
+            database.Cipher.Encrypt(Packed.Of(paper.Content)),
             now,
             SealOf(paper, now)
         );
@@ -101,7 +101,13 @@ public sealed class FrozenPaperStore(IDatabase database)
     }
 
     private static FrozenPaper Read(Row row) =>
-        new(row.Case(0), row.Text(1), row.Int(2), row.Flag(3), Encoding.UTF8.GetString(Packed.Open(row.Bytes(4))));
+        new(
+            row.Case(0),
+            row.Text(1),
+            row.Int(2),
+            row.Flag(3),
+            Encoding.UTF8.GetString(Packed.Open(row.DecryptedBytes(4)))
+        );
 
     private static byte[] SealOf(FrozenPaper paper, Instant at)
     {

@@ -132,8 +132,8 @@ public sealed partial class CaseRunner(
         );
         var moved = before is null || before.Organisation != after.Organisation;
         var path = moved ? PathOf(current.Directory, after.Organisation, now.Day) : unitPath;
-        var rows = new StepRows();
-        rows.AddEntry(after.Id, entry, head);
+        var rows = new StepRows(database.Cipher);
+        rows.AddEntry(after.Id, entry, head, isSecret: after.Class.IsNeedToKnow());
         rows.AddCase(before, after, path, moved);
         rows.AddProjected(after, entry, Projection.Of(before, after, entry, definition, path, moved), clock.Real);
         rows.AddSubject(
@@ -172,7 +172,7 @@ public sealed partial class CaseRunner(
             rows.Add(
                 StepStatements.InsertIdempotency.With(
                     idempotency.Request,
-                    idempotency.Body,
+                    database.Cipher.Encrypt(idempotency.Body),
                     after.Id,
                     after.Version,
                     JsonSerializer.Serialize(accepted.Answer, CaseJson.Options),
@@ -250,7 +250,7 @@ public sealed partial class CaseRunner(
     {
         public static Answered Read(Row row) =>
             new(
-                row.Bytes(0),
+                row.DecryptedBytes(0),
                 row.Case(1),
                 row.Int(2),
                 JsonSerializer.Deserialize<Answer>(row.Text(3), CaseJson.Options)!

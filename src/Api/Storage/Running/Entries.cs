@@ -20,7 +20,7 @@ internal static class Entries
             row.TextOrNull(4),
             row.OrganisationOrNull(5),
             row.Day(6),
-            row.BytesOrNull(7) is { } payload ? CaseJson.ReadEvents(Packed.Open(payload)) : []
+            row.DecryptedBytesOrNull(7) is { } payload ? CaseJson.ReadEvents(Packed.Open(payload)) : []
         );
 }
 

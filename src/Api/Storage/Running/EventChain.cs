@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Security.Cryptography;
 using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using Procedures.Running;
@@ -16,6 +17,13 @@ internal static class EventChain
 
     /// <summary>Of the payload's text, however it is packed.</summary>
     public static byte[] DigestOf(ReadOnlySpan<byte> payload) => Hashes.Of(payload);
+
+    /// <summary>
+    /// Appends 128 random bits as white space, which JSON ignores. Digests are not encrypted: without a salt, a thief could try names until one gives the
+    /// digest of the entry that names a denouncer.
+    /// </summary>
+    public static byte[] Salted(ReadOnlySpan<byte> payload) =>
+        [.. payload, .. RandomNumberGenerator.GetItems(" \t\r\n"u8, 64)];
 
     public static byte[] HashOf(CaseId @case, CaseEntry entry, int format, byte[] digest, byte[] previous)
     {

@@ -253,7 +253,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     {
         JsonElement? data = null;
         await read([
-            new Query(StepStatements.ReadDraft.With(Case, item), row => data = JsonElement.Parse(row.Text(0))),
+            new Query(StepStatements.ReadDraft.With(Case, item), row => data = JsonElement.Parse(row.DecryptedText(0))),
         ]);
         return data;
     }

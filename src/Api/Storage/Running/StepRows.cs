@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Register;
@@ -18,7 +19,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Storage.Running;
 
 /// <summary>All rows of one accepted command, in the order in which they are written: the event first, for its key decides races.</summary>
-internal sealed class StepRows
+internal sealed class StepRows(DataCipher cipher)
 {
     private readonly List<Call> calls = new(24);
 
@@ -32,9 +33,11 @@ internal sealed class StepRows
 
     public void Add(Call call) => calls.Add(call);
 
-    public void AddEntry(CaseId @case, CaseEntry entry, byte[] previous)
+    public void AddEntry(CaseId @case, CaseEntry entry, byte[] previous, bool isSecret = false)
     {
         var payload = CaseJson.Lend(entry.Events);
+        if (isSecret && cipher.IsOn)
+            payload = EventChain.Salted(payload);
         var digest = EventChain.DigestOf(payload);
         Head = EventChain.HashOf(@case, entry, EventChain.Format, digest, previous);
         calls.Add(
@@ -50,14 +53,14 @@ internal sealed class StepRows
                 EventChain.Format,
                 digest,
                 Head,
-                Packed.Of(payload)
+                cipher.Encrypt(Packed.Of(payload))
             )
         );
     }
 
     public void AddCase(CaseState? before, CaseState after, string unitPath, bool moved)
     {
-        var state = after.IsClosed || after.Version == 1 ? null : Packed.Of(CaseJson.WriteUtf8(after));
+        var state = after.IsClosed || after.Version == 1 ? null : cipher.Encrypt(Packed.Of(CaseJson.WriteUtf8(after)));
         var digest = after.IsClosed ? Hashes.Of(CaseJson.WriteUtf8(after)) : null;
         var faults = after.Faults.Count();
         if (before is null)

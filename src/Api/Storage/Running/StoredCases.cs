@@ -43,7 +43,7 @@ internal static class StoredCases
 
     /// <summary>Null when the case is closed.</summary>
     public static CaseState? StateOf(Row row, int column) =>
-        row.BytesOrNull(column) is { } packed ? Read(packed) : null;
+        row.DecryptedBytesOrNull(column) is { } packed ? Read(packed) : null;
 
     /// <summary>A state, or the entry that stands for it.</summary>
     public static CaseState Read(byte[] packed)

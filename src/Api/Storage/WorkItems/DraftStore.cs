@@ -58,7 +58,7 @@ public sealed class DraftStore(IDatabase database, TimeProvider time)
         Draft? draft = null;
         await database.ReadAsync(cancel, new Query(Read.With(@case, item, person), row =>
             {
-                using var data = JsonDocument.Parse(row.Text(0));
+                using var data = JsonDocument.Parse(row.DecryptedText(0));
                 draft = new(data.RootElement.Clone(), row.Int(1), row.Instant(2));
             }));
         return draft;
@@ -93,11 +93,12 @@ public sealed class DraftStore(IDatabase database, TimeProvider time)
     )
     {
         var now = Instant.From(time.GetUtcNow());
+        var stored = database.Cipher.Encrypt(data.GetRawText());
         var call = version switch
         {
-            null => Put.With(@case, item, person, data.GetRawText(), now),
-            0 => Add.With(@case, item, person, data.GetRawText(), now),
-            { } seen => Replace.With(@case, item, person, data.GetRawText(), now, seen),
+            null => Put.With(@case, item, person, stored, now),
+            0 => Add.With(@case, item, person, stored, now),
+            { } seen => Replace.With(@case, item, person, stored, now, seen),
         };
         var touched = await database.WriteAsync([call], cancel);
         return touched[0] == 0 ? null

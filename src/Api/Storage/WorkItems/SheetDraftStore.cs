@@ -47,7 +47,7 @@ public sealed class SheetDraftStore(IDatabase database, TimeProvider time)
         await database.ReadAsync(
             cancel,
             new Query(Read.With(person, sheet.ToString()), row =>
-                draft = new(JsonElement.Parse(row.Text(0)), row.Int(1), row.Instant(2))
+                draft = new(JsonElement.Parse(row.DecryptedText(0)), row.Int(1), row.Instant(2))
             )
         );
         return draft;
@@ -64,11 +64,12 @@ public sealed class SheetDraftStore(IDatabase database, TimeProvider time)
     )
     {
         var now = Instant.From(time.GetUtcNow());
+        var stored = database.Cipher.Encrypt(typed.GetRawText());
         var call = seen switch
         {
-            null => Put.With(person, sheet.ToString(), typed.GetRawText(), now),
-            0 => Add.With(person, sheet.ToString(), typed.GetRawText(), now),
-            { } version => Replace.With(person, sheet.ToString(), typed.GetRawText(), now, version),
+            null => Put.With(person, sheet.ToString(), stored, now),
+            0 => Add.With(person, sheet.ToString(), stored, now),
+            { } version => Replace.With(person, sheet.ToString(), stored, now, version),
         };
         return (await database.WriteAsync([call], cancel))[0] == 0 ? null
             : seen is { } before ? new Draft(typed, before + 1, now)

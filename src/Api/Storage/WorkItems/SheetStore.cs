@@ -144,9 +144,13 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache register)
                     found.Add(
                         (
                             row.Int(0),
-                            row.Bytes(1),
+                            row.DecryptedBytes(1),
                             row.TextOrNull(2) is { } typed
-                                ? new Draft(JsonElement.Parse(typed), row.Int(3), row.Instant(4))
+                                ? new Draft(
+                                    JsonElement.Parse(database.Cipher.Decrypt(typed)),
+                                    row.Int(3),
+                                    row.Instant(4)
+                                )
                                 : null,
                             ((Confidentiality)row.Int(5)).IsNeedToKnow()
                         )

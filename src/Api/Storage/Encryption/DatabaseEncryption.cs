@@ -1,0 +1,109 @@
+using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Storage.Encryption;
+
+/// <summary>Opens a database with Database:Key, and brings it under a new key.</summary>
+public sealed class DatabaseEncryption
+{
+    private const string KeysSetting = "data-keys";
+
+    private static readonly Statement DropKeys = new($"delete from settings where name = '{KeysSetting}'");
+
+    private readonly IStore store;
+    private readonly SettingStore settings;
+    private readonly DatabaseKey key;
+
+    internal DatabaseEncryption(IStore store, DatabaseKey key)
+    {
+        this.store = store;
+        this.key = key;
+        settings = new(store);
+    }
+
+    /// <summary>The settings have a key, but the database is from the time without one.</summary>
+    public bool IsPending => key.IsSet && !store.Cipher.IsOn;
+
+    /// <summary>A host must not write plain data while its operator believes that it is encrypted.</summary>
+    public void ThrowIfPending()
+    {
+        if (IsPending)
+            throw DatabaseKey.NotIntroduced();
+    }
+
+    /// <summary>Encrypts everything with a new data key under Database:Key, in one transaction. It can be run again after an interruption.</summary>
+    public async Task ChangeKeyAsync()
+    {
+        var newKey = key.Value ?? throw DatabaseKey.NoNewKey();
+        await store.MigrateAsync();
+        var stored = await settings.GetAsync(KeysSetting);
+        if (stored is not null)
+            store.Cipher.Keys = DataKeys.Unwrap(stored, key.Old) ?? Unwrap(stored);
+        var keys = store.Cipher.Keys.WithNewKey();
+        await RewriteAsync(stored, keys, SettingStore.Setting(KeysSetting, keys.Wrap(newKey)));
+        await EraseOldValuesAsync();
+    }
+
+    /// <summary>Gives the store its keys. A database that nobody has used yet gets its first one.</summary>
+    internal async Task UnlockAsync(CancellationToken cancel)
+    {
+        // Every first start writes the subject key, right after this.
+        var isNew = await settings.GetAsync(SettingStore.SubjectKeySetting, cancel) is null;
+        var stored =
+            isNew && key.Value is { } first
+                ? await settings.GetOrAddAsync(KeysSetting, () => DataKeys.None.WithNewKey().Wrap(first), cancel)
+                : await settings.GetAsync(KeysSetting, cancel);
+        if (stored is not null)
+            store.Cipher.Keys = Unwrap(stored);
+    }
+
+    /// <summary>For a test copy, which must open without the real key.</summary>
+    internal async Task DecryptAsync(CancellationToken cancel)
+    {
+        if (await settings.GetAsync(KeysSetting, cancel) is not { } stored)
+            return;
+        store.Cipher.Keys = Unwrap(stored);
+        await RewriteAsync(stored, DataKeys.None, DropKeys.With());
+    }
+
+    private DataKeys Unwrap(string stored) =>
+        DataKeys.Unwrap(stored, key.Value) ?? throw (key.IsSet ? DatabaseKey.Wrong() : DatabaseKey.Missing());
+
+    /// <param name="storedBefore">the wrapped keys from which <paramref name="keys"/> were made</param>
+    private async Task RewriteAsync(string? storedBefore, DataKeys keys, Call storingKeys)
+    {
+        var next = new DataCipher { Keys = keys };
+        store.Cipher.Keys = await store.RunAsync(
+            async transaction =>
+            {
+                await AuditLog.NextAsync(transaction, 0);
+                if (await SettingStore.GetAsync(transaction, KeysSetting) != storedBefore)
+                    throw new ConfigurationFaultException(
+                        "Một lệnh khác vừa đổi khóa.",
+                        "Another command has just changed the key."
+                    );
+                foreach (var column in EncryptedColumn.All)
+                    await column.RewriteAsync(transaction, store.Cipher, next);
+                await transaction.CommitAsync([storingKeys]);
+                return keys;
+            },
+            alone: true
+        );
+    }
+
+    /// <summary>Both databases keep overwritten values in the free space of their files until the files are written anew.</summary>
+    private async Task EraseOldValuesAsync()
+    {
+        var tables = string.Join(", ", EncryptedColumn.All.Select(column => column.Table));
+        // PostgreSQL also keeps samples of values as statistics.
+        string[] statements =
+            store is SqliteStore
+                ? ["vacuum", "pragma wal_checkpoint(truncate)"]
+                : [$"vacuum (full, analyze) {tables}", "vacuum full pg_statistic"];
+        await using var db = store.Open();
+        db.Database.SetCommandTimeout(0);
+        foreach (var statement in statements)
+            await db.Database.ExecuteSqlRawAsync(statement);
+    }
+}
