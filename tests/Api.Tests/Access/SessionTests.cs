@@ -87,6 +87,18 @@ public abstract class SessionTests(AccountsHost host)
     }
 
     [Fact]
+    public async Task A_session_cannot_guess_the_password_by_trying_to_change_it()
+    {
+        var program = await host.ProgramAsync(user);
+        for (var guess = 0; guess < Guesses.MostAtOnePlace; guess++)
+            await ChangeAsync("wrong").ProblemAsync(422, "invalid");
+        await ChangeAsync("demo").ProblemAsync(429, "locked");
+
+        Task<HttpResponseMessage> ChangeAsync(string old) =>
+            program.PostAsJsonAsync("/api/account/password", new { old, @new = "Sáng sớm tưới vườn cải 24" });
+    }
+
+    [Fact]
     public async Task People_see_and_end_their_own_sessions_only()
     {
         var phone = await PortalSession.OpenAsync(host, "/sign-in");

@@ -23,13 +23,15 @@ public sealed record SessionsView(IReadOnlyList<SessionView> Items, PastSignInVi
 /// <summary>Shows people where they are signed in.</summary>
 public sealed class SessionQueries(SessionStore store, SignInLogStore signIns, Sessions sessions, CaseClock clock)
 {
+    /// <summary>This session comes first and tokens come last, because a program may have hundreds.</summary>
     public async Task<SessionsView> OwnAsync(Viewer viewer)
     {
         var stored = await store.OfAccountAsync(viewer.Account);
         var open = stored
             .Where(sessions.IsAlive)
             .Select(session => ViewOf(session, viewer))
-            .OrderByDescending(session => session.Current);
+            .OrderByDescending(session => session.Current)
+            .ThenBy(session => session.Kind == SessionKind.Token);
         return new([.. open], await LastSignInAsync(viewer));
     }
 

@@ -99,6 +99,14 @@ public sealed class SignIns(
         return result.Refusal == WrongPassword ? new(null, WrongOwnPassword) : result;
     }
 
+    /// <summary>Counts a wrong old password before a change of the password, so that a stolen session cannot guess it.</summary>
+    /// <returns>the refusal once there were too many</returns>
+    public async Task<Refusal?> LimitGuessesAsync(HttpContext http, Viewer viewer, string oldPassword)
+    {
+        var result = await ConfirmPasswordAsync(http, viewer, oldPassword);
+        return result.Refusal == TooManyFailures ? TooManyFailures : null;
+    }
+
     private async Task<SignInResult> CheckSecondStepAsync(HttpContext http, string proof, string? code)
     {
         if (await proofs.ReadAsync(proof, http.RequestAborted) is not { NewKey: null } proven)

@@ -225,17 +225,7 @@ internal static class UserEndpoints
             )
             .Describe("SignOutEverywhere", "End all of one's own sessions");
         routes
-            .MapPost(
-                "/api/account/password",
-                (PasswordRequest request, Asking asking, UserCommands acts, TokenSessions tokens, HttpContext http) =>
-                    AnewAsync(
-                        new ChangePassword(asking.Viewer.Person, request.Old ?? "", request.New ?? ""),
-                        asking,
-                        acts,
-                        tokens,
-                        http
-                    )
-            )
+            .MapPost("/api/account/password", ChangePasswordAsync)
             .Describe("ChangePassword", "Change one's own password")
             .RequireAuthorization(Policies.Account)
             .WithTags("Account");
@@ -280,6 +270,21 @@ internal static class UserEndpoints
                 result.Repeated
             )
         );
+    }
+
+    private static async Task<Results<Ok<SessionAnswer>, ProblemHttpResult>> ChangePasswordAsync(
+        PasswordRequest request,
+        Asking asking,
+        UserCommands acts,
+        SignIns signIns,
+        TokenSessions tokens,
+        HttpContext http
+    )
+    {
+        var act = new ChangePassword(asking.Viewer.Person, request.Old ?? "", request.New ?? "");
+        if (await signIns.LimitGuessesAsync(http, asking.Viewer, act.Old) is { } locked)
+            return Problems.Of(locked, http);
+        return await AnewAsync(act, asking, acts, tokens, http);
     }
 
     /// <summary>An act that ends all sessions answers with a new one for whoever did it.</summary>
