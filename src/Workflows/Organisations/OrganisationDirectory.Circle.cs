@@ -5,7 +5,8 @@ namespace Procedures.Organisations;
 public sealed partial class OrganisationDirectory
 {
     /// <summary>
-    /// As <see cref="Holders"/>, for work that only a circle may know: nobody enters it on behalf of others. Where neither the holders of the post, their substitutes nor the
+    /// As <see cref="Holders"/>, for work that only a circle may know: nobody enters it on behalf of others, and no substitute gets it.
+    /// Where neither the holders of the post nor the
     /// role's chain at the organisation can act, the same post at the next organisation above does. Where everybody is away it waits with the nearest who may know of it.
     /// </summary>
     public ImmutableArray<Holder> HoldersWithin(
@@ -26,7 +27,7 @@ public sealed partial class OrganisationDirectory
         PersonId? missing = null;
         foreach (var (place, next) in chain)
         {
-            var found = At(role, next, place, on, excluding, out var away);
+            var found = At(role, next, place, on, excluding, restricted: true, out var away);
             missing ??= away;
             if (!found.IsEmpty)
                 return missing is null || next == role

@@ -41,18 +41,27 @@ public sealed partial class OrganisationDirectory
         OrganisationId organisation,
         DateOnly on,
         IReadOnlySet<PersonId>? excluding = null
+    ) => Route(role, organisation, on, excluding, restricted: false);
+
+    /// <param name="restricted">the work is need-to-know, so it goes to no substitute and to no administrator</param>
+    internal ImmutableArray<Holder> Route(
+        string role,
+        OrganisationId organisation,
+        DateOnly on,
+        IReadOnlySet<PersonId>? excluding,
+        bool restricted
     )
     {
-        var here = At(role, role, organisation, on, excluding, out var missing);
+        var here = At(role, role, organisation, on, excluding, restricted, out var missing);
         if (!here.IsEmpty)
             return here;
         foreach (var next in Roles.ChainOf(role))
         {
-            var stepping = At(role, next, organisation, on, excluding, out _);
+            var stepping = At(role, next, organisation, on, excluding, restricted, out _);
             if (!stepping.IsEmpty)
                 return missing is null ? stepping : [.. stepping.Select(h => h with { For = missing })];
         }
-        return OnBehalf(Roles.OnBehalfOf(role), organisation, on, excluding, missing);
+        return OnBehalf(Roles.OnBehalfOf(role), organisation, on, excluding, restricted, missing);
     }
 
     private ImmutableArray<Holder> OnBehalf(
@@ -60,6 +69,7 @@ public sealed partial class OrganisationDirectory
         OrganisationId organisation,
         DateOnly on,
         IReadOnlySet<PersonId>? excluding,
+        bool restricted,
         PersonId? missing
     )
     {
@@ -68,7 +78,7 @@ public sealed partial class OrganisationDirectory
         {
             foreach (var officer in officers)
             {
-                var found = At(officers[0], officer, place, on, excluding, out _);
+                var found = At(officers[0], officer, place, on, excluding, restricted, out _);
                 if (!found.IsEmpty)
                     return [.. found.Select(h => h with { How = Holder.OnBehalf, For = missing })];
             }
@@ -85,7 +95,7 @@ public sealed partial class OrganisationDirectory
             : officers;
         return
         [
-            .. last.Append(Roles.Administrator)
+            .. last.Append(restricted ? Roles.CommitteeSecretary : Roles.Administrator)
                 .SelectMany(r => PostAt(Root, r, on))
                 .Where(p => excluding?.Contains(p.Person) != true)
                 .Take(1)
@@ -100,6 +110,7 @@ public sealed partial class OrganisationDirectory
         OrganisationId organisation,
         DateOnly on,
         IReadOnlySet<PersonId>? excluding,
+        bool restricted,
         out PersonId? missing
     )
     {
@@ -119,7 +130,7 @@ public sealed partial class OrganisationDirectory
                 continue;
             }
             missing ??= post.Person;
-            if (SubstituteOf(post.Person, on, excluding) is { } substitute)
+            if (!restricted && SubstituteOf(post.Person, on, excluding) is { } substitute)
                 substitutes.Add(
                     new Holder(
                         substitute,

@@ -57,6 +57,11 @@ public sealed record Refusal(string Code, Text Sentence, ImmutableSortedDictiona
         "Việc này đã thay đổi sau khi đồng chí mở trang. Nội dung đã nhập vẫn còn; đề nghị xem lại rồi gửi lại.",
         "This has changed since you opened the page. What you typed is kept; look at it again and send it again."
     );
+    public static readonly Refusal OwnGrant = new(
+        "own-grant",
+        "Đồng chí không tự giao việc hay quyền này cho mình được. Đề nghị chọn người khác.",
+        "You cannot give this work or right to yourself. Choose somebody else."
+    );
     public static readonly Refusal NotYours = new(
         "not-yours",
         "Đồng chí không được giao việc này.",

@@ -152,12 +152,16 @@ public sealed class Facts(
 
     private Facts(Facts before, OrganisationDirectory organisations)
         : this(organisations, before.Competence, before.Rules, before.Calendars, before.Province) =>
-        (loaded, onRolls, Drawings, LatestDrawing) = (
+        (loaded, onRolls, Drawings, LatestDrawing, AreInvented) = (
             before.loaded,
             before.onRolls,
             before.Drawings,
-            before.LatestDrawing
+            before.LatestDrawing,
+            before.AreInvented
         );
+
+    /// <summary>The people of a simulation have no secrets: whoever tries a drawing reads every reason.</summary>
+    internal bool AreInvented { get; init; }
 
     /// <summary>The same with the tree as a step leaves it.</summary>
     internal Facts With(OrganisationDirectory organisations) => new(this, organisations);

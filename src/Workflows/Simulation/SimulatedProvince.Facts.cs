@@ -16,7 +16,10 @@ public sealed partial class SimulatedProvince
     /// <summary>Asks the engine, loading the facts it needs until it answers.</summary>
     private T Ask<T>(SimulatedCase? @case, Func<Facts, T> ask, WorkingCalendar? calendar = null)
     {
-        var facts = new Facts(Organisations, Competence, Rules, Calendars.Of(calendar ?? Calendar), scene.Province);
+        var facts = new Facts(Organisations, Competence, Rules, Calendars.Of(calendar ?? Calendar), scene.Province)
+        {
+            AreInvented = true,
+        };
         while (true)
         {
             try

@@ -30,13 +30,14 @@ public sealed class RatingPaperTests
         Carries(Member.Value, "PXL", "Phiếu xếp loại", "<td></td><td></td><td></td><td></td>");
 
     [Fact]
-    public void A_box_of_a_grade_that_is_not_open_is_grey_with_the_reason_beside_it()
+    public void A_box_of_a_grade_that_is_not_open_is_grey_with_a_reason_that_names_no_sanction()
     {
         var ballot = ToldPapers
             .Of("member-rating/scenarios/07-disciplined-in-the-year.json")
             .First(paper => paper.Code == "PXL");
         ballot.Html.ShouldContain("""<td class="shut"></td><td class="shut"></td><td class="shut"></td><td></td>""");
-        ballot.Html.ShouldContain("bị kỷ luật trong năm");
+        ballot.Html.ShouldContain("chưa đủ điều kiện theo quy định");
+        ballot.Html.ShouldNotContain("kỷ luật");
     }
 
     [Fact]

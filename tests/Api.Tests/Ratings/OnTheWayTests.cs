@@ -113,6 +113,17 @@ public sealed class OnTheWayTests
                 )
             )
             .ShouldBe([$"{member.Name} không xếp được mức Hoàn thành xuất sắc nhiệm vụ, vì bị kỷ luật trong năm."]);
+
+        // the secretary may know why, and the clerk may not
+        var @case = await host.StateAsync(rating.Of(member.Id));
+        var clerk = TimersHost.As(Roles.Clerk, DemoProvince.Commune);
+        var offer = await host.Get<CaseDryRun>().OfferAsync(@case, @case.WorkItems.Keys.Single(), clerk);
+        offer
+            .Sheet!.Ballot!.Grades.Select(grade => grade.Barred?.Vi)
+            .OfType<string>()
+            .Distinct()
+            .ShouldBe(["chưa đủ điều kiện theo quy định"]);
+
         await rating.Forms.DoAsync(rating.Of(member.Id), "decision-vote");
         (await rating.FoundAsync(member.Id)).Grade.ShouldBe("not-completed");
     }

@@ -125,7 +125,7 @@ public abstract class SuggestionTests
 
         var (officer, suggested) = (As(host, Roles.OrganisationOfficer, DemoProvince.Commune), SuggestedBy(host));
         var one = (await WaitingAsync(suggested, officer, "Khiếu nại, đánh giá lại xếp loại")).ShouldHaveSingleItem();
-        one.Words.ShouldBe($"{members[0].Name} bị kỷ luật sau khi được xếp loại năm 2025; xem xét xếp loại lại.");
+        one.Words.ShouldBe($"{members[0].Name}: đề nghị trao đổi với bí thư cấp ủy về việc này.");
         var opened = await suggested.OpenAsync(officer, one.Id);
         opened.Refusal.ShouldBeNull(opened.Refusal?.Sentence.Vi);
         var form = (await host.StateAsync(opened.Case!.Value)).WorkItems.Values.Single().Prefill!.Value;

@@ -3,9 +3,12 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Procedures.Api.Application.Access;
 using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Guarding;
 using Procedures.Organisations;
 using Procedures.Rules;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases;
 
@@ -31,6 +34,15 @@ public sealed record ViewContext(
     public string Say(Text text) => text.In(Language);
 
     public string Say(string vi, string en) => English ? en : vi;
+
+    /// <summary>The field as this viewer may read it: its label may tell of a sanction.</summary>
+    public Field Worded(Field field, CaseState @case, Definition definition) =>
+        field.ShownWhen is null || SanctionWords.AreToldTo(Viewer.Person, @case, Organisations, Today)
+            ? field
+            : SanctionWords.Neutral(field, definition);
+
+    public ImmutableArray<Field> Worded(ImmutableArray<Field> fields, CaseState @case, Definition definition) =>
+        [.. fields.Select(field => Worded(field, @case, definition))];
 
     public string Day(DateOnly day) => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
 

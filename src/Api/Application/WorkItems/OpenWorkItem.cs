@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Storage.Running;
@@ -27,6 +28,8 @@ internal sealed class OpenWorkItem(
     );
 
     private PersonId Viewer => context.Viewer.Person;
+
+    private ImmutableArray<Field> Fields => context.Worded(step.Fields, @case, definition);
 
     private bool AwaitsConfirmation => item.Pending is not null;
 
@@ -126,7 +129,7 @@ internal sealed class OpenWorkItem(
         // the second person reads a sheet and types nothing
         if (AwaitsConfirmation)
             return new FormView([]);
-        var fields = PrivateFields.Visible(step.Fields, SeesPrivateFields);
+        var fields = PrivateFields.Visible(Fields, SeesPrivateFields);
         return new FormView([.. FieldViews.Of(fields, sources, context).Select(WithRules)]);
     }
 
@@ -144,7 +147,7 @@ internal sealed class OpenWorkItem(
     {
         if (item.Pending is not { } pending)
             return null;
-        var sheet = FieldViews.Of(step.Fields, sources with { Values = offer.Prefill, Examples = null }, context);
+        var sheet = FieldViews.Of(Fields, sources with { Values = offer.Prefill, Examples = null }, context);
         return new VoteToConfirmView(pending.EnteredByName, sheet, pending.Comment);
     }
 

@@ -219,7 +219,7 @@ public static class WorkItemViews
         if (!@case.Visits.TryGetValue(item.Step, out var visit))
             return [];
         var seesPrivateFields = PrivateFields.MaySee(context.Viewer.Person, visit.By, @case);
-        var fields = PrivateFields.Visible(step.Fields, seesPrivateFields);
+        var fields = PrivateFields.Visible(context.Worded(step.Fields, @case, definition), seesPrivateFields);
         return FieldViews.Of(fields, FormSources.None with { Values = visit.Data }, context);
     }
 }

@@ -111,8 +111,8 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
             "absence",
             new("Ghi vắng mặt", "Note an absence"),
             new(
-                "Từ sáng ngày đầu, việc chuyển cho người làm thay; sau ngày cuối, việc chưa làm trở lại.",
-                "From the morning of the first day work goes to the substitute; after the last day what is not done comes back."
+                "Từ sáng ngày đầu, việc chuyển cho người làm thay; sau ngày cuối, việc chưa làm trở lại. Việc hạn chế không chuyển cho người làm thay mà theo thứ tự chức danh.",
+                "From the morning of the first day work goes to the substitute; after the last day what is not done comes back. Restricted work follows the order of posts instead."
             ),
             new("Ghi vắng mặt", "Note the absence"),
             new("Đã ghi vắng mặt.", "The absence was noted.")

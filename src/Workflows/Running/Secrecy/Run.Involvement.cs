@@ -10,7 +10,7 @@ namespace Procedures.Running;
 internal sealed partial class Run
 {
     /// <summary>The rule that says for how long he is.</summary>
-    private const string ForHead = "circle.head";
+    internal const string ForHead = "circle.head";
 
     internal Decision Ask(AskToKnow ask)
     {

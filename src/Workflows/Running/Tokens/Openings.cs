@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Campaigns;
 using Procedures.Definitions;
+using Procedures.Guarding;
 using Procedures.Organisations;
 
 namespace Procedures.Running;
@@ -139,12 +140,21 @@ internal sealed class OpeningLook(
             if (to.At is { } at)
                 yield return new(
                     occasion,
-                    Merge.Fill(opening.Suggest.Words, values),
+                    Merge.Fill(WordsFor(to.Role!, opening), values),
                     to.Role!,
                     at,
                     Launch.ValuesOf(opening.Suggest.Data, values)
                 );
         }
+    }
+
+    /// <summary>Only an inspection post may know every sanction, so other posts read no reason that rests on one.</summary>
+    private Text WordsFor(string role, Opening opening)
+    {
+        var mayKnow = facts.AreInvented || facts.Organisations.Roles.IsInspection(role);
+        return mayKnow || !SanctionWords.DependsOnSanction(opening.Scope, definition)
+            ? opening.Suggest!.Words
+            : SanctionWords.NeutralSuggestion;
     }
 
     /// <summary>The periods in which a suggestion's day has come and its last day has not passed, whoever it is about.</summary>

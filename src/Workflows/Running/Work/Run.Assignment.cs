@@ -68,7 +68,12 @@ internal sealed partial class Run
     internal Decision Reassign(Reassign reassign)
     {
         var item = Open(reassign.WorkItem);
-        RefuseUnless(by.Administrator || item.Assignees.Any(one => one.Person == by.Person), Refusal.NotAllowed);
+        var hasWork = item.Assignees.Any(one => one.Person == by.Person);
+        RefuseUnless(by.Administrator || hasWork, Refusal.NotAllowed);
+        RefuseUnless(
+            hasWork || reassign.To != by.Person,
+            Refusal.At("to", Refusal.OwnGrant.Code, Refusal.OwnGrant.Sentence)
+        );
         RequireReason(reassign.Reason);
         Emit(new WorkItemAssigned(item.Id, "reassigned", [Colleague(item, reassign.To)], null, null, reassign.Reason));
         return Accept(Nothing);

@@ -13,39 +13,59 @@ internal sealed partial class Run
         if (step.IsUnattended)
             return [];
         var (acting, before) = (ActingBody(token), HandlerBefore(token));
+        var restricted = step.Class.IsNeedToKnow();
         ImmutableArray<Assignee> found =
         [
-            .. step.Who.SelectMany(who => Assignees(who, acting, before)).DistinctBy(one => one.Person),
+            .. step.Who.SelectMany(who => Assignees(who, acting, before, restricted)).DistinctBy(one => one.Person),
         ];
         return found.IsEmpty
             ? Holders(
                 State.Circle is null ? Roles.OrganisationOfficer : Roles.InspectionHead,
-                facts.Organisations.Place("grassroots", State.Organisation, Today)!.Value
+                facts.Organisations.Place("grassroots", State.Organisation, Today)!.Value,
+                own: false,
+                restricted
             )
             : found;
     }
 
     /// <param name="acting">from which "above" is counted</param>
     /// <param name="before">who handled the step before</param>
-    private ImmutableArray<Assignee> Assignees(Who who, OrganisationId? acting, OrganisationId? before = null)
+    /// <param name="restricted">the step is need-to-know, whatever the class of its case</param>
+    private ImmutableArray<Assignee> Assignees(
+        Who who,
+        OrganisationId? acting,
+        OrganisationId? before = null,
+        bool restricted = false
+    )
     {
         if (who.When is { } when && !when.Holds(Values()))
             return [];
         if (who.Person is { } path)
-            return CasePerson(path, who.Own) is { } person ? person
-                : who.OrElse is { } other ? Assignees(other, acting, before)
+            return CasePerson(path, who.Own, restricted) is { } person ? person
+                : who.OrElse is { } other ? Assignees(other, acting, before, restricted)
                 : [];
         return who.Role is not null && PlaceOf(who.Of ?? "cell", acting, before) is { } place
-            ? Holders(who.Role!, place, who.Own)
+            ? Holders(who.Role!, place, who.Own, restricted)
             : [];
     }
 
     /// <param name="own">the person concerned may be among them</param>
-    private ImmutableArray<Assignee> Holders(string role, OrganisationId place, bool own = false) =>
+    private ImmutableArray<Assignee> Holders(
+        string role,
+        OrganisationId place,
+        bool own = false,
+        bool restricted = false
+    ) =>
         [
             .. (
                 State.Circle is null
-                    ? facts.Organisations.Holders(role, place, Today, own ? [] : Excluded)
+                    ? facts.Organisations.Route(
+                        role,
+                        place,
+                        Today,
+                        own ? [] : Excluded,
+                        restricted || State.Class.IsNeedToKnow()
+                    )
                     : facts.Organisations.HoldersWithin(role, place, Today, Excluded)
             ).Select(holder => new Assignee(holder.Person, holder.Name, holder.Role, holder.Organisation, holder.How)),
         ];
@@ -68,7 +88,7 @@ internal sealed partial class Run
     private const string AsPerson = "person";
 
     /// <summary>A person named in a field of the case, when he can sign in himself and is not the person concerned; his substitute while he is away.</summary>
-    private ImmutableArray<Assignee>? CasePerson(string path, bool own = false)
+    private ImmutableArray<Assignee>? CasePerson(string path, bool own = false, bool restricted = false)
     {
         if (Values().At(path).Number is not { } id)
             return null;
@@ -81,6 +101,9 @@ internal sealed partial class Run
         var role = path.Split('.')[^1];
         if (!facts.Organisations.IsAbsent(person, Today))
             return [new Assignee(person, facts.Member(person, Today)?.Name ?? "", role, State.Organisation, AsPerson)];
+        // need-to-know work never follows a substitute
+        if (restricted || State.Class.IsNeedToKnow())
+            return null;
         return facts.Organisations.SubstituteOf(person, Today, Excluded) is { } substitute
             ?
             [
@@ -216,6 +239,6 @@ internal sealed partial class Run
         && step.Who.Any(who => who.Of == "cell" || who.Person is not null)
         && PlaceOf("grassroots") is { } grassroots
         && facts
-            .Organisations.Holders(Roles.OrganisationOfficer, grassroots, Today, Excluded)
+            .Organisations.Route(Roles.OrganisationOfficer, grassroots, Today, Excluded, step.Class.IsNeedToKnow())
             .Any(holder => holder.Person == person);
 }

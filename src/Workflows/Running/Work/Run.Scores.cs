@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Definitions;
+using Procedures.Guarding;
 using Procedures.Rules;
 using Procedures.Steps;
 using Procedures.Votes.Grades;
@@ -23,7 +24,7 @@ internal sealed partial class Run
             var (sheet, given) = (Sheet(step, drawn, data), data.GetProperty(field.Id).GetProperty(Scores.Given));
             foreach (var line in sheet.Lines)
                 Check(field, line, given, demands, errors);
-            var found = sheet.Found(given);
+            var found = SheetToStore(step, drawn, data).Found(given);
             if (drawn.Chosen is { } choice && Value.TextAt(data, choice) is { } grade)
             {
                 found[Scores.Grade] = grade;
@@ -65,7 +66,7 @@ internal sealed partial class Run
             );
             foreach (var found in record.EnumerateObject().Where(found => !form.ContainsKey(found.Name)))
                 known[found.Name] = JsonNode.Parse(found.Value.GetRawText());
-            var sheet = Sheet(step, field.Scores!, JsonSerializer.SerializeToElement(known));
+            var sheet = SheetToStore(step, field.Scores!, JsonSerializer.SerializeToElement(known));
             if (sheet.Lines.Any(line => line.Kind != "computed"))
                 continue;
             form[field.Id] = sheet.Found(CaseJson.Empty);
@@ -85,7 +86,20 @@ internal sealed partial class Run
     }
 
     private ScoreSheet Sheet(HumanStep step, Scores drawn, JsonElement data) =>
-        new(drawn, id => Rule(id, EventDateOf(step, data)), Values(step, data));
+        new(drawn, id => Rule(id, EventDateOf(step, data)), Values(step, data), ReasonForActor);
+
+    /// <summary>Everybody who sees the case reads what it stores, so that names no sanction.</summary>
+    private ScoreSheet SheetToStore(HumanStep step, Scores drawn, JsonElement data) =>
+        new(drawn, id => Rule(id, EventDateOf(step, data)), Values(step, data), ReasonForAnybody);
+
+    private Text ReasonForAnybody(Gate gate) =>
+        SanctionWords.DependsOnSanction(gate.Unless, definition) ? SanctionWords.NeutralReason : gate.Words;
+
+    private Text ReasonForActor(Gate gate)
+    {
+        var mayKnow = by.Person is { } actor && SanctionWords.AreToldTo(actor, State, facts.Organisations, Today);
+        return mayKnow || facts.AreInvented ? gate.Words : ReasonForAnybody(gate);
+    }
 
     private static Text NameOf(ScoreSheet sheet, string grade) =>
         sheet.Bands.FirstOrDefault(band => band.Id == grade)?.Name ?? new(grade);
@@ -159,8 +173,8 @@ internal sealed partial class Run
     internal ImmutableSortedDictionary<string, Text> Barred(string gates, IValues values, DateOnly on)
     {
         if (ScoresAt(gates) is not { } drawn)
-            return ScoreSheet.ByGates(Rule(gates, on).Gates, values);
-        var sheet = new ScoreSheet(drawn, id => Rule(id, on), values);
+            return ScoreSheet.ByGates(Rule(gates, on).Gates, values, ReasonForActor);
+        var sheet = new ScoreSheet(drawn, id => Rule(id, on), values, ReasonForActor);
         return sheet.Barred(values.At($"{gates}.{Scores.Given}") is ObjectValue given ? sheet.SumOf(given.Json) : null);
     }
 

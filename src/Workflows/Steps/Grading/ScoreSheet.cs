@@ -24,7 +24,8 @@ public sealed record ScoreLine(
 /// <summary>A column of points by the rules of a day: what may be given, and what follows from what was given.</summary>
 /// <param name="rule">a rule's value on that day</param>
 /// <param name="values">what gates and criteria look at</param>
-internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IValues values)
+/// <param name="reasonOf">the words with which a gate explains itself</param>
+internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IValues values, Func<Gate, Text> reasonOf)
 {
     private readonly CriteriaRule criteria = rule(drawn.Criteria).Criteria;
     private readonly ImmutableArray<Criterion> asked =
@@ -96,7 +97,7 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
     public ImmutableSortedDictionary<string, Text> Barred(decimal? sum)
     {
         var barred = drawn.Gates is { } gates
-            ? ByGates(rule(gates).Gates, values)
+            ? ByGates(rule(gates).Gates, values, reasonOf)
             : ImmutableSortedDictionary<string, Text>.Empty;
         if (sum is not { } points)
             return barred;
@@ -113,12 +114,20 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
         );
     }
 
-    public static ImmutableSortedDictionary<string, Text> ByGates(GatesRule rule, IValues values) =>
+    public static ImmutableSortedDictionary<string, Text> ByGates(
+        GatesRule rule,
+        IValues values,
+        Func<Gate, Text> reasonOf
+    ) =>
         rule
             .Gates.Where(gate => !gate.Unless.Holds(values))
-            .SelectMany(gate => gate.Blocks.Select(grade => (Grade: grade, Words: Merge.Fill(gate.Words, values))))
+            .SelectMany(gate => gate.Blocks.Select(grade => (Grade: grade, Words: Merge.Fill(reasonOf(gate), values))))
             .GroupBy(one => one.Grade, one => one.Words)
-            .ToImmutableSortedDictionary(grade => grade.Key, grade => grade.Aggregate(Both), StringComparer.Ordinal);
+            .ToImmutableSortedDictionary(
+                grade => grade.Key,
+                grade => grade.Distinct().Aggregate(Both),
+                StringComparer.Ordinal
+            );
 
     private static Text Both(Text first, Text second) => new($"{first.Vi}; {second.Vi}", $"{first.En}; {second.En}");
 

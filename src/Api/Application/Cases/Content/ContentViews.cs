@@ -153,7 +153,7 @@ internal sealed class ContentViews(
     {
         var (last, earlier) = (step.Last, step.Rounds.Reverse().Skip(1));
         var type = FieldViews.TypeName(field.Type);
-        var label = context.Say(field.Label);
+        var label = context.Say(context.Worded(field, @case, last.Drawn).Label);
         if (field.Type != FieldType.Repeat)
         {
             var value = Tell(field, last.Data, last, earlier.Select(round => words.Of(field, round.Data, round)));

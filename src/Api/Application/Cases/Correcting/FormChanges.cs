@@ -5,6 +5,7 @@ using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Running;
 using Procedures.Definitions;
+using Procedures.Guarding;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
@@ -31,6 +32,7 @@ internal static class FormChanges
         [
             .. fields
                 .Where(field => changed.Contains(field.Id))
+                .Select(field => SanctionWords.Neutral(field, definition))
                 .SelectMany(field => Of(field, correction.Before, correction.Data, context))
                 .Where(change => change.Was != change.Now),
         ];

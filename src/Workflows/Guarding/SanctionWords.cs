@@ -1,0 +1,61 @@
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Guarding;
+
+/// <summary>An ordinary case may depend on a sanction. People who may not know the sanction read neutral words.</summary>
+public static class SanctionWords
+{
+    internal const string Disciplined = "organisation.disciplined";
+    private const string Terms = "terms.";
+
+    /// <summary>Why a grade is not open. It stands after "vì".</summary>
+    internal static readonly Text NeutralReason = new(
+        "chưa đủ điều kiện theo quy định",
+        "a condition of the rules is not met"
+    );
+
+    internal static readonly Text NeutralSuggestion = new(
+        "{subject.name}: đề nghị trao đổi với bí thư cấp ủy về việc này.",
+        "{subject.name}: please ask the committee's secretary about this."
+    );
+
+    private static readonly Text NeutralLabel = new("Trường hợp riêng theo quy định", "Special case under the rules");
+
+    /// <summary>The member may know his own sanction. <see cref="SanctionRights"/> says who else may.</summary>
+    public static bool AreToldTo(PersonId reader, CaseState @case, OrganisationDirectory directory, DateOnly today) =>
+        reader == @case.Subject.Person
+        || SanctionRights.Of(@case.Organisation, reader, directory, today) != SanctionsTold.Nothing;
+
+    /// <summary>A field that is asked only because of a sanction gets a neutral label. Other fields stay as they are.</summary>
+    public static Field Neutral(Field field, Definition definition) =>
+        DependsOnSanction(field.ShownWhen, definition) ? field with { Label = NeutralLabel, Help = null } : field;
+
+    internal static bool DependsOnSanction(Condition? condition, Definition definition) =>
+        condition is not null && ReadsSanction(condition.References, definition, []);
+
+    private static bool ReadsSanction(
+        IEnumerable<Reference> references,
+        Definition definition,
+        HashSet<string> seenTerms
+    )
+    {
+        foreach (var path in references.Where(reference => !reference.IsRule).Select(reference => reference.Name))
+        {
+            if (path == Disciplined || path.StartsWith($"records.{RecordKinds.Sanction}", StringComparison.Ordinal))
+                return true;
+            if (!path.StartsWith(Terms, StringComparison.Ordinal))
+                continue;
+            var name = path.Split('.')[1];
+            if (
+                seenTerms.Add(name)
+                && definition.Terms.TryGetValue(name, out var term)
+                && ReadsSanction(term.References, definition, seenTerms)
+            )
+                return true;
+        }
+        return false;
+    }
+}
