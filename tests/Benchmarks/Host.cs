@@ -7,6 +7,7 @@ using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Imports;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Host.Timers;
@@ -60,6 +61,7 @@ internal sealed class Host : IAsyncDisposable
             .AddLogging()
             .AddSingleton(TimeProvider.System)
             .AddStorage(configuration)
+            .AddTwoPeople()
             .AddTimers(configuration)
             .AddJobs(configuration)
             .AddCases()

@@ -12,6 +12,7 @@ using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Setup;
 using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.WorkItems;
 
 namespace Procedures.Api.Application;
@@ -22,6 +23,7 @@ public static class ApplicationRegistration
     public static IServiceCollection AddApplication(this IServiceCollection services, IConfiguration configuration) =>
         services
             .AddUsers(configuration)
+            .AddTwoPeople()
             .AddTimers(configuration)
             .AddCases()
             .AddWorkItems()

@@ -18,6 +18,7 @@ using Procedures.Api.Host.Endpoints.Register;
 using Procedures.Api.Host.Endpoints.Rules;
 using Procedures.Api.Host.Endpoints.Setup;
 using Procedures.Api.Host.Endpoints.Timers;
+using Procedures.Api.Host.Endpoints.TwoPeople;
 using Procedures.Api.Host.Endpoints.WorkItems;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Host.Operation;
@@ -92,6 +93,7 @@ try
     app.MapUsers();
     app.MapPosts();
     app.MapSetup();
+    app.MapApprovals();
     app.MapPaperRegister();
     app.MapOutbox();
     app.MapDigest();

@@ -96,6 +96,7 @@ public static class StorageRegistration
         services.AddSingleton<BulkRegister>();
         services.AddSingleton<CaseStore>();
         services.AddSingleton<CircleStore>();
+        services.AddSingleton<AccessRequestStore>();
         services.AddSingleton<DeadlineStore>();
         services.AddSingleton<MemberStore>();
         services.AddSingleton<UploadAllowances>();
@@ -155,6 +156,8 @@ public static class StorageRegistration
         await services.GetRequiredService<DatabaseEncryption>().UnlockAsync(cancel);
         var settings = services.GetRequiredService<SettingStore>();
         await settings.LoadAsync(cancel);
+        await AuditLog.Chain.ChainOldRowsAsync(Store(services), settings, cancel);
+        await AccessLog.Chain.ChainOldRowsAsync(Store(services), settings, cancel);
         await new StoredSpelling(Store(services), settings).RenewAsync(cancel);
         await services.GetRequiredService<CaseClock>().LoadAsync(settings, cancel);
         await services.GetRequiredService<ReferenceDataCache>().RefreshAsync(cancel);

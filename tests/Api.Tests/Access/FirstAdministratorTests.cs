@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Host.Operation;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Access;
@@ -101,6 +102,7 @@ public abstract class FirstAdministratorTests
             .AddLogging()
             .AddSingleton<IConfiguration>(configuration)
             .AddStorage(configuration)
+            .AddTwoPeople()
             .AddTimers(configuration)
             .AddUsers(configuration);
         var provider = services.BuildServiceProvider();

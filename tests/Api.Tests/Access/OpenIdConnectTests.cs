@@ -81,8 +81,9 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
         var given = (
             await administrator
                 .PostAsJsonAsync($"/api/users/{await host.PersonAsync(other)}/one-time-password", new { })
-                .JsonAsync()
-        ).Text("oneTimePassword");
+                .ApprovedAsync(host)
+        )[0]
+            .Text("oneTimePassword");
         (await again.PostAsync(Page, "link", ("userName", other), ("password", given))).StatusCode.ShouldBe(
             HttpStatusCode.Found
         );

@@ -47,13 +47,14 @@ public class ProviderHost : AHost, IAsyncLifetime
             .GetInt32();
 
     /// <summary>As an administrator does it; without a subject he undoes it.</summary>
-    public async Task LinkAsync(string userName, string? subject) =>
-        await (await AsAsync(UserWith("administrator")))
-            .PostAsJsonAsync(
-                $"/api/users/{await PersonAsync(userName)}/subject",
-                new { issuer = subject is null ? null : Provider.Issuer, sub = subject }
-            )
-            .JsonAsync();
+    public async Task LinkAsync(string userName, string? subject)
+    {
+        var link = (await AsAsync(UserWith("administrator"))).PostAsJsonAsync(
+            $"/api/users/{await PersonAsync(userName)}/subject",
+            new { issuer = subject is null ? null : Provider.Issuer, sub = subject }
+        );
+        await link.DoneAsync(this);
+    }
 }
 
 /// <summary>The same beside a provider that takes the client's secret in the form alone.</summary>

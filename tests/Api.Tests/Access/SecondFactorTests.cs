@@ -123,7 +123,9 @@ public abstract class SecondFactorTests(AccountsHost host)
 
         var administrator = await host.ProgramAsync(host.UserWith("administrator"));
         var person = (await host.AccountAsync(clerk)).Person.Value;
-        var given = await administrator.PostAsJsonAsync($"/api/users/{person}/one-time-password", new { }).JsonAsync();
+        var given = (
+            await administrator.PostAsJsonAsync($"/api/users/{person}/one-time-password", new { }).ApprovedAsync(host)
+        ).Single();
 
         await host.ProgramAsync(clerk, given.Text("oneTimePassword"));
         (await host.SignInActsAsync(clerk))[^2..].ShouldBe(["second-factor-removed", "signed-in"]);

@@ -18,9 +18,9 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
     {
         var http = await AdministratorAsync();
         var person = await SomebodyWithoutAccountAsync(http);
-        var made = await http.PostAsJsonAsync("/api/users", new { person }).JsonAsync();
-        var (userName, password) = (made.GetProperty("user").Text("userName"), made.Text("oneTimePassword"));
-        made.GetProperty("user").Text("state").ShouldBe("one-time");
+        var made = (await http.PostAsJsonAsync("/api/users", new { person }).ApprovedAsync(host)).Single();
+        var (userName, password) = (made.Text("userName"), made.Text("oneTimePassword"));
+        (await http.GetAsync($"/api/users/{person}").JsonAsync()).Text("state").ShouldBe("one-time");
         password.Length.ShouldBe(19);
 
         using var own = await SignedInAsync(userName, password);
@@ -70,7 +70,7 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
             .Text("state")
             .ShouldBe("disabled");
         await own.GetAsync("/api/me").ProblemAsync(401, "signed-out");
-        await http.PostAsJsonAsync($"/api/users/{person}/enable", new { reason = "Trở lại" }).JsonAsync();
+        await http.PostAsJsonAsync($"/api/users/{person}/enable", new { reason = "Trở lại" }).ApprovedAsync(host);
         await own.GetAsync("/api/me").ProblemAsync(401, "signed-out");
 
         var entries = (await http.GetAsync($"/api/users/protocol?person={person}").JsonAsync()).Items();
@@ -156,12 +156,22 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
         var id = await OpenAsync(secretary, "Người xin vào Đảng 701");
         var (person, own) = await NewUserAsync(http);
         using var _ = own;
-        var given = await http.PostAsJsonAsync(
+        await http.PostAsJsonAsync(
                 $"/api/users/{person}/posts",
                 new
                 {
                     role = "cell-secretary",
                     organisation = host.Cell,
+                    from = "2026-01-05",
+                }
+            )
+            .ApprovedAsync(host);
+        var given = await http.PostAsJsonAsync(
+                $"/api/users/{person}/posts",
+                new
+                {
+                    role = "propaganda-officer",
+                    organisation = DemoProvince.Commune.Value,
                     from = "2026-01-05",
                 }
             )
@@ -279,7 +289,10 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
     [Fact]
     public async Task The_same_request_with_the_same_key_is_done_once()
     {
-        var http = await AdministratorAsync();
+        // on its first day an office needs no second person
+        await using var office = new Begin.AccountsInBulkTests.Office();
+        await office.InitializeAsync();
+        var http = office.Administrator;
         var person = await SomebodyWithoutAccountAsync(http);
         async Task<HttpResponseMessage> AskAsync(object body)
         {
@@ -350,8 +363,8 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
     private async Task<(int Person, HttpClient Http)> NewUserAsync(HttpClient administrator)
     {
         var person = await SomebodyWithoutAccountAsync(administrator);
-        var made = await administrator.PostAsJsonAsync("/api/users", new { person }).JsonAsync();
-        var http = await SignedInAsync(made.GetProperty("user").Text("userName"), made.Text("oneTimePassword"));
+        var made = (await administrator.PostAsJsonAsync("/api/users", new { person }).ApprovedAsync(host)).Single();
+        var http = await SignedInAsync(made.Text("userName"), made.Text("oneTimePassword"));
         var answer = await http.PostAsJsonAsync(
                 "/api/account/password",
                 new { old = made.Text("oneTimePassword"), @new = "Sông Hồng nước lũ" }

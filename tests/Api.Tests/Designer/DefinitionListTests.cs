@@ -96,7 +96,11 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
             .Where(entry => entry.Text("sentence").Contains((string)first["name"]!, StringComparison.Ordinal));
         told.Select(entry => (entry.Text("sentence"), entry.Text("reason")))
             .ShouldBe(
-                [($"Thôi dùng quy trình {first["name"]}.", "Thôi dùng từ Elsa Studio")],
+                [
+                    ($"Thôi dùng quy trình {first["name"]}.", "Thôi dùng từ Elsa Studio"),
+                    ($"Công bố phiên bản 2 của quy trình {first["name"]}.", "Công bố từ Elsa Studio"),
+                    ($"Công bố phiên bản 1 của quy trình {first["name"]}.", "Công bố từ Elsa Studio"),
+                ],
                 "Studio asks for no reason, and the second time nothing was to do"
             );
 
@@ -309,9 +313,12 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
         await host.OpenAdmissionAsync();
         (
             await administrator
-                .DeleteAsync($"/elsa/api/workflow-definition-versions/{Shipped.Id("admission")}")
+                .DeleteAsync($"/elsa/api/workflow-definition-versions/{Shipped.Id("cell-meeting")}")
                 .RefusedAsync("in-use")
         ).ShouldContain("có hồ sơ đang dùng");
+        await administrator.DeleteAsync("/elsa/api/workflow-definitions/cell-meeting").RefusedAsync("in-use");
+        // it has no case, and the answer does not tell
+        await administrator.DeleteAsync("/elsa/api/workflow-definitions/denunciation").RefusedAsync("in-use");
         await administrator.DeleteAsync("/elsa/api/workflow-definitions/admission").RefusedAsync("in-use");
         await administrator
             .PostAsJsonAsync(

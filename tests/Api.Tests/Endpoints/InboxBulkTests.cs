@@ -144,7 +144,7 @@ public abstract partial class InboxTests
                     from = "2026-01-05",
                 }
             )
-            .JsonAsync();
+            .ApprovedAsync(host);
 
         var queued = new { box = "queue", q = "hang doi" };
         var ids = (await SearchAsync(client, queued)).Items().Select(row => row.Text("id")).ToArray();

@@ -50,6 +50,30 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
         await VerifiesAsync(host);
     }
 
+    [Theory, InlineData(false), InlineData(true), Trait("needs", "postgres")]
+    public async Task An_access_log_without_numbers_is_numbered_and_chained(bool onPostgres)
+    {
+        using var folder = new TemporaryFolder();
+        var file = folder.File("stored");
+        StoredDatabases.Unpack("format-4", onPostgres ? StoredDatabases.Postgres : StoredDatabases.Sqlite, file);
+        var database = onPostgres ? await postgres.NewDatabaseAsync() : null;
+        if (database is not null)
+            PostgresServer.Restore(file, database);
+        await using (IStore old = database is null ? new SqliteStore(file) : new PostgresStore(database))
+            await old.WriteAsync([
+                new Statement("insert into looks select id, 0, 44, 1, 9, 3 from cases limit 5").With(),
+            ]);
+
+        await using var host = database is null ? HostOn.Sqlite(file) : HostOn.Postgres(database);
+        await host.InitializeAsync();
+
+        (await host.CountAsync("select sum(times) from looks where hash is not null")).ShouldBe(15);
+        (await host.CountAsync("select count(*) from case_numbers where prefix = 'access-log' and last = 5")).ShouldBe(
+            1
+        );
+        await VerifiesAsync(host);
+    }
+
     private static async Task OpensAsync(HostOn host)
     {
         await using (host)

@@ -129,7 +129,7 @@ public sealed class TakenListTests(AHost host) : IClassFixture<AHost>
         var administrator = await PortalSession.SignInAsync(host, host.UserWith(Roles.Administrator));
         foreach (var page in new[] { "/work?box=mine", "/administration/protocol?act=list-exported" })
             (await administrator.Client.GetStringAsync(page)).ShouldContain(
-                "Người tải nhiều đã tải về danh sách có 20.001 người"
+                "Người tải nhiều đã xem hoặc tải về danh sách có 20.001 người"
             );
         (
             await (await PortalSession.SignInAsync(host, host.Secretary)).Client.GetStringAsync("/work?box=mine")

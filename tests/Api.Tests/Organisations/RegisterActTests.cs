@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Cases;
@@ -271,7 +272,8 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
                 store.Get<CaseClock>(),
                 Microsoft.Extensions.Logging.Abstractions.NullLogger<CampaignFollowing>.Instance
             ),
-            store.Runner
+            store.Runner,
+            store.Get<TwoPersonRule>()
         );
         var holder = StoreUnderTest.Holder(Roles.ProvincialOrganisationOfficer, store.Directory.Root);
         var officer = Viewer.Of("", holder.Person, "", holder.Name, store.Directory, DemoProvince.Start);

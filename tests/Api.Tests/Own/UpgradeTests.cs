@@ -56,7 +56,9 @@ public sealed class UpgradeTests : IAsyncDisposable
             await keeper.AskedAsync("rule/ceremony.hold", "2026-02-01", ("amount", 20))
         );
         foreach (var template in new[] { "cell-resolution", "vote-minutes" })
-            await keeper.EnteredAsync($"template/{template}", await OwnTextAsync(keeper, template));
+            await keeper
+                .PostAsJsonAsync($"/api/rules/template/{template}", await OwnTextAsync(keeper, template))
+                .DoneAsync(office!);
         await keeper.EnteredAsync(
             "post/clerk",
             await keeper.AskedAsync("post/clerk", "2026-02-01", ("vi", "Văn thư, lưu trữ"))

@@ -58,10 +58,12 @@ internal static class PapersOfAnOffice
             template.Key[0] == TemplateKind.Part || drawn.Any(paper => paper.Template == template.Key)
         );
         foreach (var (name, html) in used)
-            await administrator.EnteredAsync(
-                $"template/{name}",
-                await administrator.AskedAsync($"template/{name}", LongAgo, ("html", $"{html}<p>Câu mới thêm.</p>"))
-            );
+            await administrator
+                .PostAsJsonAsync(
+                    $"/api/rules/template/{name}",
+                    await administrator.AskedAsync($"template/{name}", LongAgo, ("html", $"{html}<p>Câu mới thêm.</p>"))
+                )
+                .DoneAsync(host);
         var cited = drawn.SelectMany(paper => paper.Grounds);
         foreach (
             var rule in cited
@@ -69,7 +71,9 @@ internal static class PapersOfAnOffice
                 .Distinct()
                 .Where(rule => register.Rules.TryAt(rule, DateOnly.Parse(LongAgo, CultureInfo.InvariantCulture), out _))
         )
-            await administrator.EnteredAsync($"rule/{rule}", await administrator.AskedAsync($"rule/{rule}", LongAgo));
+            await administrator
+                .PostAsJsonAsync($"/api/rules/rule/{rule}", await administrator.AskedAsync($"rule/{rule}", LongAgo))
+                .DoneAsync(host);
 
         var officer = await host.AsAsync(TheRecords.Province);
         var me = (await officer.GetAsync("/api/me").JsonAsync()).Id("person");

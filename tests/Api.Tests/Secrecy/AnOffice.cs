@@ -72,6 +72,16 @@ internal sealed class AnOffice : IAsyncDisposable
     public string Campaign { get; private set; } = "";
     public string SecretFile { get; private set; } = Guid.CreateVersion7().ToString("N");
 
+    /// <summary>The number of a request that a second person has approved.</summary>
+    public string Request { get; private set; } = "";
+
+    /// <summary>From now on only the administrator walks, and every act on a person is aimed at this one.</summary>
+    public void AimAdministratorAt(int insider)
+    {
+        Outsiders = [Outsiders.Single(outsider => outsider.UserName == Host.UserWith(Roles.Administrator))];
+        Somebody = insider;
+    }
+
     /// <summary>What campaigns do in the background is done.</summary>
     public Task SettleAsync() => Host.Factory.Services.GetRequiredService<Launching>().RunAsync();
 
@@ -121,7 +131,7 @@ internal sealed class AnOffice : IAsyncDisposable
             await accounts.SaveAsync(new Account(userName, password, new PersonId(person), true, userName));
 
         // he is head and officer while the cases are looked into, and nothing any more when the walk begins
-        var posts = new List<int>();
+
         (string Role, OrganisationId Organisation)[] held =
         [
             (Roles.OrganisationOfficer, DemoProvince.MainCommittee),
@@ -135,19 +145,22 @@ internal sealed class AnOffice : IAsyncDisposable
                 .ImportAsync(RestrictedProcedure.Json, publish: true);
         }
         foreach (var (role, organisation) in held)
-            posts.Add((
-                    await administrator
-                        .PostAsJsonAsync(
-                            $"/api/users/{left}/posts",
-                            new
-                            {
-                                role,
-                                organisation = organisation.Value,
-                                from = "2026-01-05",
-                            }
-                        )
-                        .JsonAsync()
-                ).GetProperty("user").Items("posts").Single(post => post.Text("role") == role).GetProperty("id").GetInt32());
+            await administrator
+                .PostAsJsonAsync(
+                    $"/api/users/{left}/posts",
+                    new
+                    {
+                        role,
+                        organisation = organisation.Value,
+                        from = "2026-01-05",
+                    }
+                )
+                .ApprovedAsync(Host);
+        var posts = (await administrator.GetAsync($"/api/users/{left}").JsonAsync())
+            .Items("posts")
+            .Select(post => post.GetProperty("id").GetInt32())
+            .ToArray();
+        Request = (await Host.NewestRequestAsync()).Split('/')[^1];
         Past = await BeginAsync(secretary, "Người xét xong", outcome: "done");
         (string Who, string UserName, int? Concerned)[] outsiders =
         [

@@ -19,6 +19,9 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
     public ConcurrentDictionary<string, int> Answered { get; } = [];
     public int Asked => asked;
 
+    /// <summary>How many of these answers were to a call or a form that may change something.</summary>
+    public int Acts { get; private set; }
+
     private IEnumerable<(Outsider With, Outsider Without)> Outsiders => with.Outsiders.Zip(without.Outsiders);
 
     /// <summary>Reading changes nothing: all at once, each outsider by himself.</summary>
@@ -68,6 +71,8 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
                 answers[1],
                 step.Query.Contains(AnOffice.Kept, StringComparison.Ordinal)
             );
+            if (!step.Reads)
+                Acts++;
             Answered.AddOrUpdate(step.Route, answers[0].Status, (_, best) => Math.Min(best, answers[0].Status));
             if (step.IsPage && answers[0].Status == 200)
                 pages[(outsider.With.Who, step.Route + step.Query, names)] = (
@@ -103,6 +108,7 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
                     mine.PostAsync(with, outsider.With),
                     others.PostAsync(without, outsider.Without)
                 );
+                Acts++;
                 // a form may have moved a milestone, of which the cases hear in the background
                 await Task.WhenAll(with.SettleAsync(), without.SettleAsync());
                 Compare(

@@ -42,6 +42,42 @@ public sealed class OutsiderTests(ITestOutputHelper output)
         await EndAsync(told, calls);
     }
 
+    [Fact]
+    public async Task An_administrator_does_every_act_that_he_is_offered_and_knows_no_more_than_before()
+    {
+        await using var offices = await Two.OpenAsync(wholeCase: true);
+        var aimedActs = 0;
+        foreach (var office in new[] { offices.With, offices.Without })
+        {
+            var ways = await WaysIn.OfAsync(office.Host);
+            foreach (var (way, act) in ways.Refused.Concat(ways.Waiting))
+                (await act()).IsSuccessStatusCode.ShouldBeFalse(way);
+            aimedActs = ways.Refused.Count + ways.Waiting.Count;
+            office.AimAdministratorAt(ways.InsiderId);
+        }
+        var walk = await Walk.ThroughAsync(offices.With);
+        var told = new Comparison(offices.With, offices.Without, walk);
+        var pages = walk.Steps.Where(step => step.Reads).ToArray();
+
+        await told.ReadAsync(pages);
+        await told.FillInAsync();
+        // only the acts on his own sessions are left out: he has to read again
+        await told.CallAsync(InOrder(walk.Steps.Where(step => !step.Reads && !EndsOwnSession(step))));
+        told.Answered.Clear();
+        await told.ReadAsync(pages);
+
+        output.WriteLine($"{aimedActs + told.Acts} acts, {told.Asked} answers compared");
+        told.Differences.ShouldBeEmpty(string.Join("\n", told.Differences.Take(60)));
+        told.Answered["/api/users"].ShouldBe(200);
+        told.Answered["/cases/{id}"].ShouldBe(200);
+
+        static bool EndsOwnSession(Step step) =>
+            Last.Any(step.EndsWith) && !step.Route.StartsWith("/api/users", StringComparison.Ordinal);
+    }
+
+    private static IEnumerable<Step> InOrder(IEnumerable<Step> calls) =>
+        calls.OrderBy(step => step.EndsWith("/resume") ? -1 : Array.FindIndex(Ends, step.EndsWith) + 1);
+
     private static async Task<(Comparison Told, Step[] Calls)> WalkAsync(Two offices)
     {
         var walk = await Walk.ThroughAsync(offices.With);
@@ -57,11 +93,7 @@ public sealed class OutsiderTests(ITestOutputHelper output)
             );
 
         await told.FillInAsync();
-        await told.CallAsync(
-            calls
-                .Where(step => !Last.Any(step.EndsWith))
-                .OrderBy(step => step.EndsWith("/resume") ? -1 : Array.FindIndex(Ends, step.EndsWith) + 1)
-        );
+        await told.CallAsync(InOrder(calls.Where(step => !Last.Any(step.EndsWith))));
 
         // a month later deadlines have passed, and mornings have brought their mails
         foreach (var office in new[] { offices.With, offices.Without })

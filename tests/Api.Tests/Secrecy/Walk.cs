@@ -253,6 +253,7 @@ internal sealed partial class Walk
                     ("work-items", "id") or ("reassign", "item") or ("take-back", "of") => item,
                     ("sessions", "id") => "unknown",
                     ("campaigns", "id") => office.Campaign,
+                    ("approvals", _) => office.Request,
                     ("sheets", _) => names == Names.Known
                         ? $"decisions.{DemoProvince.MainCommittee}"
                         : $"reviews.{DemoProvince.Commune}",
@@ -328,6 +329,7 @@ internal sealed partial class Walk
                 return known ? scene.Deadline : scene.SecretDeadline;
             case "token":
                 return scene.SecretToken;
+            case "substitute":
             case "to" when !IsDay(schema):
                 return outsider.Person;
             case "workingDays":

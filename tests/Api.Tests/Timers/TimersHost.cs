@@ -8,6 +8,7 @@ using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Host.Timers;
@@ -86,6 +87,7 @@ internal sealed class TimersHost : IAsyncDisposable
         builder.Services.AddSingleton(new DemoMode(On: false));
         builder
             .Services.AddStorage(builder.Configuration)
+            .AddTwoPeople()
             .AddTimers(builder.Configuration)
             .AddJobs(builder.Configuration)
             .AddCases()

@@ -74,12 +74,14 @@ public sealed class AbsenceJourney(Browser browser)
         await official.PressAsync("Tiếp tục");
         await CheckAsync(page);
         await official.PressAsync("Tạo tài khoản");
+        await official.ApproveAsAsync();
         await CheckAsync(page);
         var (name, password) = (
-            await page.Locator("main dl dd").First.InnerTextAsync(),
+            await page.Locator("main dl dd strong").InnerTextAsync(),
             await page.Locator("code.secret").InnerTextAsync()
         );
 
+        await official.SignInAsync(Accounts.Administrator);
         await page.GotoAsync($"/administration/users/{user}/post");
         await page.GetByLabel("Tìm tổ chức theo tên").FillAsync("thon 1");
         await FindAsync(page);
@@ -88,7 +90,9 @@ public sealed class AbsenceJourney(Browser browser)
         await official.PressAsync("Tiếp tục");
         await CheckAsync(page);
         await official.PressAsync("Giao chức danh");
-        await Assertions.Expect(page.GetByText("Đã giao chức danh.")).ToBeVisibleAsync();
+        await official.ApproveAsAsync();
+        await official.SignInAsync(Accounts.Administrator);
+        await page.GotoAsync($"/administration/users/{user}");
         await CheckAsync(page);
         foreach (var act in new[] { "disable", "password", "subject", "absence" })
         {

@@ -156,9 +156,7 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
                     .GetInt32()
             );
         }
-        await others.AskAsync(
-            Accounts.Administrator,
-            HttpMethod.Post,
+        await others.DoWithTwoPeopleAsync(
             $"/api/users/{people[0]}/posts",
             new
             {

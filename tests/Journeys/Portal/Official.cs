@@ -90,6 +90,15 @@ internal sealed class Official(IPage page, string url)
         return new Uri(page.Url).Segments[2];
     }
 
+    /// <summary>Signs in as a second person, who approves the newest request.</summary>
+    public async Task ApproveAsAsync(string user = "bithu.tinh")
+    {
+        await SignInAsync(user);
+        await page.GotoAsync("/approvals");
+        await page.Locator("main .plain-list a").First.ClickAsync();
+        await PressAsync("Đồng ý");
+    }
+
     public Task OpenAsync(string item) => page.GotoAsync($"/work-items/{item}");
 
     public async Task PressAsync(string button)

@@ -233,7 +233,23 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
         );
     }
 
+    /// <summary>The administrator asks for an act, and the province's secretary approves it.</summary>
+    public async Task DoWithTwoPeopleAsync(string path, object body)
+    {
+        using var asked = await SendAsync(Accounts.Administrator, HttpMethod.Post, path, body);
+        (await asked.Content.ReadAsStringAsync()).ShouldContain("awaits-approval");
+        var newest = (await AskAsync("bithu.tinh", HttpMethod.Get, "/api/approvals")).GetProperty("items")[0];
+        await AskAsync("bithu.tinh", HttpMethod.Post, $"/api/approvals/{newest.GetProperty("number")}/approve");
+    }
+
     public async Task<JsonElement> AskAsync(string user, HttpMethod method, string path, object? body = null)
+    {
+        using var answer = await SendAsync(user, method, path, body);
+        answer.IsSuccessStatusCode.ShouldBeTrue($"{path}: {await answer.Content.ReadAsStringAsync()}");
+        return await answer.Content.ReadFromJsonAsync<JsonElement>();
+    }
+
+    private async Task<HttpResponseMessage> SendAsync(string user, HttpMethod method, string path, object? body)
     {
         if (!_tokens.TryGetValue(user, out var token))
         {
@@ -250,9 +266,7 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
             Content = body is null ? null : JsonContent.Create(body),
         };
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
-        using var answer = await _http.SendAsync(request);
-        answer.IsSuccessStatusCode.ShouldBeTrue($"{path}: {await answer.Content.ReadAsStringAsync()}");
-        return await answer.Content.ReadFromJsonAsync<JsonElement>();
+        return await _http.SendAsync(request);
     }
 
     public void Dispose() => _http.Dispose();

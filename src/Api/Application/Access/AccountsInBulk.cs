@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
@@ -19,6 +20,7 @@ public sealed class AccountsInBulk(
     Rerouting rerouting,
     IMailTransport transport,
     AccessMails mails,
+    TwoPersonRule rule,
     bool provider
 )
 {
@@ -74,8 +76,11 @@ public sealed class AccountsInBulk(
             ? rows.Select(row => row.Person).Distinct().ToDictionary(person => person, _ => OneTimePasswords.New())
             : [];
         var hashes = passwords.ToDictionary(one => one.Key, one => OneTimePasswords.Hash(one.Value));
-        var result = await users.RunAsync(changes =>
-            WriteAsync(changes, by, way, rows, passwords, hashes, idempotency)
+        var result = await rule.GuardAsync(by, guard =>
+            users.RunAsync(
+                changes => WriteAsync(changes, guard, way, rows, passwords, hashes, idempotency),
+                guard.BeginAsync
+            )
         );
         if (result is not { Refusal: null, Repeated: false })
             return result;
@@ -91,7 +96,7 @@ public sealed class AccountsInBulk(
 
     private async Task<HandingOutResult> WriteAsync(
         UserChanges changes,
-        ActingUser by,
+        AccessGuard guard,
         string way,
         IReadOnlyCollection<PostHolder> rows,
         Dictionary<PersonId, string> passwords,
@@ -115,7 +120,11 @@ public sealed class AccountsInBulk(
         );
         if (await plan.MakeAsync(rows) is { } refusal)
             return HandingOutResult.No(refusal);
-        await changes.CommitAsync(by.Person, by.Name, idempotency);
+        if (plan.Given.Any(given => guard.IsOwnGrant(given.Post)))
+            return HandingOutResult.No(Refusal.OwnGrant);
+        if (guard.Check(new GuardedAct.HandOut(way, [.. rows]), UserAccess.ChangeOf(way, plan, guard)) is { } held)
+            return HandingOutResult.No(held);
+        await changes.CommitAsync(guard.By.Person, guard.By.Name, idempotency);
         return new HandingOutResult(
             null,
             way,

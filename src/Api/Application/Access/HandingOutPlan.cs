@@ -22,6 +22,7 @@ internal sealed class HandingOutPlan(
     private readonly HashSet<PersonId> seen = [];
 
     public List<HandedOut> Done { get; } = [];
+    public List<(PostHolder Post, string Name)> Given { get; } = [];
     public List<string> Kept { get; } = [];
 
     public async Task<Refusal?> MakeAsync(IReadOnlyCollection<PostHolder> rows)
@@ -68,6 +69,7 @@ internal sealed class HandingOutPlan(
         var (name, state, _) = known.People[row.Person];
         if (PostRules.FaultOf(directory, row, name, state, today) is { } fault)
             return fault;
+        Given.Add((row, name));
         await changes.GiveAsync(row.Person, name, row.Role, row.Organisation, today);
         changes.Tell(
             PostGiven,

@@ -1,8 +1,19 @@
+using System.Text.Json.Serialization;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
 
 /// <summary>Something that is done to somebody's account, posts or absences. Each decides for itself whether it may be, and leaves an entry in the protocol.</summary>
+/// <remarks>The acts that can wait for a second person are stored under the names below.</remarks>
+[JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
+[JsonDerivedType(typeof(CreateAccount), "create-account")]
+[JsonDerivedType(typeof(DisableAccount), "disable-account")]
+[JsonDerivedType(typeof(EnableAccount), "enable-account")]
+[JsonDerivedType(typeof(GiveOneTimePassword), "give-one-time-password")]
+[JsonDerivedType(typeof(LinkSubject), "link-subject")]
+[JsonDerivedType(typeof(GivePost), "give-post")]
+[JsonDerivedType(typeof(EndPost), "end-post")]
+[JsonDerivedType(typeof(NoteAbsence), "note-absence")]
 public abstract record UserAct(PersonId Person)
 {
     private protected static readonly Refusal NoAccount = new(

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Setup;
 using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
@@ -11,7 +12,10 @@ namespace Procedures.Api.Application.Access;
 /// <summary>Who acts: an administrator, somebody for himself, or the command line of the server (null).</summary>
 public sealed record ActingUser(PersonId? Person, string Name, bool Administrator)
 {
-    public static ActingUser Of(Viewer viewer) => new(viewer.Person, viewer.Name, viewer.Administrator);
+    internal Approval? Approval { get; init; }
+
+    public static ActingUser Of(Viewer viewer) =>
+        new(viewer.Person, viewer.Name, viewer.Administrator) { Approval = viewer.Approval };
 }
 
 /// <summary>Acts on accounts, posts and absences. The act, its entry in the protocol and the note that open work has to follow are one commit; then the work follows.</summary>
@@ -21,16 +25,18 @@ public sealed class UserCommands(
     ReferenceDataCache register,
     CaseClock clock,
     Rerouting rerouting,
-    CaseRunner runner
+    CaseRunner runner,
+    TwoPersonRule rule
 )
 {
     /// <summary>What would come of an act: the refusal, or what to know before. Changes nothing.</summary>
-    public Task<UserActResult> LookAsync(ActingUser by, UserAct act) => RunAsync(by, act, null, write: false);
+    public Task<UserActResult> LookAsync(ActingUser by, UserAct act) =>
+        rule.GuardAsync(by, guard => RunAsync(guard, act, null, write: false));
 
     /// <summary>Does it. The same request with the same key does it once.</summary>
     public async Task<UserActResult> DoAsync(ActingUser by, UserAct act, Idempotency? idempotency = null)
     {
-        var result = await RunAsync(by, act, idempotency, write: true);
+        var result = await rule.GuardAsync(by, guard => RunAsync(guard, act, idempotency, write: true));
         if (result.Refusal is null && !result.Repeated)
         {
             await register.RefreshAsync();
@@ -128,49 +134,62 @@ public sealed class UserCommands(
         );
     }
 
-    private async Task<UserActResult> RunAsync(ActingUser by, UserAct act, Idempotency? idempotency, bool write)
+    private async Task<UserActResult> RunAsync(AccessGuard guard, UserAct act, Idempotency? idempotency, bool write)
     {
+        var by = guard.By;
         if (!by.Administrator && !(act.IsOwn && by.Person == act.Person))
             return UserActResult.No(Refusal.NotAllowed);
         var password = act.MakePassword();
-        var result = await users.RunAsync(async changes =>
-        {
-            var account = await changes.AccountAsync(act.Person);
-            if (await changes.RepeatsAsync(idempotency) is { } same)
-                return same
-                    ? new UserActResult(null, [], Account: account, Repeated: true)
-                    : UserActResult.No(Idempotency.KeyReused);
-            if (await changes.PersonAsync(act.Person) is not { } person)
-                return UserActResult.No(Refusals.NotFound);
-            var desk = new UserDesk(
-                by,
-                act.Person,
-                person.Name,
-                person.State,
-                account,
-                clock.Today,
-                password?.Hash,
-                OneTimePasswords.EndOf(register, clock),
-                changes
-            );
-            if (await act.DecideAsync(desk) is { } refusal)
-                return UserActResult.No(refusal);
-            if (act is GivePost given && await changes.IsBarredAsync(given.Person, given.From, register.Current))
-                return UserActResult.No(Refusal.SpeakFirst);
-            if (!write)
-                return new UserActResult(null, desk.Warnings, Account: desk.Account);
-            changes.Tell(
-                act.Name,
-                desk.Entry with
-                {
-                    Person = act.Person,
-                    PersonName = person.Name,
-                    UserName = desk.Account?.UserName,
-                }
-            );
-            await changes.CommitAsync(by.Person, by.Name, idempotency);
-            return new UserActResult(null, desk.Warnings, password?.Shown, desk.Account);
-        });
+        var result = await users.RunAsync(
+            async changes =>
+            {
+                var account = await changes.AccountAsync(act.Person);
+                if (await changes.RepeatsAsync(idempotency) is { } same)
+                    return same
+                        ? new UserActResult(null, [], Account: account, Repeated: true)
+                        : UserActResult.No(Idempotency.KeyReused);
+                if (await changes.PersonAsync(act.Person) is not { } person)
+                    return UserActResult.No(Refusals.NotFound);
+                var desk = new UserDesk(
+                    by,
+                    act.Person,
+                    person.Name,
+                    person.State,
+                    account,
+                    clock.Today,
+                    password?.Hash,
+                    OneTimePasswords.EndOf(register, clock),
+                    changes
+                );
+                if (await act.DecideAsync(desk) is { } refusal)
+                    return UserActResult.No(refusal);
+                if (UserAccess.IsOwnGrant(act, guard))
+                    return UserActResult.No(Refusal.OwnGrant);
+                if (act is GivePost given && await changes.IsBarredAsync(given.Person, given.From, register.Current))
+                    return UserActResult.No(Refusal.SpeakFirst);
+                var change = UserAccess.ChangeOf(act, person.Name, person.Cell, guard);
+                if (!write)
+                    return new UserActResult(
+                        null,
+                        [.. desk.Warnings, .. guard.Warnings(change)],
+                        Account: desk.Account
+                    );
+                if (guard.Check(new GuardedAct.OnUser(act), change) is { } held)
+                    return UserActResult.No(held);
+                changes.Tell(
+                    act.Name,
+                    desk.Entry with
+                    {
+                        Person = act.Person,
+                        PersonName = person.Name,
+                        UserName = desk.Account?.UserName,
+                    }
+                );
+                await changes.CommitAsync(by.Person, by.Name, idempotency);
+                return new UserActResult(null, desk.Warnings, password?.Shown, desk.Account);
+            },
+            guard.BeginAsync
+        );
         if (result.Refusal == Refusal.SpeakFirst)
             await runner.TellOfAttemptAsync(act.Person);
         return result;

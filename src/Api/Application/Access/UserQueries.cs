@@ -1,10 +1,13 @@
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Figures.Locks;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Access;
+using Procedures.Guarding;
 
 namespace Procedures.Api.Application.Access;
 
@@ -106,10 +109,11 @@ public sealed class UserQueries(UserStore users, Views views)
         string? cursor,
         Language language,
         string? act = null,
-        int size = 50
+        int size = 50,
+        AuditLogPart? part = null
     )
     {
-        var (items, next) = await users.ProtocolAsync(person, cursor, size, act);
+        var (items, next) = await users.ProtocolAsync(person, cursor, size, act, part);
         var context = views.Context(viewer, language);
         return new(
             [
@@ -125,6 +129,30 @@ public sealed class UserQueries(UserStore users, Views views)
             ],
             next
         );
+    }
+
+    /// <summary>The part of the audit log that a secretary or inspection head reads; null for anybody else.</summary>
+    public async Task<Page<AuditLogEntryView>?> ConcerningAsync(
+        Viewer viewer,
+        string? act,
+        string? cursor,
+        Language language
+    )
+    {
+        OrganisationId[] committees =
+        [
+            .. viewer.Posts.Where(post => GuardedPosts.Approves(post.Role)).Select(post => post.Organisation),
+        ];
+        string[] forAll =
+        [
+            VersionInForce.Published,
+            VersionInForce.Undone,
+            OverrideCommands.Entered,
+            OverrideCommands.BackToShipped,
+        ];
+        return committees.Length == 0
+            ? null
+            : await ProtocolAsync(viewer, null, cursor, language, act, part: new(committees, forAll));
     }
 
     private async Task<string[]> UnitsAsync(PersonId of, ViewContext context)
@@ -251,6 +279,18 @@ public sealed class UserQueries(UserStore users, Views views)
                 $"Bật quy trình {row.OtherName} theo quyết định số {row.Detail} ngày {From()}.",
                 $"Switched on the procedure {row.OtherName} by decision {row.Detail} of {From()}."
             ),
+            VersionInForce.Published => context.Say(
+                $"Công bố phiên bản {row.Detail} của quy trình {row.OtherName}.",
+                $"Published version {row.Detail} of the procedure {row.OtherName}."
+            ),
+            VersionInForce.Undone => context.Say(
+                $"Thu hồi phiên bản {row.Detail} của quy trình {row.OtherName}.",
+                $"Took back version {row.Detail} of the procedure {row.OtherName}."
+            ),
+            MemberReads.Act => context.Say(
+                $"Xem thông tin của {row.Detail} đảng viên trên trang hoặc qua API.",
+                $"Read about {row.Detail} members on pages or over the API."
+            ),
             "procedure-stopped" => context.Say(
                 $"Thôi dùng quy trình {row.OtherName}.",
                 $"Stopped using the procedure {row.OtherName}."
@@ -349,7 +389,8 @@ public sealed class UserQueries(UserStore users, Views views)
                 $"Đồng chí {name} đăng xuất ở mọi nơi.",
                 $"{name} signed out everywhere."
             ),
-            _ => RegisterWords.Sentence(row, context)
+            _ => RequestWords.Sentence(row, context)
+                ?? RegisterWords.Sentence(row, context)
                 ?? Procedures.Api.Application.Papers.Books.PaperWords.Sentence(row, context)
                 ?? SignInWords.Sentence(row, context)
                 ?? row.Act,

@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
@@ -30,6 +31,7 @@ internal static class UsersRegistration
             it.GetRequiredService<Rerouting>(),
             it.GetRequiredService<IMailTransport>(),
             it.GetRequiredService<AccessMails>(),
+            it.GetRequiredService<TwoPersonRule>(),
             configuration.NamesIdentityProvider()
         ));
         services.AddSingleton<PostQueries>();

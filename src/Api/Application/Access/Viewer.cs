@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Secrecy;
+using Procedures.Guarding;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Access;
@@ -40,6 +42,12 @@ public sealed record Viewer(
 
     /// <summary>He is shown nothing that only a circle may know, even where he is in it: for lists that leave the house.</summary>
     public bool IsOpenOnly { get; init; }
+
+    /// <summary>Set while a second person's approval runs an act in this viewer's name.</summary>
+    internal Approval? Approval { get; init; }
+
+    /// <summary>A committee's secretary or inspection head approves requests and reads the audit log.</summary>
+    public bool Approves => Posts.Any(post => GuardedPosts.Approves(post.Role));
 
     /// <summary>The viewer with the posts that the directory knows on a day.</summary>
     public static Viewer Of(

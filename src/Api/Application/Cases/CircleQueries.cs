@@ -23,9 +23,11 @@ public sealed class CircleQueries(
     {
         var scope = viewer.ForReads();
         var found = await cases.FindAsync(scope, id);
-        if (found is { State.Circle: null } or { Drawings.Only: not null })
+        if (found is { State.Circle: null })
             return null;
         var heads = await circles.IsHeadedByAsync(id, Posts(viewer), RolesOf(viewer), scope.Now);
+        if (found is { Drawings.Only: not null } && !heads)
+            return null;
         if (found is null && !heads && !await MayStepInAsync(viewer, id))
             return null;
         var state = found?.State ?? (await cases.FindAsync(ReadScope.ForSystem, id))!.State;
@@ -34,8 +36,9 @@ public sealed class CircleQueries(
             found is null
             && (await looks.RefusalOfAsync(state, Asking(viewer, state, null, context)))?.Code
                 == Refusal.ReasonMissing.Code;
-        // he may not, or is himself involved
-        if (found is null && !mayAsk)
+        var isInvolved = state.Circle?.Values.Any(row => row.As == Knower.Involved && row.Person == viewer.Person);
+        var headedAtItsEnd = heads && state.IsClosed && isInvolved == false;
+        if (found is null && !mayAsk && !headedAtItsEnd)
             return null;
         if (found is null && !heads)
             return new(id.ToString(), state.Number, false, [], [], [], null, true);
@@ -75,6 +78,22 @@ public sealed class CircleQueries(
                 ),
             mayAsk
         );
+    }
+
+    /// <summary>The cases whose access log the viewer may read, the newest first.</summary>
+    public async Task<IReadOnlyList<HeadedCase>> HeadedAsync(Viewer viewer)
+    {
+        var headed = new HashSet<HeadedCase>();
+        foreach (var (role, organisation) in Posts(viewer))
+            headed.UnionWith(
+                await circles.HeadedByAsync(viewer.Person, role, organisation, RolesOf(viewer), viewer.ForReads().Now)
+            );
+        return
+        [
+            .. headed
+                .OrderByDescending(@case => @case.OpenedAt.Milliseconds)
+                .ThenBy(@case => @case.Number, StringComparer.Ordinal),
+        ];
     }
 
     /// <summary>Lets who heads the handling body into the circle for a time. Whoever does not is answered as of a number that nobody has given.</summary>

@@ -57,6 +57,11 @@ public static class DefinitionRefusals
         "Không xóa được: có hồ sơ đang dùng phiên bản này, hoặc phiên bản đang có hiệu lực. Đề nghị ngừng công bố thay vì xóa.",
         "It cannot be deleted: cases use this version, or it is in force. Retract it instead."
     );
+    public static readonly Refusal KeepsSecrets = new(
+        InUse.Code,
+        "Phiên bản đã công bố có nội dung hạn chế thì không xóa được. Đồng chí có thể thôi dùng quy trình.",
+        "A published version with restricted content cannot be deleted. You can stop using the procedure."
+    );
     public static readonly Refusal OpenedElsewhere = new(
         "opened-elsewhere",
         "Hồ sơ được mở ở trang của cán bộ, cho một người hoặc một tổ chức cụ thể; bản nháp thì chạy thử trong trang Quy trình.",

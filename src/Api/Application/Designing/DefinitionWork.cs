@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Checks;
@@ -21,7 +22,12 @@ public sealed record DefinitionResult(StoredDefinition? Stored, Refusal? Refusal
 /// Saves, publishes, retracts and deletes drawings. Studio sends a write again when an answer was lost, so that every act finds out whether it has been done already;
 /// nobody saves over what he has not seen.
 /// </summary>
-public sealed class DefinitionWork(DefinitionVersionStore versions, ReferenceDataCache register, Retiring retiring)
+public sealed class DefinitionWork(
+    DefinitionVersionStore versions,
+    ReferenceDataCache register,
+    Retiring retiring,
+    VersionInForce inForce
+)
 {
     /// <summary>The version an editor asks for by Elsa's words: Latest, Published, Draft, LatestOrPublished or a number.</summary>
     public async Task<StoredDefinition?> FindAsync(
@@ -130,8 +136,15 @@ public sealed class DefinitionWork(DefinitionVersionStore versions, ReferenceDat
         }
         if (Errors(latest.Json) is { IsEmpty: false } errors)
             return DefinitionRefusals.Of(errors);
-        if (!await versions.PublishAsync(latest.Version, latest.Json, reason, viewer.Person, viewer.Name, cancel))
-            return DefinitionRefusals.StaleDraft;
+        var act = new GuardedAct.Publish(
+            procedure,
+            latest.Version.Revision,
+            reason,
+            [],
+            ImmutableSortedDictionary<string, string>.Empty
+        );
+        if (await inForce.PublishAsync(latest, act, viewer) is { } notPublished)
+            return notPublished;
         return new(await ByIdAsync(latest.Version.Id, cancel), null);
     }
 
@@ -188,6 +201,8 @@ public sealed class DefinitionWork(DefinitionVersionStore versions, ReferenceDat
     {
         if ((await versions.AllAsync(cancel)).All(version => version.Id != versionId))
             return null;
+        if (KeepsSecrets(versionId))
+            return DefinitionRefusals.KeepsSecrets;
         return await versions.DeleteAsync(versionId, cancel) ? null : DefinitionRefusals.InUse;
     }
 
@@ -195,6 +210,8 @@ public sealed class DefinitionWork(DefinitionVersionStore versions, ReferenceDat
     public async Task<Refusal?> DeleteAsync(string procedure, Viewer viewer, CancellationToken cancel = default)
     {
         var all = await versions.OfAsync(procedure, cancel);
+        if (all.Any(version => KeepsSecrets(version.Id)))
+            return DefinitionRefusals.KeepsSecrets;
         foreach (var version in all)
             if (await versions.HasCasesAsync(version.Id, cancel))
                 return DefinitionRefusals.InUse;
@@ -205,6 +222,14 @@ public sealed class DefinitionWork(DefinitionVersionStore versions, ReferenceDat
             kept |= !await versions.DeleteAsync(version.Id, cancel);
         return kept ? DefinitionRefusals.InUse : null;
     }
+
+    /// <summary>
+    /// Such a version stays for good. Otherwise the answer would tell whether it has cases, and the procedure could be
+    /// drawn again without its secrets and without a second person.
+    /// </summary>
+    private bool KeepsSecrets(string versionId) =>
+        register.Current.Definitions.Find(versionId) is { } published
+        && (published.Class.IsNeedToKnow() || !published.SecretSteps().IsEmpty);
 
     /// <summary>An id for a new procedure: its name without marks. A drawing that was created a moment ago and comes again is the same procedure.</summary>
     private async Task<string> FreeIdAsync(IncomingDefinition incoming, CancellationToken cancel)

@@ -9,6 +9,7 @@ public static class DesigningRegistration
         services
             .AddSingleton<ProcedureQueries>()
             .AddSingleton<Retiring>()
+            .AddSingleton<VersionInForce>()
             .AddSingleton<DefinitionWork>()
             .AddSingleton<PublishingWork>()
             .AddSingleton<Patterns>()

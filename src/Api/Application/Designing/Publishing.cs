@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.Secrecy;
 using Procedures.Checks;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -61,7 +61,7 @@ public sealed class PublishingWork(
     CaseRunner runner,
     CaseDryRun looks,
     CaseClock clock,
-    CaseMarks marks
+    VersionInForce inForce
 )
 {
     private const int Block = 200;
@@ -73,10 +73,7 @@ public sealed class PublishingWork(
         "Quy trình không có bản nháp để công bố.",
         "There is no draft to publish."
     );
-    private static readonly Text Unsaid = new(
-        "Một hồ sơ hạn chế giữ phiên bản trước; người phụ trách hồ sơ xem được lý do.",
-        "A restricted case keeps the version before; whoever handles it can see why."
-    );
+
     private static readonly Refusal NothingToUndo = new(
         "nothing-to-undo",
         "Không có lần công bố nào để thu hồi.",
@@ -204,18 +201,9 @@ public sealed class PublishingWork(
                 [],
                 null
             );
-            if (
-                !await versions.PublishAsync(
-                    latest.Version,
-                    latest.Json,
-                    reason.Trim(),
-                    viewer.Person,
-                    viewer.Name,
-                    default,
-                    PublicationStore.Insert(publication)
-                )
-            )
-                return (null, DefinitionRefusals.StaleDraft);
+            var act = new GuardedAct.Publish(procedure, latest.Version.Revision, reason.Trim(), move, mapping);
+            if (await inForce.PublishAsync(latest, act, viewer, PublicationStore.Insert(publication)) is { } refusal)
+                return (null, refusal);
         }
         else if (
             await publications.LatestAsync(procedure) is not { UndoneAt: null } again
@@ -261,27 +249,17 @@ public sealed class PublishingWork(
             || register.Current.Definitions.LatestDrawn(procedure)?.VersionId != found.VersionId
         )
             return (null, NothingToUndo);
-        if (await ActedAsync(found.VersionId) is { Count: > 0 } acted)
+        if (await ActedAsync(found.VersionId) is { Count: > 0 and var acted })
             return (
                 null,
-                (acted.Count(state => !state.Class.IsNeedToKnow()) is > 0 and var open)
-                    ? new Refusal(
-                        "acted-since",
-                        $"Không thu hồi được: {open} hồ sơ đã mở hoặc đã được xử lý theo phiên bản này.",
-                        $"It cannot be undone: {open} cases were opened or worked on under this version."
-                    )
-                    : new Refusal(
-                        "acted-since",
-                        "Không thu hồi được: đã có hồ sơ mở hoặc được xử lý theo phiên bản này.",
-                        "It cannot be undone: cases were opened or worked on under this version."
-                    )
+                new Refusal(
+                    "acted-since",
+                    $"Không thu hồi được: {acted} hồ sơ đã mở hoặc đã được xử lý theo phiên bản này.",
+                    $"It cannot be undone: {acted} cases were opened or worked on under this version."
+                )
             );
-        await versions.PutBackAsync(
-            previous,
-            found.VersionId,
-            default,
-            PublicationStore.MarkUndone(found.VersionId, versions.Now)
-        );
+        if (await inForce.UndoAsync(found, previous, viewer) is { } refusal)
+            return (null, refusal);
         var (moved, stayed) = (0, ImmutableArray<StayedCase>.Empty);
         foreach (var block in (await publications.OfVersionAsync(found.VersionId)).Chunk(Block))
         {
@@ -305,7 +283,7 @@ public sealed class PublishingWork(
         await foreach (var (state, _) in OpenStatesAsync(procedure, publication.VersionId, viewer, default))
         {
             if (
-                !stayed.Contains(NameOf(state))
+                !stayed.Contains(state.Number)
                 && register.Current.Definitions.Find(state.DefinitionVersion) is { } from
                 && publication.Asked.Move.Contains(GroupOf(state, from))
             )
@@ -337,10 +315,7 @@ public sealed class PublishingWork(
         }
     }
 
-    /// <summary>What stands in lists of those who publish, who are outside the circle of a need-to-know case.</summary>
-    private string NameOf(CaseState state) => state.Class.IsNeedToKnow() ? marks.Of(state.Id) : state.Number;
-
-    /// <summary>Gives a command to many cases, some at a time: what waits for the writer shares a commit. Need-to-know cases are in no number, and of one that stays it is not said why.</summary>
+    /// <summary>Gives a command to many cases, some at a time: what waits for the writer shares a commit. Need-to-know cases are in no number and in no list.</summary>
     private async Task<(int Done, ImmutableArray<StayedCase> Stayed)> EachAsync(
         IReadOnlyCollection<CaseState> cases,
         Func<CaseState, Command> command,
@@ -371,8 +346,11 @@ public sealed class PublishingWork(
         });
         return (done, [.. stayed.OrderBy(one => one.Case, StringComparer.Ordinal)]);
 
-        void Stay(CaseState state, Text why) =>
-            stayed.Add(new(NameOf(state), (state.Class.IsNeedToKnow() ? Unsaid : why).In(language)));
+        void Stay(CaseState state, Text why)
+        {
+            if (!state.Class.IsNeedToKnow())
+                stayed.Add(new(state.Number, why.In(language)));
+        }
     }
 
     /// <summary>How many cases would move, and whether every step that vanished for them has another in its place.</summary>
@@ -394,8 +372,10 @@ public sealed class PublishingWork(
                     || !move.Contains(GroupOf(state, from))
                 )
                     continue;
-                if (shown)
-                    total++;
+                // a need-to-know case whose step is gone stays on its version, and the answer does not tell
+                if (!shown)
+                    continue;
+                total++;
                 // a secret step is asked for whether or not a case is there: the question must not tell
                 var secret = from.SecretSteps();
                 foreach (
@@ -403,7 +383,7 @@ public sealed class PublishingWork(
                         .Tokens.Values.Select(token => token.Node)
                         .Where(node => !secret.Contains(node))
                         .Concat(secret)
-                        .Where(node => !next.Nodes.ContainsKey(mapping.GetValueOrDefault(node, node)))
+                        .Where(node => !CanTake(next, mapping.GetValueOrDefault(node, node), secret.Contains(node)))
                 )
                     missing[node] = from.Nodes.GetValueOrDefault(node)?.Label ?? new Text(node);
             }
@@ -432,12 +412,23 @@ public sealed class PublishingWork(
         );
     }
 
-    /// <summary>The cases that cannot go back: opened under the version, or worked on since they were carried over.</summary>
+    /// <summary>Only a secret step takes the cases of a secret step.</summary>
+    private static bool CanTake(Definition next, string node, bool fromSecret) =>
+        next.Nodes.ContainsKey(node) && (!fromSecret || next.Class.IsNeedToKnow() || next.SecretSteps().Contains(node));
+
+    /// <summary>
+    /// The cases that cannot go back: opened under the version, or worked on since they were carried over.
+    /// Need-to-know cases do not count. They stay on the version, so that the answer reveals none.
+    /// </summary>
     private async Task<IReadOnlyCollection<CaseState>> ActedAsync(string version)
     {
         var acted = new List<CaseState>();
         foreach (var block in (await publications.OfVersionAsync(version)).Chunk(Block))
-            acted.AddRange((await publications.StatesAsync(block)).Where(state => state.Migration is null));
+            acted.AddRange(
+                (await publications.StatesAsync(block)).Where(state =>
+                    state.Migration is null && !state.Class.IsNeedToKnow()
+                )
+            );
         return acted;
     }
 

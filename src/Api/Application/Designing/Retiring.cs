@@ -12,6 +12,7 @@ namespace Procedures.Api.Application.Designing;
 public sealed class Retiring(
     IDatabase database,
     DefinitionVersionStore versions,
+    PublicationStore publications,
     ReferenceDataCache register,
     CaseClock clock
 )
@@ -56,8 +57,13 @@ public sealed class Retiring(
             return DefinitionRefusals.NoSuchDefinition;
         if (all.Any(version => version.Published))
             return null;
+        // a version whose publication was undone must not come back this way
+        var restored = await publications.LatestAsync(procedure) is { UndoneAt: not null } undone
+            ? undone.Previous
+            : null;
+        var retired = all.Where(version => version.State == DefinitionVersion.Retired);
         if (
-            all.FirstOrDefault(version => version.State == DefinitionVersion.Retired) is not { } last
+            retired.OrderByDescending(version => version.Id == restored).FirstOrDefault() is not { } last
             || await versions.JsonAsync(last.Id) is not { } json
         )
             return NeverUsed;

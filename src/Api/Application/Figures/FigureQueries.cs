@@ -7,6 +7,7 @@ using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Figures;
 using Procedures.Figures;
+using Procedures.Guarding;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Figures;
@@ -26,7 +27,7 @@ public sealed class FigureQueries(
     Views views
 )
 {
-    private const string SmallGroup = "stats.small-group";
+    private const string SmallGroup = GuardedOverrides.SmallGroup;
 
     /// <returns>null where he sees nothing of that unit</returns>
     public async Task<FigureBoardView?> BoardAsync(

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
@@ -30,6 +31,7 @@ public sealed class ImportCommands(
     PersonNumbers numbers,
     UnitPathStore paths,
     Rerouting rerouting,
+    TwoPersonRule rule,
     CaseClock clock
 )
 {
@@ -148,38 +150,48 @@ public sealed class ImportCommands(
         if (import.State == ImportStates.Reading)
             return (null, StillReading);
         await numbers.LoadAsync();
-        var (refusal, routes) = await database.RunAsync<(Refusal?, bool)>(
-            async session =>
-            {
-                var (act, now, directory) = await BeginAsync(session, number);
-                if (now.State is ImportStates.Confirmed or ImportStates.Undone)
-                    return (null, false);
-                if (now.State != ImportStates.Read)
-                    return (Gone, false);
-                if (version is { } seen && seen != now.Version)
-                    return (OutOfDate, false);
-                if (now.Counts.ToWrite == 0)
-                    return (NothingToWrite, false);
-                var written =
-                    now.Kind == ListKind.Members
-                        ? await new MemberImports(reader.People(), clock).ConfirmAsync(session, now, act, directory)
-                        : await OrganisationImportStore.ConfirmAsync(session, now, directory, clock.Now);
-                var confirming = await ImportStore.ConfirmingAsync(session, number, act, written.Outcome);
-                await session.CommitAsync([
-                    confirming,
-                    Entry(
-                        viewer,
-                        act,
-                        "register-imported",
-                        now,
-                        ImportWords.Written(now.Kind, written.Outcome.Written, now.Counts)
-                    ),
-                    .. Routes(directory, written.After),
-                ]);
-                return (null, written.After is not null);
-            },
-            alone: true
-        );
+        var (refusal, routes) = await GuardedAsync(viewer, async (session, guard) =>
+        {
+            var (act, now, directory) = await BeginAsync(session, number);
+            if (now.State is ImportStates.Confirmed or ImportStates.Undone)
+                return (null, false);
+            if (now.State != ImportStates.Read)
+                return (Gone, false);
+            if (version is { } seen && seen != now.Version)
+                return (OutOfDate, false);
+            if (now.Counts.ToWrite == 0)
+                return (NothingToWrite, false);
+            var addresses = await AccountStore.AddressesAsync(session);
+            var written =
+                now.Kind == ListKind.Members
+                    ? await new MemberImports(reader.People(), clock).ConfirmAsync(session, now, act, directory)
+                    : await OrganisationImportStore.ConfirmAsync(session, now, directory, clock.Now);
+            if (
+                await CheckAsync(
+                    session,
+                    guard,
+                    new GuardedAct.ConfirmImport(number, now.Version),
+                    new($"Nhập tệp {now.FileName}", $"Import {now.FileName}"),
+                    addresses,
+                    written
+                ) is
+                { } held
+            )
+                return (held, false);
+            var confirming = await ImportStore.ConfirmingAsync(session, number, act, written.Outcome);
+            await session.CommitAsync([
+                confirming,
+                Entry(
+                    viewer,
+                    act,
+                    "register-imported",
+                    now,
+                    ImportWords.Written(now.Kind, written.Outcome.Written, now.Counts)
+                ),
+                .. Routes(directory, written.After),
+            ]);
+            return (null, written.After is not null);
+        });
         if (refusal is not null)
             return (null, refusal);
         if (import.File is { } file)
@@ -194,27 +206,37 @@ public sealed class ImportCommands(
         if (await FindAsync(viewer, number) is not { } import)
             return (null, Refusals.NotFound);
         await database.MeasureGrownAsync(default);
-        var (refusal, routes) = await database.RunAsync<(Refusal?, bool)>(
-            async session =>
-            {
-                var (act, now, directory) = await BeginAsync(session, number);
-                if (now.State == ImportStates.Undone)
-                    return (null, false);
-                if (now.State != ImportStates.Confirmed)
-                    return (Gone, false);
-                var written =
-                    now.Kind == ListKind.Members
-                        ? await new MemberImports(reader.People(), clock).UndoAsync(session, now, act, directory)
-                        : await OrganisationImportStore.UndoAsync(session, now, directory);
-                await session.CommitAsync([
-                    ImportStore.Undoing(number, act, written.Outcome),
-                    Entry(viewer, act, "import-undone", now, ImportWords.TakenBack(now.Kind, written.Outcome)),
-                    .. Routes(directory, written.After),
-                ]);
-                return (null, written.After is not null);
-            },
-            alone: true
-        );
+        var (refusal, routes) = await GuardedAsync(viewer, async (session, guard) =>
+        {
+            var (act, now, directory) = await BeginAsync(session, number);
+            if (now.State == ImportStates.Undone)
+                return (null, false);
+            if (now.State != ImportStates.Confirmed)
+                return (Gone, false);
+            var addresses = await AccountStore.AddressesAsync(session);
+            var written =
+                now.Kind == ListKind.Members
+                    ? await new MemberImports(reader.People(), clock).UndoAsync(session, now, act, directory)
+                    : await OrganisationImportStore.UndoAsync(session, now, directory);
+            if (
+                await CheckAsync(
+                    session,
+                    guard,
+                    new GuardedAct.UndoImport(number),
+                    new($"Hoàn tác việc nhập tệp {now.FileName}", $"Undo the import of {now.FileName}"),
+                    addresses,
+                    written
+                ) is
+                { } held
+            )
+                return (held, false);
+            await session.CommitAsync([
+                ImportStore.Undoing(number, act, written.Outcome),
+                Entry(viewer, act, "import-undone", now, ImportWords.TakenBack(now.Kind, written.Outcome)),
+                .. Routes(directory, written.After),
+            ]);
+            return (null, written.After is not null);
+        });
         if (refusal is not null)
             return (null, refusal);
         await FollowAsync(import, routes);
@@ -256,6 +278,36 @@ public sealed class ImportCommands(
         if (await FindAsync(viewer, number) is not { } import)
             return Refusals.NotFound;
         return await imports.LeaveAsync(import) || import.State == ImportStates.Left ? null : Gone;
+    }
+
+    /// <summary>One transaction under the rule of two people. It answers whether open work has to follow.</summary>
+    private Task<(Refusal?, bool)> GuardedAsync(
+        Viewer viewer,
+        Func<ITransaction, AccessGuard, Task<(Refusal?, bool)>> write
+    ) => rule.GuardAsync(ActingUser.Of(viewer), guard => database.RunAsync(
+                async session =>
+                {
+                    await guard.BeginAsync(session);
+                    return await write(session, guard);
+                },
+                alone: true
+            ));
+
+    /// <summary>Looks at what the transaction has written so far.</summary>
+    private static async Task<Refusal?> CheckAsync(
+        ITransaction session,
+        AccessGuard guard,
+        GuardedAct act,
+        Text title,
+        List<AccountAddress> addressesBefore,
+        ImportWritten written
+    )
+    {
+        var known = addressesBefore.Select(address => (address.Person, address.Email));
+        var changed = (await AccountStore.AddressesAsync(session)).ExceptBy(known, address =>
+            (address.Person, address.Email)
+        );
+        return guard.Check(act, RegisterAccess.ChangeOf(title, guard.Directory, written.After, guard, [.. changed]));
     }
 
     private async Task<(int Act, Import Import, OrganisationDirectory Directory)> BeginAsync(

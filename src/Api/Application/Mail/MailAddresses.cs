@@ -50,6 +50,8 @@ public sealed class MailAddresses
 
     public string OfWork => $"{Root}/work";
 
+    public string OfRequest(int number) => $"{Root}/approvals/{number}";
+
     public string OfLate(OrganisationId unit) => $"{Root}/deadlines?state=late&organisation={unit}";
 
     public string OfBoard(CaseId campaign) => $"{Root}/campaigns/{campaign}";

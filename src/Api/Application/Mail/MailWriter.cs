@@ -1,3 +1,4 @@
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
@@ -40,6 +41,7 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache regis
                 Kind: MailKinds.Digest
                     or MailKinds.Morning
                     or MailKinds.Restricted
+                    or MailKinds.AccessRequest
                     or MailKinds.Campaign
                     or MailKinds.CampaignWeek,
                 Model: { } json
@@ -70,6 +72,8 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache regis
                 );
             case RestrictedMail restricted:
                 return RestrictedContent.Of(restricted, addresses, language);
+            case AccessRequestMail request:
+                return RequestWords.Mail(request, mail.Name, addresses, language);
             case CampaignMail campaign:
                 return CampaignContent.Of(
                     campaign,

@@ -38,6 +38,7 @@ public static class OutboxWords
             "assigned" or "work-assigned" => new("Giao việc", "Assignment"),
             "overdue" => new("Quá hạn", "Overdue"),
             "notice" => new("Thông báo", "Notice"),
+            "access-request" => new("Duyệt quyền", "Approval"),
             "digest" => new("Thư tổng hợp", "Digest"),
             "morning" => new("Thư sáng", "Morning's mail"),
             "restricted" => new("Việc hạn chế", "Restricted work"),

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Register;
@@ -16,7 +17,13 @@ public sealed record MemberQuery(
 );
 
 /// <summary>Reads the register for one viewer: members of his organisations and below.</summary>
-public sealed class MemberQueries(MemberStore members, CaseQueries cases, UserStore protocol, Views views)
+public sealed class MemberQueries(
+    MemberStore members,
+    CaseQueries cases,
+    UserStore protocol,
+    MemberReads reads,
+    Views views
+)
 {
     public async Task<Page<MemberView>> SearchAsync(Viewer viewer, MemberQuery query, Language language)
     {
@@ -30,7 +37,9 @@ public sealed class MemberQueries(MemberStore members, CaseQueries cases, UserSt
             )
         );
         var context = views.Context(viewer, language);
-        return new Page<MemberView>([.. page.Items.Select(row => Row(row, context))], page.Next);
+        MemberView[] found = [.. page.Items.Select(row => Row(row, context))];
+        await reads.NoteAsync(viewer, found.Select(member => member.Id));
+        return new Page<MemberView>(found, page.Next);
     }
 
     /// <summary>The record to be edited; null for whoever may not edit it, or not see it.</summary>
@@ -75,6 +84,7 @@ public sealed class MemberQueries(MemberStore members, CaseQueries cases, UserSt
         if (await members.FindAsync(viewer.ForReads(), id, viewer.Today) is not { } found)
             return null;
         var context = views.Context(viewer, language);
+        await reads.NoteAsync(viewer, id.Value);
         var about = await cases.ListAsync(viewer, new CaseQuery(Subject: id.Value), language);
         var told = ToldOf(found.Record.Cell, context);
         var restricted =

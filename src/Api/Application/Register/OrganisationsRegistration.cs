@@ -8,7 +8,7 @@ internal static class OrganisationsRegistration
     public static IServiceCollection AddOrganisations(this IServiceCollection services)
     {
         services.AddSingleton<OrganisationQueries>();
-        services.AddSingleton<MemberQueries>();
+        services.AddSingleton<MemberQueries>().AddSingleton<MemberReads>();
         services.AddSingleton<ITakenList, OrganisationList>();
         services.AddSingleton<MemberSanctions>();
         services.AddSingleton<CampaignFollowing>();

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
@@ -48,7 +49,8 @@ public sealed class RegisterCommands(
     CaseDryRun looks,
     Rerouting rerouting,
     CampaignFollowing following,
-    CaseRunner runner
+    CaseRunner runner,
+    TwoPersonRule rule
 )
 {
     // above so many open cases nobody waits for the exact number of those whose people change
@@ -101,7 +103,9 @@ public sealed class RegisterCommands(
         bool proposes = false
     )
     {
-        var done = await DecideAsync(by, act, idempotency, write, proposal, proposes);
+        var done = await rule.GuardAsync(ActingUser.Of(by), guard =>
+            DecideAsync(by, guard, act, idempotency, write, proposal, proposes)
+        );
         if (done.Result.Refusal == Refusal.SpeakFirst && act is MemberAct { Person: var person })
             await runner.TellOfAttemptAsync(person);
         return done;
@@ -109,6 +113,7 @@ public sealed class RegisterCommands(
 
     private Task<(RegisterActResult Result, OrganisationDirectory? After)> DecideAsync(
         Viewer by,
+        AccessGuard guard,
         RegisterAct act,
         Idempotency? idempotency,
         bool write,
@@ -118,6 +123,7 @@ public sealed class RegisterCommands(
         database.RunAsync(
             async session =>
             {
+                await guard.BeginAsync(session);
                 var number = await AuditLog.NextAsync(session);
                 var version = 0L;
                 RegisterActResult? answered = null;
@@ -146,6 +152,7 @@ public sealed class RegisterCommands(
                     MemberAct member => await MemberAsync(
                         session,
                         by,
+                        guard,
                         member,
                         current,
                         number,
@@ -157,6 +164,7 @@ public sealed class RegisterCommands(
                     OrganisationAct organisation => await OrganisationAsync(
                         session,
                         by,
+                        guard,
                         organisation,
                         current,
                         number,
@@ -172,6 +180,7 @@ public sealed class RegisterCommands(
     private async Task<(RegisterActResult, OrganisationDirectory?)> MemberAsync(
         ITransaction session,
         Viewer by,
+        AccessGuard guard,
         MemberAct act,
         ReferenceData current,
         int number,
@@ -274,6 +283,8 @@ public sealed class RegisterCommands(
             && (directory.NameOf(person) is not { } name || added.IsEmpty || name == added[^1].Record.Name)
                 ? null
                 : directory.Replacing([], decision.Posts);
+        if (Check(guard, act, directory, after) is { } held)
+            return (RegisterActResult.No(held), null);
         var at = added.IsEmpty ? record.Cell : added[^1].Cell;
         await session.CommitAsync([
             .. RegisterRows.Of(history, added, directory, now),
@@ -363,6 +374,7 @@ public sealed class RegisterCommands(
     private async Task<(RegisterActResult, OrganisationDirectory?)> OrganisationAsync(
         ITransaction session,
         Viewer by,
+        AccessGuard guard,
         OrganisationAct act,
         ReferenceData current,
         int number,
@@ -398,6 +410,8 @@ public sealed class RegisterCommands(
         if (!write)
             return (result, after);
 
+        if (Check(guard, act, directory, after) is { } held)
+            return (RegisterActResult.No(held), null);
         var calls = new List<Call>();
         foreach (var changed in decision.Organisations)
         {
@@ -435,6 +449,17 @@ public sealed class RegisterCommands(
         await session.CommitAsync(calls);
         return (result, after);
     }
+
+    private static Refusal? Check(
+        AccessGuard guard,
+        RegisterAct act,
+        OrganisationDirectory before,
+        OrganisationDirectory? after
+    ) =>
+        guard.Check(
+            new GuardedAct.OnRegister(act),
+            RegisterAccess.ChangeOf(new("Sửa sổ tổ chức, đảng viên", "Change the register"), before, after, guard)
+        );
 
     private static bool May(OrganisationAct act, Viewer by, OrganisationDirectory directory, DateOnly today)
     {

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
@@ -18,7 +19,8 @@ public sealed class OverrideCommands(
     IDatabase database,
     ReferenceDataCache registers,
     CaseClock clock,
-    OverrideRecounts following
+    OverrideRecounts following,
+    TwoPersonRule rule
 )
 {
     public const string Entered = "own-entered",
@@ -228,9 +230,28 @@ public sealed class OverrideCommands(
         CancellationToken cancel
     )
     {
+        if (!viewer.KeepsRules())
+            return Refusal.NotAllowed;
+        // without the time, the same request is stored once
+        var act = new GuardedAct.Override([.. entries.Select(entry => entry with { At = default })], seen);
+        var change = OverrideAccess.ChangeOf(entries, registers.Current, clock.Today);
+        return await rule.GuardAsync(ActingUser.Of(viewer), async guard =>
+            guard.Check(act, change) ?? await CommitAsync(viewer, guard, entries, seen, cancel)
+        );
+    }
+
+    private async Task<Refusal?> CommitAsync(
+        Viewer viewer,
+        AccessGuard guard,
+        IReadOnlyList<OwnEntry> entries,
+        int? seen,
+        CancellationToken cancel
+    )
+    {
         var refusal = await database.RunAsync<Refusal?>(
             async session =>
             {
+                await guard.BeginAsync(session);
                 // whoever else enters something waits here, and sees this
                 var number = await AuditLog.NextAsync(session, entries.Count);
                 var layer = registers.Current.Own;
@@ -246,7 +267,9 @@ public sealed class OverrideCommands(
                     && last != known
                 )
                     return Meanwhile;
-                var numbered = entries.Select((entry, at) => entry with { Number = layer.Last + 1 + at }).ToArray();
+                var numbered = entries
+                    .Select((entry, at) => entry with { Number = layer.Last + 1 + at, At = clock.Now })
+                    .ToArray();
                 await session.CommitAsync([
                     .. numbered.SelectMany(
                         (entry, at) =>

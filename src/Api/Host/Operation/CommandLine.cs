@@ -20,6 +20,7 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
         ResetAdministrator = "reset-administrator";
     public const string ReplaceKeys = "replace-keys";
     public const string ChangeDatabaseKey = "change-database-key";
+    public const string ApproveRequest = "approve-request";
     public const string Version = "--version";
     private const string Demo = "demo",
         DatabaseFile = "procedures.db";
@@ -35,6 +36,7 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
         procedures change-database-key          encrypts the database with Database:Key; an earlier key goes into Database:OldKey
         procedures create-administrator --user-name NAME --name "FULL NAME"
         procedures reset-administrator --user-name NAME
+        procedures approve-request --number N --reason "WHY"   when no second person is left
         procedures --version                    version, commit and data format
         """;
 
@@ -72,8 +74,12 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
                 [.. Spelled(args[2..], demo: false)]
             ),
             Verify when file is not null => OfBackup(Path.GetFullPath(file), args[2..]),
-            Verify or ReplaceKeys or ChangeDatabaseKey or CreateAdministrator or ResetAdministrator when file is null =>
-                new(args[0], null, [.. Spelled(args[1..], demo: false)]),
+            Verify
+            or ReplaceKeys
+            or ChangeDatabaseKey
+            or CreateAdministrator
+            or ResetAdministrator
+            or ApproveRequest when file is null => new(args[0], null, [.. Spelled(args[1..], demo: false)]),
             _ => throw new ConfigurationFaultException(Usage),
         };
     }

@@ -66,6 +66,10 @@ internal static class Commands
                 await services.RequireStorageAsync();
                 await services.PrepareStorageAsync();
                 return await services.VerifyAsync(said);
+            case CommandLine.ApproveRequest:
+                await services.RequireStorageAsync();
+                await services.PrepareStorageAsync();
+                return await services.ApproveRequestAsync(line.Settings, said, wrong);
             case CommandLine.CreateAdministrator:
                 await services.PrepareStorageAsync();
                 return await services.CreateAdministratorAsync(line.Settings, said, wrong);

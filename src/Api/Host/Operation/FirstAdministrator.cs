@@ -55,7 +55,7 @@ internal static class FirstAdministrator
         return 0;
     }
 
-    private static string? Value(string[] args, string option)
+    internal static string? Value(string[] args, string option)
     {
         var at = Array.IndexOf(args, option);
         return at >= 0 && at + 1 < args.Length && args[at + 1].Trim() is { Length: > 0 } value ? value : null;

@@ -40,6 +40,8 @@ public sealed record Account(
         };
 }
 
+public sealed record AccountAddress(PersonId Person, string Name, OrganisationId Cell, string Email);
+
 public sealed class AccountStore(IDatabase database)
 {
     private const string Columns =
@@ -87,6 +89,9 @@ public sealed class AccountStore(IDatabase database)
         Str,
         Str
     );
+    private static readonly Statement ReadAddresses = new(
+        "select p.id, p.name, p.cell, p.email from accounts a join persons p on p.id = a.person where p.email is not null order by p.id"
+    );
     private static readonly Statement PutEmail = new("update persons set email = $2 where id = $1", Int, Str);
 
     public async Task<Account?> FindAsync(string userName, CancellationToken cancel = default) =>
@@ -95,6 +100,15 @@ public sealed class AccountStore(IDatabase database)
     /// <summary>By the identity provider and its own name for the person; never by an address, which may change hands.</summary>
     public async Task<Account?> FindAsync(string issuer, string sub, CancellationToken cancel = default) =>
         await OneAsync(BySubject.With(issuer, sub), cancel);
+
+    /// <summary>The e-mail address of everybody who has an account.</summary>
+    public static async Task<List<AccountAddress>> AddressesAsync(ITransaction session) =>
+        await session.ListAsync(ReadAddresses.With(), row => new AccountAddress(
+            row.Person(0),
+            row.Text(1),
+            row.Organisation(2),
+            row.Text(3)
+        ));
 
     public async Task<Account?> OfAsync(PersonId person, CancellationToken cancel = default) =>
         await OneAsync(ByPerson.With(person), cancel);

@@ -29,30 +29,28 @@ public sealed record AuditLogEntry(
 /// </summary>
 public static class AuditLog
 {
-    private static readonly Statement Add = new(
-        """
-        insert into administration_acts (number, at, acted_by, acted_by_name, act, person, person_name, user_name, role, organisation, first_day, last_day, other_name, reason, detail, route, key, body_hash, people)
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19)
-        """,
-        Int,
-        Long,
-        Int,
-        Str,
-        Str,
-        Int,
-        Str,
-        Str,
-        Str,
-        Int,
-        Day,
-        Day,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Int
+    internal static readonly ChainedLog Chain = new(
+        "administration_acts",
+        counter: "administration",
+        ("number", Int),
+        ("at", Long),
+        ("acted_by", Int),
+        ("acted_by_name", Str),
+        ("act", Str),
+        ("person", Int),
+        ("person_name", Str),
+        ("user_name", Str),
+        ("role", Str),
+        ("organisation", Int),
+        ("first_day", Day),
+        ("last_day", Day),
+        ("other_name", Str),
+        ("reason", Str),
+        ("detail", Str),
+        ("route", Str),
+        ("key", Str),
+        ("body_hash", Str),
+        ("people", Int)
     );
     private static readonly Statement ReadKey = new(
         "select body_hash, person, organisation from administration_acts where acted_by = $1 and route = $2 and key = $3",
@@ -62,11 +60,10 @@ public static class AuditLog
     );
 
     /// <summary>The number of the next entry; whoever else acts waits. Only for a step alone.</summary>
-    public static Task<int> NextAsync(ITransaction session) => session.TakeNumbersAsync("administration", 0, 1);
+    public static Task<int> NextAsync(ITransaction session) => NextAsync(session, 1);
 
     /// <summary>The numbers of so many entries, the first of them; none of them only waits for whoever else acts.</summary>
-    public static Task<int> NextAsync(ITransaction session, int entries) =>
-        session.TakeNumbersAsync("administration", 0, entries);
+    public static Task<int> NextAsync(ITransaction session, int entries) => Chain.TakeNumbersAsync(session, entries);
 
     /// <param name="by">null: the server itself</param>
     public static Call Adding(
@@ -78,7 +75,7 @@ public static class AuditLog
         AuditLogEntry entry,
         Idempotency? idempotency = null
     ) =>
-        Add.With(
+        Chain.Adding(
             number,
             at,
             by,
@@ -99,6 +96,16 @@ public static class AuditLog
             idempotency?.BodyHash,
             entry.People
         );
+
+    /// <summary>Writes one entry ahead of the transaction's commit, with which it stands or falls.</summary>
+    public static async Task WriteAsync(
+        ITransaction session,
+        Instant at,
+        PersonId? by,
+        string byName,
+        string act,
+        AuditLogEntry entry
+    ) => await session.WriteAsync([Adding(await NextAsync(session), at, by, byName, act, entry)]);
 
     /// <summary>The entry that answered the same request before: the hash of what it asked for, and whom it was about.</summary>
     public static Query Answered(Idempotency idempotency, Action<string?, PersonId, OrganisationId?> each) =>

@@ -32,7 +32,7 @@ public sealed class UserChanges
         $"select id, name, state, email from persons where id in ({string.Join(", ", Enumerable.Range(1, StepStatements.Many).Select(number => $"${number}"))})",
         [.. Enumerable.Repeat(Int, StepStatements.Many)]
     );
-    private static readonly Statement ReadPerson = new("select name, state from persons where id = $1", Int);
+    private static readonly Statement ReadPerson = new("select name, state, cell from persons where id = $1", Int);
     private static readonly Statement Taken = new("select user_name from accounts where user_name like $1", Str);
 
     // need-to-know work is counted for nobody but himself
@@ -124,10 +124,12 @@ public sealed class UserChanges
         return repeats;
     }
 
-    public async Task<(string Name, string State)?> PersonAsync(PersonId person)
+    public async Task<(string Name, string State, OrganisationId Cell)?> PersonAsync(PersonId person)
     {
-        (string, string)? found = null;
-        await session.ReadAsync(new Query(ReadPerson.With(person), row => found = (row.Text(0), row.Text(1))));
+        (string, string, OrganisationId)? found = null;
+        await session.ReadAsync(
+            new Query(ReadPerson.With(person), row => found = (row.Text(0), row.Text(1), row.Organisation(2)))
+        );
         return found;
     }
 

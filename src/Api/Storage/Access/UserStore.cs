@@ -5,6 +5,7 @@ using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 
@@ -55,11 +56,16 @@ public sealed record AuditLogRow(
     string? Detail = null
 );
 
+/// <summary>The entries about some committees, their people and the lists that their officials took.</summary>
+/// <param name="ActsForAll">acts that concern every committee</param>
+public sealed record AuditLogPart(OrganisationId[] Committees, string[] ActsForAll);
+
 /// <summary>Accounts, people who have none, and the protocol. Who may look is asked before.</summary>
 public sealed class UserStore
 {
     private const int MostOrganisations = 50;
     private const string OfPapers = "paper-%";
+    private const string OfRequests = "request-%";
 
     private readonly IDatabase database;
     private readonly ReferenceDataCache register;
@@ -150,11 +156,12 @@ public sealed class UserStore
         string? cursor = null,
         int size = 50,
         string? act = null,
+        AuditLogPart? part = null,
         CancellationToken cancel = default
     )
     {
         await using var db = database.Open();
-        IQueryable<AdministrationActRow> rows = db.AdministrationActs;
+        var rows = part is null ? db.AdministrationActs : Concerning(db, part);
         if (person is { } one)
             rows = rows.Where(row => row.Person == one);
         rows = act switch
@@ -195,6 +202,33 @@ public sealed class UserStore
         );
     }
 
+    private IQueryable<AdministrationActRow> Concerning(ProceduresDb db, AuditLogPart part)
+    {
+        var directory = register.Current.Directory;
+        if (part.Committees.Contains(directory.Root))
+            return db.AdministrationActs;
+        OrganisationId[] places =
+        [
+            .. part.Committees.SelectMany(committee => directory.WithinAt(committee, clock.Today)),
+        ];
+        PersonId[] holders =
+        [
+            .. places
+                .SelectMany(directory.AllPostsAt)
+                .Where(post => post.Covers(clock.Today))
+                .Select(post => post.Person),
+        ];
+        var people = db
+            .Persons.Where(person => places.Contains(person.Cell) || holders.Contains(person.Id))
+            .Select(person => person.Id);
+        return db.AdministrationActs.Where(row =>
+            part.ActsForAll.Contains(row.Act)
+            || places.Contains(row.Organisation!.Value)
+            || people.Contains(row.Person)
+            || (row.People != null && holders.Contains(row.ActedBy!.Value))
+        );
+    }
+
     /// <summary>What people did to the register: to an organisation itself, or to the persons named by the entries' numbers. Latest first.</summary>
     public async Task<ImmutableArray<AuditLogRow>> ActsAsync(
         OrganisationId? organisation,
@@ -207,7 +241,10 @@ public sealed class UserStore
         return await LatestAsync(
             organisation is { } at
                 ? db.AdministrationActs.Where(row =>
-                    row.Organisation == at && row.Person == default(PersonId) && !EF.Functions.Like(row.Act, OfPapers)
+                    row.Organisation == at
+                    && row.Person == default(PersonId)
+                    && !EF.Functions.Like(row.Act, OfPapers)
+                    && !EF.Functions.Like(row.Act, OfRequests)
                 )
                 : db.AdministrationActs.Where(row => numbers.Contains(row.Number)),
             cancel

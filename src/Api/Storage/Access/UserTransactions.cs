@@ -8,12 +8,15 @@ namespace Procedures.Api.Storage.Access;
 public sealed class UserTransactions(IDatabase database, ReferenceDataCache register, CaseClock clock)
 {
     /// <summary>What the act does not commit was never there.</summary>
-    public Task<T> RunAsync<T>(Func<UserChanges, Task<T>> act) =>
+    /// <param name="first">writes what has to stand or fall with the act</param>
+    public Task<T> RunAsync<T>(Func<UserChanges, Task<T>> act, Func<ITransaction, Task>? first = null) =>
         database.RunAsync(
             async session =>
             {
                 // the lock; how many entries there will be is known later, and their numbers have no gaps
                 await AuditLog.NextAsync(session, 0);
+                if (first is not null)
+                    await first(session);
                 var version = 0L;
                 await session.ReadAsync(
                     new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0))

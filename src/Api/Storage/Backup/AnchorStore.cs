@@ -1,8 +1,10 @@
 using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Security.Cryptography;
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Backup;
@@ -15,6 +17,9 @@ namespace Procedures.Api.Storage.Backup;
 /// <param name="Until">entries written before it are sealed; those before the anchor before this one are sealed there</param>
 public sealed record Anchor(Instant Until, int Entries, int Cases, ImmutableArray<byte> Hash)
 {
+    /// <summary>The last rows of the two logs that it seals. Anchors of earlier releases seal none.</summary>
+    internal (int Audit, int Access) LogEnds { get; init; }
+
     /// <summary>The last day it covers.</summary>
     public DateOnly Day => Until.Day.AddDays(-1);
 
@@ -38,11 +43,13 @@ public sealed class AnchorStore(IDatabase database)
 {
     private static readonly Instant Beginning = new(long.MinValue);
     private static readonly Statement ReadLast = new(
-        "select until, entries, cases, hash from anchors order by until desc limit 1"
+        "select until, entries, cases, hash, audit_log_end, access_log_end from anchors order by until desc limit 1"
     );
-    private static readonly Statement ReadAll = new("select until, entries, cases, hash from anchors order by until");
+    private static readonly Statement ReadAll = new(
+        "select until, entries, cases, hash, audit_log_end, access_log_end from anchors order by until"
+    );
     private static readonly Statement ReadPage = new(
-        "select until, entries, cases, hash from anchors where until < $1 order by until desc limit $2",
+        "select until, entries, cases, hash, audit_log_end, access_log_end from anchors where until < $1 order by until desc limit $2",
         Long,
         Int
     );
@@ -64,11 +71,13 @@ public sealed class AnchorStore(IDatabase database)
 
     // not "on conflict": of two hosts the second must be told
     private static readonly Statement Insert = new(
-        "insert into anchors (until, entries, cases, hash) values ($1, $2, $3, $4)",
+        "insert into anchors (until, entries, cases, hash, audit_log_end, access_log_end) values ($1, $2, $3, $4, $5, $6)",
         Long,
         Int,
         Int,
-        Bytes
+        Bytes,
+        Int,
+        Int
     );
 
     /// <summary>Seals what was written before <paramref name="until"/> and is not sealed yet; null when that was done already, by this host or another.</summary>
@@ -83,13 +92,16 @@ public sealed class AnchorStore(IDatabase database)
         await database.ReadAsync(
             cancel,
             new Query(ReadStretch.With(since, until), row => seal.Add(row.Case(0), row.Int(1), row.Bytes(2))),
-            new Query(ReadPapers.With(since, until), row => seal.AddPaper(row.Bytes(0)))
+            new Query(ReadPapers.With(since, until), row => seal.AddHash(row.Bytes(0)))
         );
-        var anchor = seal.Close();
+        var auditEnd = await AuditLog.Chain.LastNumberAsync(database, cancel);
+        var accessEnd = await AccessLog.Chain.LastNumberAsync(database, cancel);
+        await AddLogsAsync(seal, (auditEnd, accessEnd), cancel);
+        var anchor = seal.Close() with { LogEnds = (auditEnd, accessEnd) };
         try
         {
             await database.WriteAsync(
-                [Insert.With(anchor.Until, anchor.Entries, anchor.Cases, anchor.Hash.ToArray())],
+                [Insert.With(anchor.Until, anchor.Entries, anchor.Cases, anchor.Hash.ToArray(), auditEnd, accessEnd)],
                 cancel
             );
             return anchor;
@@ -129,8 +141,10 @@ public sealed class AnchorStore(IDatabase database)
             new Query(ReadSealed.With(anchors[^1].Until), row =>
                 SealOf(row.Long(3)).Add(row.Case(0), row.Int(1), row.Bytes(2))
             ),
-            new Query(ReadPapers.With(Beginning, anchors[^1].Until), row => SealOf(row.Long(1)).AddPaper(row.Bytes(0)))
+            new Query(ReadPapers.With(Beginning, anchors[^1].Until), row => SealOf(row.Long(1)).AddHash(row.Bytes(0)))
         );
+        foreach (var (seal, anchor) in seals.Zip(anchors))
+            await AddLogsAsync(seal, anchor.LogEnds, cancel);
         var again = seals.Select(seal => seal.Close()).ToArray();
         foreach (var seal in seals)
             seal.Dispose();
@@ -147,7 +161,15 @@ public sealed class AnchorStore(IDatabase database)
         }
     }
 
-    private static Anchor ReadAnchor(Row row) => new(row.Instant(0), row.Int(1), row.Int(2), [.. row.Bytes(3)]);
+    private static Anchor ReadAnchor(Row row) =>
+        new(row.Instant(0), row.Int(1), row.Int(2), [.. row.Bytes(3)]) { LogEnds = (row.Int(4), row.Int(5)) };
+
+    /// <summary>The hash of a log's row covers all rows before it.</summary>
+    private async Task AddLogsAsync(Seal seal, (int Audit, int Access) ends, CancellationToken cancel)
+    {
+        seal.AddHash(await AuditLog.Chain.HashAtAsync(database, ends.Audit, cancel));
+        seal.AddHash(await AccessLog.Chain.HashAtAsync(database, ends.Access, cancel));
+    }
 
     /// <summary>An anchor in the making: the entries come in the order of their cases.</summary>
     private sealed class Seal : IDisposable
@@ -180,8 +202,8 @@ public sealed class AnchorStore(IDatabase database)
             hash.AppendData(entry);
         }
 
-        /// <summary>The papers follow all entries, in the order of their own seals.</summary>
-        public void AddPaper(byte[] seal) => hash.AppendData(seal);
+        /// <summary>The papers follow all entries, in the order of their own seals. The logs come last.</summary>
+        public void AddHash(byte[] seal) => hash.AppendData(seal);
 
         public Anchor Close() => new(until, entries, cases, [.. hash.GetHashAndReset()]);
 

@@ -27,7 +27,7 @@ internal static class TestCopy
 
     private static readonly string[] Credentials =
     [
-        "update accounts set password_hash = null, one_time = false, one_time_until = null, issuer = null, sub = null",
+        "update accounts set password_hash = null, one_time = true, one_time_until = null, issuer = null, sub = null",
         "update accounts set totp_secret = null, totp_step = null, recovery_hashes = null",
         // with this key and these hashes, anybody finds personal numbers by trying them all
         $"delete from settings where name = '{PersonNumbers.Setting}'",
@@ -82,6 +82,10 @@ internal static class TestCopy
                 .Where(column => (Nullable.GetUnderlyingType(column.ClrType) ?? column.ClrType) == typeof(CaseId))
         )
             yield return $"delete from {table.GetTableName()} where \"{column.GetColumnName()}\" in {These}";
+        // nobody has a password in the copy, so it begins with one administrator again
+        yield return "delete from access_requests";
+        yield return "delete from looks";
+        yield return $"delete from case_numbers where prefix = '{AccessLog.Counter}'";
         // the daily anchors seal what is not here any more; the next one begins anew
         yield return "delete from anchors";
         yield return $"delete from {CaseRows.ForSystem} where {ByClass.NeedToKnow}";

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Security.Cryptography;
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Papers;
@@ -131,6 +132,11 @@ public sealed class Verification(
         }
         foreach (var fault in await SubCaseVerification.SumsAsync(database, cancel))
             count.Add(fault);
+        if (await AuditLog.Chain.FindBreakAsync(database, cancel) is { } entry)
+            count.Add($"the audit log breaks at entry {entry}");
+        // a number would tell how often restricted cases were read
+        if (await AccessLog.Chain.FindBreakAsync(database, cancel) is not null)
+            count.Add("the access log was changed");
         var sealedEntries = await anchors.CheckAsync(cancel);
         count.Anchors = sealedEntries.Anchors;
         foreach (var broken in sealedEntries.Broken)

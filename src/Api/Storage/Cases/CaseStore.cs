@@ -197,7 +197,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
     {
         if (Circles.StepsOf(found.State, scope, register.Current.Definitions) is not { } steps)
             return null;
-        await database.WriteAsync([Circles.Looked(found.State.Id, scope)], cancel);
+        await AccessLog.WriteAsync(database, found.State.Id, scope, cancel);
         if (steps.Count == 0)
             return found;
         var told = Redaction.Of(

@@ -39,6 +39,8 @@ internal sealed class SqliteSession : IDisposable
         this.watch = watch;
         connection = new SqliteConnection(connectionString);
         connection.Open();
+        // PostgreSQL has this function built in; ChainedLog uses it
+        connection.CreateFunction("sha256", (byte[] bytes) => Hashes.Of(bytes), isDeterministic: true);
         // A commit is on the disk before anybody is answered; readers never wait for the writer.
         // Pages come from the log to their places by SqliteLog.
         using var settings = connection.CreateCommand();

@@ -219,6 +219,7 @@ public sealed class DefinitionVersionStore(
 
     /// <summary>New cases begin with this draft from now on; the version before it is retired. <paramref name="also"/> is written with it.</summary>
     /// <param name="json">the drawing</param>
+    /// <param name="record">writes the entries of the audit log, which stand or fall with the publication</param>
     /// <returns>false when the draft was saved, published or deleted meanwhile</returns>
     public async Task<bool> PublishAsync(
         DefinitionVersion draft,
@@ -226,32 +227,45 @@ public sealed class DefinitionVersionStore(
         string? reason,
         PersonId author,
         string authorName,
-        CancellationToken cancel = default,
+        Func<ITransaction, Task> record,
         params Call[] also
-    )
-    {
-        var touched = await database.WriteAsync(
+    ) =>
+        await ChangeInForceAsync(
+            record,
+            PublishDraft.With(draft.Id, draft.Revision, true, Now, reason, author, authorName),
             [
-                PublishDraft.With(draft.Id, draft.Revision, true, Now, reason, author, authorName),
                 DefinitionStore.Supersede.With(draft.Id, draft.Procedure, false),
                 FirstDayStore.OfNew(draft.Procedure, draft.Id, clock.Today),
                 .. SwitchStore.OfNew(WorkflowDocument.Parse(json).ToDefinition()),
                 .. also,
-                DefinitionStore.MoveVersion.With(),
-            ],
-            cancel
+            ]
         );
-        await register.RefreshAsync(cancel);
-        return touched[0] > 0;
-    }
 
     /// <summary>Puts a version that was published before back into force, in the place of another.</summary>
-    public async Task<bool> PutBackAsync(
+    public Task<bool> PutBackAsync(
         string versionId,
         string inPlaceOf,
-        CancellationToken cancel = default,
+        Func<ITransaction, Task> record,
         params Call[] also
-    ) => await MoveAsync(cancel, [SetPublished.With(inPlaceOf, false), SetPublished.With(versionId, true), .. also]);
+    ) => ChangeInForceAsync(record, SetPublished.With(inPlaceOf, false), [SetPublished.With(versionId, true), .. also]);
+
+    /// <summary>Writes nothing unless the first call touches a row.</summary>
+    private async Task<bool> ChangeInForceAsync(Func<ITransaction, Task> record, Call first, Call[] rest)
+    {
+        var changed = await database.RunAsync(
+            async session =>
+            {
+                await record(session);
+                if (await session.WriteAsync([first]) is [0])
+                    return false;
+                await session.CommitAsync([.. rest, DefinitionStore.MoveVersion.With()]);
+                return true;
+            },
+            alone: true
+        );
+        await register.RefreshAsync();
+        return changed;
+    }
 
     public async Task<bool> HasCasesAsync(string versionId, CancellationToken cancel = default)
     {

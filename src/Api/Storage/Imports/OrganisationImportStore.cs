@@ -35,7 +35,7 @@ public static class OrganisationImportStore
     private static readonly Statement InUse = new(
         $"""
         select organisation from {CaseRows.ForAnybody} c union select cell from persons where state <> 'out' union select organisation from positions where valid_to is null or valid_to >= valid_from
-        union select organisation from administration_acts where organisation is not null and number > $1
+        union select organisation from administration_acts where organisation is not null and number > $1 and act not like 'request-%'
         """,
         Int
     );

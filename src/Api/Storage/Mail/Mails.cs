@@ -15,6 +15,7 @@ public static class MailKinds
         Morning = "morning",
         Restricted = "restricted",
         Invitation = "invitation",
+        AccessRequest = "access-request",
         Campaign = "campaign",
         CampaignWeek = "campaign-week";
 }
@@ -116,6 +117,9 @@ public sealed record MorningNotice(CaseId Case, Text Title, Text Words, bool Pas
 /// <summary>Work of a need-to-know case: its mail says how much there is and nothing else.</summary>
 public sealed record RestrictedMail(DateOnly Day, int Count) : MailModel;
 
+/// <summary>A request waits for a second person, or has its answer.</summary>
+public sealed record AccessRequestMail(int Number, Text News, Text Title) : MailModel;
+
 /// <summary>What a unit has not reached of a campaign.</summary>
 /// <param name="IsAhead">nothing of it is late yet</param>
 public sealed record CampaignMail(
@@ -157,6 +161,7 @@ public static class MailJson
             MailKinds.Notice => JsonSerializer.Deserialize<NoticeMail>(json, CaseJson.Options),
             MailKinds.Digest => JsonSerializer.Deserialize<DigestMail>(json, CaseJson.Options),
             MailKinds.Morning => JsonSerializer.Deserialize<MorningMail>(json, CaseJson.Options),
+            MailKinds.AccessRequest => JsonSerializer.Deserialize<AccessRequestMail>(json, CaseJson.Options),
             MailKinds.Restricted => JsonSerializer.Deserialize<RestrictedMail>(json, CaseJson.Options),
             MailKinds.CampaignWeek => JsonSerializer.Deserialize<CampaignWeekMail>(json, CaseJson.Options),
             MailKinds.Campaign => JsonSerializer.Deserialize<CampaignMail>(json, CaseJson.Options),

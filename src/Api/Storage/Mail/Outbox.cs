@@ -191,6 +191,10 @@ public sealed class Outbox
     public async Task<int> KeepAllAsync(CancellationToken cancel = default) =>
         (await database.WriteAsync([KeepAll.With()], cancel))[0];
 
+    /// <summary>A mail about no case, for the commit of the act that calls for it.</summary>
+    public Call Queuing(string key, string kind, PersonId person, string name, MailModel says, Instant queuedAt) =>
+        Put.With(key, kind, null, Confidentiality.B, person, name, MailJson.Write(says), queuedAt, Now);
+
     /// <summary>A mail that no step calls for (a digest). The same key is queued once.</summary>
     /// <returns>false when it was queued before</returns>
     public async Task<bool> QueueAsync(

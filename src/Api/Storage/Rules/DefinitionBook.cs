@@ -98,7 +98,15 @@ public sealed class DefinitionBook
         some.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => versions[pair.Value].Value);
 
     /// <summary>Every version that was ever published: cases may still run on it.</summary>
-    internal IEnumerable<Definition> All => versions.Values.Select(version => version.Value);
+    public IEnumerable<Definition> All => versions.Values.Select(version => version.Value);
+
+    /// <summary>The same of one procedure.</summary>
+    public Definition[] AllOf(string procedure) =>
+        [
+            .. numbers
+                .Where(version => version.Value.Procedure == procedure)
+                .Select(version => versions[version.Key].Value),
+        ];
 
     public Definition? Find(string versionId) =>
         versions.TryGetValue(versionId, out var found) ? found.Value : Within(versionId, Find);

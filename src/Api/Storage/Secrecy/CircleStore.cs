@@ -13,6 +13,9 @@ public sealed record AccessLogEntry(PersonId Person, Instant First, Instant Last
 /// <param name="Next">cursor of the next page; null on the last</param>
 public sealed record AccessLogListing(ImmutableArray<AccessLogEntry> Items, string? Next);
 
+/// <summary>What the head of the handling body knows of a case without opening it.</summary>
+public sealed record HeadedCase(CaseId Id, string Number, Instant OpenedAt, Instant? ClosedAt);
+
 /// <summary>Who knows a need-to-know case, who did, and who has looked at it. Whether somebody may read this is asked before.</summary>
 public sealed class CircleStore(IDatabase database)
 {
@@ -20,17 +23,37 @@ public sealed class CircleStore(IDatabase database)
         """select number, person, name, role, organisation, part, step, since, until, why, "by" from circle where case_id = $1 order by since desc, number""",
         Case
     );
+
+    // the bodies that handle a case now; of a closed case those that handled it at its end
+    private const string Handling = $"""
+        circle k join {CaseRows.ForSystem} c on c.id = k.case_id
+        where k.part not in ('{Knower.Asked}', '{Knower.Involved}') and (k.until is null or k.until > coalesce(c.closed_at, $2))
+        """;
     private static readonly Statement ReadPosts = new(
-        $"select role, organisation from circle where case_id = $1 and since <= $2 and (until is null or until > $2) and part not in ('{Knower.Asked}', '{Knower.Involved}')",
+        $"select k.role, k.organisation from {Handling} and k.case_id = $1",
         Case,
         Long
+    );
+    private static readonly Statement ReadHandled = new(
+        $"""
+        select distinct c.id, c.number, c.opened_at, c.closed_at, k.role from {Handling}
+        and k.organisation = $1 and c.{ByClass.NeedToKnow}
+        and not exists (select 1 from circle i where i.case_id = c.id and i.person = $3 and i.part = '{Knower.Involved}')
+        """,
+        Int,
+        Long,
+        Int
     );
     private static readonly Statement ReadPath = new(
         $"select unit_path from {CaseRows.ForSystem} where id = $1 and status in ('running', 'suspended')",
         Case
     );
     private static readonly Statement ReadLooks = new(
-        "select person, first_at, last_at, times, hour from looks where case_id = $1 and hour <= $2 and (hour < $2 or person > $3) order by hour desc, person limit $4",
+        """
+        select person, min(first_at), max(last_at), cast(sum(times) as integer), hour from looks
+        where case_id = $1 and hour <= $2 and (hour < $2 or person > $3)
+        group by hour, person order by hour desc, person limit $4
+        """,
         Case,
         Long,
         Int,
@@ -61,7 +84,7 @@ public sealed class CircleStore(IDatabase database)
         return people.ToImmutable();
     }
 
-    /// <summary>Whether one of these posts heads a body that has work in the case now. Of a case that is none the answer is the same, and as fast.</summary>
+    /// <summary>Whether one of these posts heads a body that handles the case. Of a case that is none the answer is the same, and as fast.</summary>
     public async Task<bool> IsHeadedByAsync(
         CaseId id,
         IReadOnlyCollection<(string Role, OrganisationId Organisation)> posts,
@@ -80,6 +103,21 @@ public sealed class CircleStore(IDatabase database)
             )
         );
         return heads;
+    }
+
+    /// <summary>The cases whose handling body somebody heads by this post, without those in which he is involved.</summary>
+    public async Task<IEnumerable<HeadedCase>> HeadedByAsync(
+        PersonId head,
+        string role,
+        OrganisationId organisation,
+        Roles roles,
+        Instant now
+    )
+    {
+        var rows = await database.ListAsync(ReadHandled.With(organisation, now, head), row =>
+            (Case: new HeadedCase(row.Case(0), row.Text(1), row.Instant(2), row.InstantOrNull(3)), Role: row.Text(4))
+        );
+        return rows.Where(row => roles.Heads(role, row.Role)).Select(row => row.Case);
     }
 
     /// <summary>Whether it is open at or below one of these organisations: somebody there may take it over, which the engine says.</summary>

@@ -1,28 +1,13 @@
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Secrecy;
 
 /// <summary>What a drawn circle lets somebody know of a case.</summary>
 internal static class Circles
 {
-    private const long AnHour = 3_600_000;
-
-    private static readonly Statement PutLook = new(
-        """
-        insert into looks (case_id, hour, person, first_at, last_at, times) values ($1, $2, $3, $4, $4, 1)
-        on conflict (case_id, hour, person) do update set last_at = excluded.last_at, times = looks.times + 1
-        """,
-        Case,
-        Long,
-        Int,
-        Long
-    );
-
     /// <summary>The steps that he needs to know; none: all of them. Null: he stands outside.</summary>
     public static IReadOnlyCollection<string>? StepsOf(CaseState @case, ReadScope scope, DefinitionBook book)
     {
@@ -74,13 +59,4 @@ internal static class Circles
     /// <summary>The versions on which it has run, as drawn for who needs to know these steps alone.</summary>
     public static Definition[] VersionsOf(CaseState @case, IReadOnlyCollection<string> steps, DefinitionBook book) =>
         [.. CaseStore.VersionsOf(@case, book).Select(version => version.Showing(steps))];
-
-    /// <summary>Notes that he looked.</summary>
-    public static Call Looked(CaseId @case, ReadScope scope) =>
-        PutLook.With(
-            @case,
-            new Instant(scope.Now.Milliseconds - scope.Now.Milliseconds % AnHour),
-            scope.Person,
-            scope.Now
-        );
 }

@@ -7,6 +7,7 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Figures;
 using Procedures.Figures.Forms;
 using Procedures.Figures.Locks;
+using Procedures.Guarding;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Figures.Forms;
@@ -14,7 +15,7 @@ namespace Procedures.Api.Application.Figures.Forms;
 /// <summary>Shows the forms of the level above to whoever sees the organisation. How many were expelled is told only where so few cannot be somebody.</summary>
 public sealed class FormQueries(FormReports reports, FigureLockStore locks, ReferenceDataCache register, Views views)
 {
-    private const string SmallGroup = "stats.small-group";
+    private const string SmallGroup = GuardedOverrides.SmallGroup;
 
     /// <summary>Which organisation's forms somebody sees when he names none; null: he sees none that has forms.</summary>
     public OrganisationId? UnitOf(Viewer viewer, FigurePeriod period) =>

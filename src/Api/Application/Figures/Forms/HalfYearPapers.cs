@@ -5,6 +5,7 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Figures;
 using Procedures.Figures.Forms;
+using Procedures.Guarding;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Figures.Forms;
@@ -13,7 +14,7 @@ namespace Procedures.Api.Application.Figures.Forms;
 public sealed class HalfYearPapers(BoardFigures board, PaperPress press, ReferenceDataCache register, CaseClock clock)
 {
     internal const string Template = "half-year-figures";
-    private const string SmallGroup = "stats.small-group";
+    private const string SmallGroup = GuardedOverrides.SmallGroup;
 
     /// <returns>null where there is no such organisation, or none that he sees</returns>
     public async Task<string?> PrintAsync(

@@ -4,6 +4,7 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Figures;
+using Procedures.Guarding;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Figures.Statistics;
@@ -52,7 +53,9 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
             .AggregateBy(day => (HalfOf(day.On), day.Grade), 0, (sum, day) => sum + day.Count)
             .ToDictionary();
         var struckOff = (await discipline.StruckOffAsync(begin, end, cancel)).CountBy(HalfOf).ToDictionary();
-        var least = register.Current.Rules.At("stats.small-group", context.Today, register.Current.Province).Count;
+        var least = register
+            .Current.Rules.At(GuardedOverrides.SmallGroup, context.Today, register.Current.Province)
+            .Count;
         var told = new List<DisciplineHalfYear>();
         for (var half = 1; half <= Shown; half++)
         {

@@ -38,7 +38,8 @@ internal sealed class FrameQueries(Views views, DemoMode demo, CaseClock clock)
                 viewer.Administrator,
                 viewer.KeepsRules(),
                 viewer.KeepsPapers(),
-                HomeQueries.IsFor(viewer, context.Organisations)
+                HomeQueries.IsFor(viewer, context.Organisations),
+                viewer.Approves
             ),
             demo.On && clock.IsMovable,
             viewer.Today

@@ -24,6 +24,14 @@ public sealed record MenuEntry(string Address, string Icon, string Vi, string En
 
     private static readonly MenuEntry Rules = new("/rules", "scale", "Quy định", "Rules", Administration: true);
 
+    private static readonly MenuEntry Approvals = new(
+        "/approvals",
+        "user-check",
+        "Duyệt quyền",
+        "Approvals",
+        Administration: true
+    );
+
     private static readonly MenuEntry[] Administrators =
     [
         new("/administration/begin", "flag", "Bắt đầu", "Begin", Administration: true),
@@ -40,13 +48,21 @@ public sealed record MenuEntry(string Address, string Icon, string Vi, string En
     /// <param name="keepsRules">also without being an administrator</param>
     /// <param name="keepsPapers">of some issuer</param>
     /// <param name="leads">an organisation that has others below it</param>
-    public static IReadOnlyList<MenuEntry> For(bool administrator, bool keepsRules, bool keepsPapers, bool leads) =>
+    /// <param name="approves">as the second person</param>
+    public static IReadOnlyList<MenuEntry> For(
+        bool administrator,
+        bool keepsRules,
+        bool keepsPapers,
+        bool leads,
+        bool approves
+    ) =>
         [
             .. leads ? [Overview] : Array.Empty<MenuEntry>(),
             .. keepsPapers ? [.. Everybody[..^1], Papers, Everybody[^1]] : Everybody,
             .. administrator ? Administrators
             : keepsRules ? [Rules]
             : Array.Empty<MenuEntry>(),
+            .. approves || keepsRules ? [Approvals] : Array.Empty<MenuEntry>(),
         ];
 
     public string Words(bool english) => english ? En : Vi;

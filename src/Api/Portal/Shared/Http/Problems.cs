@@ -51,6 +51,8 @@ public static class Problems
         ["account-exists"] = StatusCodes.Status409Conflict,
         ["person-exists"] = StatusCodes.Status409Conflict,
         ["own-record"] = StatusCodes.Status409Conflict,
+        ["own-grant"] = StatusCodes.Status409Conflict,
+        ["awaits-approval"] = StatusCodes.Status409Conflict,
         ["open-case"] = StatusCodes.Status409Conflict,
         ["speak-first"] = StatusCodes.Status409Conflict,
         ["changed-meanwhile"] = StatusCodes.Status409Conflict,

@@ -37,6 +37,9 @@ internal sealed class AdministrationActRow
     public string? Key { get; init; }
     public string? BodyHash { get; init; }
 
+    /// <summary>Links the entry to the one before it.</summary>
+    public byte[]? Hash { get; init; }
+
     internal sealed class Table : IEntityTypeConfiguration<AdministrationActRow>
     {
         public void Configure(EntityTypeBuilder<AdministrationActRow> builder)

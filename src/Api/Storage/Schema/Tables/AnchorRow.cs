@@ -12,6 +12,12 @@ internal sealed class AnchorRow
     public int Cases { get; init; }
     public required byte[] Hash { get; init; }
 
+    /// <summary>The last row of the audit log that it seals; 0 for none.</summary>
+    public int AuditLogEnd { get; init; }
+
+    /// <summary>The same of the access log.</summary>
+    public int AccessLogEnd { get; init; }
+
     internal sealed class Table : IEntityTypeConfiguration<AnchorRow>
     {
         public void Configure(EntityTypeBuilder<AnchorRow> builder)

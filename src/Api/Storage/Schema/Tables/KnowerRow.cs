@@ -51,9 +51,11 @@ internal sealed record KnowerRow
     }
 }
 
-/// <summary>Somebody looked at a need-to-know case: once or more in an hour.</summary>
+/// <summary>Somebody looked at a need-to-know case. A row of an earlier release sums up one hour.</summary>
 internal sealed record AccessLogRow
 {
+    public int Number { get; init; }
+
     public CaseId CaseId { get; init; }
 
     /// <summary>When the hour began.</summary>
@@ -62,18 +64,15 @@ internal sealed record AccessLogRow
     public Instant FirstAt { get; init; }
     public Instant LastAt { get; init; }
     public int Times { get; init; }
+    public byte[]? Hash { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<AccessLogRow>
     {
-        // read newest first by this key
-        public void Configure(EntityTypeBuilder<AccessLogRow> builder) =>
-            builder
-                .ToTable("looks")
-                .HasKey(row => new
-                {
-                    row.CaseId,
-                    row.Hour,
-                    row.Person,
-                });
+        public void Configure(EntityTypeBuilder<AccessLogRow> builder)
+        {
+            builder.ToTable("looks").HasKey(row => row.Number);
+            builder.Property(row => row.Number).ValueGeneratedNever();
+            builder.HasIndex(row => new { row.CaseId, row.Hour });
+        }
     }
 }

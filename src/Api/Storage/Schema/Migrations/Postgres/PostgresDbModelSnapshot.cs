@@ -48,34 +48,106 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessLogRow", b =>
                 {
+                    b.Property<int>("Number")
+                        .HasColumnType("integer")
+                        .HasColumnName("number");
+
                     b.Property<Guid>("CaseId")
                         .HasColumnType("uuid")
                         .HasColumnName("case_id");
-
-                    b.Property<long>("Hour")
-                        .HasColumnType("bigint")
-                        .HasColumnName("hour");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("integer")
-                        .HasColumnName("person");
 
                     b.Property<long>("FirstAt")
                         .HasColumnType("bigint")
                         .HasColumnName("first_at");
 
+                    b.Property<byte[]>("Hash")
+                        .HasColumnType("bytea")
+                        .HasColumnName("hash");
+
+                    b.Property<long>("Hour")
+                        .HasColumnType("bigint")
+                        .HasColumnName("hour");
+
                     b.Property<long>("LastAt")
                         .HasColumnType("bigint")
                         .HasColumnName("last_at");
+
+                    b.Property<int>("Person")
+                        .HasColumnType("integer")
+                        .HasColumnName("person");
 
                     b.Property<int>("Times")
                         .HasColumnType("integer")
                         .HasColumnName("times");
 
-                    b.HasKey("CaseId", "Hour", "Person")
+                    b.HasKey("Number")
                         .HasName("pk_looks");
 
+                    b.HasIndex("CaseId", "Hour")
+                        .HasDatabaseName("ix_looks_case_id_hour");
+
                     b.ToTable("looks", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessRequestRow", b =>
+                {
+                    b.Property<int>("Number")
+                        .HasColumnType("integer")
+                        .HasColumnName("number");
+
+                    b.Property<string>("Act")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("act")
+                        .UseCollation("C");
+
+                    b.Property<long?>("AnsweredAt")
+                        .HasColumnType("bigint")
+                        .HasColumnName("answered_at");
+
+                    b.Property<string>("AnsweredByName")
+                        .HasColumnType("text")
+                        .HasColumnName("answered_by_name")
+                        .UseCollation("C");
+
+                    b.Property<int>("AskedBy")
+                        .HasColumnType("integer")
+                        .HasColumnName("asked_by");
+
+                    b.Property<string>("AskedByName")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("asked_by_name")
+                        .UseCollation("C");
+
+                    b.Property<long>("At")
+                        .HasColumnType("bigint")
+                        .HasColumnName("at");
+
+                    b.Property<string>("Reason")
+                        .HasColumnType("text")
+                        .HasColumnName("reason")
+                        .UseCollation("C");
+
+                    b.Property<string>("State")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("state")
+                        .UseCollation("C");
+
+                    b.Property<string>("Summary")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("summary")
+                        .UseCollation("C");
+
+                    b.HasKey("Number")
+                        .HasName("pk_access_requests");
+
+                    b.HasIndex("AnsweredAt")
+                        .HasDatabaseName("ix_access_requests_answered_at");
+
+                    b.ToTable("access_requests", (string)null);
                 });
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccountRow", b =>
@@ -197,6 +269,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                         .HasColumnType("date")
                         .HasColumnName("first_day");
 
+                    b.Property<byte[]>("Hash")
+                        .HasColumnType("bytea")
+                        .HasColumnName("hash");
+
                     b.Property<string>("Key")
                         .HasColumnType("text")
                         .HasColumnName("key")
@@ -279,6 +355,14 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.Property<long>("Until")
                         .HasColumnType("bigint")
                         .HasColumnName("until");
+
+                    b.Property<int>("AccessLogEnd")
+                        .HasColumnType("integer")
+                        .HasColumnName("access_log_end");
+
+                    b.Property<int>("AuditLogEnd")
+                        .HasColumnType("integer")
+                        .HasColumnName("audit_log_end");
 
                     b.Property<int>("Cases")
                         .HasColumnType("integer")

@@ -43,34 +43,101 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessLogRow", b =>
                 {
+                    b.Property<int>("Number")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("number");
+
                     b.Property<byte[]>("CaseId")
+                        .IsRequired()
                         .HasColumnType("BLOB")
                         .HasColumnName("case_id");
-
-                    b.Property<long>("Hour")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("hour");
-
-                    b.Property<int>("Person")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("person");
 
                     b.Property<long>("FirstAt")
                         .HasColumnType("INTEGER")
                         .HasColumnName("first_at");
 
+                    b.Property<byte[]>("Hash")
+                        .HasColumnType("BLOB")
+                        .HasColumnName("hash");
+
+                    b.Property<long>("Hour")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("hour");
+
                     b.Property<long>("LastAt")
                         .HasColumnType("INTEGER")
                         .HasColumnName("last_at");
+
+                    b.Property<int>("Person")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("person");
 
                     b.Property<int>("Times")
                         .HasColumnType("INTEGER")
                         .HasColumnName("times");
 
-                    b.HasKey("CaseId", "Hour", "Person")
+                    b.HasKey("Number")
                         .HasName("pk_looks");
 
+                    b.HasIndex("CaseId", "Hour")
+                        .HasDatabaseName("ix_looks_case_id_hour");
+
                     b.ToTable("looks", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccessRequestRow", b =>
+                {
+                    b.Property<int>("Number")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("number");
+
+                    b.Property<string>("Act")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("act");
+
+                    b.Property<long?>("AnsweredAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("answered_at");
+
+                    b.Property<string>("AnsweredByName")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("answered_by_name");
+
+                    b.Property<int>("AskedBy")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("asked_by");
+
+                    b.Property<string>("AskedByName")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("asked_by_name");
+
+                    b.Property<long>("At")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("at");
+
+                    b.Property<string>("Reason")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("reason");
+
+                    b.Property<string>("State")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("state");
+
+                    b.Property<string>("Summary")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("summary");
+
+                    b.HasKey("Number")
+                        .HasName("pk_access_requests");
+
+                    b.HasIndex("AnsweredAt")
+                        .HasDatabaseName("ix_access_requests_answered_at");
+
+                    b.ToTable("access_requests", (string)null);
                 });
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.AccountRow", b =>
@@ -181,6 +248,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("first_day");
 
+                    b.Property<byte[]>("Hash")
+                        .HasColumnType("BLOB")
+                        .HasColumnName("hash");
+
                     b.Property<string>("Key")
                         .HasColumnType("TEXT")
                         .HasColumnName("key");
@@ -256,6 +327,14 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.Property<long>("Until")
                         .HasColumnType("INTEGER")
                         .HasColumnName("until");
+
+                    b.Property<int>("AccessLogEnd")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("access_log_end");
+
+                    b.Property<int>("AuditLogEnd")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("audit_log_end");
 
                     b.Property<int>("Cases")
                         .HasColumnType("INTEGER")

@@ -1,0 +1,147 @@
+using System.Security.Cryptography;
+using System.Text;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Definitions;
+using Procedures.Guarding;
+using Procedures.Publishing;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Designing;
+
+/// <summary>Changes which version of a procedure is in force: with a second person where needed, and with an entry in the audit log.</summary>
+public sealed class VersionInForce(
+    DefinitionVersionStore versions,
+    TwoPersonRule rule,
+    ReferenceDataCache register,
+    CaseClock clock
+)
+{
+    public const string Published = "procedure-published";
+    public const string Undone = "publication-undone";
+
+    private static readonly Text NoLongerRestricted = new(
+        "Hồ sơ mới sẽ không còn hạn chế: mọi cán bộ của đơn vị và cấp trên, kể cả người quản trị, đều xem được.",
+        "New cases will not be restricted: every official of the unit and above, and the administrator, can read them."
+    );
+    private static readonly Text OtherChange = new(
+        "Các bước giữ nguyên; mô tả, tên hồ sơ hoặc văn bản in ra có thể khác trước.",
+        "The steps stay; the description, the title of cases or the printed papers may differ."
+    );
+
+    internal Task<Refusal?> PublishAsync(
+        StoredDefinition draft,
+        GuardedAct.Publish act,
+        Viewer by,
+        params Call[] also
+    ) => rule.GuardAsync(ActingUser.Of(by), async guard =>
+        {
+            var name = draft.Version.Name;
+            var change = await ChangeAsync(
+                new($"Công bố quy trình {name}", $"Publish the procedure {name}"),
+                act.Procedure,
+                draft.Json,
+                Details(act)
+            );
+            if ((by.Administrator ? guard.Check(act, change) : Refusal.NotAllowed) is { } refusal)
+                return refusal;
+            var record = Recording(
+                guard,
+                Published,
+                new(Other: name, Reason: act.Reason, Detail: $"{draft.Version.Version}")
+            );
+            return await versions.PublishAsync(draft.Version, draft.Json, act.Reason, by.Person, by.Name, record, also)
+                ? null
+                : DefinitionRefusals.StaleDraft;
+        });
+
+    internal Task<Refusal?> UndoAsync(Publication publication, string previous, Viewer by) =>
+        rule.GuardAsync(ActingUser.Of(by), async guard =>
+        {
+            if (await versions.JsonAsync(previous) is not { } json)
+                return DefinitionRefusals.NoSuchDefinition;
+            var undone = register.Current.Definitions.Find(publication.VersionId)!;
+            var title = new Text(
+                $"Thu hồi công bố quy trình {undone.Name.Vi}",
+                $"Undo the publication of {undone.Name.En}"
+            );
+            var change = await ChangeAsync(title, undone.Id, json, []);
+            if (
+                (
+                    by.Administrator
+                        ? guard.Check(new GuardedAct.UndoPublication(undone.Id), change)
+                        : Refusal.NotAllowed
+                ) is
+                { } refusal
+            )
+                return refusal;
+            var record = Recording(guard, Undone, new(Other: undone.Name.Vi, Detail: $"{undone.Version}"));
+            await versions.PutBackAsync(
+                previous,
+                undone.VersionId,
+                record,
+                PublicationStore.MarkUndone(undone.VersionId, versions.Now)
+            );
+            return (Refusal?)null;
+        });
+
+    private static IEnumerable<Text> Details(GuardedAct.Publish act)
+    {
+        if (!act.Move.IsEmpty)
+            yield return new(
+                "Hồ sơ đang xử lý, nếu có, chuyển sang phiên bản mới.",
+                "Running cases, if there are any, move to the new version."
+            );
+        foreach (var (from, to) in act.Mapping)
+            yield return new(
+                $"Hồ sơ ở bước “{from}” chuyển sang bước “{to}”.",
+                $"Cases at the step “{from}” move to “{to}”."
+            );
+        yield return UserAccess.Because(act.Reason);
+    }
+
+    /// <summary>Null when the new drawing widens nothing.</summary>
+    private async Task<AccessChange?> ChangeAsync(Text title, string procedure, string json, IEnumerable<Text> details)
+    {
+        var current = register.Current;
+        var published = current.Definitions.AllOf(procedure);
+        var inForce = current.Definitions.LatestDrawn(procedure) ?? published.MaxBy(version => version.Version);
+        var before =
+            inForce is not null && await versions.JsonAsync(inForce.VersionId) is { } stored
+                ? WorkflowDocument.Parse(stored)
+                : null;
+        var after = WorkflowDocument.Parse(json);
+        if (!GuardedDrawings.CanWiden(published, before, after))
+            return null;
+
+        IEnumerable<Text> changes = before is null
+            ?
+            [
+                new(
+                    "Quy trình mới này đọc thông tin kỷ luật hoặc giao chức danh.",
+                    "This new procedure reads sanctions or gives posts."
+                ),
+            ]
+            : DefinitionChanges
+                .Between(before, after, current.Rules, clock.Today, current.Province, current.Directory.Roles)
+                .Select(change => change.Sentence);
+        if (inForce?.Class.IsNeedToKnow() == true && !after.ToDefinition().Class.IsNeedToKnow())
+            changes = changes.Prepend(NoLongerRestricted);
+        return new(title, [.. changes.DefaultIfEmpty(OtherChange), .. details], current.Directory.Root, [])
+        {
+            Fingerprint = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(json))),
+        };
+    }
+
+    private Func<ITransaction, Task> Recording(AccessGuard guard, string act, AuditLogEntry entry) =>
+        async session =>
+        {
+            await guard.BeginAsync(session);
+            await AuditLog.WriteAsync(session, clock.Now, guard.By.Person, guard.By.Name, act, entry);
+        };
+}

@@ -1,0 +1,52 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+
+namespace Procedures.Api.Application.Exports;
+
+/// <summary>
+/// Counts the different members about whom each person reads in a day, on pages or over the API. Every
+/// <see cref="PerEntry"/> make an entry in the audit log, which counts towards the alarm of <see cref="TakenPeople"/>.
+/// </summary>
+public sealed class MemberReads(IDatabase database, CaseClock clock)
+{
+    public const string Act = "members-read";
+    private const int PerEntry = 500;
+
+    private readonly Dictionary<PersonId, HashSet<int>> readBy = [];
+    private DateOnly day;
+
+    public async Task NoteAsync(Viewer reader, params IEnumerable<int> members)
+    {
+        var people = CountNew(reader.Person, members);
+        if (people == 0)
+            return;
+        var entry = new AuditLogEntry(Detail: $"{people}", People: people);
+        await database.RunAsync(
+            async session =>
+            {
+                var number = await AuditLog.NextAsync(session);
+                await session.CommitAsync([AuditLog.Adding(number, clock.Now, reader.Person, reader.Name, Act, entry)]);
+                return number;
+            },
+            alone: true
+        );
+    }
+
+    /// <summary>How many people are due for the log now: 0, or a multiple of <see cref="PerEntry"/>.</summary>
+    private int CountNew(PersonId reader, IEnumerable<int> members)
+    {
+        lock (readBy)
+        {
+            if (day != clock.Today)
+                readBy.Clear();
+            day = clock.Today;
+            if (!readBy.TryGetValue(reader, out var read))
+                readBy[reader] = read = [];
+            var entriesBefore = read.Count / PerEntry;
+            read.UnionWith(members);
+            return (read.Count / PerEntry - entriesBefore) * PerEntry;
+        }
+    }
+}

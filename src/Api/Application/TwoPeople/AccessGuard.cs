@@ -1,0 +1,78 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Guarding;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.TwoPeople;
+
+/// <summary>A second person's consent. It travels with the act that it allows.</summary>
+/// <param name="Change">what the second person has read</param>
+/// <param name="RecordAsync">closes the request in the transaction of the act</param>
+internal sealed record Approval(AccessChange Change, Func<ITransaction, Task> RecordAsync);
+
+/// <summary>The rule of two people during one act. <see cref="TwoPersonRule.GuardAsync"/> makes it.</summary>
+internal sealed class AccessGuard(ActingUser by, bool applies, ReferenceData register, DateOnly today)
+{
+    public ActingUser By => by;
+    public DateOnly Today => today;
+    public OrganisationDirectory Directory => register.Directory;
+    public GuardedPosts Posts => field ??= new(Directory.Roles, register.Definitions.All);
+    public IEnumerable<Position> OwnPosts => by.Person is { } person ? Directory.PostsOf(person, today) : [];
+
+    /// <summary>What has to wait. It becomes a request after the act has given up its transaction.</summary>
+    public (GuardedAct Act, AccessChange Change)? Held { get; private set; }
+
+    /// <summary>Every guarded transaction begins with this.</summary>
+    public Task BeginAsync(ITransaction session) => by.Approval?.RecordAsync(session) ?? Task.CompletedTask;
+
+    /// <summary>Null when the act may commit.</summary>
+    /// <param name="change">null: the act widens nothing</param>
+    public Refusal? Check(GuardedAct act, AccessChange? change)
+    {
+        if (by.Approval is { } approval)
+            return approval.Change.ToJson() == change?.ToJson() ? null : TwoPersonRule.OutOfDate;
+        if (change is null || !applies)
+            return null;
+        Held = (act, change);
+        return TwoPersonRule.Waits;
+    }
+
+    /// <summary>What a preview says of an act that would wait.</summary>
+    public Text[] Warnings(AccessChange? change) =>
+        change is not null && applies
+            ?
+            [
+                new(
+                    "Việc này chỉ có hiệu lực sau khi bí thư hoặc chủ nhiệm ủy ban kiểm tra duyệt.",
+                    "This takes effect only after the secretary or the inspection head has approved it."
+                ),
+            ]
+            : [];
+
+    /// <summary>No second person can allow somebody to appoint himself to a post that oversees restricted cases.</summary>
+    public bool IsOwnGrant(PostHolder post) => post.Person == by.Person && Posts.Oversees(post.Role);
+
+    /// <summary>The lowest organisation that has all these places at or below it.</summary>
+    public OrganisationId Above(IEnumerable<OrganisationId> places)
+    {
+        OrganisationId[] known = [.. places.Distinct().Where(place => Directory.Find(place) is not null)];
+        if (known.Length == 0)
+            return Directory.Root;
+        var upwards = Directory.AncestorsAt(known[0], today).Prepend(known[0]);
+        return upwards.FirstOrDefault(top => known.All(place => Directory.IsWithin(place, top, today)), Directory.Root);
+    }
+
+    /// <summary>Where somebody holds a post, today or later.</summary>
+    public IEnumerable<OrganisationId> PlacesOf(PersonId person) =>
+        Directory.AllPostsOf(person).Where(post => !(post.To < today)).Select(post => post.Organisation);
+
+    /// <summary>"Bí thư chi bộ, Chi bộ thôn 1"</summary>
+    public Text NameOfPost(string role, OrganisationId place) =>
+        new(
+            $"{Directory.Roles.NameOf(role)}, {Directory.NameOf(place)}",
+            $"{Directory.Roles.NameOf(role, true)}, {Directory.NameOf(place, true)}"
+        );
+}

@@ -1,0 +1,71 @@
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Mail;
+
+namespace Procedures.Api.Application.TwoPeople;
+
+/// <summary>How pages, mails and the audit log speak of a request.</summary>
+internal static class RequestWords
+{
+    public const string ActPrefix = "request-";
+
+    public static Text State(string state) =>
+        state switch
+        {
+            AccessRequest.Approved => new("Đã duyệt", "Approved"),
+            AccessRequest.Declined => new("Không được duyệt", "Declined"),
+            AccessRequest.Withdrawn => new("Đã rút lại", "Withdrawn"),
+            _ => new("Chờ duyệt", "Awaits approval"),
+        };
+
+    public static Text News(AccessRequest request)
+    {
+        var state = State(request.State);
+        return new(
+            $"{state.Vi}: đề nghị số {request.Number} của đồng chí {request.ByName}",
+            $"{state.En}: request {request.Number} of {request.ByName}"
+        );
+    }
+
+    public static string ActOf(AccessRequest request) => ActPrefix + request.State;
+
+    public static AuditLogEntry EntryOf(AccessRequest request) =>
+        new(
+            Organisation: request.Change.Place,
+            Other: $"{request.Number}",
+            Reason: request.Reason,
+            Detail: request.Change.Title.Vi
+        );
+
+    /// <summary>Null for an entry about something else.</summary>
+    public static string? Sentence(AuditLogRow row, ViewContext context)
+    {
+        if (!row.Act.StartsWith(ActPrefix, StringComparison.Ordinal))
+            return null;
+        var state = State(row.Act[ActPrefix.Length..]);
+        return context.Say(
+            $"{state.Vi}: đề nghị số {row.OtherName}. {row.Detail}.",
+            $"{state.En}: request {row.OtherName}. {row.Detail}."
+        );
+    }
+
+    public static MailContent Mail(AccessRequestMail mail, string to, MailAddresses addresses, Language language)
+    {
+        return new()
+        {
+            Language = language,
+            Subject = mail.News.In(language),
+            Greeting = Say($"Kính gửi đồng chí {to},", $"Dear {to},"),
+            Lead = $"{mail.News.In(language)}.",
+            Lines = [new(Say("Nội dung", "About"), mail.Title.In(language))],
+            Button = new(Say("Xem đề nghị", "Open the request"), addresses.OfRequest(mail.Number)),
+            Footer = Say(
+                "Nếu thấy bất thường, đồng chí báo ngay cho bí thư hoặc chủ nhiệm ủy ban kiểm tra.",
+                "If this looks wrong, tell the secretary or the inspection head at once."
+            ),
+        };
+
+        string Say(string vi, string en) => new Text(vi, en).In(language);
+    }
+}

@@ -1,0 +1,175 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Access;
+
+namespace Procedures.Api.Application.TwoPeople;
+
+/// <summary>
+/// Which acts on accounts and posts need a second person. A restricted case may name anybody, so every way into an
+/// account needs one: an exception for some people would tell who is in no circle.
+/// </summary>
+internal static class UserAccess
+{
+    private static readonly Text PasswordToApprover = new(
+        "Mật khẩu dùng một lần chỉ hiện cho người duyệt; người duyệt chuyển tận tay cho chủ tài khoản.",
+        "Only the approver sees the one-time password, and hands it to the owner of the account."
+    );
+
+    private static readonly Text MayPassToAsker = new(
+        "Người đề nghị giữ chức danh có thể nhận thay việc của đồng chí này.",
+        "The person who asks holds a post to which this person's work may pass."
+    );
+
+    public static bool IsOwnGrant(UserAct act, AccessGuard guard) =>
+        act switch
+        {
+            GivePost post => guard.IsOwnGrant(new(post.Person, post.Role, post.Organisation)),
+            NoteAbsence { Substitute: { } substitute } => substitute == guard.By.Person,
+            _ => false,
+        };
+
+    /// <summary>Null when the act widens nothing.</summary>
+    /// <param name="cell">stands for the place of somebody who holds no post</param>
+    public static AccessChange? ChangeOf(UserAct act, string name, OrganisationId cell, AccessGuard guard)
+    {
+        var isOwn = act.Person == guard.By.Person;
+        var place = guard.Above(guard.PlacesOf(act.Person).DefaultIfEmpty(cell));
+        return act switch
+        {
+            GivePost given when isOwn || guard.Posts.Contains(given.Role) => Change(
+                $"Giao chức danh cho đồng chí {name}",
+                $"Give a post to {name}",
+                guard.NameOfPost(given.Role, given.Organisation),
+                From(given.From)
+            ) with
+            {
+                Place = given.Organisation,
+            },
+            EndPost ended => OfEnd(ended),
+            _ when isOwn => null,
+            CreateAccount => Change(
+                $"Tạo tài khoản cho đồng chí {name}",
+                $"Create an account for {name}",
+                Who(),
+                PasswordToApprover
+            ),
+            GiveOneTimePassword => Change(
+                $"Cấp lại mật khẩu cho đồng chí {name}",
+                $"Give a new password to {name}",
+                Who(),
+                PasswordToApprover
+            ),
+            EnableAccount enabled => Change(
+                $"Mở lại tài khoản của đồng chí {name}",
+                $"Enable the account of {name}",
+                Who(),
+                Because(enabled.Reason)
+            ),
+            LinkSubject { Sub: not null } link => Change(
+                $"Gắn tài khoản của đồng chí {name} với tài khoản cơ quan",
+                $"Link the account of {name} to an office account",
+                Who(),
+                new($"{link.Sub} ({link.Issuer})")
+            ),
+            DisableAccount disabled when MayInherit(guard, place) => Change(
+                $"Khóa tài khoản của đồng chí {name}",
+                $"Disable the account of {name}",
+                Who(),
+                Because(disabled.Reason),
+                MayPassToAsker
+            ),
+            NoteAbsence absence when MayInherit(guard, place) => Change(
+                $"Ghi đồng chí {name} vắng mặt",
+                $"Note that {name} is away",
+                Who(),
+                From(absence.From),
+                Until(absence.To),
+                MayPassToAsker
+            ),
+            _ => null,
+        };
+
+        AccessChange Change(string vi, string en, params Text[] lines) =>
+            new(new(vi, en), [.. lines], place, [act.Person]);
+
+        Text Who() =>
+            guard.Directory.PostsOf(act.Person, guard.Today).FirstOrDefault() is { } post
+                ? guard.NameOfPost(post.Role, post.Organisation)
+                : new(guard.Directory.NameOf(cell), guard.Directory.NameOf(cell, true));
+
+        AccessChange? OfEnd(EndPost ended)
+        {
+            var post = guard.Directory.AllPostsOf(act.Person).FirstOrDefault(held => held.Id == ended.Position);
+            if (post is null || !guard.Posts.Contains(post.Role))
+                return null;
+            Text[] lines = [guard.NameOfPost(post.Role, post.Organisation), Until(ended.To)];
+            if (ended.To > post.To)
+                return Change($"Kéo dài chức danh của đồng chí {name}", $"Extend a post of {name}", lines);
+            return !isOwn && MayInherit(guard, post.Organisation)
+                ? Change($"Kết thúc chức danh của đồng chí {name}", $"End a post of {name}", [.. lines, MayPassToAsker])
+                : null;
+        }
+    }
+
+    /// <summary>The same for many people at once.</summary>
+    public static AccessChange? ChangeOf(string way, HandingOutPlan plan, AccessGuard guard)
+    {
+        var posts = plan
+            .Given.Where(given => given.Post.Person == guard.By.Person || guard.Posts.Contains(given.Post.Role))
+            .ToArray();
+        var accounts = plan
+            .Done.Where(account => way != Ways.Paper || MayInherit(guard, account.Organisation))
+            .ToArray();
+        PersonId[] people =
+        [
+            .. posts.Select(given => given.Post.Person).Union(accounts.Select(account => account.Person)),
+        ];
+        if (people.Length == 0)
+            return null;
+
+        var places = people.SelectMany(guard.PlacesOf).Concat(plan.Given.Select(given => given.Post.Organisation));
+        return new(
+            new(
+                $"Giao chức danh, tài khoản cho {people.Length} đồng chí",
+                $"Give posts and accounts to {people.Length} people"
+            ),
+            [
+                .. posts.Select(given => NewPost(given.Name, given.Post.Role, given.Post.Organisation, guard)),
+                .. accounts.Select(OfAccount),
+            ],
+            guard.Above(places),
+            [.. people]
+        );
+
+        Text OfAccount(HandedOut account)
+        {
+            var post = guard.NameOfPost(account.Role, account.Organisation);
+            Text how = way switch
+            {
+                Ways.Mail => new($"gửi mật khẩu đến {account.Email}", $"the password goes to {account.Email}"),
+                Ways.Slip => new("người duyệt in phiếu mật khẩu", "the approver prints the password"),
+                Ways.Paper => new("không dùng máy", "works on paper"),
+                _ => new("đăng nhập của cơ quan", "office sign-in"),
+            };
+            return new($"{account.Name} ({post.Vi}): {how.Vi}", $"{account.Name} ({post.En}): {how.En}");
+        }
+    }
+
+    public static Text NewPost(string name, string role, OrganisationId place, AccessGuard guard)
+    {
+        var post = guard.NameOfPost(role, place);
+        return new($"{name} nhận chức danh: {post.Vi}", $"{name} gets the post: {post.En}");
+    }
+
+    public static Text Because(string reason) => new($"Lý do: {reason}", $"Reason: {reason}");
+
+    public static Text From(DateOnly day) => new($"Từ ngày {Written.Date(day)}", $"From {Written.Date(day)}");
+
+    private static Text Until(DateOnly day) => new($"Đến hết ngày {Written.Date(day)}", $"Until {Written.Date(day)}");
+
+    /// <summary>Taking somebody out passes his restricted work along the posts. The actor must not steer it to himself.</summary>
+    private static bool MayInherit(AccessGuard guard, OrganisationId place) =>
+        guard.OwnPosts.Any(post =>
+            guard.Posts.Contains(post.Role) && guard.Directory.IsWithin(place, post.Organisation, guard.Today)
+        );
+}

@@ -1,0 +1,99 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Running;
+
+namespace Procedures.Api.Host.Endpoints.TwoPeople;
+
+/// <summary>The acts that wait for a second person, and that person's part of the audit log.</summary>
+internal static class ApprovalEndpoints
+{
+    public sealed record DeclineApprovalRequest(string? Reason);
+
+    /// <param name="OneTimePassword">shown this once; null when it went by mail</param>
+    public sealed record ApprovedAccountView(int Person, string Name, string? UserName, string? OneTimePassword);
+
+    public sealed record ApprovalAnswer(IReadOnlyList<ApprovedAccountView> Accounts);
+
+    public static void MapApprovals(this IEndpointRouteBuilder routes)
+    {
+        var approvals = routes.MapGroup("/api/approvals").RequireAuthorization(Policies.SignedIn).WithTags("Approvals");
+        approvals
+            .MapGet("", List)
+            .Describe("ListApprovals", "Requests that wait for a second person, and recent answers");
+        approvals
+            .MapGet("audit-log", AuditLog)
+            .Describe("ListOwnAuditLog", "The part of the audit log that concerns a secretary or inspection head");
+        approvals
+            .MapPost("{number:int}/approve", Approve)
+            .Describe("ApproveRequest", "Approve a request, which does its act");
+        approvals.MapPost("{number:int}/decline", Decline).Describe("DeclineRequest", "Decline a request");
+        approvals.MapPost("{number:int}/withdraw", Withdraw).Describe("WithdrawRequest", "Withdraw one's own request");
+    }
+
+    private static async Task<Ok<Page<AccessRequestView>>> List(Asking asking, RequestQueries requests) =>
+        TypedResults.Ok(
+            new Page<AccessRequestView>([.. await requests.ListAsync(asking.Viewer, asking.Language)], null)
+        );
+
+    private static async Task<Results<Ok<Page<AuditLogEntryView>>, ProblemHttpResult>> AuditLog(
+        string? act,
+        string? cursor,
+        Asking asking,
+        UserQueries users,
+        HttpContext http
+    ) =>
+        await users.ConcerningAsync(asking.Viewer, act, cursor, asking.Language) is { } entries
+            ? TypedResults.Ok(entries)
+            : Problems.Of(Refusal.NotAllowed, http);
+
+    private static async Task<Results<Ok<ApprovalAnswer>, ProblemHttpResult>> Approve(
+        int number,
+        Asking asking,
+        RequestCommands requests,
+        HttpContext http
+    )
+    {
+        var result = await requests.ApproveAsync(asking.Viewer, number);
+        if (result.Refusal is { } refusal)
+            return Problems.Of(refusal, http);
+        // passwords stay out of every cache on the way
+        http.Response.Headers.CacheControl = "no-store";
+        var accounts = result.Accounts?.People ?? [];
+        return TypedResults.Ok(
+            new ApprovalAnswer([
+                .. accounts.Select(account => new ApprovedAccountView(
+                    account.Person.Value,
+                    account.Name,
+                    account.UserName,
+                    account.Password
+                )),
+            ])
+        );
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Decline(
+        int number,
+        DeclineApprovalRequest request,
+        Asking asking,
+        RequestCommands requests,
+        HttpContext http
+    ) =>
+        await requests.DeclineAsync(asking.Viewer, number, request.Reason) is { } refusal
+            ? Problems.Of(refusal, http)
+            : TypedResults.NoContent();
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Withdraw(
+        int number,
+        Asking asking,
+        RequestCommands requests,
+        HttpContext http
+    ) =>
+        await requests.WithdrawAsync(asking.Viewer, number) is { } refusal
+            ? Problems.Of(refusal, http)
+            : TypedResults.NoContent();
+}

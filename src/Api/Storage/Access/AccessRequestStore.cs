@@ -1,0 +1,132 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Api.Storage.Database;
+using Procedures.Organisations;
+using Procedures.Running;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Access;
+
+/// <summary>What an act would change, in the words that the second person reads.</summary>
+/// <param name="Place">the second person holds a post here or above</param>
+/// <param name="Concerned">whose account, post or address it changes; they are told, and cannot approve it</param>
+public sealed record AccessChange(
+    Text Title,
+    ImmutableArray<Text> Lines,
+    OrganisationId Place,
+    ImmutableArray<PersonId> Concerned
+)
+{
+    /// <summary>A hash of content that the lines only sum up, such as a drawing.</summary>
+    public string? Fingerprint { get; init; }
+
+    public string ToJson() => JsonSerializer.Serialize(this, CaseJson.Options);
+}
+
+/// <summary>An act that waits for a second person, or did.</summary>
+public sealed record AccessRequest(int Number, Instant At, PersonId By, string ByName, AccessChange Change)
+{
+    public const string Waiting = "waiting";
+    public const string Approved = "approved";
+    public const string Declined = "declined";
+    public const string Withdrawn = "withdrawn";
+
+    public string State { get; init; } = Waiting;
+    public Instant? AnsweredAt { get; init; }
+    public string? AnsweredByName { get; init; }
+    public string? Reason { get; init; }
+}
+
+public sealed class AccessRequestStore(IDatabase database)
+{
+    private const string Select =
+        "select number, at, asked_by, asked_by_name, summary, state, answered_at, answered_by_name, reason from access_requests";
+
+    private static readonly Statement ReadOne = new($"{Select} where number = $1", Int);
+    private static readonly Statement ReadRecent = new(
+        $"{Select} where answered_at is null or answered_at >= $1",
+        Long
+    );
+    private static readonly Statement ReadAct = new("select act from access_requests where number = $1", Int);
+    private static readonly Statement ReadAny = new("select 1 from access_requests limit 1");
+    private static readonly Statement ReadSame = new(
+        "select number from access_requests where answered_at is null and asked_by = $1 and act = $2 and summary = $3",
+        Int,
+        Str,
+        Str
+    );
+    private static readonly Statement Insert = new(
+        "insert into access_requests (number, at, asked_by, asked_by_name, act, summary, state) values ($1, $2, $3, $4, $5, $6, $7)",
+        Int,
+        Long,
+        Int,
+        Str,
+        Str,
+        Str,
+        Str
+    );
+    private static readonly Statement Answer = new(
+        "update access_requests set state = $2, answered_at = $3, answered_by_name = $4, reason = $5 where number = $1 and answered_at is null",
+        Int,
+        Str,
+        Long,
+        Str,
+        Str
+    );
+
+    // posts that have ended count too: the rule does not end with them
+    private static readonly Statement ReadAnyApprover = new(
+        $"""
+        select 1 from positions p join accounts a on a.person = p.person
+        where p.role in ('{Roles.CommitteeSecretary}', '{Roles.InspectionHead}') and not a.one_time limit 1
+        """
+    );
+
+    /// <summary>Whether a secretary or inspection head has ever taken over an account, or anything was ever asked.</summary>
+    public async Task<bool> HasBegunAsync() =>
+        await database.AnyAsync(ReadAny.With()) || await database.AnyAsync(ReadAnyApprover.With());
+
+    public async Task<AccessRequest?> FindAsync(int number) =>
+        (await database.ListAsync(ReadOne.With(number), Read)).SingleOrDefault();
+
+    /// <summary>All that wait, and those that were answered since that moment.</summary>
+    public Task<List<AccessRequest>> RecentAsync(Instant since) => database.ListAsync(ReadRecent.With(since), Read);
+
+    public Task<string> ActAsync(int number) => database.SingleAsync(ReadAct.With(number), row => row.Text(0));
+
+    /// <summary>The number under which the same request waits already.</summary>
+    public static async Task<int?> FindSameAsync(ITransaction session, AccessRequest request, string act) =>
+        (
+            await session.ListAsync(ReadSame.With(request.By, act, request.Change.ToJson()), row => row.IntOrNull(0))
+        ).FirstOrDefault();
+
+    public static Call Adding(AccessRequest request, string act) =>
+        Insert.With(
+            request.Number,
+            request.At,
+            request.By,
+            request.ByName,
+            act,
+            request.Change.ToJson(),
+            request.State
+        );
+
+    /// <summary>Touches no row when somebody has answered already.</summary>
+    public static Call Answering(AccessRequest answered) =>
+        Answer.With(answered.Number, answered.State, answered.AnsweredAt, answered.AnsweredByName, answered.Reason);
+
+    private static AccessRequest Read(Row row) =>
+        new(
+            row.Int(0),
+            row.Instant(1),
+            row.Person(2),
+            row.Text(3),
+            JsonSerializer.Deserialize<AccessChange>(row.Text(4), CaseJson.Options)!
+        )
+        {
+            State = row.Text(5),
+            AnsweredAt = row.InstantOrNull(6),
+            AnsweredByName = row.TextOrNull(7),
+            Reason = row.TextOrNull(8),
+        };
+}

@@ -1,0 +1,136 @@
+using System.Globalization;
+using System.Text.Json;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Access;
+
+/// <summary>
+/// A table whose rows are only ever added. The hash of a row covers its values and the hash of the row before it.
+/// A counter gives the rows their numbers, so rows that are missing at the end show too.
+/// </summary>
+internal sealed class ChainedLog
+{
+    private const int Block = 2_000;
+
+    private static readonly Statement ReadCounter = new(
+        "select last from case_numbers where prefix = $1 and year = 0",
+        Str
+    );
+    private static readonly Statement DropSetting = new("delete from settings where name = $1", Str);
+
+    private readonly string counter;
+    private readonly Column[] types;
+    private readonly Statement insert;
+    private readonly Statement readBlock;
+    private readonly Statement readHash;
+    private readonly Statement setHash;
+
+    /// <summary>The migration that adds the hashes leaves this setting where the table has rows already.</summary>
+    private readonly string unchainedSetting;
+
+    /// <param name="columns">all columns but the hash; the first is the number</param>
+    public ChainedLog(string table, string counter, params (string Name, Column Type)[] columns)
+    {
+        this.counter = counter;
+        unchainedSetting = $"unchained.{table}";
+        types = [.. columns.Select(column => column.Type)];
+        var names = string.Join(", ", columns.Select(column => column.Name));
+        var values = string.Join(", ", Enumerable.Range(1, columns.Length).Select(number => $"${number}"));
+        // the database links the row, so that a commit can add many rows without reading between them
+        var previous =
+            $"coalesce((select hash from {table} where number < $1 order by number desc limit 1), ${columns.Length + 1})";
+        insert = new(
+            $"insert into {table} ({names}, hash) values ({values}, sha256({previous} || ${columns.Length + 2}))",
+            [.. types, Bytes, Bytes]
+        );
+        readBlock = new($"select {names}, hash from {table} where number > $1 order by number limit {Block}", Int);
+        readHash = new($"select hash from {table} where number = $1", Int);
+        setHash = new($"update {table} set hash = $2 where number = $1", Int, Bytes);
+    }
+
+    /// <summary>Returns the first of the numbers. Other writers wait until this transaction ends.</summary>
+    public Task<int> TakeNumbersAsync(ITransaction session, int count) => session.TakeNumbersAsync(counter, 0, count);
+
+    /// <summary>Rows must be written in the order of their numbers.</summary>
+    public Call Adding(params object?[] values) => insert.With([.. values, EventChain.Start, DigestOf(values)]);
+
+    /// <summary>0 while the log is empty.</summary>
+    public async Task<int> LastNumberAsync(IDatabase database, CancellationToken cancel) =>
+        (await database.ListAsync(ReadCounter.With(counter), row => row.Int(0), cancel)).SingleOrDefault();
+
+    /// <summary>Empty where there is no such row.</summary>
+    public async Task<byte[]> HashAtAsync(IDatabase database, int number, CancellationToken cancel) =>
+        (await database.ListAsync(readHash.With(number), row => row.BytesOrNull(0), cancel)).SingleOrDefault() ?? [];
+
+    /// <summary>The number of the first row that was changed or is missing; null when the chain is whole.</summary>
+    public async Task<int?> FindBreakAsync(IDatabase database, CancellationToken cancel)
+    {
+        var expected = await LastNumberAsync(database, cancel);
+        var last = 0;
+        await foreach (var block in LinksAsync(queries => database.ReadAsync(cancel, queries)))
+        foreach (var link in block)
+        {
+            if (!link.Computed.AsSpan().SequenceEqual(link.Stored))
+                return last + 1;
+            last = link.Number;
+        }
+        return last < expected ? last + 1 : null;
+    }
+
+    /// <summary>Gives hashes to the rows of earlier releases, once.</summary>
+    public async Task ChainOldRowsAsync(IDatabase database, SettingStore settings, CancellationToken cancel)
+    {
+        if (await settings.GetAsync(unchainedSetting, cancel) is null)
+            return;
+        await database.RunAsync(
+            async session =>
+            {
+                await TakeNumbersAsync(session, 0);
+                await foreach (var block in LinksAsync(session.ReadAsync))
+                    await session.WriteAsync([.. block.Select(link => setHash.With(link.Number, link.Computed))]);
+                await session.CommitAsync([DropSetting.With(unchainedSetting)]);
+                return true;
+            },
+            alone: true,
+            cancel
+        );
+    }
+
+    private sealed record Link(int Number, byte[]? Stored, byte[] Computed);
+
+    private async IAsyncEnumerable<List<Link>> LinksAsync(Func<Query[], Task> read)
+    {
+        var last = new Link(int.MinValue, null, EventChain.Start);
+        while (true)
+        {
+            var block = new List<Link>();
+            await read([new Query(readBlock.With(last.Number), Add)]);
+            if (block.Count == 0)
+                yield break;
+            yield return block;
+
+            void Add(Row row)
+            {
+                var digest = DigestOf(
+                    types.Select((type, column) => row.IsNull(column) ? null : row.Value(column, type))
+                );
+                last = new(row.Int(0), row.BytesOrNull(types.Length), Hashes.Of(last.Computed, digest));
+                block.Add(last);
+            }
+        }
+    }
+
+    // JSON keeps the values apart, whatever stands in them
+    private static byte[] DigestOf(IEnumerable<object?> values) =>
+        Hashes.Of(JsonSerializer.SerializeToUtf8Bytes(values.Select(TextOf)));
+
+    private static string? TextOf(object? value) =>
+        Call.Plain(value) switch
+        {
+            null => null,
+            DateOnly day => day.ToString("O", CultureInfo.InvariantCulture),
+            var plain => Convert.ToString(plain, CultureInfo.InvariantCulture),
+        };
+}

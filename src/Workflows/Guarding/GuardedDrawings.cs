@@ -1,0 +1,102 @@
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Guarding;
+
+/// <summary>Finds the publications that can show restricted content to more people. It looks at drawings, never at cases.</summary>
+public static class GuardedDrawings
+{
+    private const string GivesPost = "post-given";
+
+    /// <summary>These properties of a step cannot change who reads it.</summary>
+    private static readonly string[] Harmless = ["id", "nodeId", "name", "version", "metadata", "customProperties"];
+
+    /// <param name="published">every version of the procedure that was ever published; its cases keep their secrets</param>
+    /// <param name="before">the version in force; null for a new procedure</param>
+    public static bool CanWiden(
+        IReadOnlyCollection<Definition> published,
+        WorkflowDocument? before,
+        WorkflowDocument after
+    )
+    {
+        if (published.Any(version => version.Class.IsNeedToKnow()))
+            return true;
+        var was = before is null ? [] : new Outline(before, published).Parts();
+        var now = new Outline(after, published).Parts();
+        return was.Count != now.Count
+            || was.Any(part => !JsonNode.DeepEquals(part.Value, now.GetValueOrDefault(part.Key)));
+    }
+
+    /// <summary>The parts of a drawing that keep a secret, read one, or decide who gets a post.</summary>
+    private sealed class Outline(WorkflowDocument document, IReadOnlyCollection<Definition> published)
+    {
+        private readonly Definition definition = document.ToDefinition();
+        private readonly SecretNames secrets = new(published);
+        private readonly bool givesPosts = Strings(document.Json).Contains(GivesPost);
+        private readonly Dictionary<string, JsonNode> parts = [];
+
+        private readonly ILookup<string, HumanStep> secretSteps = published
+            .SelectMany(version => version.Nodes.Values)
+            .OfType<HumanStep>()
+            .Where(SecretNames.HoldsSecret)
+            .ToLookup(step => step.Id);
+
+        public Dictionary<string, JsonNode> Parts()
+        {
+            AddHead();
+            var activities = document.Json["root"]?["activities"] as JsonArray ?? [];
+            foreach (var activity in activities.OfType<JsonObject>())
+                AddNode(activity);
+            return parts;
+        }
+
+        private void AddHead()
+        {
+            foreach (var (name, value) in document.Json["customProperties"]?["procedure"] as JsonObject ?? [])
+                if (givesPosts || NamesSecret(value) || (name == "matter" && secretSteps.Count > 0))
+                    Add(name, value);
+            var secretLines = published.SelectMany(version => version.Dossier).Where(line => line.Class.IsNeedToKnow());
+            foreach (var line in secretLines)
+                Add($"dossier {line.Code}", definition.DossierLine(line.Code)?.Class.ToString());
+        }
+
+        private void AddNode(JsonObject activity)
+        {
+            var id = activity["id"]?.ToString() ?? "";
+            var isGuarded = givesPosts || secretSteps.Contains(id) || NamesHandlerOfSecret(id);
+            foreach (var (name, value) in activity.Where(property => !Harmless.Contains(property.Key)))
+                if (NamesSecret(value) || (isGuarded && name != "deadline"))
+                    Add($"{id}.{name}", value);
+
+            // the way that a case takes from here tells what was decided here
+            var branchesOnSecret = definition.Nodes.GetValueOrDefault(id) is not HumanStep && NamesSecret(activity);
+            if (isGuarded || branchesOnSecret)
+                foreach (var line in definition.Lines.Where(line => line.From == id))
+                    Add(line.ToString(), true);
+        }
+
+        private bool NamesHandlerOfSecret(string id) =>
+            secretSteps
+                .SelectMany(steps => steps)
+                .SelectMany(step => step.Who)
+                .Any(who => (who.Person ?? who.Of)?.StartsWith($"{id}.", StringComparison.Ordinal) == true);
+
+        private bool NamesSecret(JsonNode? value) => Strings(value).Any(secrets.AreIn);
+
+        private void Add(string name, JsonNode? value)
+        {
+            if (value is not (null or JsonArray { Count: 0 }))
+                parts[name] = value;
+        }
+
+        private static IEnumerable<string> Strings(JsonNode? node) =>
+            node switch
+            {
+                JsonObject properties => properties.SelectMany(property => Strings(property.Value)),
+                JsonArray items => items.SelectMany(Strings),
+                null => [],
+                _ => [node.ToString()],
+            };
+    }
+}

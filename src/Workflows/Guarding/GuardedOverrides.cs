@@ -1,0 +1,67 @@
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Own;
+using Procedures.Papers;
+using Procedures.Rules;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Guarding;
+
+/// <summary>Finds the changes of rules, competence, posts and templates that can show restricted content to more people.</summary>
+/// <param name="before">the office's rules as they are</param>
+/// <param name="after">the same with the new entries</param>
+/// <param name="drawings">every version on which a case may run</param>
+public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCollection<Definition> drawings)
+{
+    /// <summary>The rule value below which a count of restricted cases is not shown.</summary>
+    public const string SmallGroup = "stats.small-group";
+
+    public bool CanWiden(OwnEntry entry) =>
+        entry.Kind switch
+        {
+            OwnRule.Kind => LimitsAccess(entry.Key) || RuleReadsSecret(entry.Key),
+            OwnCompetence.Kind => drawings.Any(drawing =>
+                drawing.Matter == entry.Key && RoutesSecretsByCompetence(drawing)
+            ),
+            PostBook.Posts => !new GuardedPosts(before.Known.Roles, drawings).IsSameAs(
+                new(after.Known.Roles, drawings)
+            ),
+            TemplateKind.Kind => TemplatePrintsSecret(entry),
+            _ => false,
+        };
+
+    private bool LimitsAccess(string rule) =>
+        rule is SmallGroup or Run.ForHead || drawings.Any(drawing => drawing.Circle?.AfterClose == rule);
+
+    private bool RuleReadsSecret(string rule)
+    {
+        var secrets = SecretsOf(drawings);
+        return after.Rules.All.Any(value => value.Id == rule && secrets.AreIn(value.Content.Looks));
+    }
+
+    private static bool RoutesSecretsByCompetence(Definition drawing) =>
+        drawing.Class.IsNeedToKnow()
+        || drawing
+            .SecretSteps()
+            .SelectMany(step => drawing.Step(step).Who)
+            .Any(who => who.Of is Places.Decider or Places.Proposer);
+
+    private bool TemplatePrintsSecret(OwnEntry entry)
+    {
+        var texts = TemplateTexts.On(after.Shipped, after.Layer, entry.From);
+        Definition[] users = [.. TemplateKind.UsesOf(entry.Key, texts, drawings).Select(use => use.Definition)];
+        // a template that nobody uses yet may later be used by anybody
+        var secrets = SecretsOf(users.Length > 0 ? users : drawings);
+        var textsBefore = TemplateTexts.On(before.Shipped, before.Layer, entry.From);
+        var newMarks = Marks(texts[entry.Key]).Except(Marks(textsBefore[entry.Key]));
+        return users.Any(drawing => drawing.Class.IsNeedToKnow()) || newMarks.Any(secrets.AreIn);
+    }
+
+    /// <summary>What stands between the braces of a template.</summary>
+    private static IEnumerable<string> Marks(string? template) =>
+        (template ?? "").Split("{{").Skip(1).Select(rest => rest.Split("}}")[0]);
+
+    private static SecretNames SecretsOf(IEnumerable<Definition> users) =>
+        new([.. users.Where(drawing => !drawing.Class.IsNeedToKnow())]);
+}

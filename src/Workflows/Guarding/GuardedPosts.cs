@@ -1,0 +1,84 @@
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Guarding;
+
+/// <summary>The posts that can lead to restricted content. They follow from the drawings, never from the cases.</summary>
+public sealed class GuardedPosts
+{
+    private readonly Roles roles;
+    private readonly HashSet<string> guarded;
+
+    /// <param name="drawings">every version on which a case may run</param>
+    public GuardedPosts(Roles roles, IEnumerable<Definition> drawings)
+    {
+        this.roles = roles;
+        // secretaries read sanctions, and organisation officers get the work that nobody else can do
+        string[] always =
+        [
+            Roles.CellSecretary,
+            Roles.CommitteeSecretary,
+            Roles.StandingDeputySecretary,
+            Roles.OrganisationOfficer,
+        ];
+        guarded =
+        [
+            .. always,
+            .. roles.All.Where(roles.IsInspection),
+            .. drawings.SelectMany(Handlers).SelectMany(RolesOf),
+        ];
+        guarded.UnionWith([.. guarded.Select(roles.Above)]);
+        guarded.UnionWith([.. guarded.SelectMany(role => roles.ChainOf(role))]);
+    }
+
+    /// <summary>The holders of these posts approve what others ask for.</summary>
+    public static bool Approves(string role) => role is Roles.InspectionHead or Roles.CommitteeSecretary;
+
+    public bool Contains(string role) => guarded.Contains(role);
+
+    /// <summary>Whether the post reads restricted cases without having work in them.</summary>
+    public bool Oversees(string role) => Approves(role) || roles.IsInspection(role);
+
+    /// <summary>The guarded posts that are new after a change, or that last longer.</summary>
+    public IEnumerable<Position> Gained(OrganisationDirectory before, OrganisationDirectory after, DateOnly today)
+    {
+        var lastDays = before.AllPosts.ToDictionary(post => post.Id, LastDay);
+        return after
+            .AllPosts.Where(post =>
+                Contains(post.Role) && LastDay(post) >= today && LastDay(post) > lastDays.GetValueOrDefault(post.Id)
+            )
+            .OrderBy(post => post.Id);
+
+        static DateOnly LastDay(Position post) => post.To ?? DateOnly.MaxValue;
+    }
+
+    /// <summary>Whether the same posts are guarded, with the same rights and the same stand-ins.</summary>
+    internal bool IsSameAs(GuardedPosts other) =>
+        guarded.SetEquals(other.guarded)
+        && guarded.All(role =>
+            roles.IsInspection(role) == other.roles.IsInspection(role)
+            && roles.Above(role) == other.roles.Above(role)
+            && roles.ChainOf(role).SequenceEqual(other.roles.ChainOf(role))
+        );
+
+    private static IEnumerable<Who> Handlers(Definition drawing)
+    {
+        var steps = drawing.Nodes.Values.OfType<HumanStep>();
+        if (!drawing.Class.IsNeedToKnow())
+            return steps.Where(SecretNames.HoldsSecret).SelectMany(step => step.Who);
+        return
+        [
+            .. drawing.Start.Who,
+            .. steps.SelectMany(step => step.Who),
+            .. drawing.Interrupts.SelectMany(interrupt => interrupt.Who),
+        ];
+    }
+
+    private static IEnumerable<string> RolesOf(Who first)
+    {
+        for (var who = first; who is not null; who = who.OrElse)
+            if (who.Role is { } role)
+                yield return role;
+    }
+}

@@ -1,0 +1,37 @@
+using System.Text.Json;
+
+namespace Procedures.Api.Tests.Endpoints;
+
+/// <summary>The secretary of the demo province approves what an administrator has asked for.</summary>
+internal static class SecondPerson
+{
+    public const string OfProvince = "bithu.tinh";
+
+    /// <summary>The act must wait. Answers with the address of its request.</summary>
+    public static async Task<string> WaitsAsync(this Task<HttpResponseMessage> act, AHost host)
+    {
+        await act.ProblemAsync(409, "awaits-approval");
+        return await host.NewestRequestAsync();
+    }
+
+    public static async Task<string> NewestRequestAsync(this AHost host)
+    {
+        var administrator = await host.AsAsync(host.UserWith("administrator"));
+        var newest = (await administrator.GetAsync("/api/approvals").JsonAsync()).Items()[0];
+        return $"/api/approvals/{newest.GetProperty("number")}";
+    }
+
+    /// <summary>The act must wait, and is then approved. Answers with the accounts that got a password.</summary>
+    public static async Task<JsonElement[]> ApprovedAsync(this Task<HttpResponseMessage> act, AHost host) =>
+        await host.ApproveAsync(await act.WaitsAsync(host));
+
+    /// <summary>For setting a scene: the act is done, with a second person if it needs one.</summary>
+    public static async Task DoneAsync(this Task<HttpResponseMessage> act, AHost host)
+    {
+        if (!(await act).IsSuccessStatusCode)
+            await act.ApprovedAsync(host);
+    }
+
+    public static async Task<JsonElement[]> ApproveAsync(this AHost host, string request) =>
+        (await (await host.AsAsync(OfProvince)).PostAsync($"{request}/approve", null).JsonAsync()).Items("accounts");
+}

@@ -1,0 +1,178 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using Microsoft.Extensions.DependencyInjection;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Tests.Designer;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Tests;
+
+namespace Procedures.Api.Tests.Secrecy;
+
+public sealed class SqliteLogTests : LogTests
+{
+    protected override AHost Host { get; } = new();
+}
+
+[Trait("needs", "postgres")]
+public sealed class PostgresLogTests(PostgresServer server) : LogTests
+{
+    protected override AHost Host { get; } = new APostgresHost(server);
+}
+
+/// <summary>The audit log and the access log of an office with one restricted case.</summary>
+public abstract class LogTests : IAsyncLifetime
+{
+    private HttpClient inspector = null!;
+    private string @case = "";
+
+    protected abstract AHost Host { get; }
+
+    public async ValueTask InitializeAsync()
+    {
+        await Host.InitializeAsync();
+        await Get<DefinitionStore>().ImportAsync(RestrictedProcedure.Json, publish: true);
+        inspector = await Host.AsAsync(WaysIn.Insider);
+        var opened = await inspector
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure = RestrictedProcedure.Id,
+                    organisation = Host.Cell,
+                    subject = new { kind = "member", id = 16 },
+                }
+            )
+            .JsonAsync();
+        @case = $"/api/cases/{opened.Text("id")}";
+        await CompleteAsync("reason", "accept");
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await Host.DisposeAsync();
+        GC.SuppressFinalize(this);
+    }
+
+    [Fact]
+    public async Task Verify_notices_a_row_that_was_changed_or_removed_and_the_anchor_a_chain_that_was_written_anew()
+    {
+        await (await WaysIn.OfAsync(Host)).ResetPassword().ApprovedAsync(Host);
+        (await Get<AnchorStore>().TakeAsync(Instant.StartOf(new DateOnly(2026, 1, 6)))).ShouldNotBeNull();
+        (await FaultsAsync()).ShouldBeEmpty();
+
+        foreach (
+            var (table, log, chain) in new[]
+            {
+                ("administration_acts", "audit log", AuditLog.Chain),
+                ("looks", "access log", AccessLog.Chain),
+            }
+        )
+        {
+            await RunAsync($"create table kept_{table} as select * from {table}");
+            string[] tamperings =
+            [
+                $"delete from {table}",
+                $"delete from {table} where number = 2",
+                $"delete from {table} where number = (select max(number) from {table})",
+                $"update {table} set person = 77 where number = 1",
+            ];
+            foreach (var tampering in tamperings)
+            {
+                await RunAsync($"delete from {table}", $"insert into {table} select * from kept_{table}", tampering);
+                (await FaultsAsync()).ShouldContain(log, customMessage: tampering);
+            }
+
+            await Get<SettingStore>().SetAsync($"unchained.{table}", "");
+            await chain.ChainOldRowsAsync(Get<IDatabase>(), Get<SettingStore>(), default);
+            (await FaultsAsync()).ShouldStartWith("the anchor of 2026-01-05");
+            await RunAsync($"delete from {table}", $"insert into {table} select * from kept_{table}");
+            (await FaultsAsync()).ShouldBeEmpty();
+        }
+    }
+
+    [Fact]
+    public async Task The_head_reads_who_has_looked_also_after_the_case_has_closed()
+    {
+        await CompleteAsync("finding", "done");
+        var head = await Host.AsAsync("chunhiem.trungtam");
+
+        var look = (await head.GetAsync($"{@case}/circle").JsonAsync())
+            .GetProperty("looks")
+            .Items()
+            .ShouldHaveSingleItem();
+
+        look.GetProperty("times").GetInt32().ShouldBeGreaterThan(1);
+        (await head.GetAsync(@case)).StatusCode.ShouldBe(HttpStatusCode.NotFound);
+        var list = await (await PortalSession.SignInAsync(Host, "chunhiem.trungtam")).GetAsync("/approvals/access-log");
+        list.ShouldContain($"{@case["/api".Length..]}/circle");
+        (await (await Host.AsAsync("chunhiem.congty")).GetAsync($"{@case}/circle")).StatusCode.ShouldBe(
+            HttpStatusCode.NotFound
+        );
+    }
+
+    [Fact]
+    public async Task A_secretary_reads_the_entries_about_his_own_committee_and_every_publication()
+    {
+        var ways = await WaysIn.OfAsync(Host);
+        await ways.ResetPassword().ApprovedAsync(Host);
+        await ways.PublishAsync("admission", drawing => drawing["name"] = "Kết nạp").JsonAsync();
+
+        (await ActsAsync("bithu.trungtam")).ShouldBe([
+            "procedure-published",
+            "one-time-password-given",
+            "request-approved",
+            "request-waiting",
+        ]);
+        (await ActsAsync("bithu.congty")).ShouldBe(["procedure-published"]);
+        await (await Host.AsAsync("tochuc.trungtam"))
+            .GetAsync("/api/approvals/audit-log")
+            .ProblemAsync(403, "not-allowed");
+    }
+
+    [Fact]
+    public async Task Reading_many_members_counts_like_taking_a_list_and_reading_them_again_does_not()
+    {
+        var officer = await Host.AsAsync("chuyenvien.tinh");
+        var person = new PersonId(await WaysIn.PersonAsync(Host, "chuyenvien.tinh"));
+        var reader = Viewer.Of("", person, "", "", Get<ReferenceDataCache>().Current.Directory, new(2026, 1, 5));
+        // the demo has fewer than 500 members
+        await Get<MemberReads>().NoteAsync(reader, Enumerable.Range(10_000, 498));
+
+        await officer.GetAsync("/api/members/16").JsonAsync();
+        await officer.GetAsync("/api/members/16").JsonAsync();
+        (await ActsAsync(SecondPerson.OfProvince)).ShouldBeEmpty();
+        await officer.GetAsync("/api/members").JsonAsync();
+
+        (await ActsAsync(SecondPerson.OfProvince)).ShouldBe(["members-read"]);
+        (await Get<ExportLogStore>().SinceAsync(new DateOnly(2026, 1, 5), default)).Single().People.ShouldBe(500);
+    }
+
+    private T Get<T>()
+        where T : notnull => Host.Factory.Services.GetRequiredService<T>();
+
+    private async Task CompleteAsync(string field, string outcome)
+    {
+        var item = await inspector
+            .GetAsync($"/api/work-items/{ACase.FirstItem(await inspector.GetAsync(@case).JsonAsync())}")
+            .JsonAsync();
+        await inspector.CompleteAsync(item, new JsonObject { [field] = "Việc kín" }, outcome).JsonAsync();
+    }
+
+    private async Task<IEnumerable<string>> ActsAsync(string userName) =>
+        (await (await Host.AsAsync(userName)).GetAsync("/api/approvals/audit-log").JsonAsync())
+            .Items()
+            .Select(entry => entry.Text("act"));
+
+    private async Task<string> FaultsAsync() => string.Join('\n', (await Get<Verification>().RunAsync()).Faults);
+
+    private Task<int[]> RunAsync(params string[] statements) =>
+        Get<IDatabase>().WriteAsync([.. statements.Select(sql => new Statement(sql).With())]);
+}

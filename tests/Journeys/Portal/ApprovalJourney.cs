@@ -1,0 +1,47 @@
+using Microsoft.Playwright;
+
+namespace Procedures.Journeys.Portal;
+
+[Trait("needs", "browser")]
+public sealed class ApprovalJourney(Browser browser)
+{
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    public async Task The_post_of_an_inspection_head_is_given_by_two_people(int width)
+    {
+        await using var demo = await DemoApp.StartAsync();
+        var official = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync(Accounts.Administrator);
+        var page = official.Page;
+        var main = page.Locator("main");
+        const string inspector = "/administration/users/44";
+
+        await page.GotoAsync($"{inspector}/post");
+        await page.GetByLabel("Tìm tổ chức theo tên").FillAsync("khu Trung tâm xã Mẫu 01");
+        await main.GetByRole(AriaRole.Button, new() { Name = "Tìm", Exact = true }).ClickAsync();
+        await page.Locator("input[name=organisation]").First.CheckAsync();
+        await page.GetByLabel("Chức danh", new() { Exact = true }).SelectOptionAsync("inspection-head");
+        await official.PressAsync("Tiếp tục");
+        await Assertions.Expect(main).ToContainTextAsync("chỉ có hiệu lực sau khi");
+        await official.PressAsync("Giao chức danh");
+        await Assertions.Expect(main).ToContainTextAsync("Đã gửi đề nghị.");
+        await page.ShouldSuitBothWidthsAsync();
+        await page.GotoAsync(inspector);
+        await Assertions.Expect(main).Not.ToContainTextAsync("Chủ nhiệm ủy ban kiểm tra");
+
+        await official.SignInAsync("bithu.trungtam");
+        await main.GetByRole(AriaRole.Link, new() { Name = "Giao chức danh cho đồng chí" }).ClickAsync();
+        await official.PressAsync("Không đồng ý");
+        await Assertions.Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync("lý do");
+        await page.ShouldSuitBothWidthsAsync();
+        await official.PressAsync("Đồng ý");
+        await Assertions.Expect(main).ToContainTextAsync("Đã duyệt");
+        await page.GotoAsync("/approvals/audit-log");
+        await Assertions.Expect(main).ToContainTextAsync("chức danh chủ nhiệm ủy ban kiểm tra");
+        await page.ShouldSuitBothWidthsAsync();
+        await page.GotoAsync("/approvals/access-log");
+        await page.ShouldSuitBothWidthsAsync();
+
+        await official.SignInAsync(Accounts.Administrator);
+        await page.GotoAsync(inspector);
+        await Assertions.Expect(main).ToContainTextAsync("Chủ nhiệm ủy ban kiểm tra");
+    }
+}
