@@ -38,6 +38,8 @@ public static partial class OrganisationActs
     /// <summary>An act with a past day must be possible on that day and on every later one.</summary>
     public static OrganisationDecision Decide(OrganisationAct act, OrganisationFacts facts)
     {
+        if (Remarks.TooLongIn(act) is { } tooLong)
+            return OrganisationDecision.No(tooLong);
         var decision = DecideAlone(act, facts);
         return decision.Refusal is null && TreeCheck.FaultOf(facts.Directory, decision.Organisations) is { } fault
             ? No(new() { [act is EndOrganisation ? "lastDay" : "from"] = fault })

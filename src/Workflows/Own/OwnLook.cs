@@ -26,6 +26,9 @@ public sealed record OwnLook(
     /// <summary>The procedures as they are drawn now.</summary>
     public IEnumerable<Definition> Drawn { get; init; } = [];
 
+    /// <summary>Compiles the named template as the host does for printing, and says why that fails. This library has no compiler of its own.</summary>
+    public Func<Papers.TemplateTexts, string, Papers.TemplateFault?> CompileTemplate { get; init; } = (_, _) => null;
+
     public IEnumerable<OwnThing> All(OwnKind kind) => OwnThing.All(kind, Shipped, Layer);
 
     public OwnThing? Find(OwnKind kind, string key) => OwnThing.Find(kind, key, Shipped, Layer);

@@ -80,7 +80,10 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             return Refusal.At(
                 Path,
                 "invalid",
-                new("Đề nghị ghi số, ví dụ 30 hoặc 19–21.", "Give a number, e.g. 30 or 19–21.")
+                new(
+                    $"Đề nghị ghi số, ví dụ 30 hoặc 19–21. Mỗi lần tối đa {BookNumber.MostTyped} số.",
+                    $"Give a number, e.g. 30 or 19–21. At most {BookNumber.MostTyped} at a time."
+                )
             );
         foreach (var number in wanted)
         {

@@ -152,7 +152,7 @@ public sealed partial record PaperTemplate(
         @"\{\{(?:(?<sign>!)[^}]*|(?<sign>[#/>]?)\s*(?<word>[^\s{}#/>!&^~]+)(?:\s+(?<path>[^\s{}]+))?\s*|[^}]*)\}\}\}?",
         RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture
     )]
-    private static partial Regex Mark();
+    internal static partial Regex Mark();
 }
 
 /// <summary>On which line a place of a text stands. Asked in order, it goes through the text once.</summary>

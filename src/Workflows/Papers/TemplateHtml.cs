@@ -10,9 +10,6 @@ namespace Procedures.Papers;
 /// </summary>
 internal static partial class TemplateHtml
 {
-    /// <summary>More than any paper needs.</summary>
-    private const int Longest = 100_000;
-
     private static readonly FrozenSet<string> Known = FrozenSet.Create(
         "header",
         "h1",
@@ -46,8 +43,6 @@ internal static partial class TemplateHtml
 
     public static ImmutableArray<TemplateFault> Faults(string text)
     {
-        if (text.Length > Longest)
-            return [new(1, "mẫu quá dài. Bớt lại.", "the template is too long. Shorten it.")];
         var faults = ImmutableArray.CreateBuilder<TemplateFault>();
         var open = new Stack<(string Name, int Line)>();
         var foreign = new HashSet<string>();

@@ -116,8 +116,10 @@ public sealed partial class TemplateKind : OwnKind
         if (string.IsNullOrWhiteSpace(text))
             return [new(1, "mẫu chưa có nội dung.", "the template is empty.")];
         var texts = TemplateTexts.On(look.Shipped, look.Layer, look.Today).With(key, text);
+        if (TemplateLimits.Fault(texts, key) is { } limit)
+            return [limit];
         var template = PaperTemplate.Read(text);
-        return
+        ImmutableArray<TemplateFault> faults =
         [
             .. template
                 .Faults.Concat(TemplateHtml.Faults(text))
@@ -126,6 +128,7 @@ public sealed partial class TemplateKind : OwnKind
                 .DistinctBy(fault => fault.Vi)
                 .OrderBy(fault => fault.Line),
         ];
+        return faults.IsEmpty && look.CompileTemplate(texts, key) is { } uncompiled ? [uncompiled] : faults;
     }
 
     /// <summary>Fields that a paper printed by it does not have.</summary>

@@ -37,8 +37,8 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
     /// <summary>The same with one text in place of the one that stands there.</summary>
     public TemplateTexts With(string name, string text) => new(shipped, own.SetItem(name, text));
 
-    /// <summary>What keeps a template from being printed: marks that cannot be read in it or in what it takes in, a part that does not exist, a part within itself. Null: nothing.</summary>
-    public TemplateFault? Fault(string name) => Fault(name, []);
+    /// <summary>What keeps a template from being printed: a limit that it passes, marks that cannot be read in it or in what it takes in, a part that does not exist, a part within itself. Null: nothing.</summary>
+    public TemplateFault? Fault(string name) => TemplateLimits.Fault(this, name) ?? Fault(name, []);
 
     private TemplateFault? Fault(string name, ImmutableHashSet<string> around)
     {
@@ -46,6 +46,8 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
             return new(1, $"không có mẫu “{name}”.", $"there is no template “{name}”.");
         if (template.Faults is [var first, ..])
             return first;
+        if (TemplateBraces.Fault(this[name]!) is { } braces)
+            return braces;
         foreach (var part in template.Parts)
         {
             if (this[part.Name] is null)

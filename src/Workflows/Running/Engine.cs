@@ -49,6 +49,7 @@ public static class Engine
             _ when @case is null => throw new InvalidOperationException("Only opening needs no case."),
             AskToKnow ask => run.Ask(ask),
             _ when !run.Admits(command) => Decision.Refuse(Refusal.NoSuchCase),
+            _ when Remarks.TooLongIn(command) is { } tooLong => Decision.Refuse(tooLong),
             // A timer may fire late, twice, or after the step was settled by hand. The state decides; nobody cancels timers.
             TimePassed passed => run.PassTime(passed),
             AddComment comment => run.Comment(comment),

@@ -55,11 +55,15 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
             throw new RefusedException(refusal);
     }
 
-    private static void RequireReason(string? reason) =>
+    private static void RequireReason(string? reason)
+    {
         RefuseUnless(
             !string.IsNullOrWhiteSpace(reason),
             Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence)
         );
+        if (Remarks.TooLong(reason) is { } tooLong)
+            throw new RefusedException(tooLong);
+    }
 
     /// <summary>A date that somebody typed beside a command: not in the future.</summary>
     private void RequirePast(DateOnly on) =>

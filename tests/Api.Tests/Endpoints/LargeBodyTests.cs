@@ -52,6 +52,12 @@ public sealed partial class LargeBodyTests
         var page = WebUtility.HtmlDecode(await answer.Content.ReadAsStringAsync());
         page.ShouldContain("Các tệp gửi cùng lúc quá lớn");
         page.ShouldContain($"href=\"{item}\"");
+        page.ShouldContain("tối đa 64 MB");
+
+        var refused = await officials
+            .SendAsync(HttpMethod.Post, user, "/api/cases", new string(' ', 3_000_000))
+            .ProblemAsync(413, "too-large");
+        refused.Text("title").ShouldContain("tối đa 2 MB");
     }
 
     /// <summary>Without turns the forty take some hundred megabytes for each kind of body; the runtime ends the program that wants more than it may have.</summary>

@@ -55,7 +55,7 @@ public class PaperLedgerTests
         Refuses(book, "12").ShouldBe("Đến số 27 đã ghi ở sổ trước khi dùng chương trình.");
         Refuses(book, "300")
             .ShouldBe("Số 300 cách số tiếp theo (30) 270 số. Nếu đúng, đề nghị đánh dấu “Đúng số này”.");
-        Refuses(book, "thirty").ShouldBe("Đề nghị ghi số, ví dụ 30 hoặc 19–21.");
+        Refuses(book, "thirty").ShouldBe("Đề nghị ghi số, ví dụ 30 hoặc 19–21. Mỗi lần tối đa 500 số.");
     }
 
     [Fact]

@@ -58,6 +58,8 @@ public sealed record DisableAccount(PersonId Person, string Reason) : UserAct(Pe
                 "Đồng chí không tự khóa được tài khoản của mình.",
                 "You cannot disable your own account."
             );
+        if (Remarks.TooLong(Reason) is { } tooLong)
+            return tooLong;
         if (string.IsNullOrWhiteSpace(Reason))
             return NoReason;
         if (
@@ -88,6 +90,8 @@ public sealed record EnableAccount(PersonId Person, string Reason) : UserAct(Per
                     ? NoAccount
                     : new("already-enabled", "Tài khoản này đang mở.", "This account is enabled already.")
             );
+        if (Remarks.TooLong(Reason) is { } tooLong)
+            return new(tooLong);
         if (string.IsNullOrWhiteSpace(Reason))
             return new(NoReason);
         desk.Follow($"Tài khoản của đồng chí {desk.Name} đã mở lại.", $"The account of {desk.Name} was enabled again.");

@@ -79,6 +79,8 @@ public sealed class CampaignReminders(
     {
         if (await access.FindAsync(viewer, id, step, cancel) is not { } seen)
             return (0, Refusals.NotFound);
+        if (Remarks.TooLong(note, "note") is { } tooLong)
+            return (0, tooLong);
         var (today, sent) = (clock.Today, 0);
         foreach (var letter in await LettersAsync(seen, viewer, units, today, cancel))
             if (

@@ -175,6 +175,8 @@ public sealed class PublishingWork(
         Language language
     )
     {
+        if (Remarks.TooLong(reason) is { } tooLong)
+            return (null, tooLong);
         if (string.IsNullOrWhiteSpace(reason))
             return (null, Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
         if (await work.FindAsync(procedure, VersionOptions.Latest) is not { } latest)

@@ -40,7 +40,7 @@ public sealed class ImportCommands(
         "Tệp này không có bảng dữ liệu.",
         "There is no table in this file."
     );
-    private static readonly Refusal TooLarge = new(
+    public static readonly Refusal TooLarge = new(
         "too-large",
         "Tệp quá lớn (trên 50 MB).",
         "The file is too large (over 50 MB)."

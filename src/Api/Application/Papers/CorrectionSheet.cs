@@ -56,6 +56,6 @@ internal static class CorrectionSheet
             })
             .ToList();
         words["reason"] = reason;
-        return PaperPress.Trying(type, Name, Template).Print(Name, words);
+        return type.With(Name, Template).Print(Name, words);
     }
 }

@@ -26,7 +26,7 @@ public sealed class FileCommands(FileStore files, IConfiguration configuration)
         await files.SaveAsync(content, name, viewer.Person, MaxBytes, cancel: cancel) switch
         {
             FileSaving.Saved { File: var stored } => (stored, null),
-            FileSaving.TooLarge => (null, Refusals.TooLarge),
+            FileSaving.TooLarge => (null, Refusals.TooLarge(MaxBytes)),
             FileSaving.TooMuch => (null, UploadAllowances.Spent),
             _ => (null, WrongType),
         };

@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using HandlebarsDotNet;
-using HandlebarsDotNet.IO;
 using Procedures.Own;
 using Procedures.Papers;
 
@@ -39,75 +37,26 @@ public sealed class PaperPress
             own.Clear();
         return own.GetOrAdd(standing, _ => new PaperType(TemplateTexts.On(shipped, layer, day), delivered));
     }
-
-    /// <summary>The same with a text that somebody is still writing; what is wrong with it is wrong here, too.</summary>
-    public static PaperType Trying(PaperType type, string template, string text) =>
-        new(type.Texts.With(template, text), null);
 }
 
 /// <summary>The templates of one day, ready to print. A case is never left without its paper: what the office's own template cannot print, the delivered one does.</summary>
 /// <param name="otherwise">null: there is nothing else</param>
 public sealed class PaperType(TemplateTexts texts, PaperType? otherwise)
 {
-    private readonly IHandlebars handlebars = Handlebars.Create(
-        new HandlebarsConfiguration { FormatterProviders = { new DottedLine() } }
-    );
-    private readonly ConcurrentDictionary<string, Lazy<HandlebarsTemplate<object, object>?>> ready = [];
-    private readonly HashSet<string> parts = [];
+    private readonly TemplateEngine engine = new(texts, isShipped: otherwise is null);
 
     public TemplateTexts Texts => texts;
 
     /// <summary>The paper as HTML. One whose template is no longer there is printed plainly: a case keeps the drawing it began with.</summary>
-    public string Print(string? template, object words)
-    {
-        var name = NameOf(template);
-        if (ready.GetOrAdd(name, _ => new(() => Compile(name))).Value is { } compiled)
-            try
-            {
-                return compiled(words);
-            }
-            catch (HandlebarsException) when (otherwise is not null)
-            {
-                // told with the line when the template was saved; an upgrade may have taken away what it stood on
-            }
-        return otherwise?.Print(template, words) ?? "";
-    }
+    public string Print(string? template, object words) =>
+        engine.Print(NameOf(template), words).Html ?? otherwise?.Print(template, words) ?? "";
+
+    /// <summary>The same with one more template of the program's own.</summary>
+    public PaperType With(string name, string text) => new(texts.With(name, text), otherwise?.With(name, text));
 
     /// <summary>The template as it is written; the plain one where there is none.</summary>
     public string TextOf(string? template) => texts[NameOf(template)] ?? "";
 
     private string NameOf(string? template) =>
         template is not null && texts[template] is not null ? template : TemplateTexts.Plain;
-
-    private HandlebarsTemplate<object, object>? Compile(string name)
-    {
-        if (texts.Fault(name) is not null)
-            return null;
-        lock (parts)
-        {
-            Take(name);
-            return handlebars.Compile(texts[name]!);
-        }
-    }
-
-    private void Take(string template)
-    {
-        foreach (var part in texts.Read(template)!.Parts)
-            if (parts.Add(part.Name))
-            {
-                handlebars.RegisterTemplate(part.Name, texts[part.Name]!);
-                Take(part.Name);
-            }
-    }
-
-    private sealed class DottedLine : IFormatterProvider, IFormatter
-    {
-        public bool TryCreateFormatter(Type type, out IFormatter formatter)
-        {
-            formatter = this;
-            return type == typeof(UndefinedBindingResult);
-        }
-
-        public void Format<T>(T value, in EncodedTextWriter writer) => writer.Write(PaperPress.Blank);
-    }
 }

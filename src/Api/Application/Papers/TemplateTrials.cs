@@ -65,16 +65,17 @@ public sealed class TemplateTrials(
         var (look, now) = (registers.Current.Look(clock.Today), press.On(registers.Current.Own, clock.Today));
         var name = key ?? "";
         text ??= now.Texts[name] ?? "";
-        var tried = PaperPress.Trying(now, name, text);
-        var uses = TemplateKind.UsesOf(name, tried.Texts, look.Drawn).ToArray();
-        var faults = TemplateKind.Faults(name, text, look);
+        var tried = now.Texts.With(name, text);
+        var uses = TemplateKind.UsesOf(name, tried, look.Drawn).ToArray();
+        var faults = TemplateKind.Faults(name, text, TemplateEngine.Compiling(look));
         var (paper, words, number) = await WordsAsync(viewer, uses, on, cancel);
         var fields = PaperFields.Of(uses, look.Rules);
         words ??= Labelled(fields);
         // a part is seen on a paper that takes it in
-        var html = faults.IsEmpty
-            ? tried.Print(paper?.Template ?? (uses.Length == 0 ? name : TemplateTexts.Plain), words)
-            : null;
+        var printed = paper?.Template ?? (uses.Length == 0 ? name : TemplateTexts.Plain);
+        var (html, unprinted) = faults.IsEmpty ? new TemplateEngine(tried).Print(printed, words) : default;
+        if (unprinted is not null)
+            faults = [unprinted];
         return new(
             html,
             number,

@@ -80,6 +80,8 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
     {
         if (await FindAsync(by, proposal) is null)
             return Refusals.NotFound;
+        if (Remarks.TooLong(reason) is { } tooLong)
+            return tooLong;
         var why = string.IsNullOrWhiteSpace(reason) ? null : reason.Trim();
         return await proposals.DeclineAsync(proposal, why, by.Person, by.Name, clock.Now) ? null : Answered;
     }

@@ -198,6 +198,8 @@ public sealed class CalendarCommands(
         CancellationToken cancel = default
     )
     {
+        if (Remarks.TooLong(reason) is { } tooLong)
+            return (null, tooLong);
         if (string.IsNullOrWhiteSpace(reason))
             return (null, Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
         var register = await registers.RefreshAsync(cancel);

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
@@ -121,7 +122,7 @@ public sealed class OverrideCommands(
                 Wrong($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
             if (form.IsValid)
             {
-                var read = kind.Read(key ?? variant, form.Data, now, look);
+                var read = kind.Read(key ?? variant, form.Data, now, TemplateEngine.Compiling(look));
                 foreach (var error in read.Errors)
                     Wrong($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
                 content = read.Content;

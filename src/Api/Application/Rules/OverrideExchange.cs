@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Own;
@@ -96,6 +97,8 @@ public sealed class OverrideExchange(ReferenceDataCache registers, CaseClock clo
             .ToArray();
         if (taken.Length == 0)
             return (0, NothingChosen);
+        if (Remarks.TooLong(reason) is { } tooLong)
+            return (0, tooLong);
         if (string.IsNullOrWhiteSpace(reason) && taken.Any(line => line.Reason.Length == 0))
             return (0, Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
         var refusal = await acts.AddAsync(
@@ -139,7 +142,7 @@ public sealed class OverrideExchange(ReferenceDataCache registers, CaseClock clo
     {
         try
         {
-            return OwnFile.Read(name, text, look);
+            return OwnFile.Read(name, text, TemplateEngine.Compiling(look));
         }
         catch (FormatException)
         {

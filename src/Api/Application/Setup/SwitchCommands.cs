@@ -82,7 +82,10 @@ public sealed class SwitchCommands
             return Refusal.At(
                 "number",
                 "invalid",
-                new("Đề nghị ghi số quyết định, ví dụ 12-QĐ/TU.", "Give the number of the decision, e.g. 12-QĐ/TU.")
+                new(
+                    $"Đề nghị ghi số quyết định, ví dụ 12-QĐ/TU. Tối đa {Longest} ký tự.",
+                    $"Give the number of the decision, e.g. 12-QĐ/TU. At most {Longest} characters."
+                )
             );
         if (date is not { } on)
             return Refusal.At(

@@ -104,6 +104,8 @@ public sealed class SuggestedWork(
     /// <returns>why not; null: done</returns>
     public async Task<Refusal?> DismissAsync(Viewer viewer, long id, string? why, CancellationToken cancel = default)
     {
+        if (Remarks.TooLong(why) is { } tooLong)
+            return tooLong;
         if (string.IsNullOrWhiteSpace(why))
             return Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
         return

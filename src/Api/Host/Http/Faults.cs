@@ -15,7 +15,7 @@ internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
     {
         if (exception is OperationCanceledException && http.RequestAborted.IsCancellationRequested)
             return true;
-        var refusal = RefusalOf(exception);
+        var refusal = RefusalOf(exception, BodyLimit.Of(http));
         if (refusal == Refusals.Unexpected || refusal == Refusals.StoreAway)
             log.LogError(
                 exception,
@@ -30,10 +30,12 @@ internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
         return true;
     }
 
-    public static Refusal RefusalOf(Exception exception) =>
+    public static Refusal RefusalOf(Exception exception, long? bodyLimit = null) =>
         exception switch
         {
-            BadHttpRequestException { StatusCode: StatusCodes.Status413PayloadTooLarge } => Refusals.TooLarge,
+            BadHttpRequestException { StatusCode: StatusCodes.Status413PayloadTooLarge } => Refusals.TooLarge(
+                bodyLimit
+            ),
             BadHttpRequestException { StatusCode: StatusCodes.Status415UnsupportedMediaType } => Problems.WrongType,
             BadHttpRequestException { InnerException: HalfCharacterException } => WholeTextJson.Refusal,
             BadHttpRequestException => Refusals.BadRequest,
@@ -71,7 +73,7 @@ public static class FaultRegistration
             api =>
                 api.UseStatusCodePages(status =>
                     Problems
-                        .Of(Problems.OfStatus(status.HttpContext.Response.StatusCode), status.HttpContext)
+                        .Of(Problems.OfStatus(status.HttpContext), status.HttpContext)
                         .ExecuteAsync(status.HttpContext)
                 )
         );

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http.Features;
+using Procedures.Api.Portal.Shared.Http;
 
 namespace Procedures.Api.Host.Http;
 
@@ -28,6 +29,7 @@ internal static class LargeBodies
                 }
                 if (length <= MostThrownAway && http.User.Identity?.IsAuthenticated == true)
                 {
+                    http.Features.Set(new BodyLimit(most));
                     limit.MaxRequestBodySize = null;
                     await http.Request.Body.CopyToAsync(Stream.Null, http.RequestAborted);
                 }

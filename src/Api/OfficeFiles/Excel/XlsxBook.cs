@@ -13,6 +13,8 @@ namespace Procedures.Api.OfficeFiles.Excel;
 /// </summary>
 internal sealed partial class XlsxBook : Book
 {
+    private const int MostMerges = 3_000_000;
+
     private readonly string path;
     private readonly List<(SheetName Name, string Entry)> sheets = [];
     private readonly Dictionary<int, List<Merge>> merges = [];
@@ -36,7 +38,7 @@ internal sealed partial class XlsxBook : Book
             .ToDictionary(link => link.Id, link => link.Target);
         var stylesPart = links.Find(link => link.Is("styles"))?.Target ?? "xl/styles.xml";
         var stringsPart = links.Find(link => link.Is("sharedStrings"))?.Target ?? "xl/sharedStrings.xml";
-        using (var xml = Open(zip, workbook))
+        using (var xml = XlsxParts.OpenKept(Part(zip, workbook)))
             while (xml.Read())
                 if (xml is { NodeType: XmlNodeType.Element, LocalName: "workbookPr" })
                     since1904 = xml.GetAttribute("date1904") is "1" or "true";
@@ -54,10 +56,10 @@ internal sealed partial class XlsxBook : Book
                         )
                     );
         if (XlsxParts.Find(zip, stylesPart) is not null)
-            using (var xml = Open(zip, stylesPart))
+            using (var xml = XlsxParts.OpenKept(Part(zip, stylesPart)))
                 styles = XlsxStyles.Read(xml);
         if (XlsxParts.Find(zip, stringsPart) is not null)
-            using (var xml = Open(zip, stringsPart))
+            using (var xml = BoundedXml.Open(Part(zip, stringsPart)))
                 strings = XlsxStrings.Read(xml);
         Sheets = [.. sheets.Select(sheet => sheet.Name)];
     }
@@ -71,10 +73,11 @@ internal sealed partial class XlsxBook : Book
     public override IEnumerable<BookRow> Rows(int sheet)
     {
         using var zip = ZipFile.OpenRead(path);
-        using var xml = Open(zip, sheets[sheet].Entry);
+        using var xml = BoundedXml.Open(Part(zip, sheets[sheet].Entry));
         var row = new BookRow();
         var text = new XmlText();
         var joined = new List<Merge>();
+        var header = "";
         var number = 0;
         while (xml.Read())
         {
@@ -99,7 +102,11 @@ internal sealed partial class XlsxBook : Book
             else if (xml.LocalName == "mergeCell" && Area(xml.GetAttribute("ref")) is { } merge)
                 joined.Add(merge);
             else if (xml.LocalName is "oddHeader" or "firstHeader")
-                headers[sheet] = $"{headers.GetValueOrDefault(sheet)} {text.Of(xml)}";
+                headers[sheet] = header = $"{header} {text.Of(xml)}";
+            if (joined.Count > MostMerges)
+                throw new UnreadableException(ReadRefusals.TooManyMerges);
+            if (header.Length > XmlText.Longest)
+                throw new UnreadableException(ReadRefusals.TextTooLong);
         }
         merges[sheet] = joined;
     }
@@ -186,11 +193,8 @@ internal sealed partial class XlsxBook : Book
     [GeneratedRegex("_x([0-9A-Fa-f]{4})_", RegexOptions.CultureInvariant)]
     private static partial Regex Escaped();
 
-    private static XmlReader Open(ZipArchive zip, string entry) =>
-        XmlReader.Create(
-            (XlsxParts.Find(zip, entry) ?? throw new UnreadableException(ReadRefusals.Damaged)).Open(),
-            XlsxParts.Settings
-        );
+    private static ZipArchiveEntry Part(ZipArchive zip, string name) =>
+        XlsxParts.Find(zip, name) ?? throw new UnreadableException(ReadRefusals.Damaged);
 
     private static string Relation(XmlReader xml)
     {

@@ -8,15 +8,13 @@ namespace Procedures.Api.OfficeFiles.Excel;
 internal static class XlsxParts
 {
     private const string UsualWorkbook = "xl/workbook.xml";
+    private const int MostKeptBytes = 50_000_000;
 
-    public static readonly XmlReaderSettings Settings = new()
-    {
-        CloseInput = true,
-        IgnoreComments = true,
-        IgnoreWhitespace = true,
-        IgnoreProcessingInstructions = true,
-        DtdProcessing = DtdProcessing.Prohibit,
-    };
+    /// <summary>Opens a part whose content stays in memory: the list of sheets, the relationships, the styles.</summary>
+    public static XmlReader OpenKept(ZipArchiveEntry part) =>
+        part.Length > MostKeptBytes
+            ? throw new UnreadableException(ReadRefusals.LayoutTooLarge)
+            : BoundedXml.Open(part);
 
     public static ZipArchiveEntry? Find(ZipArchive zip, string name) =>
         zip.GetEntry(name)
@@ -42,9 +40,7 @@ internal static class XlsxParts
         var links = new List<XlsxRelationship>();
         if (Find(zip, $"{folder}_rels/{part[folder.Length..]}.rels") is not { } entry)
             return links;
-        if (entry.Length > ListFiles.MaxUnpacked)
-            throw new UnreadableException(ReadRefusals.TooLargeUnpacked);
-        using var xml = XmlReader.Create(entry.Open(), Settings);
+        using var xml = OpenKept(entry);
         while (xml.Read())
         {
             if (xml is not { NodeType: XmlNodeType.Element, LocalName: "Relationship" })

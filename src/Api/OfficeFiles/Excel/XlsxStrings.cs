@@ -37,8 +37,8 @@ internal sealed class XlsxStrings
     private void Add(ReadOnlySpan<char> text)
     {
         var needed = used + Encoding.UTF8.GetMaxByteCount(text.Length);
-        if (needed > MaxBytes)
-            throw new UnreadableException(ReadRefusals.TooLargeUnpacked);
+        if (needed + ends.Count * sizeof(int) > MaxBytes)
+            throw new UnreadableException(ReadRefusals.TooMuchText);
         if (needed > bytes.Length)
             Array.Resize(ref bytes, Math.Max(needed, bytes.Length + Math.Max(bytes.Length / 2, 65_536)));
         used += Encoding.UTF8.GetBytes(text, bytes.AsSpan(used));
@@ -49,7 +49,9 @@ internal sealed class XlsxStrings
 /// <summary>Reads the text of an element without ever holding more than a cell may have: 32,767 characters.</summary>
 internal sealed class XmlText
 {
-    private readonly char[] buffer = new char[32_768];
+    public const int Longest = 32_767;
+
+    private readonly char[] buffer = new char[Longest + 1];
 
     /// <summary>All text within the element, readings of Japanese signs left out; ends on the element's end.</summary>
     public ReadOnlySpan<char> Of(XmlReader xml)
@@ -74,7 +76,7 @@ internal sealed class XmlText
                 continue;
             for (int read; (read = xml.ReadValueChunk(buffer, length, buffer.Length - length)) > 0; )
                 if ((length += read) == buffer.Length)
-                    throw new UnreadableException(ReadRefusals.Damaged);
+                    throw new UnreadableException(ReadRefusals.TextTooLong);
         }
         return buffer.AsSpan(0, length);
     }

@@ -68,6 +68,8 @@ internal sealed partial class HtmlBook : Book
             }
             if (tag == "table")
                 open.Push(new Table(tables++));
+            if (open.Count > ListFiles.MaxDepth)
+                throw new UnreadableException(ReadRefusals.TooDeep);
             if (!open.TryPeek(out var table))
                 continue;
             if (tag is "td" or "th" or "/td" or "/th" or "tr" or "/tr" or "/table")

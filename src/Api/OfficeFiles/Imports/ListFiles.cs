@@ -11,6 +11,7 @@ public static class ListFiles
     public const long MaxBytes = 50_000_000,
         MaxUnpacked = 1_000_000_000;
     public const int MaxRows = 300_000;
+    internal const int MaxDepth = 64;
 
     /// <summary>Reads the whole file once or twice, so that <see cref="IListFile.Head"/> can tell of all of it. Never throws for what is in the file: it is refused in words.</summary>
     /// <param name="path">where the file lies while it is read; its lines are taken from there each time anew</param>

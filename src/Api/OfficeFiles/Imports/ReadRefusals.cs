@@ -30,6 +30,26 @@ internal static class ReadRefusals
         "Tệp quá lớn (trên 1 GB khi giải nén).",
         "The file is too large (over 1 GB unpacked)."
     );
+    public static readonly Refusal TagTooLarge = Oversized("một thẻ XML lớn hơn 2 MB", "an XML tag of more than 2 MB");
+    public static readonly Refusal TooDeep = Oversized(
+        "hơn 64 tầng lồng trong nhau",
+        "more than 64 levels within each other"
+    );
+    public static readonly Refusal TooManyNames = Oversized(
+        "hơn 1.000.000 ký tự tên thẻ XML",
+        "more than 1,000,000 characters of XML names"
+    );
+    public static readonly Refusal LayoutTooLarge = Oversized(
+        "phần định dạng lớn hơn 50 MB",
+        "more than 50 MB of formatting"
+    );
+    public static readonly Refusal TooManyMerges = Oversized("hơn 3.000.000 ô gộp", "more than 3,000,000 merged cells");
+    public static readonly Refusal TooMuchText = Oversized("hơn 256 MB chữ", "more than 256 MB of text");
+    public static readonly Refusal TextTooLong = Oversized(
+        "một ô dài hơn 32.767 ký tự",
+        "a cell of more than 32,767 characters",
+        "damaged"
+    );
     public static readonly Refusal TooManyRows = new(
         "too-many-rows",
         "Tệp quá lớn (trên 300.000 dòng). Đề nghị chia thành nhiều tệp.",
@@ -70,6 +90,13 @@ internal static class ReadRefusals
         "Tệp này là danh sách đảng viên. Mở ở mục Đảng viên?",
         "This file is a list of members. Open it under Members?"
     );
+
+    private static Refusal Oversized(string vi, string en, string code = "too-large") =>
+        new(
+            code,
+            $"Tệp có {vi} nên không đọc được. Chép danh sách sang một tệp Excel mới rồi tải lại.",
+            $"The file has {en} and cannot be read. Copy the list into a new Excel file and upload that."
+        );
 
     public static Refusal SortedByItself(int wrong, int all) =>
         new(

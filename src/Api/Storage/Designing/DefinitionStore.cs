@@ -5,6 +5,7 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Setup;
 using Procedures.Checks;
 using Procedures.Definitions;
+using Procedures.Papers;
 using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Designing;
@@ -88,6 +89,12 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache regis
         // one may open cases of another, so each is checked as if all were here
         var definitions = register.Current.Definitions.With(files.Select(file => file.Definition));
         var facts = ReferenceDataCache.CheckFacts(register.Current with { Definitions = definitions }, today: null);
+        // An office's rewording must not stop the start, so the shipped text of each template is checked in its place.
+        var templates = facts.Templates!.ToDictionary();
+        foreach (var reworded in register.Current.Own.Keys(TemplateKind.Kind))
+            if (register.Current.Shipped.Templates.TryGetValue(reworded, out var shipped))
+                templates[reworded] = PaperTemplate.Read(shipped);
+        facts = facts with { Templates = templates };
         foreach (var file in files)
         {
             if (DefinitionChecks.Errors(file.Document, facts) is { IsEmpty: false } errors)

@@ -25,9 +25,23 @@ public static class Refusals
         "Cơ sở dữ liệu đang tạm gián đoạn, việc vừa làm chưa được ghi. Đề nghị thử lại sau ít phút.",
         "The database is away for the moment and nothing was written. Try again in a few minutes."
     );
-    public static readonly Refusal TooLarge = new(
-        "too-large",
-        "Tệp hoặc nội dung gửi lên quá lớn.",
-        "What was sent is too large."
-    );
+
+    /// <param name="mostBytes">null: the limit is not known here</param>
+    public static Refusal TooLarge(long? mostBytes) =>
+        mostBytes is { } most
+            ? new(
+                "too-large",
+                $"Tệp hoặc nội dung gửi lên quá lớn: tối đa {Size(most)}.",
+                $"What was sent is too large: at most {Size(most)}."
+            )
+            : new("too-large", "Tệp hoặc nội dung gửi lên quá lớn.", "What was sent is too large.");
+
+    private static string Size(long bytes)
+    {
+        const int kilobyte = 1024;
+        const int megabyte = 1024 * kilobyte;
+        if (bytes % megabyte == 0)
+            return $"{bytes / megabyte} MB";
+        return bytes >= kilobyte ? $"{bytes / kilobyte} kB" : $"{bytes} B";
+    }
 }

@@ -58,6 +58,8 @@ public static class MemberActs
     /// <summary>An act with a past day must be possible on that day and on every later one.</summary>
     public static MemberDecision Decide(MemberAct act, MemberFacts facts)
     {
+        if (Remarks.TooLongIn(act) is { } tooLong)
+            return MemberDecision.No(tooLong);
         var decision = DecideAlone(act, facts);
         if (decision.Refusal is not null)
             return decision;

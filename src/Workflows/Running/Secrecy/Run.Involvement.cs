@@ -27,6 +27,8 @@ internal sealed partial class Run
                 new("Đồng chí nêu lý do cần biết hồ sơ này.", "Say why you need to know.")
             )
         );
+        if (Remarks.TooLong(ask.Reason) is { } tooLong)
+            return Decision.Refuse(tooLong);
         var before = State
             .Circle!.Values.Where(row => row.As == Knower.Asked && row.Person == by.Person)
             .Select(row => row.Id);

@@ -13,8 +13,8 @@ public sealed class Simulations(ReferenceDataCache register, PersonStore people)
 {
     public static readonly Refusal TooLong = new(
         "simulation-too-long",
-        "Mô phỏng mất quá nhiều thời gian nên đã dừng. Đề nghị rút ngắn kịch bản.",
-        "The simulation took too long and was stopped. Shorten the story."
+        "Mô phỏng mất quá nhiều thời gian nên đã dừng (tối đa 500 bước và 20 giây). Đề nghị rút ngắn kịch bản.",
+        "The simulation took too long and was stopped (at most 500 steps and 20 seconds). Shorten the story."
     );
     public static readonly Refusal NotACell = Refusal.At(
         "given.unit",

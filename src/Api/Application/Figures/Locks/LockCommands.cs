@@ -65,6 +65,8 @@ public sealed class LockCommands(IDatabase database, ReferenceDataCache register
     {
         if (RefusalOf(by, unit) is { } refusal)
             return refusal;
+        if (Remarks.TooLong(reason) is { } tooLong)
+            return tooLong;
         if (string.IsNullOrWhiteSpace(reason))
             return Refusal.At("reason", "required", Refusal.ReasonMissing.Sentence);
         return await database.RunAsync(

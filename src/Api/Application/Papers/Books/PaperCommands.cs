@@ -131,6 +131,8 @@ public sealed partial class PaperCommands(
         Idempotency? idempotency = null
     ) => WriteAsync(viewer, place, null, idempotency, book =>
         {
+            if (Remarks.TooLong(reason) is { } tooLong)
+                return Task.FromResult<Refusal?>(tooLong);
             if (string.IsNullOrWhiteSpace(reason))
                 return Task.FromResult<Refusal?>(ReasonMissing);
             if (book.Ledger.Shut is { } shut)
@@ -175,6 +177,8 @@ public sealed partial class PaperCommands(
     {
         if (!viewer.KeepsPapersOf(place.Issuer, register.Current.Directory))
             return (null, Refusals.NotFound);
+        if (Remarks.TooLong(reason) is { } tooLong)
+            return (null, tooLong);
         if (string.IsNullOrWhiteSpace(reason))
             return (null, ReasonMissing);
         var query = new PaperQuery(place.Issuer.Value, place.Series, place.Book);
@@ -318,6 +322,8 @@ public sealed partial class PaperCommands(
         Idempotency? idempotency = null
     ) => WriteAsync(viewer, place, number, idempotency, async book =>
         {
+            if (Remarks.TooLong(reason) is { } tooLong)
+                return tooLong;
             if (string.IsNullOrWhiteSpace(reason))
                 return ReasonMissing;
             if (await book.FindAsync(number) is not { } row)

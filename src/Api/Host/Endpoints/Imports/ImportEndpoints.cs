@@ -132,7 +132,7 @@ internal static class ImportEndpoints
         if (KindOf(kind) is not { } asked)
             return Problems.Of(UnknownKind, http);
         if (http.Request.ContentLength > ListFiles.MaxBytes)
-            return Problems.Of(Refusals.TooLarge, http);
+            return Problems.Of(ImportCommands.TooLarge, http);
         var (number, refusal) = await acts.UploadAsync(
             asking.Viewer,
             asked,

@@ -36,7 +36,7 @@ internal static class FileEndpoints
     )
     {
         if (http.Request.ContentLength > files.MaxBytes)
-            return Problems.Of(Refusals.TooLarge, http);
+            return Problems.Of(Refusals.TooLarge(files.MaxBytes), http);
         if (http.Request.ContentLength == 0)
             return Problems.Of(Empty, http);
         var asked = name

@@ -71,7 +71,10 @@ internal static partial class ClockEndpoints
                 Refusal.At(
                     request.To is null ? "advance" : "to",
                     "invalid",
-                    new("Ngày quá xa.", "That day is too far.")
+                    new(
+                        $"Ngày quá xa. Mỗi lần tối đa {MostYears} năm.",
+                        $"That day is too far. At most {MostYears} years at a time."
+                    )
                 ),
                 http
             );

@@ -115,14 +115,14 @@ public static class Problems
     }
 
     /// <summary>The refusal behind a bare status that the framework gives.</summary>
-    public static Refusal OfStatus(int status) =>
-        status switch
+    public static Refusal OfStatus(HttpContext http) =>
+        http.Response.StatusCode switch
         {
             StatusCodes.Status400BadRequest => Refusals.BadRequest,
             StatusCodes.Status401Unauthorized => SignedOut,
             StatusCodes.Status403Forbidden => Refusal.NotAllowed,
             StatusCodes.Status405MethodNotAllowed => WrongMethod,
-            StatusCodes.Status413PayloadTooLarge => Refusals.TooLarge,
+            StatusCodes.Status413PayloadTooLarge => Refusals.TooLarge(BodyLimit.Of(http)),
             StatusCodes.Status415UnsupportedMediaType => WrongType,
             StatusCodes.Status429TooManyRequests => Allowances.TooManyRequests,
             >= 500 => Refusals.Unexpected,

@@ -27,7 +27,7 @@ internal static class SheetEndpoints
     )
     {
         if (http.Request.ContentLength is not <= TypingEndpoints.MostBytes)
-            return Problems.Of(Refusals.TooLarge, http);
+            return Problems.Of(Refusals.TooLarge(TypingEndpoints.MostBytes), http);
         if (!http.Request.HasFormContentType)
             return Problems.Of(Problems.WrongType, http);
         if (SheetKey.Read(sheet) is not { } key || !await drafts.MayTypeAsync(asking.Viewer, key))

@@ -35,7 +35,7 @@ internal static class TypingEndpoints
     )
     {
         if (http.Request.ContentLength is not <= MostBytes)
-            return Problems.Of(Refusals.TooLarge, http);
+            return Problems.Of(Refusals.TooLarge(MostBytes), http);
         if (!http.Request.HasFormContentType)
             return Problems.Of(Problems.WrongType, http);
         if (

@@ -1,0 +1,119 @@
+using System.Collections.Concurrent;
+using System.Text.RegularExpressions;
+using HandlebarsDotNet;
+using HandlebarsDotNet.IO;
+using Procedures.Own;
+using Procedures.Papers;
+
+namespace Procedures.Api.Application.Papers;
+
+/// <summary>Compiles and prints templates with Handlebars. Whatever an office's text does wrong is a fault, never an exception.</summary>
+internal sealed partial class TemplateEngine
+{
+    /// <summary>The helper through which every repeat gets its rows.</summary>
+    private const string CountedRows = "counted-rows";
+
+    /// <summary>Of the paper that is being printed. Handlebars gives a helper no way to its writer.</summary>
+    private static readonly AsyncLocal<PrintBudget?> Budget = new();
+
+    private static readonly TemplateFault Unreadable = new(
+        1,
+        "không in được theo mẫu này. Xem lại các chỗ {{…}} vừa sửa, hoặc chọn lại trường trong danh sách.",
+        "this template cannot be printed. Check the marks {{…}} that you changed, or choose the fields from the list."
+    );
+
+    private readonly TemplateTexts texts;
+    private readonly bool isShipped;
+    private readonly IHandlebars handlebars = Handlebars.Create(
+        new HandlebarsConfiguration { FormatterProviders = { new DottedLine() } }
+    );
+    private readonly ConcurrentDictionary<string, Lazy<Compiled>> ready = [];
+    private readonly HashSet<string> parts = [];
+
+    /// <param name="isShipped">these texts print when an office's own cannot, so no budget stops them</param>
+    public TemplateEngine(TemplateTexts texts, bool isShipped = false)
+    {
+        this.texts = texts;
+        this.isShipped = isShipped;
+        handlebars.RegisterHelper(CountedRows, (_, arguments) => Count(arguments[0]));
+    }
+
+    /// <summary>For whatever saves or tries a template: it is then compiled as it will be for printing.</summary>
+    public static OwnLook Compiling(OwnLook look) =>
+        look with
+        {
+            CompileTemplate = (texts, name) => new TemplateEngine(texts).Compile(name).Fault,
+        };
+
+    public (string? Html, TemplateFault? Fault) Print(string name, object words)
+    {
+        var compiled = ready.GetOrAdd(name, _ => new(() => Compile(name))).Value;
+        if (compiled.Template is null)
+            return (null, compiled.Fault);
+        using TextWriter paper = isShipped ? new StringWriter() : new PrintBudget();
+        Budget.Value = paper as PrintBudget;
+        try
+        {
+            compiled.Template(paper, words);
+            return (paper.ToString(), null);
+        }
+        catch (Exception fault) when (!isShipped)
+        {
+            return (null, fault.GetBaseException() is PrintBudget.SpentException spent ? spent.Fault : Unreadable);
+        }
+        finally
+        {
+            Budget.Value = null;
+        }
+    }
+
+    private Compiled Compile(string name)
+    {
+        if (texts.Fault(name) is { } fault)
+            return new(null, fault);
+        try
+        {
+            lock (parts)
+                return new(CompileWithParts(name), null);
+        }
+        // for a wrong text Handlebars throws exceptions of many types besides its own
+        catch (Exception) when (!isShipped)
+        {
+            return new(null, Unreadable);
+        }
+    }
+
+    private HandlebarsTemplate<TextWriter, object, object> CompileWithParts(string name)
+    {
+        foreach (var part in texts.Read(name)!.Parts.Where(part => !parts.Contains(part.Name)))
+        {
+            handlebars.RegisterTemplate(part.Name, CompileWithParts(part.Name));
+            parts.Add(part.Name);
+        }
+        var text = texts[name]!;
+        using var source = new StringReader(isShipped ? text : Repeat().Replace(text, $"{{{{#each ({CountedRows} $1)"));
+        return handlebars.Compile(source);
+    }
+
+    private static object? Count(object? rows)
+    {
+        Budget.Value?.Repeat(rows);
+        return rows;
+    }
+
+    [GeneratedRegex(@"\{\{#\s*each\s+([^\s{}~]+)", RegexOptions.CultureInvariant)]
+    private static partial Regex Repeat();
+
+    private sealed record Compiled(HandlebarsTemplate<TextWriter, object, object>? Template, TemplateFault? Fault);
+
+    private sealed class DottedLine : IFormatterProvider, IFormatter
+    {
+        public bool TryCreateFormatter(Type type, out IFormatter formatter)
+        {
+            formatter = this;
+            return type == typeof(UndefinedBindingResult);
+        }
+
+        public void Format<T>(T value, in EncodedTextWriter writer) => writer.Write(PaperPress.Blank);
+    }
+}

@@ -1,0 +1,24 @@
+using System.Text.RegularExpressions;
+
+namespace Procedures.Papers;
+
+/// <summary>
+/// Finds braces that Handlebars reads otherwise than <see cref="PaperTemplate"/> does. It looks into notes too,
+/// so that nothing can hide a mark that prints without escaping.
+/// </summary>
+internal static partial class TemplateBraces
+{
+    public static TemplateFault? Fault(string text)
+    {
+        if (Ambiguous().Match(text) is not { Success: true } found)
+            return null;
+        return new(
+            new LineCount(text).At(found.Index),
+            $"không dùng được “{found.Value}”. Trường viết bằng đúng hai dấu ngoặc mỗi bên: {{{{…}}}}.",
+            $"“{found.Value}” cannot be used. A field has exactly two braces on each side: {{{{…}}}}."
+        );
+    }
+
+    [GeneratedRegex(@"\\\{\{|\{\{[\s~]*[{&]|\}~?\}\}", RegexOptions.CultureInvariant)]
+    private static partial Regex Ambiguous();
+}

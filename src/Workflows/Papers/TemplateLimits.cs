@@ -1,0 +1,89 @@
+using System.Text.RegularExpressions;
+
+namespace Procedures.Papers;
+
+/// <summary>
+/// Goes through a template and its parts as printing would, and stops at the first limit that is passed.
+/// The checks of drawings do not ask it: a template that an earlier release has stored must not block a procedure.
+/// </summary>
+internal sealed class TemplateLimits
+{
+    private const int MostCharacters = 100_000;
+    private const int MostMarks = 2_000;
+    private const int MostDepth = 20;
+    private const int MostRepeatDepth = 4;
+
+    private readonly TemplateTexts texts;
+    private readonly HashSet<string> openParts = [];
+    private readonly Stack<string> openBlocks = [];
+    private int marks;
+
+    private TemplateLimits(TemplateTexts texts) => this.texts = texts;
+
+    /// <summary>Null: it keeps all limits. A fault within a part has the line that takes the part in.</summary>
+    public static TemplateFault? Fault(TemplateTexts texts, string name) => new TemplateLimits(texts).Walk(name);
+
+    private TemplateFault? Walk(string name)
+    {
+        // TemplateTexts tells of a part that is missing or stands within itself
+        if (texts[name] is not { } text || !openParts.Add(name))
+            return null;
+        var fault = FaultOfLength(text) ?? FaultOfMarks(text);
+        openParts.Remove(name);
+        return fault;
+    }
+
+    private static TemplateFault? FaultOfLength(string text) =>
+        text.Length > MostCharacters
+            ? new(
+                1,
+                "mẫu quá dài: tối đa 100.000 ký tự. Bớt lại.",
+                "the template is too long: at most 100,000 characters. Shorten it."
+            )
+            : null;
+
+    private TemplateFault? FaultOfMarks(string text)
+    {
+        var lines = new LineCount(text);
+        foreach (Match mark in PaperTemplate.Mark().Matches(text))
+        {
+            var sign = mark.Groups["sign"].Value;
+            var word = mark.Groups["word"].Value;
+            var line = lines.At(mark.Index);
+            marks++;
+            if (sign == "#")
+                openBlocks.Push(word);
+            if (sign == "/")
+                openBlocks.TryPop(out _);
+            if (PassedLimit(line) is { } passed)
+                return passed;
+            if (sign == ">" && Walk(word) is { } inside)
+                return inside with { Line = line };
+        }
+        return null;
+    }
+
+    private TemplateFault? PassedLimit(int line)
+    {
+        if (marks > MostMarks)
+            return new(
+                line,
+                "mẫu có hơn 2.000 chỗ {{…}}, tính cả các phần chung. Bớt lại.",
+                "the template has more than 2,000 marks {{…}}, its parts included. Shorten it."
+            );
+        if (openBlocks.Count(block => block == "each") > MostRepeatDepth)
+            return new(
+                line,
+                $"có hơn {MostRepeatDepth} chỗ lặp lồng trong nhau. Đóng bớt trước khi mở chỗ mới.",
+                $"more than {MostRepeatDepth} repeats stand within each other. Close one before you open the next."
+            );
+        // the first of the open parts is the template itself
+        if (openBlocks.Count + openParts.Count - 1 > MostDepth)
+            return new(
+                line,
+                $"có hơn {MostDepth} điều kiện, chỗ lặp và phần chung lồng trong nhau. Đóng bớt trước khi mở chỗ mới.",
+                $"more than {MostDepth} conditions, repeats and parts stand within each other. Close one before you open the next."
+            );
+        return null;
+    }
+}

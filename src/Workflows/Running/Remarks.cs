@@ -1,0 +1,54 @@
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>What people type beside an act: comments, reasons and notes. Each may be as long as a long text of a form.</summary>
+public static class Remarks
+{
+    /// <summary>In characters.</summary>
+    public const int Longest = FieldConversion.LongTextLength;
+
+    private static readonly Text Shorten = new(
+        $"Dài quá {Longest.ToString("#,0", Vietnamese.Culture)} ký tự. Đề nghị viết gọn lại.",
+        FormattableString.Invariant($"Longer than {Longest:#,0} characters. Make it shorter.")
+    );
+
+    /// <summary>Refuses a text that is too long, at its field. Null: it fits, or there is none.</summary>
+    public static Refusal? TooLong(string? text, string field = "reason") =>
+        text?.Length > Longest ? Refusal.At(field, "too-long", Shorten) : null;
+
+    /// <summary>The texts of a command besides a required reason, whose length is checked where it is required.</summary>
+    internal static Refusal? TooLongIn(Command command) =>
+        command switch
+        {
+            AddComment comment => TooLong(comment.Text, "text"),
+            CompleteWorkItem done => TooLong(done.Comment, "comment") ?? TooLongIn(done.Dossier.Values),
+            TickDossier tick => TooLongIn([tick.Tick]),
+            TickPapers papers => TooLongIn(papers.Lines.Values),
+            CorrectPaper correct => TooLong(correct.Wrong, "wrong")
+                ?? TooLong(correct.Right, "right")
+                ?? TooLong(correct.Reason),
+            AnswerCorrection answer => TooLong(answer.Reason),
+            ChangeCampaign change => TooLong(change.Reason),
+            Discard discard => TooLong(discard.Reason),
+            PutOff put => TooLong(put.Reason),
+            TakeOffScan scan => TooLong(scan.Reason),
+            _ => null,
+        };
+
+    internal static Refusal? TooLongIn(RegisterAct act) =>
+        act switch
+        {
+            EditMember edit => TooLong(edit.Reason),
+            AmendMember amend => TooLong(amend.Reason),
+            RemoveMember remove => TooLong(remove.Reason),
+            EditOrganisation edit => TooLong(edit.Reason),
+            RestoreOrganisation restore => TooLong(restore.Reason),
+            _ => null,
+        };
+
+    private static Refusal? TooLongIn(IEnumerable<DossierTick> ticks) =>
+        ticks.Select(tick => TooLong(tick.KeptAt, "dossier")).FirstOrDefault(refusal => refusal is not null);
+}

@@ -1,0 +1,62 @@
+using System.Net;
+using Procedures.Api.Tests.Designer;
+using Procedures.Api.Tests.Records;
+using Procedures.Api.Tests.Timers;
+
+namespace Procedures.Api.Tests.Endpoints;
+
+public sealed class LongRemarkTests(AHost host) : IClassFixture<AHost>
+{
+    private const string Limit = "10.000 ký tự";
+    private static readonly string Longest = new('a', 10_000);
+    private static readonly string TooLong = Longest + "b";
+
+    [Fact]
+    public async Task Comments_and_reasons_have_10000_characters_at_most()
+    {
+        var secretary = await host.AsAsync(host.Secretary);
+        var opened = await host.OpenAdmissionAsync();
+        var address = $"/api/cases/{opened.Text("id")}";
+        var item = await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync();
+
+        await secretary.PostAsJsonAsync($"{address}/comment", new { text = Longest }).JsonAsync();
+        await RefusedAtAsync("text", secretary.PostAsJsonAsync($"{address}/comment", new { text = TooLong }));
+        await RefusedAtAsync("comment", secretary.CompleteAsync(item, ACase.Examples(item), null, comment: TooLong));
+        await RefusedAtAsync(
+            "reason",
+            secretary.PostAsJsonAsync($"{address}/withdraw", new { reason = TooLong, on = "2026-01-05" })
+        );
+    }
+
+    [Fact]
+    public async Task The_same_holds_in_the_register()
+    {
+        var officer = await host.AsAsync(TheRecords.Province);
+        var correction = new { name = "Tên Mới", reason = TooLong };
+        await RefusedAtAsync(
+            "reason",
+            officer.PostAsJsonAsync($"/api/members/{TimersHost.Secretary.Person}/correct", correction)
+        );
+    }
+
+    [Fact]
+    public async Task The_page_names_the_limit_and_keeps_what_was_typed()
+    {
+        var address = $"/cases/{(await host.OpenAdmissionAsync()).Text("id")}/comment";
+        var browser = await PortalSession.SignInAsync(host, host.Secretary);
+
+        var answer = await browser.PostAsync(address, await browser.GetAsync(address), "act", ("reason", TooLong));
+
+        var page = answer.Headers.Location is { } again
+            ? await browser.GetAsync(again.PathAndQuery)
+            : await answer.Content.ReadAsStringAsync();
+        WebUtility.HtmlDecode(page).ShouldContain(Limit);
+        page.ShouldContain(TooLong);
+    }
+
+    private static async Task RefusedAtAsync(string field, Task<HttpResponseMessage> answer)
+    {
+        var problem = await answer.ProblemAsync(422, "too-long");
+        problem.GetProperty("errors").Items(field).Single().GetString()!.ShouldContain(Limit);
+    }
+}
