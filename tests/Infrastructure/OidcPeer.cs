@@ -8,6 +8,9 @@ public sealed class OidcPeer : IAsyncDisposable
     public const string First = "dang-vien-0123",
         Second = "dang-vien-0456";
 
+    /// <summary>His many groups make his id_token longer than 3,000 characters.</summary>
+    public const string InManyGroups = "dang-vien-0789";
+
     private readonly ChildProcess _process;
 
     private OidcPeer(ChildProcess process, int port) => (_process, Issuer) = (process, $"http://127.0.0.1:{port}");

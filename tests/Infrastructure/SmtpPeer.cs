@@ -61,6 +61,43 @@ public sealed class SmtpPeer : IAsyncDisposable
     public async Task<IReadOnlyList<ReceivedMail>> MailsAsync(int count) =>
         [.. (await _process.LinesAsync(IsMail, count)).Select(Read)];
 
+    /// <summary>The most connections that were open at the same time.</summary>
+    public int MostOpen =>
+        _process
+            .Lines.Where(line => line.StartsWith(ConnectMark, StringComparison.Ordinal))
+            .Max(line => JsonDocument.Parse(line).RootElement.GetProperty("open").GetInt32());
+
+    /// <summary>From now on it takes so many mails in any such time of its own clock, and gives the reply to more.</summary>
+    /// <param name="at">sender, recipient or content</param>
+    public Task LimitAsync(int mails, TimeSpan within, string at, string reply) =>
+        TellAsync(
+            new
+            {
+                limit = new
+                {
+                    mails,
+                    ms = within.TotalMilliseconds,
+                    at,
+                    reply,
+                },
+            }
+        );
+
+    public Task RefuseAllAsync(string at, string reply) => LimitAsync(0, TimeSpan.Zero, at, reply);
+
+    public Task TakeAllAsync() => TellAsync(new { limit = (object?)null });
+
+    /// <summary>Moves its clock, which stands still otherwise.</summary>
+    public Task PassAsync(TimeSpan time) => TellAsync(new { pass = time.TotalMilliseconds });
+
+    private async Task TellAsync(object change)
+    {
+        const string heard = """{"heard":true}""";
+        var before = _process.Lines.Count(line => line == heard);
+        await _process.TellAsync(JsonSerializer.Serialize(change));
+        await _process.LinesAsync(line => line == heard, before + 1);
+    }
+
     /// <summary>The settings with which the host sends through this server.</summary>
     public Dictionary<string, string?> Settings(string security = "StartTls") =>
         new()

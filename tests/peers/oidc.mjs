@@ -2,7 +2,7 @@
 // Says {"ready":port} when it listens. People sign in on its own page with any password.
 // A line on its input changes it: "keys" gives it new ones; "repeat", "unsign" and "honest" say what its token endpoint answers. It repeats the line when that is done.
 import http from 'node:http';
-import { generateKeyPairSync } from 'node:crypto';
+import { generateKeyPairSync, randomUUID } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import * as oidc from 'oidc-provider';
 
@@ -10,6 +10,7 @@ const [redirect, method = 'client_secret_basic'] = process.argv.slice(2);
 const people = {
   'dang-vien-0123': { name: 'Đảng viên 0123', email: 'chung@example.test' },
   'dang-vien-0456': { name: 'Đảng viên 0456', email: 'chung@example.test' }, // the same address on purpose: nobody is known by his e-mail
+  'dang-vien-0789': { name: 'Đảng viên 0789', groups: Array.from({ length: 60 }, () => randomUUID()) }, // his id_token has more than 3,000 characters
 };
 let tokens = 'honest', earlier;
 
@@ -25,7 +26,7 @@ function providerAt(port) {
     clientAuthMethods: [method],
     jwks: { keys: [generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' })] },
     cookies: { keys: ['a-key-for-tests'] },
-    claims: { openid: ['sub'], profile: ['name'], email: ['email'] },
+    claims: { openid: ['sub'], profile: ['name', 'groups'], email: ['email'] },
     scopes: ['openid', 'profile', 'email'],
     conformIdTokenClaims: false, // the claims go into the id_token too
     pkce: { required: () => true },

@@ -44,6 +44,8 @@ try
         return 0;
     }
     var builder = WebApplication.CreateBuilder(line.Options);
+    if (line.Command is not null)
+        builder.Configuration.LiftDatabaseTimeout();
     builder.AddHost();
     builder.Services.AddStorage(builder.Configuration);
     builder.Services.AddApplication(builder.Configuration);

@@ -82,6 +82,7 @@ public static class StorageRegistration
         services.AddSingleton<DraftStore>();
         services.AddSingleton<SheetDraftStore>();
         services.AddSingleton<Outbox>();
+        services.AddSingleton<MailServerStore>();
         services.AddSingleton<DueDeadlineStore>();
         services.AddSingleton<DueWorkStore>();
         services.AddSingleton<DigestStore>();

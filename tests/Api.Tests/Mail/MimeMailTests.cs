@@ -18,6 +18,21 @@ public sealed class MimeMailTests
         mime.Split("\r\n").ShouldAllBe(line => line.Length <= 88); // a header's name and one encoded word
     }
 
+    [Fact]
+    public void Lines_end_in_CRLF_inside_base64_too()
+    {
+        var mail = AMail.InFull() with { HtmlBody = "<p>Kính gửi</p>\n<p>đồng chí</p>" };
+        using var sent = MimeMessage.Load(new MemoryStream(Encoding.ASCII.GetBytes(Write(mail))));
+        sent.BodyParts.Count().ShouldBe(3);
+        foreach (var part in sent.BodyParts.Cast<MimePart>())
+        {
+            using var reader = new StreamReader(part.Content!.Open());
+            var text = reader.ReadToEnd();
+            text.ShouldContain("\r\n");
+            text.Replace("\r\n", "").ShouldNotContain(letter => letter == '\r' || letter == '\n');
+        }
+    }
+
     [Theory]
     [InlineData("Nhắc việc\r\nBcc: nguoi.la@example.test")]
     [InlineData("Nhắc việc\nBcc: nguoi.la@example.test")]

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Meetings;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Mail;
@@ -30,6 +31,29 @@ public sealed class SmtpTests
         mail.Date.ShouldBe(new DateTimeOffset(2026, 1, 5, 7, 0, 0, TimeSpan.FromHours(7)));
         mail.Parts.ShouldHaveSingleItem().Type.ShouldBe("text/calendar");
         mail.Parts[0].Content.ShouldContain("SUMMARY:Họp chi bộ");
+    }
+
+    [Theory]
+    [InlineData("to1/thon3@tinhuy.example", "mailto:to1%2Fthon3@tinhuy.example")]
+    [InlineData("a?b#c%d@tinhuy.example", "mailto:a%3Fb%23c%25d@tinhuy.example")]
+    [InlineData("binh+hop@tinhuy.example", "mailto:binh+hop@tinhuy.example")]
+    public async Task An_invitation_reaches_an_address_with_the_signs_of_a_URI(string address, string attendee)
+    {
+        await using var server = await SmtpPeer.StartAsync();
+        var mail = AMail.To(address);
+        var meeting = new CalendarMeeting("1@tinhuy.example", 0, mail.Date, mail.Date.Day, null, "Họp", null, null);
+        await SendAsync(
+            server,
+            server.Settings(),
+            mail with
+            {
+                Calendar = MeetingCalendar.Of(meeting, mail.From, mail.To[0]),
+            }
+        );
+
+        var received = (await server.MailsAsync(1))[0];
+        received.EnvelopeTo.ShouldBe([address]);
+        received.Parts[0].Content.Replace("\r\n ", "").ShouldContain(attendee);
     }
 
     [Theory]

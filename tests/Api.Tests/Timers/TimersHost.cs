@@ -53,6 +53,7 @@ internal sealed class TimersHost : IAsyncDisposable
     /// <param name="join">the database has a register already: a second host</param>
     /// <param name="congresses">when the terms of the cells end is known</param>
     /// <param name="register">what stands in the register otherwise than in the demo's</param>
+    /// <param name="machineClock">what Quartz takes for the real time</param>
     public static async Task<TimersHost> StartAsync(
         string? clock = "2026-01-05T08:00",
         IReadOnlyDictionary<string, string?>? smtp = null,
@@ -63,7 +64,8 @@ internal sealed class TimersHost : IAsyncDisposable
         string? sqlite = null,
         ICommandWatch? watch = null,
         bool congresses = false,
-        Func<RegisterSeed, RegisterSeed>? register = null
+        Func<RegisterSeed, RegisterSeed>? register = null,
+        TimeProvider? machineClock = null
     )
     {
         var folder = new TemporaryFolder();
@@ -82,6 +84,8 @@ internal sealed class TimersHost : IAsyncDisposable
         var time = new ManualTime(new DateTimeOffset(2026, 11, 22, 8, 0, 0, TimeSpan.FromHours(7)));
         if (clock is not null)
             builder.Services.AddSingleton<TimeProvider>(time);
+        if (machineClock is not null)
+            builder.Services.AddSingleton(machineClock);
         if (watch is not null)
             builder.Services.AddSingleton(watch);
         builder.Services.AddSingleton(new DemoMode(On: false));

@@ -23,6 +23,7 @@ public sealed class AppHost : IAsyncDisposable
     }
 
     public string Url { get; }
+    public IServiceProvider Services => _factory.Services;
 
     /// <summary>Without a database in the settings it gets a prepared SQLite file.</summary>
     public static async Task<AppHost> StartAsync(IReadOnlyDictionary<string, string?> settings, int? port = null)

@@ -40,6 +40,8 @@ public sealed class Browser : IAsyncDisposable
             new()
             {
                 BaseURL = url,
+                // a proxy of the tests has a certificate that the tests have made
+                IgnoreHTTPSErrors = url.StartsWith("https://127.0.0.1:", StringComparison.Ordinal),
                 Locale = "vi-VN",
                 TimezoneId = "Asia/Ho_Chi_Minh",
                 JavaScriptEnabled = javaScript,

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Procedures.Api.Application.Mail.Smtp;
 
 namespace Procedures.Api.Application.Mail;
 
@@ -27,9 +28,13 @@ public sealed record MailResult(string MessageId, ImmutableArray<RecipientResult
 /// <param name="Text">The server's reply or the fault, in the words of its origin.</param>
 public sealed record RecipientResult(string Address, MailVerdict Verdict, MailStage Stage, int Code, string Text)
 {
-    /// <summary>The mail itself was not looked at: connection, certificate or sign-in failed. The outbox keeps such mails until somebody has mended the settings.</summary>
+    /// <summary>Any other mail would get the same answer. The outbox keeps its mails until the server takes them again.</summary>
     public bool ConcernsServer =>
-        Verdict is not (MailVerdict.Accepted or MailVerdict.NotConfigured) && Stage <= MailStage.SignIn;
+        Verdict is not (MailVerdict.Accepted or MailVerdict.NotConfigured)
+        && (Stage <= MailStage.Sender || SmtpReplies.ConcernsEveryMail(Stage, Code, Text));
+
+    /// <summary>The reply as the outbox shows it.</summary>
+    public string Answer => Code == 0 ? Text : $"{Code} {Text}";
 
     /// <summary>The content was on its way and no answer came: nobody knows whether the server has the mail.</summary>
     public bool IsInDoubt => Verdict == MailVerdict.Temporary && Stage == MailStage.Content && Code == 0;

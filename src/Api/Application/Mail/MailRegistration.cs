@@ -19,6 +19,7 @@ public static class MailRegistration
         services.AddSingleton(it => new MailAddresses(configuration, () => it.GetService<IListeningAddress>()?.First));
         services.AddSingleton<MailWriter>();
         services.AddSingleton<OutboxQueries>();
+        services.AddSingleton<OutboxCommands>();
         services.AddSingleton<ITakenList, OutboxList>();
         services.AddSingleton<OutboxSender>();
         services.AddSingleton<OutboxPreview>();

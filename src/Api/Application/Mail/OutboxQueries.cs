@@ -20,8 +20,21 @@ public sealed record EnvelopeView(
     string? Answer
 );
 
-public sealed class OutboxQueries(Outbox outbox)
+/// <param name="Fault">why the mail server takes no mail, in its own words; null when nothing is known to be wrong</param>
+public sealed record MailServerView(bool Configured, string? Fault);
+
+public sealed class OutboxQueries(Outbox outbox, MailServerStore server, IMailTransport transport)
 {
+    public async Task<MailServerView> ServerAsync(Viewer viewer)
+    {
+        if (!transport.IsConfigured || !viewer.Administrator)
+            return new(transport.IsConfigured, null);
+        var state = await server.ReadAsync();
+        // a fault beside an outbox that looks empty would tell of a restricted mail
+        var isShown = state.Fault is not null && await outbox.HasOrdinaryWaitingAsync();
+        return new(Configured: true, isShown ? state.Fault : null);
+    }
+
     public async Task<Page<EnvelopeView>> EnvelopesAsync(Viewer viewer, string? state, string? cursor)
     {
         var page = await outbox.ListAsync(viewer.ForReads(), state, cursor);

@@ -7,8 +7,13 @@ internal static class OutboxRetry
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
     private static readonly TimeSpan Patience = TimeSpan.FromDays(3);
 
-    /// <summary>A server that lets nobody in is asked again soon: it is one question for all mails.</summary>
-    public static readonly TimeSpan AfterServerFault = TimeSpan.FromMinutes(1);
+    /// <summary>A mail that is refused so often, each time right after others were taken, is itself the cause.</summary>
+    public const int MostRefusalsAmongAccepted = 20;
+
+    /// <summary>
+    /// The server has blamed itself after it saw this mail. In case the mail is the cause after all, another one goes first after the pause.
+    /// </summary>
+    public static TimeSpan AfterServerFault(bool repeated) => repeated ? Longest : 2 * SendingRound.Pause;
 
     /// <summary>A mail that the server may have is sent once more, but not while the server is still busy with the first.</summary>
     public static readonly TimeSpan AfterDoubt = TimeSpan.FromHours(1);

@@ -26,14 +26,29 @@ public sealed record OutboxRun(int Sent, int Kept, int Waiting, int Failed)
 
 /// <summary>
 /// Sends what waits in the outbox, in batches over one connection each, and writes down what became of each mail as soon as it is known. A mail costs
-/// a few journeys to the server, not work: when a batch is full, several go beside each other.
+/// a few journeys to the server, not work: when a batch is full, two go beside each other. The transport's third connection stays free for passwords.
 /// </summary>
-public sealed class OutboxSender
+public sealed class OutboxSender(
+    IDatabase database,
+    Outbox outbox,
+    MailServerStore server,
+    DueWorkStore cases,
+    DigestStore digests,
+    MorningStore mornings,
+    CaseClock clock,
+    ReferenceDataCache register,
+    MailWriter writer,
+    MailAddresses addresses,
+    IMailTransport transport,
+    IOptions<SmtpOptions> options,
+    TimeProvider time,
+    IServiceProvider services,
+    ILoggerFactory loggers
+) : IDisposable
 {
-    private const int Batch = 200;
-    private const int Lanes = 4;
     private const int MostTries = 60;
     private const string InDoubt = "Máy chủ thư không trả lời: không rõ thư đã đến hay chưa";
+    private const string WaitsForServer = "Chờ máy chủ thư nhận thư trở lại";
     private static readonly TimeSpan TheNextMorning = TimeSpan.FromHours(1);
 
     // a batch is given back long before another host may take it
@@ -42,116 +57,98 @@ public sealed class OutboxSender
     // people without a known language read Vietnamese
     private const Language Spoken = Language.Vietnamese;
 
-    private readonly IDatabase database;
-    private readonly Outbox outbox;
-    private readonly DueWorkStore cases;
-    private readonly DigestStore digests;
-    private readonly MorningStore mornings;
-    private readonly CaseClock clock;
-    private readonly ReferenceDataCache register;
-    private readonly MailWriter writer;
-    private readonly MailAddresses addresses;
-    private readonly IMailTransport transport;
-    private readonly SmtpOptions smtp;
-    private readonly TimeProvider time;
-    private readonly IServiceProvider services;
-    private readonly ILoggerFactory loggers;
-    private readonly ILogger<OutboxSender> log;
-
-    public OutboxSender(
-        IDatabase database,
-        Outbox outbox,
-        DueWorkStore cases,
-        DigestStore digests,
-        MorningStore mornings,
-        CaseClock clock,
-        ReferenceDataCache register,
-        MailWriter writer,
-        MailAddresses addresses,
-        IMailTransport transport,
-        IOptions<SmtpOptions> smtp,
-        TimeProvider time,
-        IServiceProvider services,
-        ILoggerFactory loggers
-    )
-    {
-        (
-            this.database,
-            this.outbox,
-            this.cases,
-            this.digests,
-            this.mornings,
-            this.clock,
-            this.register,
-            this.writer,
-            this.addresses,
-            this.transport
-        ) = (database, outbox, cases, digests, mornings, clock, register, writer, addresses, transport);
-        (this.smtp, this.time, this.services, this.loggers) = (smtp.Value, time, services, loggers);
-        log = loggers.CreateLogger<OutboxSender>();
-    }
+    private readonly SmtpOptions smtp = options.Value;
+    private readonly ILogger<OutboxSender> log = loggers.CreateLogger<OutboxSender>();
+    private readonly SemaphoreSlim oneRound = new(1);
 
     private Instant Now => Instant.From(time.GetUtcNow());
 
-    /// <summary>Sends until nothing is due, or until the server does not let us in.</summary>
+    /// <summary>Sends until nothing is due, the server takes no more, or the mails of this minute are used up.</summary>
     public async Task<OutboxRun> SendDueAsync(CancellationToken cancel = default)
     {
         if (!transport.IsConfigured)
             return new(0, await outbox.KeepAllAsync(cancel), 0, 0);
-        var first = await outbox.ClaimAsync(Batch, cancel);
-        var door = new Door();
-        IEnumerable<Task<OutboxRun>> others =
-            first.Length < Batch
-                ? []
-                : Enumerable
-                    .Range(1, Lanes - 1)
-                    .Select(async _ => await SendAsync(await outbox.ClaimAsync(Batch, cancel), door, cancel));
-        return (await Task.WhenAll([SendAsync(first, door, cancel), .. others])).Aggregate(
-            OutboxRun.Nothing,
-            (sum, run) => sum + run
-        );
+        await oneRound.WaitAsync(cancel);
+        try
+        {
+            return await SendRoundAsync(cancel);
+        }
+        finally
+        {
+            oneRound.Release();
+        }
     }
 
-    /// <summary>One batch after the other, until nothing is due or the server lets nobody in.</summary>
-    private async Task<OutboxRun> SendAsync(ImmutableArray<OutboxMail> mails, Door door, CancellationToken cancel)
+    public void Dispose() => oneRound.Dispose();
+
+    private async Task<OutboxRun> SendRoundAsync(CancellationToken cancel)
+    {
+        var before = await server.ReadAsync(cancel);
+        var round = new SendingRound(before, smtp.PerMinute, time.GetUtcNow());
+        var first = await ClaimAsync(round, cancel);
+        var second = round.WantsSecondConnection(first.Length) ? await ClaimAsync(round, cancel) : [];
+        var runs = await Task.WhenAll(SendBatchesAsync(first, round, cancel), SendBatchesAsync(second, round, cancel));
+        if (round.HasOffered)
+        {
+            var after = round.End(time.GetUtcNow());
+            await PersistAsync(() => server.SaveAsync(after));
+            // the server's words may name an address, so they stay out of the log
+            if (before.Fault is null && after.Fault is not null)
+                log.LogWarning(
+                    "The mail server takes no mail (reply {Code} at {Stage}). Mails wait.",
+                    round.Refusal!.Code,
+                    round.Refusal.Stage
+                );
+        }
+        return runs[0] + runs[1];
+    }
+
+    private async Task<ImmutableArray<OutboxMail>> ClaimAsync(SendingRound round, CancellationToken cancel)
+    {
+        var size = cancel.IsCancellationRequested ? 0 : round.NextBatch;
+        return size == 0 ? [] : await outbox.ClaimAsync(size, CancellationToken.None);
+    }
+
+    private async Task<OutboxRun> SendBatchesAsync(
+        ImmutableArray<OutboxMail> first,
+        SendingRound round,
+        CancellationToken cancel
+    )
     {
         var run = OutboxRun.Nothing;
-        while (!mails.IsEmpty)
-        {
-            var (sent, serverFault) = await SendAsync(mails, cancel);
-            run += sent;
-            if (serverFault)
-                door.IsShut = true;
-            mails = door.IsShut || cancel.IsCancellationRequested ? [] : await outbox.ClaimAsync(Batch, cancel);
-        }
+        for (var mails = first; !mails.IsEmpty; mails = await ClaimAsync(round, cancel))
+            run += await SendBatchAsync(mails, round, cancel);
         return run;
     }
 
-    /// <summary>When told to stop it ends after the mail in hand, and gives the others back.</summary>
-    private async Task<(OutboxRun Run, bool ServerFault)> SendAsync(
+    /// <summary>When it is told to stop, or the server takes no more, it ends after the mail in hand and gives the others back.</summary>
+    private async Task<OutboxRun> SendBatchAsync(
         ImmutableArray<OutboxMail> mails,
+        SendingRound round,
         CancellationToken cancel
     )
     {
         var (ready, run) = await PrepareAsync(mails);
         if (ready.Count == 0)
-            return (run, false);
+            return run;
 
         // Each fate is written down at once, beside the next mail's journey: what a sudden end leaves in doubt is one mail, not the batch.
-        var (settled, serverFault, begun, cutOff) = (
-            new List<Task<OutboxRun>>(ready.Count),
-            false,
-            time.GetTimestamp(),
-            true
-        );
+        var settled = new List<Task<OutboxRun>>(ready.Count);
+        var begun = time.GetTimestamp();
+        var cutOff = true;
         try
         {
             await foreach (var result in transport.SendAsync([.. ready.Select(one => one.Message)], cancel))
             {
+                var mail = ready[settled.Count].Mail;
                 var recipient = result.Recipients[0];
-                serverFault |= recipient.ConcernsServer;
-                settled.Add(SettleAsync(ready[settled.Count].Mail, result.MessageId, recipient));
-                if (time.GetElapsedTime(begun) > Patience)
+                round.Note(recipient);
+                settled.Add(
+                    recipient.ConcernsServer
+                        ? KeepAsync(mail, result.MessageId, recipient, round)
+                        : SettleAsync(mail, result.MessageId, recipient)
+                );
+                if (round.Refusal is not null || time.GetElapsedTime(begun) > Patience)
                     break;
             }
             cutOff = false;
@@ -161,12 +158,13 @@ public sealed class OutboxSender
             foreach (var one in await Task.WhenAll(settled))
                 run += one;
             // What was cut off on its way may have arrived: it keeps its lease. The others were not begun.
-            foreach (var (mail, message) in ready.Skip(cutOff ? settled.Count + 1 : settled.Count))
-                await PersistAsync(() =>
-                    outbox.RetryAsync(mail.Id, message.MessageId, mail.LastAnswer ?? "", Now, counts: false)
-                );
+            var unsent = ready.Skip(cutOff ? settled.Count + 1 : settled.Count).Select(one => one.Mail).ToArray();
+            if (unsent.Length > 0)
+                await PersistAsync(() => outbox.GiveBackAsync(unsent, round.Refusal is null ? null : WaitsForServer));
+            if (round.Refusal is not null)
+                run += new OutboxRun(0, 0, Waiting: unsent.Length, 0);
         }
-        return (run, serverFault);
+        return run;
     }
 
     /// <summary>Writes what is to be sent. It goes through even when the host is told to stop: mails in hand are given back only by who sends them.</summary>
@@ -212,7 +210,8 @@ public sealed class OutboxSender
         var sources = await cases.SourcesAsync(mails);
         var heads = await digests.HeadsAsync(MailWriter.CasesOf(mails));
         var open = await mornings.StillOpenAsync(MailWriter.TasksOf(mails));
-        await using var renderer = new MailRenderer(services, loggers);
+        await using var scope = services.CreateAsyncScope();
+        await using var renderer = new MailRenderer(scope.ServiceProvider, loggers);
         foreach (var mail in mails)
         {
             MailMessage? message = null;
@@ -263,27 +262,37 @@ public sealed class OutboxSender
         );
     }
 
+    /// <summary>Keeps the mail at which the server stopped, however long the fault lasts.</summary>
+    private async Task<OutboxRun> KeepAsync(
+        OutboxMail mail,
+        string messageId,
+        RecipientResult result,
+        SendingRound round
+    )
+    {
+        var mayBeTheCause = result.Stage > MailStage.Sender;
+        var repeated =
+            result.Verdict == MailVerdict.Permanent
+            && mail.LastAnswer?.StartsWith($"{result.Code} ", StringComparison.Ordinal) == true;
+        var counts = mayBeTheCause && repeated && round.HasAccepted;
+        if (counts && mail.Attempts >= OutboxRetry.MostRefusalsAmongAccepted)
+        {
+            await PersistAsync(() => outbox.GivenUpAsync(mail.Id, result.Answer));
+            return new(0, 0, 0, Failed: 1);
+        }
+        var next = mayBeTheCause ? Now + OutboxRetry.AfterServerFault(repeated) : Now;
+        var answer = mail.LastAnswer == InDoubt ? InDoubt : result.Answer;
+        await PersistAsync(() => outbox.RetryAsync(mail.Id, messageId, answer, next, counts));
+        return new(0, 0, Waiting: 1, 0);
+    }
+
     private async Task<OutboxRun> SettleAsync(OutboxMail mail, string messageId, RecipientResult result)
     {
-        var answer = result.Code == 0 ? result.Text : $"{result.Code} {result.Text}";
+        var answer = result.Answer;
         if (result.Verdict == MailVerdict.Accepted)
         {
             await PersistAsync(() => outbox.AcceptedAsync(mail.Id, messageId, answer));
             return new(1, 0, 0, 0);
-        }
-        if (result.ConcernsServer || result.Verdict == MailVerdict.NotConfigured)
-        {
-            // kept until somebody has mended the settings, however long that takes
-            await PersistAsync(() =>
-                outbox.RetryAsync(
-                    mail.Id,
-                    messageId,
-                    mail.LastAnswer == InDoubt ? InDoubt : answer,
-                    Now + OutboxRetry.AfterServerFault,
-                    counts: false
-                )
-            );
-            return new(0, 0, 1, 0);
         }
         if (result.IsInDoubt)
         {
@@ -326,11 +335,5 @@ public sealed class OutboxSender
                 await Task.Delay(TimeSpan.FromSeconds(1), CancellationToken.None);
             }
         }
-    }
-
-    /// <summary>Whether the server has turned somebody away: then nobody else knocks in this run.</summary>
-    private sealed class Door
-    {
-        public volatile bool IsShut;
     }
 }

@@ -7,6 +7,8 @@ public static class OutboxWords
 
     public static string? Known(string? state) => States.Contains(state) ? state : null;
 
+    public static bool HasFailed(string state) => state is "bounced" or "given-up";
+
     public static Text State(string state) =>
         state switch
         {
@@ -39,6 +41,8 @@ public static class OutboxWords
             "overdue" => new("Quá hạn", "Overdue"),
             "notice" => new("Thông báo", "Notice"),
             "access-request" => new("Duyệt quyền", "Approval"),
+            "invitation" => new("Mời họp", "Invitation"),
+            "campaign" or "campaign-week" => new("Đợt công tác", "Campaign"),
             "digest" => new("Thư tổng hợp", "Digest"),
             "morning" => new("Thư sáng", "Morning's mail"),
             "restricted" => new("Việc hạn chế", "Restricted work"),

@@ -11,7 +11,7 @@ namespace Procedures.Api.Host.Demo;
 internal static class DemoSeeding
 {
     public static IServiceCollection AddDemo(this IServiceCollection services) =>
-        services.AddSingleton<DemoHand>().AddSingleton<DemoPast>();
+        services.AddSingleton<DemoHand>().AddSingleton<DemoPast>().AddHostedService<DemoOutbox>();
 
     public static async Task SeedDemoAsync(this IServiceProvider services, CancellationToken cancel = default)
     {

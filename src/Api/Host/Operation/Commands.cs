@@ -10,6 +10,14 @@ namespace Procedures.Api.Host.Operation;
 /// <summary>What an administrator does at the server, with the host's own settings. The exit code says whether it was done.</summary>
 internal static class Commands
 {
+    /// <summary>A command reads or writes the whole database, and takes as long as that takes.</summary>
+    public static void LiftDatabaseTimeout(this IConfiguration configuration)
+    {
+        const string setting = "Database:Postgres";
+        if (configuration[setting] is { Length: > 0 } connection)
+            configuration[setting] = PostgresSettings.WithoutTimeout(connection);
+    }
+
     public static async Task<int> RunAsync(
         this IServiceProvider services,
         CommandLine line,

@@ -1,4 +1,5 @@
 using Npgsql;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Timers;
 using Quartz;
@@ -35,7 +36,7 @@ internal static class JobsRegistration
             {
                 quartz.UsePersistentStore(store =>
                 {
-                    store.UsePostgres(NpgsqlFactory.Instance, postgres);
+                    store.UsePostgres(NpgsqlFactory.Instance, PostgresSettings.ForScheduler(postgres));
                     store.ProvisionSchema();
                     // A tick that was missed is no loss: the next one finds the same work. A host that dies is noticed within seconds.
                     store.ConfigureStore(options => options.MisfireThreshold = TimeSpan.FromSeconds(10));
@@ -61,6 +62,8 @@ internal static class JobsRegistration
             Every<TidyJob>(quartz, "tidy", Tidy);
         });
         services.AddQuartzHostedService(options => options.WaitForJobsToComplete = true);
+        services.AddSingleton<SchedulerWatch>();
+        services.AddHostedService(provider => provider.GetRequiredService<SchedulerWatch>());
     }
 
     private static void Every<T>(IQuartzBuilder quartz, string name, TimeSpan pause)

@@ -73,7 +73,7 @@ public sealed class Backups
             }
             else if (clear != part)
                 await CopyFileAsync(clear, part, cancel);
-            File.Move(part, file);
+            DurableFile.Move(part, file);
             return Told(file);
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
@@ -174,7 +174,7 @@ public sealed class Backups
                 return;
             // the log of a database that was taken away would be read into this one
             Remove(target.File, owned: true);
-            File.Move(copy, target.File);
+            DurableFile.Move(copy, target.File);
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {

@@ -47,6 +47,13 @@ public interface IDatabase
     /// <summary>Works while no other host does under the same name; see <see cref="Turns"/>.</summary>
     Task<T> BeforeOtherHostsAsync<T>(string name, Func<Task<T>> work) => work();
 
+    /// <summary>
+    /// Takes a connection for reading before the work begins. Work that holds a lock for which steps wait needs this:
+    /// the waiting steps may hold every other connection of the pool.
+    /// </summary>
+    Task<T> WithReaderAsync<T>(Func<Func<Query[], Task>, Task<T>> work, CancellationToken cancel) =>
+        work(queries => ReadAsync(cancel, queries));
+
     /// <summary>The room that is left on the disk, where this machine can know it.</summary>
     long? FreeBytes => null;
 

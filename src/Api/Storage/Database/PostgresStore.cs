@@ -1,6 +1,4 @@
 using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Infrastructure;
-using Microsoft.EntityFrameworkCore.Storage;
 using Npgsql;
 using NpgsqlTypes;
 using Procedures.Api.Storage.Encryption;
@@ -31,6 +29,7 @@ internal sealed class PostgresStore : IStore
     private static readonly Call Commit = new Statement("commit").With();
     private static readonly Call Rollback = new Statement("rollback").With();
 
+    private readonly string connectionString;
     private readonly NpgsqlDataSource source;
     private readonly DbContextOptions<PostgresDb> options;
     private readonly ICommandWatch? watch;
@@ -39,14 +38,8 @@ internal sealed class PostgresStore : IStore
     public PostgresStore(string connectionString, ICommandWatch? watch = null)
     {
         this.watch = watch;
-        var settings = new NpgsqlConnectionStringBuilder(connectionString)
-        {
-            MaxAutoPrepare = 120,
-            AutoPrepareMinUsages = 2,
-            NoResetOnClose = true,
-            IncludeErrorDetail = false,
-        };
-        var builder = new NpgsqlDataSourceBuilder(settings.ConnectionString);
+        this.connectionString = connectionString;
+        var builder = new NpgsqlDataSourceBuilder(PostgresSettings.ForStore(connectionString));
 #pragma warning disable NPG9001 // plug-ins are experimental in Npgsql, and the only way to send a list as it is
         builder.AddTypeInfoResolverFactory(new PostgresLists());
 #pragma warning restore NPG9001
@@ -93,6 +86,12 @@ internal sealed class PostgresStore : IStore
         await ReadAsync(connection, queries, [], cancel);
     }
 
+    public async Task<T> WithReaderAsync<T>(Func<Func<Query[], Task>, Task<T>> work, CancellationToken cancel)
+    {
+        await using var connection = await source.OpenConnectionAsync(cancel);
+        return await work(queries => ReadAsync(connection, queries, [], cancel));
+    }
+
     public async Task<int[]> WriteAsync(IReadOnlyList<Call> calls, CancellationToken cancel)
     {
         await using var connection = await source.OpenConnectionAsync(cancel);
@@ -131,10 +130,11 @@ internal sealed class PostgresStore : IStore
 
     public async Task MigrateAsync(CancellationToken cancel)
     {
-        if (await IsCurrentAsync(cancel))
-            return;
+        var isCurrent = await IsCurrentAsync(cancel);
         await using var connection = await OpenOrCreateAsync(cancel);
-        await SqlMigrations.Postgres.ApplyAsync(connection, cancel: cancel);
+        await PostgresDatabase.RequireUnicodeAsync(connection, cancel);
+        if (!isCurrent)
+            await SqlMigrations.Postgres.ApplyAsync(connection, cancel: cancel);
     }
 
     private async Task<NpgsqlConnection> OpenOrCreateAsync(CancellationToken cancel)
@@ -145,8 +145,7 @@ internal sealed class PostgresStore : IStore
         }
         catch (PostgresException absent) when (absent.SqlState == PostgresErrorCodes.InvalidCatalogName)
         {
-            await using var db = Open();
-            await db.GetService<IRelationalDatabaseCreator>().CreateAsync(cancel);
+            await PostgresDatabase.CreateAsync(connectionString, cancel);
             return await source.OpenConnectionAsync(cancel);
         }
     }
@@ -161,6 +160,7 @@ internal sealed class PostgresStore : IStore
                 $"copy {table.Name} ({string.Join(", ", table.Columns)}) from stdin (format binary)",
                 cancel
             );
+            copy.Timeout = Timeout.InfiniteTimeSpan;
             foreach (var row in table.Rows)
             {
                 await copy.StartRowAsync(cancel);
@@ -194,6 +194,7 @@ internal sealed class PostgresStore : IStore
             )
         )
         {
+            filled.CommandTimeout = 0;
             await using var reader = await filled.ExecuteReaderAsync(cancel);
             while (await reader.ReadAsync(cancel))
                 tables.Add(reader.GetString(0));
@@ -201,6 +202,7 @@ internal sealed class PostgresStore : IStore
         if (tables.Count == 0)
             return;
         await using var command = source.CreateCommand($"analyze {string.Join(", ", tables)}");
+        command.CommandTimeout = 0;
         await command.ExecuteNonQueryAsync(cancel);
     }
 

@@ -61,6 +61,17 @@ public sealed class Outbox
 
     // longer than the sender holds a batch, even with a server that takes its ten minutes over a mail
     private const long Lease = 15 * 60_000;
+
+    // No mail is put off for so long. One that is due later was written before the clock was set back.
+    private const long LongestWait = 65 * 60_000;
+
+    // What somebody waits for goes first, and summaries go last.
+    private const string Urgency = $"""
+        case when kind in ('{MailKinds.Invitation}', '{MailKinds.AccessRequest}') then 0
+             when kind in ('{MailKinds.Reminder}', '{MailKinds.Restricted}', '{MailKinds.Morning}') then 1
+             when kind in ('{MailKinds.Digest}', '{MailKinds.CampaignWeek}') then 3
+             else 2 end
+        """;
     internal const string Columns =
         "id, key, kind, case_id, class, person, name, address, entry, model, queued_at, attempts, message_id, state, last_answer";
 
@@ -78,6 +89,15 @@ public sealed class Outbox
         Str,
         Long,
         Int
+    );
+    private static readonly Statement GiveBack = new(
+        "update outbox set due_at = $2, last_answer = coalesce(last_answer, $3), attempts = attempts - 1 where id = $1 and state = 'queued'",
+        Long,
+        Long,
+        Str
+    );
+    private static readonly Statement AnyOrdinaryWaiting = new(
+        $"select 1 from outbox where state = 'queued' and {ByClass.Open} limit 1"
     );
     private static readonly Statement End = new(
         "update outbox set state = $2, last_answer = $3 where id = $1",
@@ -115,8 +135,10 @@ public sealed class Outbox
         (this.database, this.time) = (database, time);
         claim = new Statement(
             $"""
-            update outbox set due_at = $2, attempts = attempts + 1 where id in (select id from outbox where state = 'queued' and due_at <= $1 order by due_at, id limit $3{database.SkipLocked})
-            returning {Columns}
+            update outbox set due_at = $2, attempts = attempts + 1 where id in (
+                select id from outbox where state = 'queued' and (due_at <= $1 or due_at > $1 + {LongestWait})
+                order by {Urgency}, due_at, id limit $3{database.SkipLocked})
+            returning {Columns}, {Urgency}
             """,
             Long,
             Long,
@@ -127,7 +149,7 @@ public sealed class Outbox
     private Instant Now => Instant.From(time.GetUtcNow());
 
     /// <summary>
-    /// Takes in hand what is due; a host that dies with it leaves it to another after a quarter of an hour. The try is counted before it is made, so that a mail
+    /// Takes in hand what is due, the most urgent first; a host that dies with it leaves it to another after a quarter of an hour. The try is counted before it is made, so that a mail
     /// over which hosts die is not tried for ever.
     /// </summary>
     public async Task<ImmutableArray<OutboxMail>> ClaimAsync(int limit, CancellationToken cancel = default)
@@ -136,10 +158,15 @@ public sealed class Outbox
         return await database.RunAsync(
             async session =>
             {
-                var mails = new List<OutboxMail>();
-                await session.ReadAsync(new Query(claim.With(now, now + Lease, limit), row => mails.Add(Read(row))));
+                var mails = new List<(OutboxMail Mail, int Urgency)>();
+                await session.ReadAsync(
+                    new Query(claim.With(now, now + Lease, limit), row => mails.Add((Read(row), row.Int(15))))
+                );
                 await session.CommitAsync([]);
-                return mails.OrderBy(mail => mail.Id).ToImmutableArray();
+                return mails
+                    .OrderBy(claimed => (claimed.Urgency, claimed.Mail.Id))
+                    .Select(claimed => claimed.Mail)
+                    .ToImmutableArray();
             },
             alone: true,
             cancel
@@ -167,6 +194,14 @@ public sealed class Outbox
         if (counts)
             Measures.MailPostponed();
         return database.WriteAsync([Retry.With(id, messageId, Short(answer), nextAt, counts ? 0 : 1)], cancel);
+    }
+
+    /// <summary>These were in hand, but were not offered to the server. No try is counted.</summary>
+    /// <param name="why">for those that have no answer of their own yet</param>
+    public Task GiveBackAsync(IEnumerable<OutboxMail> mails, string? why)
+    {
+        var now = Now;
+        return database.WriteAsync([.. mails.Select(mail => GiveBack.With(mail.Id, now, Short(why)))]);
     }
 
     /// <summary>The server says that it never will.</summary>
@@ -302,6 +337,9 @@ public sealed class Outbox
     /// <summary>What the mail with this key is about, as JSON; null when there is none.</summary>
     public async Task<string?> ModelAsync(string key, CancellationToken cancel) =>
         (await database.ListAsync(ReadModel.With(key), row => row.TextOrNull(0), cancel)).FirstOrDefault();
+
+    /// <summary>Whether a mail waits that an administrator may know of.</summary>
+    public Task<bool> HasOrdinaryWaitingAsync() => database.AnyAsync(AnyOrdinaryWaiting.With(), default);
 
     public Task<long> CountWaitingAsync() => database.SingleAsync(CountWaiting.With(), row => row.Long(0));
 }

@@ -40,14 +40,19 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     }
 
     /// <summary>Reads the register after this host has stored these definitions. They are not parsed a second time.</summary>
-    internal async Task ReloadAsync(DefinitionBook stored, CancellationToken cancel)
+    internal Task ReloadAsync(DefinitionBook stored, CancellationToken cancel) =>
+        database.WithReaderAsync(read => ReloadAsync(stored, read, cancel), cancel);
+
+    private async Task<ReferenceData> ReloadAsync(
+        DefinitionBook stored,
+        Func<Query[], Task> read,
+        CancellationToken cancel
+    )
     {
         await loading.WaitAsync(cancel);
         try
         {
-            current = await ReferenceDataLoader.LoadAsync(files, Current with { Definitions = stored }, queries =>
-                database.ReadAsync(cancel, queries)
-            );
+            return current = await ReferenceDataLoader.LoadAsync(files, Current with { Definitions = stored }, read);
         }
         finally
         {
@@ -63,7 +68,9 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
             cancel,
             [new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)), .. beside]
         );
-        return await AtAsync(version, queries => database.ReadAsync(cancel, queries));
+        if (current is { } now && now.Version >= version)
+            return now;
+        return await database.WithReaderAsync(read => AtAsync(version, read), cancel);
     }
 
     /// <summary>The register of a version that a step has read.</summary>

@@ -341,7 +341,7 @@ internal static class StepStatements
 
     /// <summary>What entries called for that were taken back: nobody is told of it any more. Of reminders each is asked for itself.</summary>
     public static readonly Statement OutdateMails = new(
-        "update outbox set state = 'outdated' where case_id = $1 and entry >= $2 and entry < $3 and kind <> 'reminder' and state in ('gathering', 'queued')",
+        "update outbox set state = 'outdated' where case_id = $1 and entry >= $2 and entry < $3 and kind <> 'reminder' and state in ('gathering', 'queued', 'bounced', 'given-up')",
         Case,
         Int,
         Int

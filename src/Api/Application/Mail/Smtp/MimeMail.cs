@@ -62,7 +62,11 @@ internal static class MimeMail
         {
             ContentTransferEncoding = Ascii.IsValid(text) ? ContentEncoding.QuotedPrintable : ContentEncoding.Base64,
         };
-        part.SetText(Encoding.UTF8, text);
+        // base64 keeps line ends as they are, and MIME wants CRLF in every text (RFC 2046 4.1.1)
+        part.SetText(
+            Encoding.UTF8,
+            text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace("\n", "\r\n", StringComparison.Ordinal)
+        );
         return part;
     }
 

@@ -39,6 +39,9 @@ public sealed record SmtpOptions
     /// <summary>How long one reply may take; for the one to a whole mail it has ten minutes.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(60);
 
+    /// <summary>The outbox sends at most so many mails in a minute, from all hosts together. Null: as many as the server takes.</summary>
+    public int? PerMinute { get; init; }
+
     public bool IsConfigured => !string.IsNullOrWhiteSpace(Host);
 
     /// <summary>The sender, when a server is configured.</summary>
@@ -86,6 +89,11 @@ public sealed record SmtpOptions
             yield return Both(
                 $"Smtp:TrustedCertificate: không có tệp {TrustedCertificate}.",
                 $"Smtp:TrustedCertificate: there is no file {TrustedCertificate}."
+            );
+        if (PerMinute < 1)
+            yield return Both(
+                "Smtp:PerMinute: đề nghị ghi số thư mỗi phút, từ 1 trở lên, hoặc bỏ trống.",
+                "Smtp:PerMinute: write the number of mails in a minute, 1 or more, or leave it out."
             );
         if (Timeout <= TimeSpan.Zero || Timeout > Longest)
             yield return Both(

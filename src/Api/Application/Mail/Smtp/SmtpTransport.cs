@@ -5,9 +5,13 @@ namespace Procedures.Api.Application.Mail.Smtp;
 /// <summary>Mail over SMTP submission (RFC 6409): one connection for a batch, opened anew when the server has closed it.</summary>
 internal sealed class SmtpTransport(SmtpOptions options, TimeProvider time) : IMailTransport, IDisposable
 {
+    /// <summary>Microsoft 365 allows a mailbox no more at once.</summary>
+    public const int MostConnections = 3;
+
     /// <summary>A mail that is on its way when the host stops is brought to its end, if the server is quick: else it would be sent twice.</summary>
     private static readonly TimeSpan LastMail = TimeSpan.FromSeconds(10);
 
+    private readonly SemaphoreSlim connections = new(MostConnections);
     private readonly MailTokens? tokens = options.OAuth is { } settings ? new(settings, time) : null;
 
     public bool IsConfigured => true;
@@ -18,37 +22,57 @@ internal sealed class SmtpTransport(SmtpOptions options, TimeProvider time) : IM
     )
     {
         SmtpSession? session = null;
-        SmtpFault? unreachable = null;
+        SmtpFault? serverFault = null;
         using var end = new CancellationTokenSource();
         await using var stop = cancellation.Register(() => end.CancelAfter(LastMail));
+        await connections.WaitAsync(end.Token);
         try
         {
             foreach (var message in batch)
             {
                 if (cancellation.IsCancellationRequested)
                     yield break;
-                if (unreachable is null && session is not { IsConnected: true })
+                if (serverFault is null && session is not { IsConnected: true })
                 {
                     session?.Dispose();
                     session = new SmtpSession(options, tokens);
-                    unreachable = await session.OpenAsync(end.Token);
+                    serverFault = await session.OpenAsync(end.Token);
                 }
-                // a server that let nobody in is not asked again for each mail of the batch
-                if (unreachable is not null)
-                    yield return new(message.MessageId, [.. message.To.Select(unreachable.For)]);
-                else
-                    yield return new(message.MessageId, await session!.SendAsync(message, end.Token));
+                // a server that takes no mail is not asked again for each mail of the batch
+                if (serverFault is not null)
+                {
+                    yield return new(message.MessageId, [.. message.To.Select(serverFault.For)]);
+                    continue;
+                }
+                var results = await session!.SendAsync(message, end.Token);
+                if (results.FirstOrDefault(result => result.ConcernsServer) is { } refused)
+                    serverFault = new(refused.Verdict, refused.Stage, refused.Code, refused.Text);
+                yield return new(message.MessageId, results);
             }
         }
         finally
         {
-            if (session is not null)
-            {
-                await session.CloseAsync();
-                session.Dispose();
-            }
+            await CloseAsync(session);
         }
     }
 
-    public void Dispose() => tokens?.Dispose();
+    private async Task CloseAsync(SmtpSession? session)
+    {
+        try
+        {
+            if (session is not null)
+                await session.CloseAsync();
+        }
+        finally
+        {
+            session?.Dispose();
+            connections.Release();
+        }
+    }
+
+    public void Dispose()
+    {
+        tokens?.Dispose();
+        connections.Dispose();
+    }
 }

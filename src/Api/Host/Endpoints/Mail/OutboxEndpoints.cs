@@ -3,18 +3,34 @@ using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
 
 namespace Procedures.Api.Host.Endpoints.Mail;
 
 /// <summary>The outbox over HTTP, for administrators.</summary>
 internal static class OutboxEndpoints
 {
-    public static void MapOutbox(this IEndpointRouteBuilder routes) =>
-        routes
-            .MapGet("/api/outbox", List)
-            .Describe("ListOutbox", "The envelopes of mails, without their text")
-            .RequireAuthorization(Policies.Administrator)
-            .WithTags("Mail");
+    public static void MapOutbox(this IEndpointRouteBuilder routes)
+    {
+        var outbox = routes.MapGroup("/api").RequireAuthorization(Policies.Administrator).WithTags("Mail");
+        outbox.MapGet("/outbox", List).Describe("ListOutbox", "The envelopes of mails, without their text");
+        outbox.MapGet("/outbox/server", Server).Describe("GetMailServer", "Whether the mail server takes mail");
+        outbox.MapPost("/outbox/send-again", SendAgain).Describe("SendMailsAgain", "Send failed mails again");
+    }
+
+    private static async Task<Ok<MailServerView>> Server(Asking asking, OutboxQueries outbox) =>
+        TypedResults.Ok(await outbox.ServerAsync(asking.Viewer));
+
+    private static async Task<Results<Ok<SentAgainView>, ProblemHttpResult>> SendAgain(
+        SendAgainRequest request,
+        Asking asking,
+        OutboxCommands outbox,
+        HttpContext http
+    )
+    {
+        var (view, refusal) = await outbox.SendAgainAsync(asking.Viewer, request);
+        return refusal is null ? TypedResults.Ok(view) : Problems.Of(refusal, http);
+    }
 
     private static async Task<Ok<Page<EnvelopeView>>> List(
         Asking asking,

@@ -1,0 +1,74 @@
+using System.Text.RegularExpressions;
+using Procedures.Api.Storage.Mail;
+
+namespace Procedures.Api.Application.Mail;
+
+/// <summary>One round of sending, over all its connections: how many mails it may still offer, and why it has stopped.</summary>
+internal sealed partial class SendingRound
+{
+    /// <summary>Servers count their limits by the minute, so a pause lasts that long.</summary>
+    public static readonly TimeSpan Pause = TimeSpan.FromMinutes(1);
+
+    private const int FullBatch = 200;
+
+    /// <summary>Writing a mail costs time. A server that has just refused will probably take only a few.</summary>
+    private const int BatchAfterPause = 20;
+
+    private readonly MailServerState before;
+    private readonly int? perMinute;
+    private readonly bool isPaused;
+    private readonly int offeredBefore;
+    private int offered;
+    private int accepted;
+    private volatile RecipientResult? refusal;
+
+    public SendingRound(MailServerState before, int? perMinute, DateTimeOffset now)
+    {
+        this.before = before;
+        this.perMinute = perMinute;
+        // a clock that was set back does not make the pause longer
+        var isRecent = (now - before.At).Duration() < Pause;
+        isPaused = isRecent && before.Paused;
+        offeredBefore = isRecent ? before.Offered : 0;
+    }
+
+    /// <summary>How many mails to take in hand next; 0 ends the round.</summary>
+    public int NextBatch
+    {
+        get
+        {
+            if (isPaused || refusal is not null)
+                return 0;
+            var batch = before.Paused && !HasAccepted ? BatchAfterPause : FullBatch;
+            return perMinute is { } most ? Math.Clamp(most - offeredBefore - offered, 0, batch) : batch;
+        }
+    }
+
+    public bool HasOffered => offered > 0;
+    public bool HasAccepted => accepted > 0;
+
+    /// <summary>The answer with which the server has stopped this round.</summary>
+    public RecipientResult? Refusal => refusal;
+
+    public bool WantsSecondConnection(int firstBatch) => perMinute is null && firstBatch == FullBatch;
+
+    public void Note(RecipientResult result)
+    {
+        Interlocked.Increment(ref offered);
+        if (result.Verdict == MailVerdict.Accepted)
+            Interlocked.Increment(ref accepted);
+        // administrators read the answer, and must not learn who gets a restricted mail
+        if (result.ConcernsServer)
+            refusal = result with { Text = Address().Replace(result.Text, "…") };
+    }
+
+    public MailServerState End(DateTimeOffset now)
+    {
+        // a server that takes some mails and then asks for a pause works as it should
+        var onlySlow = HasAccepted && refusal?.Verdict == MailVerdict.Temporary;
+        return new(now, offeredBefore + offered, Paused: refusal is not null, Fault: onlySlow ? null : refusal?.Answer);
+    }
+
+    [GeneratedRegex(@"[^\s<>@]+@[^\s<>]+")]
+    private static partial Regex Address();
+}

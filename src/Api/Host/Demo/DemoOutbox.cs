@@ -1,0 +1,40 @@
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.Running;
+
+namespace Procedures.Api.Host.Demo;
+
+/// <summary>With a movable clock Quartz is off. Mails leave in real time all the same.</summary>
+internal sealed class DemoOutbox(
+    CaseClock clock,
+    IClockAdvance advance,
+    IMailTransport transport,
+    OutboxSender sender,
+    ILogger<DemoOutbox> log
+) : WorkBeside
+{
+    private static readonly TimeSpan Tick = TimeSpan.FromSeconds(2);
+
+    protected override async Task WorkAsync(CancellationToken stopping)
+    {
+        if (!clock.IsMovable || !transport.IsConfigured)
+            return;
+        using var timer = new PeriodicTimer(Tick);
+        while (await timer.WaitForNextTickAsync(stopping))
+        {
+            try
+            {
+                // a moving clock sends each day's mails itself
+                if (!advance.IsMoving)
+                    await sender.SendDueAsync(stopping);
+            }
+#pragma warning disable CA1031 // as with a job of Quartz, a fault ends this tick and not the host
+            catch (Exception fault) when (fault is not OperationCanceledException)
+#pragma warning restore CA1031
+            {
+                log.LogError(fault, "The outbox could not be sent.");
+            }
+        }
+    }
+}

@@ -1,0 +1,64 @@
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Database;
+using Quartz;
+
+namespace Procedures.Api.Host.Timers;
+
+/// <summary>
+/// Quartz waits for a time of day, so a clock that is set back stops every job for as long. This watch counts
+/// elapsed time instead. It re-arms triggers that lie too far ahead, and notes when any host has last fired one.
+/// </summary>
+internal sealed class SchedulerWatch(ISchedulerFactory schedulers, TimeProvider time, ILogger<SchedulerWatch> log)
+    : WorkBeside
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    /// <summary>The clocks of several hosts differ a little.</summary>
+    private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(30);
+
+    private readonly Dictionary<TriggerKey, DateTimeOffset> lastFired = [];
+    private long lastTick = time.GetTimestamp();
+
+    public TimeSpan SinceLastTick => time.GetElapsedTime(Interlocked.Read(ref lastTick));
+
+    protected override async Task WorkAsync(CancellationToken stopping)
+    {
+        using var timer = new PeriodicTimer(Interval);
+        while (await timer.WaitForNextTickAsync(stopping))
+        {
+            try
+            {
+                await CheckAsync(stopping);
+            }
+            catch (Exception fault) when (fault is SchedulerException || DatabaseFaults.IsAway(fault))
+            {
+                log.LogWarning("The triggers could not be checked: {Fault}", fault.Message);
+            }
+        }
+    }
+
+    private async Task CheckAsync(CancellationToken cancel)
+    {
+        var scheduler = await schedulers.GetScheduler(cancel);
+        var keys = await scheduler.GetTriggerKeys(GroupMatcher<TriggerKey>.AnyGroup(), cancel);
+        var triggers = await scheduler.GetTriggers([.. keys], cancel);
+        foreach (var trigger in triggers.OfType<ISimpleTrigger>())
+        {
+            NoteTick(trigger);
+            var now = time.GetUtcNow();
+            if (trigger.NextFireTimeUtc > now + trigger.RepeatInterval + Tolerance)
+            {
+                log.LogWarning("The clock was set back. The trigger {Trigger} is re-armed.", trigger.Key.Name);
+                await scheduler.RescheduleJob(trigger.Key, trigger.GetTriggerBuilder().StartAt(now).Build(), cancel);
+            }
+        }
+    }
+
+    private void NoteTick(ITrigger trigger)
+    {
+        if (trigger.PreviousFireTimeUtc is not { } fired || lastFired.GetValueOrDefault(trigger.Key) == fired)
+            return;
+        lastFired[trigger.Key] = fired;
+        Interlocked.Exchange(ref lastTick, time.GetTimestamp());
+    }
+}

@@ -1,0 +1,34 @@
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Secrecy;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Mail;
+
+/// <summary>Puts mails that have failed back into the queue.</summary>
+public static class MailsAgain
+{
+    private const string Queue = "update outbox set state = 'queued', attempts = 0, last_answer = null, due_at = $1";
+    private const string Failed = "state in ('bounced', 'given-up')";
+
+    // a wrong address may have been corrected since
+    private static readonly string QueueOrdinary = $"""
+        {Queue}, address = coalesce((select email from persons where persons.id = outbox.person), address)
+        where {Failed} and {ByClass.Open}
+        """;
+
+    private static readonly Statement ById = new($"{QueueOrdinary} and id = $2", Long, Long);
+    private static readonly Statement Ordinary = new($"{QueueOrdinary} and due_at >= $2", Long, Long);
+    private static readonly Statement Restricted = new(
+        $"{Queue} where {Failed} and {ByClass.NeedToKnow} and due_at >= $2",
+        Long,
+        Long
+    );
+
+    /// <summary>A restricted mail is treated like one that does not exist.</summary>
+    public static Call One(long id, Instant now) => ById.With(now, id);
+
+    public static Call OrdinarySince(Instant since, Instant now) => Ordinary.With(now, since);
+
+    /// <summary>They keep their addresses: whoever sends them again cannot lead them elsewhere.</summary>
+    public static Call RestrictedSince(Instant since, Instant now) => Restricted.With(now, since);
+}

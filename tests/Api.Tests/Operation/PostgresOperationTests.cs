@@ -1,0 +1,133 @@
+using Npgsql;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Schema;
+using Procedures.Api.Tests.Infrastructure;
+using Procedures.Api.Tests.Timers;
+using Procedures.Tests;
+
+namespace Procedures.Api.Tests.Operation;
+
+/// <summary>PostgreSQL as offices have it: slow, in another encoding, with few connections, behind PgBouncer.</summary>
+[Trait("needs", "postgres")]
+public sealed class PostgresOperationTests(PostgresServer postgres)
+{
+    private const string ShortTimeout = ";Command Timeout=3";
+
+    [Fact]
+    public async Task A_database_in_SQL_ASCII_is_refused_at_the_start_with_the_line_that_makes_a_good_one()
+    {
+        var other = await postgres.NewDatabaseAsync();
+        await AskAsync(other, "create database ascii encoding 'SQL_ASCII' locale 'C' template template0");
+
+        var (code, said) = await InProcess.RunAsync(
+            "--postgres",
+            $"{other};Database=ascii",
+            "--port",
+            $"{Repository.FreePort()}"
+        );
+
+        code.ShouldBe(1);
+        said.ShouldContain("the encoding SQL_ASCII");
+        said.ShouldContain(
+            "createdb --owner postgres --encoding UTF8 --locale C.UTF-8 --template template0 ascii_utf8"
+        );
+        (
+            await AskAsync($"{other};Database=ascii", "select 1 from pg_tables where schemaname = 'public'")
+        ).ShouldBeNull();
+    }
+
+    [Fact]
+    public async Task Migrations_analyze_and_verify_outlast_the_timeout_of_statements()
+    {
+        var database = await postgres.NewDatabaseAsync();
+        await (await TimersHost.StartAsync(postgres: database)).DisposeAsync();
+        await using var store = new PostgresStore(database + ShortTimeout);
+        await using var migrating = new NpgsqlConnection(database + ShortTimeout);
+        await migrating.OpenAsync();
+        await using var blocker = new NpgsqlConnection(database);
+        await blocker.OpenAsync();
+        await using var locks = await blocker.BeginTransactionAsync();
+        await using (var take = new NpgsqlCommand("""lock "__EFMigrationsHistory" """, blocker))
+            await take.ExecuteNonQueryAsync();
+
+        var migration = SqlMigrations.Postgres.ApplyAsync(migrating);
+        var analysis = store.MeasureAsync(default);
+        var verification = InProcess.RunAsync("verify", "--postgres", database + ShortTimeout);
+        const string waitingLonger = """
+            select count(*) from pg_stat_activity
+            where datname = current_database() and wait_event_type = 'Lock' and query_start < now() - interval '4 seconds'
+            """;
+        await Eventually.TrueAsync(async () => await AskAsync(database, waitingLonger) is 3L);
+        await locks.CommitAsync();
+
+        await Task.WhenAll(migration, analysis);
+        (await verification).Code.ShouldBe(0);
+    }
+
+    [Theory]
+    [InlineData("Host=localhost", 25, 120)]
+    [InlineData("Host=localhost;Maximum Pool Size=60;Max Auto Prepare=0;", 60, 0)]
+    [InlineData("Host=localhost;maxpoolsize=60;MaxAutoPrepare=7", 60, 7)]
+    public void The_operators_values_win_over_the_defaults(string written, int pool, int prepared)
+    {
+        var settings = new NpgsqlConnectionStringBuilder(PostgresSettings.ForStore(written));
+        (settings.MaxPoolSize, settings.MaxAutoPrepare).ShouldBe((pool, prepared));
+        new NpgsqlConnectionStringBuilder(PostgresSettings.ForScheduler(written)).MaxPoolSize.ShouldBe(5);
+    }
+
+    [Fact]
+    public async Task More_steps_than_connections_go_through_while_the_register_changes()
+    {
+        var database = await postgres.NewDatabaseAsync();
+        await using var host = await TimersHost.StartAsync(postgres: $"{database};Maximum Pool Size=3");
+
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 30)
+                .Select(async number =>
+                {
+                    await host.ReceivedAsync(host.Clock.Today, $"Người xin vào Đảng {number:000}");
+                    await host.Get<IDatabase>().WriteAsync([ReferenceDataCache.Invalidating()]);
+                    await host.Get<ReferenceDataCache>().RefreshAsync();
+                    await host.ReceivedAsync(host.Clock.Today, $"Người xin vào Đảng {100 + number}");
+                })
+        );
+
+        (await host.CasesAsync(SmallProcedures.Ceremony)).Length.ShouldBe(60);
+    }
+
+    [Theory]
+    [Trait("run", "all")]
+    [InlineData("session", "")]
+    [InlineData("transaction", ";Max Auto Prepare=0")]
+    public async Task Behind_PgBouncer_it_migrates_runs_its_jobs_and_is_backed_up(string mode, string more)
+    {
+        var database = await postgres.NewDatabaseAsync();
+        var port = Repository.FreePort();
+        await using var bouncer = await ProxyPeer.PgBouncerAsync(port, database, mode);
+        await using var server = await SmtpPeer.StartAsync();
+        using var folder = new TemporaryFolder();
+        var pooled = $"{database};Port={port}{more}";
+        await using (var store = new PostgresStore(pooled))
+            await store.MigrateAsync(default);
+
+        await using (var host = await TimersHost.StartAsync(clock: null, server.Settings(), pooled, probationers: true))
+            await QuartzTests.OpenedAndToldOnceAsync(host, server);
+
+        // the test has queued these itself, and verify would miss their entries
+        await AskAsync(database, "delete from outbox where key like '%/test.%'");
+        var verified = await InProcess.RunAsync("verify", "--postgres", pooled);
+        verified.Code.ShouldBe(0, verified.Said);
+        var saved = await InProcess.RunAsync("backup", folder.File("backup.db"), "--postgres", pooled);
+        saved.Code.ShouldBe(0, saved.Said);
+    }
+
+    private static async Task<object?> AskAsync(string database, string sql)
+    {
+        await using var connection = new NpgsqlConnection($"{database};Pooling=false");
+        await connection.OpenAsync();
+        await using var command = new NpgsqlCommand(sql, connection);
+        return await command.ExecuteScalarAsync();
+    }
+}

@@ -1,0 +1,84 @@
+using System.Text.Json;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Records;
+using Procedures.Api.Tests.Timers;
+using Procedures.Definitions;
+using Procedures.Tests;
+
+namespace Procedures.Api.Tests.Mail;
+
+/// <summary>An administrator and the outbox of a demo with a mail server. Nobody moves its clock.</summary>
+public sealed class SendAgainTests(PostgresServer postgres)
+{
+    private const string SendAgain = "/api/outbox/send-again";
+    private static readonly PersonId Officer = TimersHost.Officer.Person!.Value;
+
+    [Fact]
+    public Task Bounced_mails_are_sent_again_singly_or_together() => SendAgainAsync(database: null);
+
+    [Fact]
+    [Trait("needs", "postgres")]
+    public async Task The_same_on_PostgreSQL() => await SendAgainAsync(await postgres.NewDatabaseAsync());
+
+    [Fact]
+    public async Task The_alarm_tells_nothing_of_restricted_mails()
+    {
+        await using var server = await SmtpPeer.StartAsync();
+        await server.RefuseAllAsync("recipient", "550 5.4.5 <kiemtra@demo.example> No more today");
+        await using var host = await AHostWith.StartAsync(server.Settings());
+        var administrator = await host.AsAsync(host.UserWith("administrator"));
+
+        await QueueAsync(host, NeedToKnow.From);
+        await Eventually.TrueAsync(async () => (await host.Get<MailServerStore>().ReadAsync()).Fault is not null);
+        (await administrator.GetAsync("/api/outbox/server").JsonAsync())
+            .GetProperty("fault")
+            .ValueKind.ShouldBe(JsonValueKind.Null);
+
+        await QueueAsync(host, Confidentiality.B);
+        (await administrator.GetAsync("/api/outbox/server").JsonAsync())
+            .Text("fault")
+            .ShouldBe("550 5.4.5 <…> No more today");
+    }
+
+    private static async Task SendAgainAsync(string? database)
+    {
+        await using var server = await SmtpPeer.StartAsync();
+        await server.RefuseAllAsync("recipient", "550 5.1.1 No such user");
+        await using var host = await AHostWith.StartAsync(new(server.Settings()) { ["Database:Postgres"] = database });
+        var administrator = await host.AsAsync(host.UserWith("administrator"));
+        foreach (var @class in new[] { Confidentiality.B, Confidentiality.B, Confidentiality.B, NeedToKnow.From })
+            await QueueAsync(host, @class);
+        await Eventually.TrueAsync(async () => await host.Get<Outbox>().CountWaitingAsync() == 0);
+        var newestFirst = (await host.Get<Outbox>().ListAsync(ReadScope.ForSystem, "bounced")).Items;
+        var account = (await host.Get<AccountStore>().OfAsync(Officer))!;
+        await host.Get<AccountStore>().SaveAsync(account with { Email = "corrected@demo.example" });
+        await server.TakeAllAsync();
+
+        await (await host.AsAsync(host.Secretary))
+            .PostAsJsonAsync(SendAgain, new { all = true })
+            .ProblemAsync(403, "not-allowed");
+        await administrator.PostAsJsonAsync(SendAgain, new { }).ProblemAsync(422, "invalid");
+        (await QueuedAsync(new { ids = new[] { newestFirst[0].Id } })).ShouldBe(0, "it is restricted");
+        (await QueuedAsync(new { ids = new[] { newestFirst[1].Id } })).ShouldBe(1);
+        (await QueuedAsync(new { ids = new[] { newestFirst[1].Id } })).ShouldBe(0, "it is on its way");
+        (await QueuedAsync(new { all = true })).ShouldBe(2);
+
+        var receivers = (await server.MailsAsync(4)).Select(mail => mail.EnvelopeTo.Single());
+        receivers.ShouldBe([.. Enumerable.Repeat("corrected@demo.example", 3), account.Email!], ignoreOrder: true);
+
+        async Task<int> QueuedAsync(object request) =>
+            (await administrator.PostAsJsonAsync(SendAgain, request).JsonAsync()).GetProperty("queued").GetInt32();
+    }
+
+    private static Task<bool> QueueAsync(AHost host, Confidentiality @class)
+    {
+        var now = host.Get<CaseClock>().Now;
+        var model = MailJson.Write(new RestrictedMail(now.Day, 1));
+        return host.Get<Outbox>()
+            .QueueAsync($"{Guid.NewGuid()}", MailKinds.Restricted, null, @class, Officer, "Đảng viên 0123", model, now);
+    }
+}

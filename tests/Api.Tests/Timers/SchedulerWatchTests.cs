@@ -1,0 +1,76 @@
+using Procedures.Api.Host.Operation;
+using Procedures.Api.Host.Timers;
+using Procedures.Api.Storage.Mail;
+using Procedures.Tests;
+using Quartz;
+
+namespace Procedures.Api.Tests.Timers;
+
+/// <summary>The real scheduler on a running clock that the test can set.</summary>
+public sealed class SchedulerWatchTests(PostgresServer postgres)
+{
+    [Fact]
+    public Task Jobs_go_on_when_the_clock_is_set_back_seven_hours() => SetBackAsync(database: null);
+
+    [Fact]
+    [Trait("needs", "postgres")]
+    public async Task The_same_with_triggers_in_PostgreSQL() => await SetBackAsync(await postgres.NewDatabaseAsync());
+
+    [Fact]
+    public async Task A_host_is_not_ready_while_no_job_fires()
+    {
+        var clock = new SettableClock();
+        await using var host = await TimersHost.StartAsync(clock: null, machineClock: clock);
+        var readiness = ActivatorUtilities.CreateInstance<Readiness>(host.Get<IServiceProvider>());
+        var scheduler = await host.Get<ISchedulerFactory>().GetScheduler();
+        await AJobRunsAsync(host, "Người xin vào Đảng 014");
+        (await readiness.AskAsync()).ShouldBe("ok");
+
+        await scheduler.Standby();
+        await Eventually.TrueAsync(() => Task.FromResult(host.Get<SchedulerWatch>().SinceLastTick.TotalSeconds > 6));
+        await Eventually.TrueAsync(async () =>
+        {
+            clock.Skipped += TimeSpan.FromSeconds(30);
+            return await readiness.AskAsync() == "timers stopped";
+        });
+
+        await scheduler.Start();
+        await Eventually.TrueAsync(async () => await readiness.AskAsync() == "ok");
+    }
+
+    private static async Task SetBackAsync(string? database)
+    {
+        var clock = new SettableClock();
+        await using var host = await TimersHost.StartAsync(clock: null, postgres: database, machineClock: clock);
+        var scheduler = await host.Get<ISchedulerFactory>().GetScheduler();
+        await AJobRunsAsync(host, "Người xin vào Đảng 014");
+
+        clock.Shift -= TimeSpan.FromHours(7);
+
+        await AJobRunsAsync(host, "Người xin vào Đảng 015");
+        foreach (var key in await scheduler.GetTriggerKeys(GroupMatcher<TriggerKey>.AnyGroup()))
+            await Eventually.TrueAsync(async () =>
+                (await scheduler.GetTrigger(key))!.PreviousFireTimeUtc <= clock.GetUtcNow()
+            );
+    }
+
+    private static async Task AJobRunsAsync(TimersHost host, string applicant)
+    {
+        await host.QueueAsync(await host.ReceivedAsync(host.Clock.Today, applicant), 1);
+        await Eventually.TrueAsync(async () => await host.Get<Outbox>().CountWaitingAsync() == 0);
+    }
+
+    /// <summary>It begins in an afternoon in Vietnam, so that seven hours earlier is the same day.</summary>
+    private sealed class SettableClock : TimeProvider
+    {
+        public TimeSpan Shift { get; set; } =
+            new DateTimeOffset(2026, 2, 13, 16, 0, 0, Instant.VietnamOffset) - System.GetUtcNow();
+
+        /// <summary>Added to elapsed time.</summary>
+        public TimeSpan Skipped { get; set; }
+
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + Shift;
+
+        public override long GetTimestamp() => base.GetTimestamp() + (long)(Skipped.TotalSeconds * TimestampFrequency);
+    }
+}

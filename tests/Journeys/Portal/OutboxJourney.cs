@@ -1,0 +1,74 @@
+using Microsoft.Playwright;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Running;
+using Procedures.Definitions;
+using Procedures.Tests;
+
+namespace Procedures.Journeys.Portal;
+
+[Trait("needs", "browser")]
+[Trait("needs", "postgres")]
+public sealed class OutboxJourney(Browser browser)
+{
+    private const string QuotaSpent = "554 5.2.0 Submission.Exception:SubmissionQuotaExceededException.TheDayIsUsedUp";
+
+    [Fact]
+    public async Task An_administrator_learns_of_a_spent_quota_and_sends_bounced_mails_again()
+    {
+        await using var postgres = new PostgresServer();
+        await using var server = await SmtpPeer.StartAsync();
+        await server.RefuseAllAsync("recipient", "550 5.1.1 No such user");
+        await using var app = await AppHost.StartAsync(
+            new Dictionary<string, string?>(server.Settings())
+            {
+                ["Demo:Enabled"] = "true",
+                ["Database:Postgres"] = await postgres.NewDatabaseAsync(),
+            }
+        );
+        await BounceAsync(app, mails: 3);
+        var page = (await (await Official.AtAsync(browser, app.Url)).SignInAsync(Accounts.Administrator)).Page;
+        var alarm = page.GetByText("Máy chủ thư đang không nhận thư.");
+
+        await server.RefuseAllAsync("sender", QuotaSpent);
+        await page.GotoAsync("/administration/outbox?state=bounced");
+        await page.GetByRole(AriaRole.Button, new() { Name = "Gửi lại cho" }).First.ClickAsync();
+        await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã xếp 1 thư");
+        await Eventually.TrueAsync(IsAlarmedAsync);
+
+        await page.GotoAsync("/administration/outbox?state=bounced");
+        await Assertions.Expect(page.GetByText(QuotaSpent)).ToBeVisibleAsync();
+        await page.ShouldSuitBothWidthsAsync();
+        await server.TakeAllAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Gửi lại mọi thư lỗi" }).ClickAsync();
+        await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã xếp 2 thư");
+        (await server.MailsAsync(3)).Count.ShouldBe(3);
+        await Eventually.TrueAsync(async () => !await IsAlarmedAsync());
+
+        async Task<bool> IsAlarmedAsync()
+        {
+            await page.GotoAsync("/work");
+            return await alarm.IsVisibleAsync();
+        }
+    }
+
+    private static async Task BounceAsync(AppHost app, int mails)
+    {
+        var outbox = app.Services.GetRequiredService<Outbox>();
+        var now = app.Services.GetRequiredService<CaseClock>().Now;
+        var account = await app.Services.GetRequiredService<AccountStore>().FindAsync(Accounts.CellSecretary);
+        var model = MailJson.Write(new RestrictedMail(now.Day, 1));
+        for (var number = 0; number < mails; number++)
+            await outbox.QueueAsync(
+                $"journey/{number}",
+                MailKinds.Restricted,
+                null,
+                Confidentiality.B,
+                account!.Person,
+                "Đảng viên 0123",
+                model,
+                now
+            );
+        await Eventually.TrueAsync(async () => await outbox.CountWaitingAsync() == 0);
+    }
+}
