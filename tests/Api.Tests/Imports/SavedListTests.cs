@@ -20,6 +20,13 @@ public sealed class SavedListTests : IDisposable
     public void A_letter_after_a_breve_becomes_small_like_the_others(string typed, string written) =>
         list.Read(Listing(typed)).Members().ShouldHaveSingleItem().Name.ShouldBe(written);
 
+    [Theory]
+    [InlineData("Nguyễn Văn Ví dụ", "example")]
+    [InlineData("Hà Ví Dụng", null)]
+    [InlineData("Lò Thị Ví Dụ", null)]
+    public void Only_the_rows_of_our_own_sample_are_skipped_as_examples(string name, string? skipped) =>
+        list.Read(Listing(name)).Members().Single().Skipped.ShouldBe(skipped);
+
     [Fact]
     public void The_Vietnamese_code_page_of_Windows_is_read()
     {

@@ -66,7 +66,7 @@ internal static class OrganisationRowReader
             Flags = flags is null ? null : [.. flags],
             Founded = founded,
             Faults = faults.ToImmutable(),
-            Skipped = Examples.IsOne(name) ? "example" : null,
+            Skipped = Examples.IsOrganisation(name) ? "example" : null,
             Members = int.TryParse(
                 Text(Field.Members)?.Replace(".", "", StringComparison.Ordinal),
                 NumberStyles.None,

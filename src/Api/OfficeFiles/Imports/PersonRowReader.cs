@@ -83,7 +83,7 @@ internal sealed class PersonRowReader(
             PostAt = post?.At,
             PostWords = Text(Field.Post),
             Skipped =
-                Examples.IsOne(name) ? "example"
+                Examples.IsPerson(name) ? "example"
                 : gone ? "gone"
                 : null,
         };

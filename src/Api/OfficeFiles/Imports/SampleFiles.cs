@@ -50,7 +50,7 @@ public static class SampleFiles
             writer.Row(
                 "99.001.001",
                 "Chi bộ thôn 1",
-                $"Nguyễn Văn {Examples.Mark}",
+                Examples.People[0],
                 Day(1985, 5, 14),
                 "Nam",
                 "Kinh",
@@ -67,7 +67,7 @@ public static class SampleFiles
             writer.Row(
                 "99.001.001",
                 "Chi bộ thôn 1",
-                $"Trần Thị {Examples.Mark}",
+                Examples.People[1],
                 "1961",
                 "Nữ",
                 "Kinh",
@@ -82,7 +82,7 @@ public static class SampleFiles
             writer.Row(
                 "99.001.002",
                 "Chi bộ thôn 2",
-                $"Siu {Examples.Mark}",
+                Examples.People[2],
                 Day(2001, 9, 30),
                 "Nam",
                 "Gia Rai",
