@@ -73,15 +73,28 @@ internal static class Starters
     private static IEnumerable<(OrganisationId At, string Of)> PostsOf(Definition definition, ViewContext context) =>
         from post in context.Viewer.Posts.OrderByDescending(post => post.Path.Length)
         from who in definition.Start.Who
-        where who.Role is { } role && (post.Role == role || StandsIn(post, role, who.Of, context))
+        where who.Role is { } role && (post.Role == role || StandsIn(post, role, who.Of, definition, context))
         select (post.Organisation, who.Of ?? Places.Cell);
 
     /// <summary>The province's own officers do not stand in for those of a grassroots organisation: it is none.</summary>
-    private static bool StandsIn(ViewerPost post, string role, string? place, ViewContext context) =>
-        context.Organisations is var directory
-        && (place != Places.Grassroots || post.Organisation != directory.Root)
-        && directory.Roles.ChainOf(role).Contains(post.Role)
-        && directory
-            .Holders(role, post.Organisation, context.Today)
-            .Any(holder => holder.Person == context.Viewer.Person);
+    private static bool StandsIn(
+        ViewerPost post,
+        string role,
+        string? place,
+        Definition definition,
+        ViewContext context
+    )
+    {
+        var directory = context.Organisations;
+        if (
+            (place == Places.Grassroots && post.Organisation == directory.Root)
+            || !directory.Roles.ChainOf(role).Contains(post.Role)
+        )
+            return false;
+        // a restricted case is opened by the next post, not by a substitute
+        var holders = definition.HasCircle
+            ? directory.HoldersWithin(role, post.Organisation, context.Today, excluding: new HashSet<PersonId>())
+            : directory.Holders(role, post.Organisation, context.Today);
+        return holders.Any(holder => holder.Person == context.Viewer.Person);
+    }
 }
