@@ -88,7 +88,9 @@ public sealed class DeathAtEveryCommandTests(PostgresServer server, ITestOutputH
                         }
                         await host.DisposeAsync();
                         host = await FaultHost.StartAsync(database, watch = new DeadFromCommand(), Later * ++restarts);
-                        officials = officials.At(host.Http);
+                        // the restarts add up to more than the lifetime of a session
+                        officials = new Officials(host.Http);
+                        await officials.TokenAsync(act.User);
                         var when = $"{act.Step}, dead before command {n}";
                         await host.VerifyAsync(when);
                         var now = await host.CountsAsync();

@@ -65,7 +65,10 @@ public abstract class LogTests : IAsyncLifetime
     public async Task Verify_notices_a_row_that_was_changed_or_removed_and_the_anchor_a_chain_that_was_written_anew()
     {
         await (await WaysIn.OfAsync(Host)).ResetPassword().ApprovedAsync(Host);
-        (await Get<AnchorStore>().TakeAsync(Instant.StartOf(new DateOnly(2026, 1, 6)))).ShouldNotBeNull();
+        // The host's own first anchor comes before this one, and what its jobs write at 08:00 comes after it.
+        var dawn = Instant.StartOf(new DateOnly(2026, 1, 5)) + TimeSpan.FromHours(5);
+        await Get<AnchorStore>().TakeAsync(Instant.StartOf(dawn.Day));
+        (await Get<AnchorStore>().TakeAsync(dawn)).ShouldNotBeNull();
         (await FaultsAsync()).ShouldBeEmpty();
 
         foreach (
@@ -92,7 +95,7 @@ public abstract class LogTests : IAsyncLifetime
 
             await Get<SettingStore>().SetAsync($"unchained.{table}", "");
             await chain.ChainOldRowsAsync(Get<IDatabase>(), Get<SettingStore>(), default);
-            (await FaultsAsync()).ShouldStartWith("the anchor of 2026-01-05");
+            (await FaultsAsync()).ShouldStartWith("the anchor of");
             await RunAsync($"delete from {table}", $"insert into {table} select * from kept_{table}");
             (await FaultsAsync()).ShouldBeEmpty();
         }
@@ -134,7 +137,7 @@ public abstract class LogTests : IAsyncLifetime
         (await ActsAsync("bithu.congty")).ShouldBe(["procedure-published"]);
         await (await Host.AsAsync("tochuc.trungtam"))
             .GetAsync("/api/approvals/audit-log")
-            .ProblemAsync(403, "not-allowed");
+            .ProblemAsync(404, "not-found");
     }
 
     [Fact]

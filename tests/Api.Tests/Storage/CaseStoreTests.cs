@@ -1096,12 +1096,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
                     Enumerable.Range(1, Many).Select(year => new object?[] { "ĐO", year, 1 })
                 ),
                 new(
-                    "looks",
-                    ["case_id", "hour", "person", "first_at", "last_at", "times"],
-                    [Column.Case, Column.Long, Column.Int, Column.Long, Column.Long, Column.Int],
-                    Enumerable
-                        .Range(1, Many)
-                        .Select(person => new object?[] { new CaseId(Guid.Empty), 1L, person, 1L, 1L, 1 })
+                    "waiting_corrections",
+                    ["case_id", "step", "person"],
+                    [Column.Case, Column.Str, Column.Int],
+                    Enumerable.Range(1, Many).Select(person => new object?[] { new CaseId(Guid.Empty), "step", person })
                 ),
             ],
             default
@@ -1117,7 +1115,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             default,
             new Query(new Statement(sizes).With(), row => known.Add(row.Text(0), row.Long(1)))
         );
-        known.ShouldContainKey("looks");
+        known.ShouldContainKey("waiting_corrections");
         foreach (var (table, size) in known)
             if (await store.CountAsync($"select count(*) from \"{table}\"") is >= Many / 2 and var count)
                 size.ShouldBeGreaterThan(count / 2, table);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Database;
@@ -66,6 +67,7 @@ public abstract class StoreUnderTest : IAsyncLifetime
         settings["Workflows"] = Path.Combine(Repository.Root, "workflows");
         return new ServiceCollection()
             .AddStorage(new ConfigurationBuilder().AddInMemoryCollection(settings).Build())
+            .AddTwoPeople()
             .BuildServiceProvider();
     }
 

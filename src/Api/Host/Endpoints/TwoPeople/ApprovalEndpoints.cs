@@ -5,7 +5,7 @@ using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Running;
+using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.TwoPeople;
 
@@ -49,7 +49,7 @@ internal static class ApprovalEndpoints
     ) =>
         await users.ConcerningAsync(asking.Viewer, act, cursor, asking.Language) is { } entries
             ? TypedResults.Ok(entries)
-            : Problems.Of(Refusal.NotAllowed, http);
+            : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<Ok<ApprovalAnswer>, ProblemHttpResult>> Approve(
         int number,
