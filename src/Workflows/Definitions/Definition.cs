@@ -19,6 +19,12 @@ public sealed record Definition
     /// <summary>What it is for, in a sentence or two; null: nobody has written it.</summary>
     public Text? About { get; init; }
 
+    /// <summary>The group in which lists show it.</summary>
+    public Topic Topic { get; init; } = Topic.Other;
+
+    /// <summary>What may have happened when somebody starts it. A drawing that says nothing has one, under its name.</summary>
+    public ImmutableArray<Situation> Situations { get; init; } = [];
+
     /// <summary>Letters of the case number: KN, CT.</summary>
     public required string Prefix { get; init; }
 
@@ -108,6 +114,9 @@ public sealed record StartRule(ImmutableArray<Who> Who, DailyStart? Daily)
 
     /// <summary>Without openings: of which period a case is that somebody opens by hand. A subject has one case in each.</summary>
     public Recurrence? Every { get; init; }
+
+    /// <summary>Which subjects are offered: types of organisations, or states or posts of members. Empty: all.</summary>
+    public ImmutableArray<string> For { get; init; } = [];
 
     /// <summary>Whether a job opens cases: nobody has to be allowed to.</summary>
     public bool OpensByItself => Daily is not null || Openings.Any(opening => opening.Suggest is null);

@@ -41,15 +41,20 @@ internal sealed class DefinitionReader(Source source)
                 .SelectMany(step => step.Outcomes.SelectMany(outcome => outcome.ReturnsTo.Select(to => (step.Id, to))))
         );
         var @class = Confidential(StepReader.Class(Procedure)) ?? Confidentiality.B;
+        var id = source["definitionId"].RequiredText("definitionId");
+        var name = new Text(source["name"].RequiredText("name"), Procedure["en"]["name"].Text);
+        var about = source["description"].Text is { } description
+            ? new Text(description, Procedure["en"]["description"].Text)
+            : null;
         return new Definition
         {
-            Id = source["definitionId"].RequiredText("definitionId"),
+            Id = id,
             VersionId = source["id"].Text ?? "",
             Version = source["version"].Whole ?? 1,
-            Name = new Text(source["name"].RequiredText("name"), Procedure["en"]["name"].Text),
-            About = source["description"].Text is { } about
-                ? new Text(about, Procedure["en"]["description"].Text)
-                : null,
+            Name = name,
+            About = about,
+            Topic = Topic.Of(Procedure["topic"].Text),
+            Situations = Situation.ReadAll(Procedure["situations"], new Situation("", name) { Follows = about }),
             Prefix = Procedure["prefix"].Text ?? "",
             SubjectKind = Procedure["subject"].Text ?? "organisation",
             Class = @class,
@@ -158,6 +163,7 @@ internal sealed class DefinitionReader(Source source)
             Openings = [.. source["openings"].Items.Select(Opening.Read).OfType<Opening>()],
             Single = source["single"].IsNothing || source["single"].Flag,
             Every = Opening.ReadEvery(source["every"]),
+            For = source["for"].Texts,
             ByOrder = source["byOrder"].Flag,
             Asks = source["asks"].Words(),
         };

@@ -94,6 +94,7 @@ internal static class FormReading
             RequiredWhen = source["requiredWhen"].Condition,
             ShownWhen = source["shownWhen"].Condition,
             Prefill = source["prefill"].Term,
+            For = source["for"].Texts,
             Example = Example(source["example"], type),
             ReadOnly = source["readOnly"].Flag,
             Private = source["private"].Flag,

@@ -118,6 +118,16 @@ public static class DefinitionChanges
                 );
             if (before.Feeds != after.Feeds)
                 Say(null, "Số liệu mà hồ sơ được tính vào thay đổi.", "The figure that the cases feed changed.");
+            if (before.Topic != after.Topic)
+                Say(
+                    null,
+                    $"Quy trình nay thuộc nhóm “{after.Topic.Name.Vi}”.",
+                    $"Its topic is now “{after.Topic.Name.En}”."
+                );
+            if (!Same(Procedure(beforeFile)["situations"], Procedure(afterFile)["situations"]))
+                Say(null, "Các tình huống lập hồ sơ thay đổi.", "The situations that start it changed.");
+            if (!before.Start.For.SequenceEqual(after.Start.For))
+                Say(null, "Đối tượng được chọn khi lập hồ sơ thay đổi.", "The subjects that are offered changed.");
             if (before.Start.Single != after.Start.Single)
                 Say(
                     null,
@@ -130,8 +140,8 @@ public static class DefinitionChanges
                 );
             if (
                 !Same(
-                    Without(Procedure(beforeFile)["start"], "single"),
-                    Without(Procedure(afterFile)["start"], "single")
+                    Without(Procedure(beforeFile)["start"], "single", "for"),
+                    Without(Procedure(afterFile)["start"], "single", "for")
                 )
             )
                 Say(
@@ -617,12 +627,13 @@ public static class DefinitionChanges
 
         private static Text Label(JsonObject one, string id) => new(one["vi"]?.ToString() ?? id, one["en"]?.ToString());
 
-        private static JsonNode? Without(JsonNode? node, string property)
+        private static JsonNode? Without(JsonNode? node, params string[] properties)
         {
-            if (node is not JsonObject whole || !whole.ContainsKey(property))
+            if (node is not JsonObject whole || !properties.Any(whole.ContainsKey))
                 return node;
             var rest = whole.DeepClone().AsObject();
-            rest.Remove(property);
+            foreach (var property in properties)
+                rest.Remove(property);
             return rest;
         }
 

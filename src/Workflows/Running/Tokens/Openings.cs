@@ -64,6 +64,28 @@ public static class Openings
         }
     }
 
+    /// <summary>
+    /// Whether a condition can hold in a case about an organisation. It can where the answer needs facts that are not loaded.
+    /// </summary>
+    public static bool CanHold(
+        Condition condition,
+        Definition definition,
+        Facts facts,
+        OrganisationId organisation,
+        Instant now
+    )
+    {
+        var subject = new Subject(Subject.OrganisationKind, null, organisation, "");
+        try
+        {
+            return new OpeningLook(definition, facts, subject, organisation, now).HoldsToday(condition);
+        }
+        catch (FactMissing)
+        {
+            return true;
+        }
+    }
+
     /// <summary>The periods, by their ids, of which a case can be due today or on the days around, and those of them whose day has come, whoever it is about.</summary>
     /// <returns>Open: null where that depends on whom</returns>
     public static (ImmutableArray<string> Near, ImmutableArray<string>? Open) Periods(
@@ -269,6 +291,8 @@ internal sealed class OpeningLook(
     /// <summary>Whether any opening is for this subject and period, as far as can be known today.</summary>
     public bool IsInScope(Period? period) =>
         Own.Any(opening => (opening.Every is null) == (period is null) && IsInScope(opening, period));
+
+    public bool HoldsToday(Condition condition) => condition.Holds(Values(Today));
 
     private bool IsInScope(Opening opening, Period? period)
     {

@@ -51,6 +51,9 @@ public sealed record Field(string Id, FieldType Type, Text Label)
     public Condition? RequiredWhen { get; init; }
     public Condition? ShownWhen { get; init; }
     public Term? Prefill { get; init; }
+
+    /// <summary>Of a field for an organisation: the types that its search offers. Empty: all.</summary>
+    public ImmutableArray<string> For { get; init; } = [];
     public Term? Example { get; init; }
     public bool ReadOnly { get; init; }
     public bool Private { get; init; }

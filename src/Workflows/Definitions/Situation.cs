@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+
+namespace Procedures.Definitions;
+
+/// <summary>Something that happens and calls for a procedure, in everyday words: "Mất thẻ đảng viên".</summary>
+public sealed record Situation(string Id, Text Name)
+{
+    private const string MemberPlaceholder = "\"{member}\"";
+
+    /// <summary>What follows, in one sentence.</summary>
+    public Text? Follows { get; init; }
+
+    /// <summary>What the starter should have at hand.</summary>
+    public Text? Needs { get; init; }
+
+    /// <summary>Other words by which a search finds it, in any language.</summary>
+    public string Words { get; init; } = "";
+
+    /// <summary>The name of one of the portal's icons.</summary>
+    public string? Icon { get; init; }
+
+    /// <summary>Lower numbers stand first. Situations without a number stand last.</summary>
+    public int? Order { get; init; }
+
+    /// <summary>Whether the first form starts with a member, whom the starter chooses beforehand.</summary>
+    public bool NamesMember => Data.Contains(MemberPlaceholder, StringComparison.Ordinal);
+
+    private string Data { get; init; } = "{}";
+
+    /// <summary>The values that the first form starts with.</summary>
+    public JsonElement DataFor(PersonId? member) =>
+        JsonElement.Parse(
+            Data.Replace(MemberPlaceholder, JsonSerializer.Serialize(member?.Value), StringComparison.Ordinal)
+        );
+
+    /// <param name="byName">stands in where the drawing says nothing of situations</param>
+    internal static ImmutableArray<Situation> ReadAll(Source source, Situation byName)
+    {
+        if (source.IsNothing)
+            return [byName];
+        ImmutableArray<Situation> all = [.. source.Items.Select(Read)];
+        foreach (var twice in all.CountBy(situation => situation.Id).Where(id => id.Value > 1))
+            source.Error($"Có hai tình huống cùng mã “{twice.Key}”.", $"Two situations have the id “{twice.Key}”.");
+        return all;
+    }
+
+    private static Situation Read(Source source) =>
+        new(source["id"].RequiredText("id"), new Text(source["vi"].RequiredText("name"), source["en"].Text))
+        {
+            Follows = source["follows"].Words(),
+            Needs = source["needs"].Words(),
+            Words = source["words"].Text ?? "",
+            Icon = source["icon"].Text,
+            Order = source["order"].Whole,
+            Data = source["data"].IsObject ? source["data"].Json.GetRawText() : "{}",
+        };
+}
