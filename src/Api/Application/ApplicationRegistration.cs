@@ -1,6 +1,8 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Cases.Starting;
+using Procedures.Api.Application.Choosing;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Figures;
@@ -26,6 +28,8 @@ public static class ApplicationRegistration
             .AddTwoPeople()
             .AddTimers(configuration)
             .AddCases()
+            .AddSingleton<ChoiceQueries>()
+            .AddSingleton<StartQueries>()
             .AddWorkItems()
             .AddMeetings()
             .AddRatings()

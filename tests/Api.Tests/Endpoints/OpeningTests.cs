@@ -84,7 +84,7 @@ public sealed class OpeningTests(AHost host) : IClassFixture<AHost>
                     .Location!
                     .OriginalString
             );
-        opened[0].ShouldContain("/cases/");
+        opened[0].ShouldContain("/work-items/");
         opened[0].ShouldNotContain(first.Text("id"));
         opened[1].ShouldBe(opened[0]);
     }

@@ -13,8 +13,6 @@ namespace Procedures.Api.Application.Designing;
 /// <summary>Reads the published procedures: what they are, who may start one and with which form.</summary>
 public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun looks, Views views, DemoMode demo)
 {
-    private const int MostPlaces = 200;
-
     public IReadOnlyList<ProcedureRowView> List(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
@@ -36,10 +34,9 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun loo
         if (definitions.Latest(id) is not { } definition)
             return null;
         var context = views.Context(viewer, language);
-        var places = Starters.PlacesOf(definition, context).Take(MostPlaces).ToList();
+        var places = Starters.PlacesOf(definition, context).ToList();
         var at =
-            organisation is { } asked && Starters.PlacesOf(definition, context).Contains(new OrganisationId(asked))
-                ? new OrganisationId(asked)
+            organisation is { } asked && places.Contains(new OrganisationId(asked)) ? new OrganisationId(asked)
             : places.Count > 0 ? places[0]
             : (OrganisationId?)null;
         var fields = at is { } place
@@ -80,10 +77,6 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun loo
             ]
         );
     }
-
-    /// <summary>How its page asks for the name of somebody who is not in the register yet; null: as for an applicant.</summary>
-    public string? Asks(string id, Language language) =>
-        definitions.Latest(id)?.Start.Asks is { } words ? words.In(language) : null;
 
     /// <summary>The drawing without a case, for a page about the procedure.</summary>
     public FlowchartView? Flowchart(Viewer viewer, string id, Language language) =>

@@ -1,5 +1,6 @@
-using Procedures.Api.Application.Access;
+using System.Collections.Immutable;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -9,22 +10,62 @@ namespace Procedures.Api.Application.Designing;
 /// <summary>Where a viewer is among those who may start a procedure. The engine has the last word; this says what to offer him.</summary>
 internal static class Starters
 {
-    /// <summary>The cells (for a case about an organisation: the organisations) at which he may open a case, the nearest first. They are found as far as they are asked for.</summary>
-    public static IEnumerable<OrganisationId> PlacesOf(Definition definition, ViewContext context)
+    private static readonly HashSet<PersonId> Nobody = [];
+
+    /// <summary>At which organisations each person gets the work of a post, as its holder or in the holder's place.</summary>
+    private static readonly DirectoryCache<RoutedPost, ILookup<PersonId, OrganisationId>> Routed = new(
+        (directory, day, post) =>
+            directory
+                .WithinAt(directory.Root, day)
+                .SelectMany(id => post.HoldersAt(id, directory, day), (id, holder) => (holder.Person, At: id))
+                .ToLookup(held => held.Person, held => held.At)
+    );
+
+    /// <summary>The cells (for a case about an organisation: the organisations) at which he may open a case. They are found as far as they are asked for.</summary>
+    /// <param name="only">no other organisation is looked at</param>
+    public static IEnumerable<OrganisationId> PlacesOf(
+        Definition definition,
+        ViewContext context,
+        OrganisationId? only = null
+    )
     {
-        var (directory, today) = (context.Organisations, context.Today);
+        var directory = context.Organisations;
+        var today = context.Today;
+        var facts = new Facts(directory, context.Competence, context.Rules, context.Calendars);
         return (
-            from held in PostsOf(definition, context)
-            from id in held.Of == Places.Cell ? [held.At] : directory.WithinAt(held.At, today)
+            from who in definition.Start.Who
+            where who.Role is not null
+            let place = who.Of ?? Places.Cell
+            from seat in Routed.Get(directory, today, new RoutedPost(who.Role!, definition.HasCircle))[
+                context.Viewer.Person
+            ]
+            where context.Viewer.Sees(directory.PathAt(seat, today))
+            from id in Candidates(seat, place)
+            where Fits(definition, directory.TypeAt(id, today))
             where
-                definition.SubjectKind == Subject.OrganisationKind
-                || OrganisationTypes.IsCell(directory.TypeAt(id, today))
-            where
-                IsByTable(held.Of)
-                    ? RowsAt(id).Any(row => Named(row, held.Of) == held.At)
-                    : directory.Place(held.Of, id, today) == held.At
+                IsByTable(place)
+                    ? RowsAt(id).Any(row => Named(row, place) == seat)
+                    : directory.Place(place, id, today) == seat
+            where Applies(who, id)
             select id
         ).Distinct();
+
+        // The tree below a seat is walked only where a case down there can mean that seat.
+        IEnumerable<OrganisationId> Candidates(OrganisationId seat, string place) =>
+            place switch
+            {
+                _ when only is { } asked => directory.IsWithin(asked, seat, today) ? [asked] : [],
+                Places.Cell => [seat],
+                Places.Province when seat != directory.Root => [],
+                Places.Grassroots when seat == directory.Root => [seat],
+                _ => directory.WithinAt(seat, today),
+            };
+
+        // a condition about a person waits until he is chosen
+        bool Applies(Who who, OrganisationId id) =>
+            who.When is null
+            || definition.SubjectKind != Subject.OrganisationKind
+            || Openings.CanHold(who.When, definition, facts, id, context.Now);
 
         // whom the case will be about is not known yet, and for some another body is competent
         IEnumerable<Competence?> RowsAt(OrganisationId id) =>
@@ -35,17 +76,29 @@ internal static class Starters
                 : [context.Competence.Find(definition.Matter, id, today, directory)];
     }
 
+    /// <summary>Whether cases of the procedure are offered at organisations of this type.</summary>
+    private static bool Fits(Definition definition, string type) =>
+        definition.SubjectKind == Subject.OrganisationKind
+            ? definition.Start.For.IsEmpty || definition.Start.For.Contains(type)
+            : OrganisationTypes.IsCell(type);
+
     /// <summary>Whether he might have opened this very case.</summary>
     public static bool Include(CaseState @case, Definition definition, ViewContext context) =>
-        PostsOf(definition, context)
-            .Any(held =>
-                held.At
-                == (
-                    IsByTable(held.Of)
-                        ? Competent(held.Of, @case, definition, context)
-                        : context.Organisations.Place(held.Of, @case.Organisation, context.Today)
-                )
+        definition.Start.Who.Any(who =>
+        {
+            var place = who.Of ?? Places.Cell;
+            var seat = IsByTable(place)
+                ? Competent(place, @case, definition, context)
+                : context.Organisations.Place(place, @case.Organisation, context.Today);
+            if (who.Role is not { } role || seat is not { } at)
+                return false;
+            var holders = new RoutedPost(role, definition.HasCircle).HoldersAt(
+                at,
+                context.Organisations,
+                context.Today
             );
+            return context.Viewer.Holds(role, at) || holders.Any(holder => holder.Person == context.Viewer.Person);
+        });
 
     /// <summary>Who has last handled the case as its decider or proposer; before anybody has, the one for most people.</summary>
     private static OrganisationId? Competent(
@@ -69,32 +122,10 @@ internal static class Starters
     private static OrganisationId? Named(Competence? row, string place) =>
         place == Places.Decider ? row?.Decider : row?.Proposer;
 
-    /// <summary>His posts that start it, each with what its organisation has to be to the case.</summary>
-    private static IEnumerable<(OrganisationId At, string Of)> PostsOf(Definition definition, ViewContext context) =>
-        from post in context.Viewer.Posts.OrderByDescending(post => post.Path.Length)
-        from who in definition.Start.Who
-        where who.Role is { } role && (post.Role == role || StandsIn(post, role, who.Of, definition, context))
-        select (post.Organisation, who.Of ?? Places.Cell);
-
-    /// <summary>The province's own officers do not stand in for those of a grassroots organisation: it is none.</summary>
-    private static bool StandsIn(
-        ViewerPost post,
-        string role,
-        string? place,
-        Definition definition,
-        ViewContext context
-    )
+    /// <param name="InCircle">a restricted case is opened by the next post, not by a substitute</param>
+    private sealed record RoutedPost(string Role, bool InCircle)
     {
-        var directory = context.Organisations;
-        if (
-            (place == Places.Grassroots && post.Organisation == directory.Root)
-            || !directory.Roles.ChainOf(role).Contains(post.Role)
-        )
-            return false;
-        // a restricted case is opened by the next post, not by a substitute
-        var holders = definition.HasCircle
-            ? directory.HoldersWithin(role, post.Organisation, context.Today, excluding: new HashSet<PersonId>())
-            : directory.Holders(role, post.Organisation, context.Today);
-        return holders.Any(holder => holder.Person == context.Viewer.Person);
+        public ImmutableArray<Holder> HoldersAt(OrganisationId id, OrganisationDirectory directory, DateOnly day) =>
+            InCircle ? directory.HoldersWithin(Role, id, day, Nobody) : directory.Holders(Role, id, day);
     }
 }

@@ -128,42 +128,6 @@ public sealed class OrganisationQueries(
             );
     }
 
-    /// <summary>Organisations that a form may name, whoever fills it in, by name and path alone: without words those beside and below his own, else all in the province that have them.</summary>
-    public Page<NamedOrganisationView> Nameable(Viewer viewer, string? q, string? cursor, Language language)
-    {
-        var (context, today) = (views.Context(viewer, language), viewer.Today);
-        var directory = context.Organisations;
-        // a cell's neighbours are those of its committee
-        OrganisationId Near(OrganisationId own) =>
-            OrganisationTypes.IsCell(directory.TypeAt(own, today)) ? directory.ParentAt(own, today) ?? own : own;
-        var words = string.IsNullOrWhiteSpace(q) ? [] : Folded.Of(q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        var ids =
-            words.Length == 0
-                ? viewer
-                    .Posts.Select(post => Near(post.Organisation))
-                    .Distinct()
-                    .Order(TreePlace.OrderIn(directory, today))
-                    .SelectMany(near => directory.WithinAt(near, today))
-                    .Distinct()
-                : directory
-                    .WithinAt(directory.Root, today)
-                    .Where(id =>
-                        Folded.Of(context.OrganisationWords(id)) is var path
-                        && words.All(word => path.Contains(word, StringComparison.Ordinal))
-                    );
-        var (page, next) = PageAfter(ids, cursor, PageSize, directory, today);
-        return new(
-            [
-                .. page.Select(id => new NamedOrganisationView(
-                    id.Value,
-                    directory.NameOf(id, context.English),
-                    context.OrganisationWords(id)
-                )),
-            ],
-            next
-        );
-    }
-
     /// <param name="ids">in the order of the tree</param>
     /// <param name="cursor">the place of the last organisation of the page before</param>
     public static (IReadOnlyList<OrganisationId> Items, string? Next) PageAfter(

@@ -34,9 +34,6 @@ public sealed record OrganisationView(
     DateOnly? Dissolved = null
 );
 
-/// <summary>What somebody reads of an organisation outside his reach: how it is called, and what it belongs to.</summary>
-public sealed record NamedOrganisationView(int Id, string Name, string Path);
-
 /// <summary>The term of a committee: its name and first day.</summary>
 public sealed record TermView(DateOnly From, string Name);
 

@@ -50,6 +50,7 @@ internal static class FieldViews
             .. fields.Select(field =>
                 Of(field, sources, context) with
                 {
+                    For = field.For,
                     Follows =
                         field.ShownWhen?.References.Any(reference =>
                             !reference.IsRule && reference.Name.Split('.').Any(typed.Contains)

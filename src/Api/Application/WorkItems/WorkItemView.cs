@@ -133,6 +133,10 @@ public sealed record FieldView
     [JsonIgnore]
     public bool Follows { get; init; }
 
+    /// <summary>The types of organisations that its search offers; empty: all.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<string> For { get; init; } = [];
+
     /// <summary>The one outcome with which it is asked for; null: it is asked whatever is chosen.</summary>
     public string? OnlyWith { get; init; }
 

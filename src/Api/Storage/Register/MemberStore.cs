@@ -22,7 +22,14 @@ public sealed record MemberFilter(
     string? State = null,
     string? Cursor = null,
     int Size = 50
-);
+)
+{
+    /// <summary>Only the members of these cells; null: of all.</summary>
+    public IReadOnlyList<OrganisationId>? Cells { get; init; }
+
+    /// <summary>Only these people; null: all.</summary>
+    public IReadOnlyList<PersonId>? People { get; init; }
+}
 
 public sealed record MemberListRow(
     PersonId Person,
@@ -190,6 +197,10 @@ public sealed class MemberStore
                 ? rows.Where(_ => false)
                 : rows.Where(Gate.Within<PersonRow>(directory.PathAt(organisation, clock.Today), row => row.UnitPath));
         }
+        if (filter.Cells?.ToArray() is { } cells)
+            rows = rows.Where(row => cells.Contains(row.Cell));
+        if (filter.People?.ToArray() is { } people)
+            rows = rows.Where(row => people.Contains(row.Id));
         rows = filter.State switch
         {
             null => rows.Where(row => row.State == MemberStates.Official || row.State == MemberStates.Probationary),
@@ -257,6 +268,18 @@ public sealed class MemberStore
             new Query(CountByCell.With(), row => counts.Add((row.Organisation(0), row.Int(1), row.Int(2))))
         );
         return counts.ToImmutable();
+    }
+
+    /// <summary>How many members each of these cells counts today.</summary>
+    public async Task<Dictionary<OrganisationId, int>> SizesAsync(OrganisationId[] cells)
+    {
+        await using var db = database.Open();
+        return await db
+            .Persons.Where(row => cells.Contains(row.Cell))
+            .Where(row => row.State == MemberStates.Official || row.State == MemberStates.Probationary)
+            .GroupBy(row => row.Cell)
+            .Select(cell => new { cell.Key, Size = cell.Count() })
+            .ToDictionaryAsync(cell => cell.Key, cell => cell.Size);
     }
 
     /// <summary>How many members are counted in an organisation and below, today.</summary>

@@ -43,6 +43,23 @@ public sealed partial class CaseRunner
         );
     }
 
+    /// <summary>
+    /// Why opening the case would be refused now; null when it would open. It writes nothing and takes no number.
+    /// A need-to-know case in the way is not reported, so that no list shows who has one.
+    /// </summary>
+    public async Task<RunResult.Refused?> PreviewOpeningAsync(string procedure, OpenCase command)
+    {
+        var (result, _) = await OpenAsync(
+            read: queries => database.ReadAsync(CancellationToken.None, queries),
+            number: (_, _) => Task.FromResult(0),
+            procedure,
+            command,
+            idempotency: null,
+            isPreview: true
+        );
+        return result is RunResult.Refused refused && refused.Refusal != Refusal.SpeakFirst ? refused : null;
+    }
+
     /// <summary>What came of it, and the rows to write; null when there is nothing to write.</summary>
     /// <param name="number">takes the next one of a year</param>
     /// <param name="known">who may be the applicant, and has to be asked about</param>
@@ -55,7 +72,8 @@ public sealed partial class CaseRunner
         Idempotency? idempotency,
         OpeningBlock? block = null,
         PersonId? known = null,
-        bool another = false
+        bool another = false,
+        bool isPreview = false
     )
     {
         long version = 0;
@@ -82,11 +100,15 @@ public sealed partial class CaseRunner
             return (await AnsweredAsync(read, command.Id), null);
         another &= command.Subject.Kind == Subject.Applicant;
         var (given, occasionKey) = (subjectKey, (byte[]?)null);
-        if (!definition.Start.Single)
+        // What is only suggested has no occasion when somebody opens it by hand.
+        var isOnePerSubject = definition.Start.Openings.All(opening =>
+            opening.Suggest is not null && command.Occasion is null
+        );
+        if (!definition.Start.Single || isPreview && definition.Class.IsNeedToKnow())
             subjectKey = null;
-        else if (definition.Start.Openings.IsEmpty && other is not null && !another && definition.Class.IsNeedToKnow())
+        else if (isOnePerSubject && other is not null && !another && definition.Class.IsNeedToKnow())
             return (new RunResult.Refused(Refusal.SpeakFirst), null);
-        else if (definition.Start.Openings.IsEmpty && other is not null && !another)
+        else if (isOnePerSubject && other is not null && !another)
             return (
                 new RunResult.Refused(
                     command.Subject.Kind switch
@@ -158,9 +180,12 @@ public sealed partial class CaseRunner
                     null
                 );
         }
+        var done = new RunResult.Done(accepted.State, accepted.Answer, accepted.State.Version);
+        if (isPreview)
+            return (done, null);
         block?.Unwritten.Add(accepted);
         return (
-            new RunResult.Done(accepted.State, accepted.Answer, accepted.State.Version),
+            done,
             await RowsAsync(
                 null,
                 accepted,

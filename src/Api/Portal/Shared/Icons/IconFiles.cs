@@ -10,6 +10,8 @@ internal static partial class IconFiles
 
     public static string Drawing(string name) => Drawings[name];
 
+    public static bool Has(string name) => Drawings.ContainsKey(name);
+
     private static IEnumerable<KeyValuePair<string, string>> Read()
     {
         var assembly = typeof(IconFiles).Assembly;

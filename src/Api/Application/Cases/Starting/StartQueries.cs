@@ -1,0 +1,227 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Choosing;
+using Procedures.Api.Application.Designing;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Cases.Starting;
+
+/// <summary>What a viewer may start, and about whom. Each subject is tried on the engine before it is offered.</summary>
+public sealed class StartQueries(
+    DefinitionStore definitions,
+    CaseRunner runner,
+    CaseStore cases,
+    MemberStore members,
+    ChoiceQueries choices,
+    Views views
+)
+{
+    /// <summary>The procedures that his posts start somewhere. It reads nothing from the database.</summary>
+    public IEnumerable<Definition> Startable(Viewer viewer)
+    {
+        var context = views.Context(viewer, Language.Vietnamese);
+        return definitions.Published.Where(definition => Starters.PlacesOf(definition, context).Any());
+    }
+
+    /// <summary>Where only one subject is possible, a procedure that would refuse it is left out or links its case.</summary>
+    public async Task<IReadOnlyList<StartOffer>> OffersAsync(Viewer viewer, GivenSubject given, Language language)
+    {
+        var context = views.Context(viewer, language);
+        var only = await PlaceOfAsync(viewer, given);
+        if (given != GivenSubject.None && only is null)
+            return [];
+        var offers = new List<StartOffer>();
+        foreach (var definition in definitions.Published)
+        {
+            var isAboutMember = definition.SubjectKind == Subject.Member;
+            Situation[] situations =
+            [
+                .. definition.Situations.Where(situation =>
+                    given.Member is null || isAboutMember || situation.NamesMember
+                ),
+            ];
+            if (given.Member is not null && !isAboutMember && situations.Length == 0)
+                continue;
+            OrganisationId[] places = [.. Starters.PlacesOf(definition, context, only).Take(2)];
+            if (places.Length == 0)
+                continue;
+            if (isAboutMember && !await IsForAnybodyAsync(definition, given, only, context))
+                continue;
+            var hindrance = places is [var place]
+                ? await HindranceAsync(definition, place, given.Member, context)
+                : null;
+            if (hindrance is null or { Case: not null })
+                offers.Add(new StartOffer(definition, situations, hindrance));
+        }
+        return offers;
+    }
+
+    /// <summary>Null when there is no such procedure.</summary>
+    /// <param name="words">of the chooser's search</param>
+    public async Task<StartForm?> FormAsync(
+        Viewer viewer,
+        string procedure,
+        string? situation,
+        GivenSubject given,
+        string? words,
+        Language language
+    )
+    {
+        if (definitions.Latest(procedure) is not { } definition)
+            return null;
+        var context = views.Context(viewer, language);
+        OrganisationId[] places = [.. Starters.PlacesOf(definition, context, await PlaceOfAsync(viewer, given))];
+        var roles = definition.Start.Who.Select(who => who.Role).OfType<string>().Distinct();
+        var form = new StartForm(
+            definition.ForOutsiders(),
+            definition.Situations.FirstOrDefault(drawn => drawn.Id == situation)
+        )
+        {
+            MayStart = places.Length > 0,
+            Starters = string.Join(", ", roles.Select(context.RoleWithin)),
+        };
+        if (!form.MayStart)
+            return form;
+        var found = form.ChoosesMember
+            ? await choices.PeopleAsync(
+                viewer,
+                MembersFor(definition, given, context) with
+                {
+                    Query = words,
+                    Cells = Narrowing(places, context),
+                },
+                language
+            )
+            : await choices.OrganisationsAsync(viewer, places, words, language);
+        var tried = new List<Choice>();
+        foreach (var choice in found.Items)
+            tried.Add(
+                choice with
+                {
+                    Hindrance = await HindranceAsync(
+                        definition,
+                        choice.Place,
+                        form.ChoosesMember ? choice.Id : null,
+                        context
+                    ),
+                }
+            );
+        return form with
+        {
+            Choices = found with { Items = [.. tried.OrderBy(choice => choice.Hindrance is not null)] },
+        };
+    }
+
+    /// <summary>The organisation, or the member's cell. Null for a member beyond the viewer's reach.</summary>
+    public async Task<OrganisationId?> PlaceOfAsync(Viewer viewer, GivenSubject given)
+    {
+        if (given.Member is { } member)
+            return (await members.FindAsync(viewer.ForReads(), new PersonId(member), viewer.Today))?.Record.Cell;
+        return given.Organisation is { } organisation ? new OrganisationId(organisation) : null;
+    }
+
+    /// <summary>Where a new case leads its starter: to the first form if he holds it, otherwise to the case.</summary>
+    public async Task<string> AddressAfterAsync(Viewer viewer, CaseId opened)
+    {
+        var found = await cases.FindAsync(viewer.ForReads(), opened);
+        var own = found?.State.WorkItems.Values.FirstOrDefault(item =>
+            item.Assignees.Any(assignee => assignee.Person == viewer.Person)
+        );
+        return own is null ? $"/cases/{opened}?done=opened" : $"/work-items/{new WorkItemKey(opened, own.Id)}";
+    }
+
+    /// <summary>A procedure for some members only is not offered where it is known to be for none.</summary>
+    private async Task<bool> IsForAnybodyAsync(
+        Definition definition,
+        GivenSubject given,
+        OrganisationId? at,
+        ViewContext context
+    )
+    {
+        if (definition.Start.For.IsEmpty)
+            return true;
+        var filter = MembersFor(definition, given, context) with { Organisation = at };
+        var found = await members.ListAsync(context.Viewer.ForReads(), filter);
+        if (found.Next is not null)
+            return true;
+        foreach (var member in found.Items)
+            if (
+                await HindranceAsync(definition, member.Cell, member.Person.Value, context)
+                is null
+                    or { Case: not null }
+            )
+                return true;
+        return false;
+    }
+
+    private static MemberFilter MembersFor(Definition definition, GivenSubject given, ViewContext context)
+    {
+        var directory = context.Organisations;
+        var kinds = definition.Start.For;
+        IEnumerable<PersonId>? people = given.Member is { } member ? [new PersonId(member)] : null;
+        if (kinds.Any(directory.Roles.IsKnown))
+        {
+            var posts = people?.SelectMany(person => directory.AllPostsOf(person))
+                ?? OrganisationSearch
+                    .InReach(context)
+                    .SelectMany(id => kinds.SelectMany(role => directory.PostAt(id, role, context.Today)));
+            people = posts
+                .Where(post => kinds.Contains(post.Role) && post.Covers(context.Today))
+                .Select(post => post.Person);
+        }
+        string[] states = [.. kinds.Where(MemberStates.IsMember)];
+        return new MemberFilter(State: states is [var state] ? state : null) { People = people?.ToArray() };
+    }
+
+    /// <summary>Null where the places are all cells in his reach, so that the database gets no list of thousands.</summary>
+    private static OrganisationId[]? Narrowing(OrganisationId[] places, ViewContext context)
+    {
+        var others = OrganisationSearch.InReach(context).Except(places);
+        return others.Any(id => OrganisationTypes.IsCell(context.Organisations.TypeAt(id, context.Today)))
+            ? places
+            : null;
+    }
+
+    /// <summary>Null when the case would open, and when its subject is not known yet.</summary>
+    private async Task<Hindrance?> HindranceAsync(
+        Definition definition,
+        OrganisationId place,
+        int? member,
+        ViewContext context
+    )
+    {
+        var subject = definition.SubjectKind switch
+        {
+            Subject.OrganisationKind => new Subject(Subject.OrganisationKind, null, place, ""),
+            Subject.Member when member is { } id => new Subject(Subject.Member, new PersonId(id), null, ""),
+            _ => null,
+        };
+        if (subject is null)
+            return null;
+        var viewer = context.Viewer;
+        if (subject.Person == viewer.Person)
+            return new Hindrance(
+                context.Say("Hồ sơ về đồng chí do người khác lập.", "Somebody else starts a case about you.")
+            );
+        var command = new OpenCase(CaseIds.New(), place, subject, CaseJson.Empty)
+        {
+            By = CaseCommands.Actor(viewer, place, context),
+        };
+        if (await runner.PreviewOpeningAsync(definition.Id, command) is not { } refused)
+            return null;
+        if (refused.Other is { } other && await cases.FindAsync(viewer.ForReads(), other) is { State: var existing })
+            return new Hindrance(context.Say(HasCase(existing)), other);
+        return new Hindrance(context.Say(refused.Refusal.Sentence));
+    }
+
+    private static Text HasCase(CaseState existing) =>
+        existing.Occasion?.Period?.Name is { } period
+            ? new($"Đã có hồ sơ {existing.Number} cho {period.Vi}", $"Has the case {existing.Number} for {period.En}")
+            : new($"Đang có hồ sơ {existing.Number}", $"Has the open case {existing.Number}");
+}

@@ -1,0 +1,30 @@
+using Procedures.Api.Application.Choosing;
+using Procedures.Definitions;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Cases.Starting;
+
+/// <summary>The member or the organisation whose page led to the start.</summary>
+public sealed record GivenSubject(int? Member = null, int? Organisation = null)
+{
+    public static readonly GivenSubject None = new();
+}
+
+/// <summary>A procedure that the viewer may start.</summary>
+/// <param name="Existing">the case that stands where his would; it is linked instead</param>
+public sealed record StartOffer(Definition Procedure, IReadOnlyList<Situation> Situations, Hindrance? Existing);
+
+/// <summary>What the page asks before a case is opened.</summary>
+/// <param name="Procedure">as outsiders may know it</param>
+public sealed record StartForm(Definition Procedure, Situation? Situation)
+{
+    public bool MayStart { get; init; }
+
+    /// <summary>The posts that start it, by name.</summary>
+    public string Starters { get; init; } = "";
+
+    public Choices Choices { get; init; } = Choices.None;
+
+    /// <summary>Otherwise an organisation is chosen.</summary>
+    public bool ChoosesMember => Procedure.SubjectKind == Subject.Member || Situation is { NamesMember: true };
+}

@@ -1,0 +1,151 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Register;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Choosing;
+
+/// <summary>The searches behind the chooser of organisations and people.</summary>
+public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views views)
+{
+    /// <summary>A list up to this length is shown whole, so that a cell's secretary need not type.</summary>
+    private const int MostShownWhole = 45;
+    private const int ShownOfLongList = 20;
+
+    /// <summary>Among the viewer's own organisations and those below.</summary>
+    /// <param name="types">empty: all</param>
+    public Task<Choices> InReachAsync(Viewer viewer, IReadOnlyList<string> types, string? words, Language language)
+    {
+        var context = views.Context(viewer, language);
+        return OrganisationsAsync(
+            viewer,
+            OfTypes(OrganisationSearch.InReach(context), types, context),
+            words,
+            language
+        );
+    }
+
+    /// <summary>In the whole province, the neighbours of <paramref name="centre"/> first.</summary>
+    public Task<Choices> AroundAsync(
+        Viewer viewer,
+        OrganisationId centre,
+        IReadOnlyList<string> types,
+        string? words,
+        Language language
+    )
+    {
+        var context = views.Context(viewer, language);
+        return OrganisationsAsync(
+            viewer,
+            OfTypes(OrganisationSearch.Around(centre, context), types, context),
+            words,
+            language
+        );
+    }
+
+    /// <summary>Of an organisation beyond his reach the viewer reads only the name and the parents.</summary>
+    public async Task<Choices> OrganisationsAsync(
+        Viewer viewer,
+        IEnumerable<OrganisationId> among,
+        string? words,
+        Language language
+    )
+    {
+        var context = views.Context(viewer, language);
+        OrganisationId[] found = [.. OrganisationSearch.Find(among, words, context)];
+        var shown = found.Length > MostShownWhole ? found[..ShownOfLongList] : found;
+        var sizes = await members.SizesAsync(shown);
+        return new Choices(
+            [.. shown.Select(id => Organisation(id, sizes.GetValueOrDefault(id), context))],
+            found.Length
+        );
+    }
+
+    /// <summary>Among the members in the viewer's reach. The last words may name the cell: "Nam thôn 3".</summary>
+    public async Task<Choices> PeopleAsync(Viewer viewer, MemberFilter filter, Language language)
+    {
+        var context = views.Context(viewer, language);
+        foreach (var reading in Readings(filter with { Size = MostShownWhole }, context))
+        {
+            var found = await members.ListAsync(viewer.ForReads(), reading);
+            if (found.Items.IsEmpty)
+                continue;
+            var isWhole = found.Next is null;
+            var shown = isWhole ? found.Items : found.Items[..ShownOfLongList];
+            await reads.NoteAsync(viewer, shown.Select(member => member.Person.Value));
+            return new Choices([.. shown.Select(member => Person(member, context))], isWhole ? shown.Length : null);
+        }
+        return Choices.None;
+    }
+
+    /// <summary>First all words as a name, then more and more of the last ones as a cell.</summary>
+    private static IEnumerable<MemberFilter> Readings(MemberFilter filter, ViewContext context)
+    {
+        yield return filter;
+        string[] words =
+        [
+            .. Folded.Of(filter.Query).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(SearchWords.MostWords),
+        ];
+        var among = filter.Cells ?? OrganisationSearch.InReach(context);
+        for (var ofName = words.Length - 1; ofName >= 0; ofName--)
+        {
+            if (!char.IsLetter(words[ofName][0]))
+                continue;
+            OrganisationId[] cells = [.. OrganisationSearch.Find(among, string.Join(' ', words[ofName..]), context)];
+            if (cells.Length == 0)
+                yield break;
+            yield return filter with
+            {
+                Query = string.Join(' ', words[..ofName]),
+                Cells = cells,
+            };
+        }
+    }
+
+    private static IEnumerable<OrganisationId> OfTypes(
+        IEnumerable<OrganisationId> all,
+        IReadOnlyList<string> types,
+        ViewContext context
+    ) => types.Count == 0 ? all : all.Where(id => types.Contains(context.Organisations.TypeAt(id, context.Today)));
+
+    private static Choice Organisation(OrganisationId id, int size, ViewContext context)
+    {
+        var directory = context.Organisations;
+        var notes = new List<string>();
+        if (context.Viewer.Sees(directory.PathAt(id, context.Today)))
+        {
+            var isCell = OrganisationTypes.IsCell(directory.TypeAt(id, context.Today));
+            var secretaries = directory.PostAt(
+                id,
+                isCell ? Roles.CellSecretary : Roles.CommitteeSecretary,
+                context.Today
+            );
+            notes.AddRange(secretaries.Select(post => context.Say($"Bí thư {post.Name}", $"Secretary {post.Name}")));
+            if (size > 0)
+                notes.Add(context.Say($"{size} đảng viên", $"{size} members"));
+        }
+        var name = directory.NameOf(id, context.English);
+        return new Choice(id.Value, id, name, OrganisationSearch.ParentsOf(id, context), string.Join(" · ", notes));
+    }
+
+    private static Choice Person(MemberListRow member, ViewContext context)
+    {
+        var notes = new List<string>();
+        if (member.BirthDate is { Year: var year })
+            notes.Add(context.Say($"Sinh năm {year}", $"Born {year}"));
+        if (member.State != MemberStates.Official)
+            notes.Add(MemberStates.NameOf(member.State, context.English));
+        notes.AddRange(
+            context.Organisations.PostsOf(member.Person, context.Today).Select(post => context.Role(post.Role))
+        );
+        return new Choice(
+            member.Person.Value,
+            member.Cell,
+            member.Name,
+            context.OrganisationWords(member.Cell),
+            string.Join(" · ", notes)
+        );
+    }
+}

@@ -1,0 +1,23 @@
+namespace Procedures.Api.Application.Choosing;
+
+/// <summary>An organisation or a person in the chooser.</summary>
+/// <param name="Place">the organisation itself, or the person's cell</param>
+/// <param name="Parent">what stands above it, by name</param>
+/// <param name="Note">what else tells it from its namesakes</param>
+public sealed record Choice(int Id, OrganisationId Place, string Name, string Parent, string Note)
+{
+    /// <summary>Why it cannot be chosen; null when it can.</summary>
+    public Hindrance? Hindrance { get; init; }
+}
+
+/// <param name="Case">the case that exists already, if the viewer may see it</param>
+public sealed record Hindrance(string Words, CaseId? Case = null);
+
+/// <summary>What a search of the chooser has found.</summary>
+/// <param name="Total">how many fit; null when more fit than are shown and nobody has counted them</param>
+public sealed record Choices(IReadOnlyList<Choice> Items, int? Total)
+{
+    public static readonly Choices None = new([], 0);
+
+    public bool IsCut => Total != Items.Count;
+}

@@ -1,0 +1,57 @@
+using System.Text.RegularExpressions;
+
+namespace Procedures.Api.Application.Shared;
+
+/// <summary>
+/// What somebody typed into a search. Every word must begin a word of the text, in any order, with or without accents.
+/// A number matches whole and belongs to the word before it: "thôn 3" finds neither "thôn 13" nor "thôn 5, xã Mẫu 03".
+/// </summary>
+public sealed partial class SearchWords(string? typed)
+{
+    public const int MostWords = 12;
+
+    private readonly string[] words = [.. Split(typed).Take(MostWords)];
+
+    public bool IsEmpty => words.Length == 0;
+
+    /// <summary>The words of a text without accents, capitals and leading zeros. Keep them where a text is searched often.</summary>
+    public static string[] Split(string? text) =>
+        [.. Word().Matches(Folded.Of(text)).Select(match => match.Groups["word"].Value)];
+
+    public bool AreIn(string? text) => AreIn(Split(text));
+
+    /// <param name="text">from <see cref="Split"/></param>
+    public bool AreIn(string[] text)
+    {
+        for (var at = 0; at < words.Length; at++)
+        {
+            var word = words[at];
+            var isFound = IsNumber(word) ? HasNumber(text, word, at > 0 ? words[at - 1] : null) : HasWord(text, word);
+            if (!isFound)
+                return false;
+        }
+        return true;
+    }
+
+    private static bool HasWord(string[] text, string beginning) =>
+        Array.Exists(text, word => word.StartsWith(beginning, StringComparison.Ordinal));
+
+    private static bool HasNumber(string[] text, string number, string? wordBefore)
+    {
+        var hasAnotherNumber = false;
+        for (var at = 1; at < text.Length; at++)
+        {
+            if (text[at - 1] != wordBefore || !IsNumber(text[at]))
+                continue;
+            if (text[at] == number)
+                return true;
+            hasAnotherNumber = true;
+        }
+        return !hasAnotherNumber && text.Contains(number);
+    }
+
+    private static bool IsNumber(string word) => char.IsAsciiDigit(word[0]);
+
+    [GeneratedRegex(@"(?<word>\p{L}+)|0*(?<word>[0-9]+)")]
+    private static partial Regex Word();
+}

@@ -1,0 +1,50 @@
+using Procedures.Definitions;
+using Procedures.Running;
+
+namespace Procedures.Api.Portal.Cases.Starting;
+
+/// <summary>What happens to a member and needs no case: an officer writes it into the register.</summary>
+/// <param name="Editing">the officer's act</param>
+/// <param name="Proposing">the act by which a cell's secretary asks him for it</param>
+internal sealed record RegisterSituation(Situation Situation, string Editing, string Proposing)
+{
+    private static readonly Situation Death = new("death", new("Từ trần", "Has died"))
+    {
+        Follows = new(
+            "Cán bộ tổ chức ghi vào danh sách đảng viên.",
+            "The organisation officer enters it in the register."
+        ),
+        Needs = new("Chỉ cần ngày mất", "Only the day of death"),
+        Words = "chết, qua đời, death",
+        Icon = "flower",
+        Order = 55,
+    };
+
+    private static readonly Situation WrongRecord = new(
+        "wrong-record",
+        new("Sai họ tên, ngày tháng", "A name or date is wrong")
+    )
+    {
+        Follows = new(
+            "Cán bộ tổ chức sửa trong danh sách; bản cũ vẫn được lưu.",
+            "The organisation officer corrects the register; the old entry is kept."
+        ),
+        Words = "sai ngày sinh, lý lịch, sửa thông tin",
+        Icon = "pencil",
+    };
+
+    public static readonly RegisterSituation[] All =
+    [
+        new(Death, Editing: "end", Proposing: "report-death"),
+        new(WrongRecord, Editing: "correct", Proposing: "propose"),
+    ];
+
+    /// <summary>It leads to the choice of the member.</summary>
+    public SituationLink Link => new(Situation, Subject.Member, $"/members/choose?situation={Situation.Id}");
+
+    public SituationLink LinkFor(int member, bool proposes) =>
+        Link with
+        {
+            Address = $"/members/{member}/edit/{(proposes ? Proposing : Editing)}",
+        };
+}
