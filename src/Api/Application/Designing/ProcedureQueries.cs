@@ -78,6 +78,8 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun loo
         );
     }
 
+    public Topic TopicOf(string id) => definitions.Latest(id)?.Topic ?? Topic.Other;
+
     /// <summary>The drawing without a case, for a page about the procedure.</summary>
     public FlowchartView? Flowchart(Viewer viewer, string id, Language language) =>
         definitions.Latest(id) is { } definition

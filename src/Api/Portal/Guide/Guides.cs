@@ -8,6 +8,10 @@ namespace Procedures.Api.Portal.Guide;
 /// <param name="Roles">the posts it is written for</param>
 internal sealed record Guide(string Id, Text Name, Type Page, params string[] Roles);
 
+/// <summary>A place in the guide that a search can lead to.</summary>
+/// <param name="Words">all that it says</param>
+internal sealed record GuidePart(Text Title, string Address, string Words);
+
 internal static class Guides
 {
     public static readonly Guide[] All =
@@ -41,7 +45,20 @@ internal static class Guides
         new("administrator", new("Quản trị", "Administrator"), typeof(AdministratorGuide), Roles.Administrator),
     ];
 
+    /// <summary>Every situation of every topic, then the guides of the posts.</summary>
+    public static readonly GuidePart[] Parts =
+    [
+        .. TopicGuide.All.SelectMany(guide => guide.Sections, PartOf),
+        .. All.Select(guide => new GuidePart(guide.Name, $"/guide/{guide.Id}", "hướng dẫn guide")),
+    ];
+
     /// <summary>The guide of somebody's own post; who has none reads how a cell works.</summary>
     public static Guide For(IEnumerable<string> roles) =>
         All.LastOrDefault(guide => guide.Roles.Any(roles.Contains)) ?? All[0];
+
+    private static GuidePart PartOf(TopicGuide guide, GuideSection section)
+    {
+        string[] words = [guide.Topic.Name.Vi, guide.Topic.Name.En, .. section.Paragraphs];
+        return new(section.Title, $"{guide.Address}#{section.Id}", string.Join(' ', words));
+    }
 }
