@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Portal;
 
@@ -26,10 +27,11 @@ public sealed class EveryOfferTests(AHost host) : IClassFixture<AHost>
         }
 
         string.Join('\n', faults).ShouldBeEmpty();
-        var procedures = await (await host.AsAsync(host.Secretary)).GetAsync("/api/procedures").JsonAsync();
-        procedures
-            .Items()
-            .Select(procedure => $"/cases/start/{procedure.Text("id")}")
+        var byHand = host
+            .Factory.Services.GetRequiredService<DefinitionStore>()
+            .Published.Where(drawn => !drawn.Start.OpensByItself);
+        byHand
+            .Select(drawn => $"/cases/start/{drawn.Id}")
             .Except(taken.Select(start => start.Procedure))
             .ShouldBeEmpty();
     }
