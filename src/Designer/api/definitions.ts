@@ -25,6 +25,7 @@ export interface Summary {
   readonly createdAt: string;
   readonly savedAt?: string;
   readonly savedBy?: string;
+  readonly topic: string;
 }
 
 /** What our host adds to Elsa's answer for its own use is not part of the drawing. */

@@ -11,6 +11,9 @@ export interface Vocabulary {
   /** What the competence table says who decides on. */
   readonly matters: readonly Option[];
   readonly feeds: readonly Option[];
+  readonly topics: readonly Option[];
+  /** The types of organisations. */
+  readonly types: readonly Option[];
   /** Procedures of which a step may open cases. */
   readonly published?: readonly Option[];
   readonly rules: readonly Rule[];

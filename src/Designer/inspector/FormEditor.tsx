@@ -12,6 +12,7 @@ import { AreaField, CheckField, NumberField, SelectField, TextField, TextObject,
 import type { Edits } from './frame';
 import { at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
+import { OfferedKinds } from './OfferedKinds';
 import { addAbove } from './reach';
 import { ScoresEditor } from './ScoresEditor';
 import { TermField } from './TermEditor';
@@ -180,6 +181,7 @@ function One({
           empty={t('Không', 'Nowhere')}
         />
       )}
+      {type === 'organisation' && <OfferedKinds edits={at(edits, 'for')} of={type} />}
       {type === 'number' && (
         <div className="pair">
           <NumberField label={t('Từ', 'From')} edits={at(edits, 'min')} />

@@ -14,6 +14,7 @@ import { FormEditor } from './FormEditor';
 import type { Edits } from './frame';
 import { at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
+import { OfferedKinds } from './OfferedKinds';
 import { OpeningsEditor } from './OpeningsEditor';
 import { BasisField, EffectsEditor, JsonEditor, Printed } from './others';
 import { PathField, RuleField, StepField } from './picks';
@@ -21,6 +22,7 @@ import { Daily, Ids, Interrupt, Terms } from './procedureParts';
 import { RealDates } from './RealDates';
 import { Section } from './Section';
 import { SequelsEditor } from './SequelsEditor';
+import { SituationsEditor } from './SituationsEditor';
 import { TermField } from './TermEditor';
 import { WhoEditor } from './WhoEditor';
 
@@ -124,6 +126,13 @@ export function ProcedureInspector() {
         empty={t('Không theo bảng thẩm quyền', 'Not by the competence table')}
       />
       <FeedEditor edits={at(own, 'feeds')} />
+      <SelectField
+        label={t('Nhóm quy trình', 'Topic')}
+        edits={at(own, 'topic')}
+        options={vocabulary.topics}
+        empty={t('Chưa chọn', 'None chosen')}
+      />
+      <SituationsEditor edits={at(own, 'situations')} />
       <Section
         title={t('Ai bắt đầu', 'Who starts it')}
         summary={whoWords(starting.value?.['who'], vocabulary)}
@@ -141,6 +150,9 @@ export function ProcedureInspector() {
             change: (next) => at(starting, 'single').change(next === true ? false : undefined),
           }}
         />
+        {procedure['subject'] !== 'applicant' && (
+          <OfferedKinds edits={at(starting, 'for')} of={stringOf(procedure['subject'])} />
+        )}
         <Daily edits={at(starting, 'daily')} />
         <div className="f">
           <span className="label">{t('Tự mở theo kỳ', 'Opened period by period')}</span>

@@ -10,7 +10,7 @@ import { add, emptyWorkflow, stepOf } from '../model/edits';
 import type { Json } from '../model/json';
 import { objectOf, objectsOf, valueAt } from '../model/json';
 import type { Workflow } from '../model/workflow';
-import { activitiesOf, activityOf, connectionsOf, lineId } from '../model/workflow';
+import { activitiesOf, activityOf, connectionsOf, lineId, procedureOf } from '../model/workflow';
 import { surroundings } from '../test/surroundings';
 import { Inspector } from './Inspector';
 
@@ -57,6 +57,19 @@ const step = (session: Session, id = 'viec'): Json | undefined => activityOf(wor
 beforeEach(() => {
   localStorage.clear();
   vi.stubGlobal('fetch', () => Promise.reject(new TypeError('away')));
+});
+
+describe('a situation', () => {
+  it('gets other words and keeps what the first form starts with', () => {
+    const session = show(read('card-report'));
+    const section = within(open('Tình huống'));
+    fireEvent.click(section.getByRole('button', { name: 'Mất thẻ' }));
+    fireEvent.change(section.getByLabelText('Việc xảy ra'), { target: { value: 'Rơi thẻ' } });
+    expect(objectsOf(procedureOf(workflowOf(session.state()))['situations'])[0]).toMatchObject({
+      vi: 'Rơi thẻ',
+      data: { rows: [{ member: '{member}', reason: 'lost' }] },
+    });
+  });
 });
 
 describe('a key fact', () => {

@@ -85,7 +85,9 @@ export const withSubject =
   (subject: string): Edit =>
   (workflow) => {
     const procedure = procedureOf(workflow);
-    const next = { ...procedure, subject };
+    // the kinds that were offered are those of the old subject
+    const hasKinds = objectOf(procedure['start'])['for'] !== undefined;
+    const next = { ...(hasKinds ? withValueAt(procedure, ['start', 'for'], undefined) : procedure), subject };
     return withProcedure(
       workflow,
       isFirstDraft(workflow)

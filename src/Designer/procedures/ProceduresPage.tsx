@@ -10,12 +10,13 @@ import {
 } from '../api/definitions';
 import { switches, takeBackIntoUse, versions } from '../api/designer';
 import { ApiFailure } from '../api/http';
+import { vocabulary } from '../api/vocabulary';
 import { Dialog } from '../editor/Dialog';
 import { Failed, Loading } from '../editor/states';
 import { Icon } from '../icons/Icon';
-import type { Kinds } from '../model/kinds';
+import type { Kinds, Option } from '../model/kinds';
 import { folded } from '../model/text';
-import { moment, number, t } from '../words/say';
+import { moment, number, t, words } from '../words/say';
 import { Import } from './Import';
 import type { Importing } from './importing';
 import { lookedAt, readImport } from './importing';
@@ -33,6 +34,7 @@ interface Listed extends Summary {
 export function ProceduresPage() {
   const [items, setItems] = useState<readonly Listed[]>();
   const [kinds, setKinds] = useState<Kinds>(new Map());
+  const [topics, setTopics] = useState<readonly Option[]>([]);
   const [fault, setFault] = useState<unknown>();
   const [turn, setTurn] = useState(0);
   const [q, setQ] = useState('');
@@ -45,12 +47,13 @@ export function ProceduresPage() {
 
   useEffect(() => {
     let gone = false;
-    Promise.all([listDefinitions(), listPublished(), stepKinds(), switches()]).then(
-      ([all, published, known, ordered]) => {
+    Promise.all([listDefinitions(), listPublished(), stepKinds(), switches(), vocabulary()]).then(
+      ([all, published, known, ordered, choices]) => {
         if (gone) return;
         const live = new Map(published.map((each) => [each.definitionId, each.version]));
         const off = new Set(ordered.filter((each) => each.number === null).map((each) => each.procedure));
         setKinds(known);
+        setTopics(choices.topics);
         setItems(
           all.map((each) => ({
             ...each,
@@ -113,6 +116,9 @@ export function ProceduresPage() {
   if (fault !== undefined) return <Failed fault={fault} again={again} />;
   if (items === undefined) return <Loading what={t('Đang tải các quy trình…', 'Loading the procedures…')} />;
   const shown = items.filter((each) => folded(`${each.name} ${each.definitionId}`).includes(folded(q)));
+  const groups = topics
+    .map((topic) => ({ topic, rows: shown.filter((each) => each.topic === topic.id) }))
+    .filter((group) => group.rows.length > 0);
   return (
     <>
       <div className="head">
@@ -193,104 +199,111 @@ export function ProceduresPage() {
                 </th>
               </tr>
             </thead>
-            <tbody>
-              {shown.map((each) => (
-                <tr key={each.definitionId}>
-                  <td data-label={t('Tên', 'Name')}>
-                    <a className="procedure-name" href={`/designer/${encodeURIComponent(each.definitionId)}`}>
-                      {each.name || each.definitionId}
-                    </a>
-                    {each.description !== undefined && each.description !== '' && (
-                      <small className="soft">{each.description}</small>
-                    )}
-                  </td>
-                  <td data-label={t('Trạng thái', 'State')}>
-                    {each.published !== undefined && (
-                      <span className="tag done">
-                        {t(`Đã công bố, bản ${each.published}`, `Published, version ${each.published}`)}
-                      </span>
-                    )}{' '}
-                    {each.off && (
-                      <a className="tag soon" href="/administration/switches">
-                        {t('Đang tắt, chờ quyết định', 'Off, waits for an order')}
-                      </a>
-                    )}{' '}
-                    {each.retired && <span className="tag">{t('Thôi dùng', 'Not in use any more')}</span>}{' '}
-                    {!each.isPublished && !(each.retired && each.version === 1) && (
-                      <span className="tag soon">{t(`Bản nháp ${each.version}`, `Draft ${each.version}`)}</span>
-                    )}
-                  </td>
-                  <td className="number" data-label={t('Hồ sơ đang chạy', 'Running cases')}>
-                    {each.running === undefined ? '–' : number(each.running)}
-                  </td>
-                  <td data-label={t('Sửa lần cuối', 'Last edit')}>
-                    <time dateTime={each.savedAt ?? each.createdAt}>{moment(each.savedAt ?? each.createdAt)}</time>
-                    {each.savedBy !== undefined && <small className="soft">{each.savedBy}</small>}
-                  </td>
-                  <td className="row-acts">
-                    <a
-                      className="quiet"
-                      href={exportAddress(each.definitionId, 'Latest')}
-                      download={`${each.definitionId}.json`}
-                      title={t('Lưu thành tệp', 'Save as a file')}
-                      aria-label={t(`Lưu ${each.name} thành tệp`, `Save ${each.name} as a file`)}
-                    >
-                      <Icon name="download" />
-                    </a>
-                    <a
-                      className="quiet"
-                      href={`/designer/${encodeURIComponent(each.definitionId)}/versions`}
-                      title={t('Các phiên bản', 'Versions')}
-                      aria-label={t(`Các phiên bản của ${each.name}`, `Versions of ${each.name}`)}
-                    >
-                      <Icon name="history" />
-                    </a>
-                    {each.published !== undefined && (
-                      <button
-                        type="button"
-                        className="quiet"
-                        onClick={() => setStopping(each)}
-                        title={t('Thôi dùng', 'Stop using it')}
-                        aria-label={t(`Thôi dùng ${each.name}`, `Stop using ${each.name}`)}
-                      >
-                        <Icon name="circleStop" />
-                      </button>
-                    )}
-                    {each.retired && (
-                      <button
-                        type="button"
-                        className="quiet"
-                        onClick={() => {
-                          takeBackIntoUse(each.definitionId).then(
-                            () => {
-                              setSaid({
-                                words: t(`Đã dùng lại “${each.name}”.`, `“${each.name}” is in use again.`),
-                                bad: false,
-                              });
-                              again();
-                            },
-                            (reason: unknown) => setSaid({ words: sentence(reason), bad: true }),
-                          );
-                        }}
-                        title={t('Dùng lại', 'Use it again')}
-                        aria-label={t(`Dùng lại ${each.name}`, `Use ${each.name} again`)}
-                      >
-                        <Icon name="refresh" />
-                      </button>
-                    )}
-                    <button
-                      type="button"
-                      className="quiet"
-                      onClick={() => setRemoving(each)}
-                      title={t('Xóa', 'Remove')}
-                      aria-label={t(`Xóa ${each.name}`, `Remove ${each.name}`)}
-                    >
-                      <Icon name="trash" />
-                    </button>
-                  </td>
+            {groups.map(({ topic, rows }) => (
+              <tbody key={topic.id}>
+                <tr className="topic">
+                  <th scope="rowgroup" colSpan={5}>
+                    {words(topic.label)}
+                  </th>
                 </tr>
-              ))}
-            </tbody>
+                {rows.map((each) => (
+                  <tr key={each.definitionId}>
+                    <td data-label={t('Tên', 'Name')}>
+                      <a className="procedure-name" href={`/designer/${encodeURIComponent(each.definitionId)}`}>
+                        {each.name || each.definitionId}
+                      </a>
+                      {each.description !== undefined && each.description !== '' && (
+                        <small className="soft">{each.description}</small>
+                      )}
+                    </td>
+                    <td data-label={t('Trạng thái', 'State')}>
+                      {each.published !== undefined && (
+                        <span className="tag done">
+                          {t(`Đã công bố, bản ${each.published}`, `Published, version ${each.published}`)}
+                        </span>
+                      )}{' '}
+                      {each.off && (
+                        <a className="tag soon" href="/administration/switches">
+                          {t('Đang tắt, chờ quyết định', 'Off, waits for an order')}
+                        </a>
+                      )}{' '}
+                      {each.retired && <span className="tag">{t('Thôi dùng', 'Not in use any more')}</span>}{' '}
+                      {!each.isPublished && !(each.retired && each.version === 1) && (
+                        <span className="tag soon">{t(`Bản nháp ${each.version}`, `Draft ${each.version}`)}</span>
+                      )}
+                    </td>
+                    <td className="number" data-label={t('Hồ sơ đang chạy', 'Running cases')}>
+                      {each.running === undefined ? '–' : number(each.running)}
+                    </td>
+                    <td data-label={t('Sửa lần cuối', 'Last edit')}>
+                      <time dateTime={each.savedAt ?? each.createdAt}>{moment(each.savedAt ?? each.createdAt)}</time>
+                      {each.savedBy !== undefined && <small className="soft">{each.savedBy}</small>}
+                    </td>
+                    <td className="row-acts">
+                      <a
+                        className="quiet"
+                        href={exportAddress(each.definitionId, 'Latest')}
+                        download={`${each.definitionId}.json`}
+                        title={t('Lưu thành tệp', 'Save as a file')}
+                        aria-label={t(`Lưu ${each.name} thành tệp`, `Save ${each.name} as a file`)}
+                      >
+                        <Icon name="download" />
+                      </a>
+                      <a
+                        className="quiet"
+                        href={`/designer/${encodeURIComponent(each.definitionId)}/versions`}
+                        title={t('Các phiên bản', 'Versions')}
+                        aria-label={t(`Các phiên bản của ${each.name}`, `Versions of ${each.name}`)}
+                      >
+                        <Icon name="history" />
+                      </a>
+                      {each.published !== undefined && (
+                        <button
+                          type="button"
+                          className="quiet"
+                          onClick={() => setStopping(each)}
+                          title={t('Thôi dùng', 'Stop using it')}
+                          aria-label={t(`Thôi dùng ${each.name}`, `Stop using ${each.name}`)}
+                        >
+                          <Icon name="circleStop" />
+                        </button>
+                      )}
+                      {each.retired && (
+                        <button
+                          type="button"
+                          className="quiet"
+                          onClick={() => {
+                            takeBackIntoUse(each.definitionId).then(
+                              () => {
+                                setSaid({
+                                  words: t(`Đã dùng lại “${each.name}”.`, `“${each.name}” is in use again.`),
+                                  bad: false,
+                                });
+                                again();
+                              },
+                              (reason: unknown) => setSaid({ words: sentence(reason), bad: true }),
+                            );
+                          }}
+                          title={t('Dùng lại', 'Use it again')}
+                          aria-label={t(`Dùng lại ${each.name}`, `Use ${each.name} again`)}
+                        >
+                          <Icon name="refresh" />
+                        </button>
+                      )}
+                      <button
+                        type="button"
+                        className="quiet"
+                        onClick={() => setRemoving(each)}
+                        title={t('Xóa', 'Remove')}
+                        aria-label={t(`Xóa ${each.name}`, `Remove ${each.name}`)}
+                      >
+                        <Icon name="trash" />
+                      </button>
+                    </td>
+                  </tr>
+                ))}
+              </tbody>
+            ))}
           </table>
           {shown.length === 0 && (
             <p className="empty">{t('Không có quy trình nào tên như vậy.', 'No procedure has such a name.')}</p>

@@ -111,6 +111,8 @@ const vocabulary: Vocabulary = {
   bodies: [words('cell-meeting', 'Hội nghị chi bộ')],
   classes: [words('B', 'Nội bộ'), words('C', 'Cần biết')],
   matters: [words('admission', 'Kết nạp đảng viên')],
+  topics: [words('joining', 'Phát triển đảng viên'), words('membership', 'Quản lý đảng viên')],
+  types: [words('cell', 'Chi bộ'), words('grassroots-cell', 'Chi bộ cơ sở')],
   feeds: [words('admissions', 'Đảng viên mới kết nạp'), words('proposals', 'Kiến nghị')],
   fieldTypes: [
     'text',

@@ -25,6 +25,9 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await SelectAsync("Mức bảo mật", procedure["class"]);
         await SelectAsync("Việc theo bảng thẩm quyền", procedure["matter"]);
         await SelectAsync("Tính vào số liệu", procedure["feeds"]?["figure"]);
+        await SelectAsync("Nhóm quy trình", procedure["topic"]);
+        if (procedure["situations"] is { } situations)
+            await SectionAsync("Tình huống", () => RowsAsync(situations, SituationAsync));
         await SectionAsync("Ai bắt đầu", async () =>
         {
             await WhoIsAsync(procedure["start"]!["who"]);
@@ -110,6 +113,17 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
                 await PrintedAsync(paper);
             }));
         await hand.PressAsync("Escape");
+    }
+
+    private async Task SituationAsync(JsonObject situation)
+    {
+        await PairAsync("Việc xảy ra", situation);
+        await TextAsync("Điều tiếp theo", situation["follows"]);
+        await TextAsync("Cần có sẵn", situation["needs"]);
+        await FillAsync("Từ để tìm", situation["words"]);
+        await FillAsync("Thứ tự", situation["order"]?.ToString());
+        await FillAsync("Biểu tượng", situation["icon"]);
+        await FillAsync("Mã", situation["id"]);
     }
 
     private async Task InterruptAsync(JsonObject interrupt)

@@ -216,6 +216,11 @@ internal sealed class MouseInspector(IPage page, Blueprint blueprint, IReadOnlyD
         await SelectAsync("matter", procedure["matter"]!);
         if (procedure["feeds"] is { } feed)
             await SelectAsync("feeds.figure", feed["figure"]!);
+        if (procedure["topic"] is { } topic)
+            await SelectAsync("topic", topic);
+        await OpenAsync("details.section[data-path=\"situations\"]");
+        foreach (var (path, situation) in Items("situations", procedure["situations"]))
+            await SituationAsync(path, situation);
         await OpenAsync("details.section[data-path=\"start\"]");
         await CheckAsync("start.single", procedure["start"]!["single"]?.GetValue<bool>() == false);
         await WhoAsync("start.who", procedure["start"]!["who"]!);
@@ -269,6 +274,17 @@ internal sealed class MouseInspector(IPage page, Blueprint blueprint, IReadOnlyD
                 await own.Locator("summary").ClickAsync();
             await TermAsync(own.Locator("> .term"), term!);
         }
+    }
+
+    private async Task SituationAsync(string path, JsonObject situation)
+    {
+        await AddAsync("situations");
+        await PairAsync(path, situation);
+        await WordsAsync($"{path}.follows", situation["follows"]!);
+        await WordsAsync($"{path}.needs", situation["needs"]!);
+        foreach (var name in (string[])["words", "order", "icon", "id"])
+            await TextAsync($"{path}.{name}", situation[name]!.ToString());
+        await FoldAsync(path);
     }
 
     private async Task PaperAsync(string path, JsonObject paper)

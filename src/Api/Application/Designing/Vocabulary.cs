@@ -53,6 +53,17 @@ public sealed record Vocabulary(
     public ImmutableArray<WordView> Feeds { get; } =
     [.. Procedures.Figures.FigureFeed.All.Select(figure => new WordView(figure.Id, figure.Name))];
 
+    public ImmutableArray<WordView> Topics { get; } =
+    [.. Topic.All.Select(topic => new WordView(topic.Id, topic.Name))];
+
+    public ImmutableArray<WordView> Types { get; } =
+    [
+        .. OrganisationTypes.All.Select(type => new WordView(
+            type,
+            new(OrganisationTypes.NameOf(type), OrganisationTypes.NameOf(type, english: true))
+        )),
+    ];
+
     /// <summary>A text goes to the designer in both languages: <c>{vi, en}</c>.</summary>
     public static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
     {

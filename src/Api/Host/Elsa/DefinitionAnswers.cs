@@ -65,6 +65,7 @@ internal static class DefinitionAnswers
             ["state"] = version.State,
             ["savedAt"] = version.SavedAt.ToString(),
             ["savedBy"] = version.AuthorName,
+            ["topic"] = Topic.Of(Value.At(drawing.RootElement, "customProperties.procedure.topic").Print()).Id,
         };
     }
 

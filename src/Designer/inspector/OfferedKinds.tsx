@@ -1,0 +1,23 @@
+import { t, words } from '../words/say';
+import { ManyField } from './fields';
+import type { Edits } from './frame';
+import { useFrame } from './frame';
+
+const memberStates = [
+  { id: 'official', label: { vi: 'Đảng viên chính thức', en: 'Full members' } },
+  { id: 'probationary', label: { vi: 'Đảng viên dự bị', en: 'Probationary members' } },
+];
+
+/** Narrows what a chooser offers: organisations by their type, members by their state or post. */
+export function OfferedKinds({ edits, of }: { readonly edits: Edits; readonly of: string }) {
+  const { vocabulary } = useFrame();
+  const kinds = of === 'member' ? [...memberStates, ...vocabulary.roles] : vocabulary.types;
+  return (
+    <ManyField
+      label={t('Chỉ cho chọn', 'Offer only')}
+      help={t('Không đánh dấu: tất cả.', 'None ticked: all.')}
+      edits={edits}
+      options={kinds.map((kind) => ({ id: kind.id, label: words(kind.label) }))}
+    />
+  );
+}
