@@ -75,7 +75,8 @@ public sealed class MeetingLineTests(AHost host) : IClassFixture<AHost>
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         var near = WebUtility.HtmlDecode(await browser.GetAsync(address));
         near.ShouldContain("Chi bộ thôn 3");
-        near.ShouldNotContain(Far);
+        near[..near.IndexOf("Chi bộ thôn 5", StringComparison.Ordinal)].ShouldNotContain(Far);
+        near.ShouldNotContain("<strong>Đảng bộ");
         var found = await browser.PostAsync(address, browser.Page, "find", ("q", "tram y te"));
         WebUtility.HtmlDecode(await browser.GetAsync(found.Headers.Location!.OriginalString)).ShouldContain(Far);
     }

@@ -58,6 +58,9 @@ public sealed record UserQuery(string? Q = null, string? State = null, string? C
 /// <summary>Reads accounts, posts and absences for administrators, and for everybody his own.</summary>
 public sealed class UserQueries(UserStore users, Views views)
 {
+    /// <summary>How many people a search shows. It returns a few more where there are, so that the page can say so.</summary>
+    public const int MostFound = 20;
+
     public async Task<Page<UserView>> SearchAsync(Viewer viewer, UserQuery query, Language language)
     {
         var page = await users.AccountsAsync(
@@ -79,7 +82,7 @@ public sealed class UserQueries(UserStore users, Views views)
     public async Task<IReadOnlyList<UserView>> WithoutAccountAsync(Viewer viewer, string words, Language language)
     {
         var context = views.Context(viewer, language);
-        return [.. (await users.WithoutAccountAsync(words)).Select(row => View(row, context))];
+        return [.. (await users.WithoutAccountAsync(words, MostFound + 1)).Select(row => View(row, context))];
     }
 
     /// <summary>Colleagues who can sign in, as substitutes: of the organisation directly below the province to which the viewer belongs.</summary>
@@ -94,7 +97,7 @@ public sealed class UserQueries(UserStore users, Views views)
         var units = viewer.Administrator ? null : await UnitsAsync(of, context);
         return
         [
-            .. (await users.AccountsAsync(new UserFilter(words, Enabled: true, units, Size: 20)))
+            .. (await users.AccountsAsync(new UserFilter(words, Enabled: true, units, Size: MostFound + 2)))
                 .Items.Where(row => row.Person != of)
                 .Select(row => View(row, context)),
         ];

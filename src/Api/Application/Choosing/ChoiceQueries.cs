@@ -15,9 +15,9 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
     private const int ShownOfLongList = 20;
 
     /// <summary>Among the viewer's own organisations and those below.</summary>
-    /// <param name="types">empty: all</param>
-    public Task<Choices> InReachAsync(Viewer viewer, IReadOnlyList<string> types, string? words, Language language)
+    public Task<Choices> InReachAsync(Viewer viewer, bool cellsOnly, string? words, Language language)
     {
+        string[] types = cellsOnly ? [OrganisationTypes.Cell, OrganisationTypes.GrassrootsCell] : [];
         var context = views.Context(viewer, language);
         return OrganisationsAsync(
             viewer,
@@ -28,6 +28,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
     }
 
     /// <summary>In the whole province, the neighbours of <paramref name="centre"/> first.</summary>
+    /// <param name="types">empty: all</param>
     public Task<Choices> AroundAsync(
         Viewer viewer,
         OrganisationId centre,

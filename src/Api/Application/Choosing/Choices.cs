@@ -6,6 +6,9 @@ namespace Procedures.Api.Application.Choosing;
 /// <param name="Note">what else tells it from its namesakes</param>
 public sealed record Choice(int Id, OrganisationId Place, string Name, string Parent, string Note)
 {
+    /// <summary>The id of a row that leaves the field empty.</summary>
+    public const int NoId = 0;
+
     /// <summary>Why it cannot be chosen; null when it can.</summary>
     public Hindrance? Hindrance { get; init; }
 }
@@ -20,4 +23,7 @@ public sealed record Choices(IReadOnlyList<Choice> Items, int? Total)
     public static readonly Choices None = new([], 0);
 
     public bool IsCut => Total != Items.Count;
+
+    public Choices Without(int? id) =>
+        Items.Any(choice => choice.Id == id) ? new([.. Items.Where(choice => choice.Id != id)], Total - 1) : this;
 }

@@ -8,6 +8,7 @@ public sealed record RegisterField(string Id, string Label, string? Value = null
 
     /// <summary>An organisation that is found by its name.</summary>
     public bool IsOrganisation { get; init; }
+    public bool CellsOnly { get; init; }
     public bool IsYesNo { get; init; }
     public bool IsLong { get; init; }
     public bool IsDay { get; init; }
