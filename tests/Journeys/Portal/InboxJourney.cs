@@ -22,7 +22,14 @@ public sealed class InboxJourney(Browser browser)
     {
         var page = official.Page;
         await official.SignInAsync(Accounts.CellSecretary);
+        await page.GotoAsync("/work");
         await page.ShouldFitItsWidthAsync();
+        if (page.ViewportSize!.Width == 360)
+        {
+            var first = (await page.Locator(".task").First.BoundingBoxAsync())!;
+            (first.Y + first.Height).ShouldBeLessThan(580, "work stands above the bar of a screen of 640 px");
+            await page.GetByText("Tìm, lọc, sắp xếp").ClickAsync();
+        }
         await page.GetByRole(AriaRole.Searchbox, new() { Name = "Tìm trong danh sách này" })
             .FillAsync($"ngo van mau {good}");
         await page.Locator("main form.filters button").ClickAsync();

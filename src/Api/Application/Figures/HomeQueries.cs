@@ -123,18 +123,10 @@ public sealed class HomeQueries(
     {
         var mine = await inbox.InboxAsync(
             viewer,
-            new InboxQuery(InboxQueries.Mine, Size: Looked),
+            new InboxQuery(InboxQueries.Mine, Size: Looked) { WithQueue = true },
             language,
             people: false
         );
-        // whose work all waits in the queue of his post begins there
-        if (mine.Total == 0)
-            mine = await inbox.InboxAsync(
-                viewer,
-                new InboxQuery(InboxQueries.Queue, Size: Looked),
-                language,
-                people: false
-            );
         return (mine.Items, mine.Total);
     }
 

@@ -35,7 +35,10 @@ internal sealed class InboxExport(InboxQueries inbox, Views views) : ITakenList
             null,
             null,
             Paged.Size
-        );
+        )
+        {
+            WithQueue = filter["withQueue"] == "true",
+        };
         return new(
             new TakenList(
                 new(viewer.Name),

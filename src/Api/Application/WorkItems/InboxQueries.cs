@@ -36,7 +36,7 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
             var done = await inbox.DoneAsync(viewer.ForReads(), query.Q, query.Cursor, query.Size);
             return new InboxView(
                 id,
-                Tabs(done.Counts, context),
+                Tabs(done.Counts, query, context),
                 [.. done.Items.Select(row => Row(row, [], context))],
                 done.Next
             )
@@ -44,14 +44,17 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
                 Total = string.IsNullOrWhiteSpace(query.Q) ? done.Counts.Done : done.Items.Length,
             };
         }
-        var open = await inbox.ReadAsync(viewer.ForReads(), box);
+        var open =
+            box == InboxBox.Mine && query.WithQueue
+                ? await inbox.MineAndQueueAsync(viewer.ForReads())
+                : await inbox.ReadAsync(viewer.ForReads(), box);
         var shown = InboxArrangement.Of(open.Items, query, await AfterAsync(viewer, query), DefinitionOf, context);
         var assignees = people
             ? await inbox.AssigneesAsync(shown.Rows.Select(row => (row.Case, row.WorkItem)))
             : Enumerable.Empty<InboxAssignee>().ToLookup(_ => default((CaseId, int)));
         return new InboxView(
             id,
-            Tabs(open.Counts, context),
+            Tabs(open.Counts, query, context),
             [.. shown.Rows.Select(row => Row(row, [.. assignees[(row.Case, row.WorkItem)]], context))],
             shown.Next
         )
@@ -69,10 +72,7 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
         IReadOnlyList<(WorkItemKey Key, SheetKey Sheet)> Work
     )> AgendaAsync(string sheet, OrganisationId organisation, ViewContext context)
     {
-        var scope = context.Viewer.ForReads();
-        var open = (await inbox.ReadAsync(scope, InboxBox.Mine)).Items.Concat(
-            (await inbox.ReadAsync(scope, InboxBox.Queue)).Items
-        );
+        var open = (await inbox.MineAndQueueAsync(context.Viewer.ForReads())).Items;
         var onAgenda = open.Where(row =>
             row.Sheet is { } key && key.Sheet == sheet && key.Organisation == organisation
         );
@@ -148,9 +148,9 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
         return name is null ? null : place.Named(name);
     }
 
-    private static InboxTabView[] Tabs(InboxCounts counts, ViewContext context) =>
+    private static InboxTabView[] Tabs(InboxCounts counts, InboxQuery query, ViewContext context) =>
         [
-            new(Mine, context.Say("Của tôi", "Mine"), counts.Mine),
+            new(Mine, context.Say("Của tôi", "Mine"), counts.Mine + (query.WithQueue ? counts.Queue : 0)),
             new(Queue, context.Say("Hàng đợi của đơn vị", "My post's queue"), counts.Queue),
             new(Waiting, context.Say("Chờ người khác", "Waiting for others"), counts.Waiting),
             new(Returned, context.Say("Bị trả lại", "Returned"), counts.Returned),

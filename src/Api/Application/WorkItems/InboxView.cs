@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Procedures.Api.Application.Cases;
 
 namespace Procedures.Api.Application.WorkItems;
@@ -24,6 +25,10 @@ public sealed record InboxQuery(
 {
     /// <summary>What stands on one shared sheet is one line in <see cref="InboxView.Sheets"/>, not so many items.</summary>
     public bool Sheets { get; init; }
+
+    /// <summary>The box "mine" holds and counts the queue of his posts too, so that no work hides behind a tab.</summary>
+    [JsonIgnore]
+    public bool WithQueue { get; init; }
 }
 
 /// <summary>The inbox: one tab's rows with the counts of all tabs.</summary>

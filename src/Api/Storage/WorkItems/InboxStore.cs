@@ -50,6 +50,7 @@ public sealed class InboxStore(IDatabase database)
 
     private static readonly Statement Mine = Assigned("a.box = 'mine'");
     private static readonly Statement Queue = Assigned("a.box = 'queue'");
+    private static readonly Statement MineAndQueue = Assigned("a.box in ('mine', 'queue')");
     private static readonly Statement Returned = Assigned("a.box in ('mine', 'queue') and a.returned");
     private static readonly Statement Waiting = new($"select {Columns}, null, null, null {WaitingRows}", Int, Str);
     private static readonly Statement Done = new(
@@ -111,6 +112,10 @@ public sealed class InboxStore(IDatabase database)
         box == InboxBox.Done
             ? DoneAsync(scope, size: 200, cancel: cancel)
             : ReadAsync(scope, OpenIn(box).With(scope.Person, LostBy(scope)), int.MaxValue, cancel);
+
+    /// <summary>All that he can act on: his own work and the queue of his posts, in no order.</summary>
+    public Task<InboxListing> MineAndQueueAsync(ReadScope scope) =>
+        ReadAsync(scope, MineAndQueue.With(scope.Person, LostBy(scope)), int.MaxValue, CancellationToken.None);
 
     /// <summary>What he did, last done first.</summary>
     /// <param name="words">parts of number or name</param>
