@@ -30,6 +30,8 @@ public static class ApplicationRegistration
             .AddCases()
             .AddSingleton<ChoiceQueries>()
             .AddSingleton<StartQueries>()
+            .AddSingleton<MyCellQueries>()
+            .AddSingleton<MemberCaseQueries>()
             .AddWorkItems()
             .AddMeetings()
             .AddRatings()

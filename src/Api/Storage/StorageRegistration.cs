@@ -59,6 +59,7 @@ public static class StorageRegistration
         services.AddSingleton<DefinitionLockStore>();
         services.AddSingleton<StepTimeStore>();
         services.AddSingleton<MeetingStore>();
+        services.AddSingleton<SubjectCaseStore>();
         services.AddSingleton<SettingStore>();
         services.AddSingleton<CaseMarks>();
         services.AddSingleton<RestrictedFaultStore>();

@@ -22,6 +22,13 @@ internal sealed class Visitor(PortalSession session)
     public static async Task<Visitor> SignInAsync(AHost host, string user) =>
         new(await PortalSession.SignInAsync(host, user));
 
+    public static async Task<Visitor> AtAsync(AHost host, string user, string address)
+    {
+        var visitor = await SignInAsync(host, user);
+        await visitor.OpenAsync(address);
+        return visitor;
+    }
+
     public async Task OpenAsync(string address)
     {
         Address = address;

@@ -97,6 +97,34 @@ public sealed class StartPageTests(AHost host) : IClassFixture<AHost>
         secondTab.Link("Đang có hồ sơ").ShouldStartWith("/cases/");
     }
 
+    [Theory]
+    [InlineData("bithu.thon1", "/members/19", "Ốm đau", "19")]
+    [InlineData("tochuc.xa01", "/organisations/18", "Một chi bộ thôi hoạt động", "18")]
+    public async Task The_page_of_a_subject_starts_a_case_with_it_filled_in(
+        string user,
+        string page,
+        string situation,
+        string subject
+    )
+    {
+        var visitor = await AtAsync(user, page);
+
+        await visitor.FollowAsync(situation);
+
+        visitor.Values(".chooser input[checked]").ShouldBe([subject]);
+    }
+
+    [Fact]
+    public async Task A_death_leads_to_the_register_and_not_to_a_case()
+    {
+        var secretary = await AtAsync("bithu.thon1", "/cases/start");
+        await secretary.FollowAsync("Từ trần");
+
+        await secretary.PostAsync("choose", ("member", "19"));
+
+        secretary.Texts("h1").ShouldBe(["Báo đảng viên từ trần"]);
+    }
+
     [Fact]
     public async Task A_drawing_without_situations_shows_under_its_name()
     {
@@ -116,10 +144,5 @@ public sealed class StartPageTests(AHost host) : IClassFixture<AHost>
 
     private DefinitionStore Definitions => host.Factory.Services.GetRequiredService<DefinitionStore>();
 
-    private async Task<Visitor> AtAsync(string user, string address)
-    {
-        var visitor = await Visitor.SignInAsync(host, user);
-        await visitor.OpenAsync(address);
-        return visitor;
-    }
+    private Task<Visitor> AtAsync(string user, string address) => Visitor.AtAsync(host, user, address);
 }

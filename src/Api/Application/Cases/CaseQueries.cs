@@ -210,7 +210,7 @@ public sealed class CaseQueries(
         );
     }
 
-    private static Text NameOfResult(string result, Definition definition)
+    internal static Text NameOfResult(string result, Definition definition)
     {
         var end = definition.Nodes.Values.OfType<FinishNode>().FirstOrDefault(node => node.Result == result);
         return end?.Label ?? PeriodEnds.NameOf(result) ?? new Text(result);

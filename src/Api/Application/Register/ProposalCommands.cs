@@ -29,7 +29,7 @@ public sealed record ProposalView(
 );
 
 /// <summary>
-/// “Đề nghị sửa”: a cell secretary who sees a mistake proposes the right value, or reports a death; the organisation
+/// “Đề nghị sửa”: a member, or his cell's secretary, proposes the right value; the secretary also reports a death. The organisation
 /// officers above accept or decline it. Accepting is the officer's own
 /// correction of the register, in one commit with the answer.
 /// </summary>

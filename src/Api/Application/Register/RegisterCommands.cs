@@ -236,11 +236,12 @@ public sealed class RegisterCommands(
             .OfType<OrganisationId>()
             .Where(cell => directory.Find(cell) is not null)
             .Distinct();
+        var correctsOwnRecord = act is EditMember edit && act.Person == by.Person && edit.Wanted.Cell == record.Cell;
         foreach (var cell in cells)
             if (
                 !(
                     proposes
-                        ? RegisterRights.MayPropose(cell, by.Person, directory, now.Day)
+                        ? correctsOwnRecord || RegisterRights.MayPropose(cell, by.Person, directory, now.Day)
                         : RegisterRights.MayEditMembersOf(cell, by.Person, directory, now.Day)
                 )
             )

@@ -162,7 +162,7 @@ public sealed class SetupQueries(
                     "No first day yet: nothing opens by itself"
                 )
             : opened ? context.Say("Đã có hồ sơ", "There are cases")
-            : context.Say("Bí thư chi bộ đăng nhập, nhấn “Lập hồ sơ”", "A cell secretary signs in and starts a case");
+            : context.Say("Bí thư chi bộ đăng nhập, nhấn “Báo việc”", "A cell secretary signs in and starts a case");
         return new(
             "procedures",
             context.Say("Quy trình, hồ sơ đầu tiên", "Procedures, the first case"),

@@ -76,13 +76,7 @@ public sealed class MemberStore
         CancellationToken cancel = default
     )
     {
-        var roll =
-            (ImmutableArray<RollMember>)
-                (
-                    await new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now).LoadAsync(
-                        new RollFact(cell, on)
-                    )
-                )!;
+        var roll = await RollAsync(cell, on, cancel);
         return VoteBase.HasChanged(
             WhoCounts.By(register.Current.Rules.At("vote.base.cell", on, register.Current.Province)),
             counted,
@@ -90,6 +84,17 @@ public sealed class MemberStore
             roll,
             on
         );
+    }
+
+    /// <summary>Who takes part in a cell's life on a day. The caller answers for who may read it.</summary>
+    public async Task<ImmutableArray<RollMember>> RollAsync(
+        OrganisationId cell,
+        DateOnly on,
+        CancellationToken cancel = default
+    )
+    {
+        var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now);
+        return (ImmutableArray<RollMember>)(await loader.LoadAsync(new RollFact(cell, on)))!;
     }
 
     /// <summary>The day of an organisation's last congress, while nobody has ratified whom it elected; null: nobody waits for that.</summary>
@@ -294,7 +299,7 @@ public sealed class MemberStore
             .CountAsync(row => row.State == MemberStates.Official || row.State == MemberStates.Probationary, cancel);
     }
 
-    /// <summary>Null for a person of whom nothing is known on that day, or outside these units.</summary>
+    /// <summary>Null for a person of whom nothing is known on that day, or outside these units. Everybody finds himself.</summary>
     public async Task<FoundMember?> FindAsync(
         ReadScope scope,
         PersonId person,
@@ -307,7 +312,9 @@ public sealed class MemberStore
             return null;
         var directory = register.Current.Directory;
         var path = directory.Find(record.Cell) is null ? "/" : directory.PathAt(record.Cell, on);
-        return scope.IsHost || scope.Covers(path) ? new FoundMember(record, [.. history]) : null;
+        return scope.IsHost || scope.Covers(path) || person == scope.Person
+            ? new FoundMember(record, [.. history])
+            : null;
     }
 
     /// <summary>The names of these people, for a paper that names them: whoever may see the paper may read its names.</summary>

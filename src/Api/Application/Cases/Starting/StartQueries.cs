@@ -130,10 +130,16 @@ public sealed class StartQueries(
     public async Task<string> AddressAfterAsync(Viewer viewer, CaseId opened)
     {
         var found = await cases.FindAsync(viewer.ForReads(), opened);
-        var own = found?.State.WorkItems.Values.FirstOrDefault(item =>
+        return OwnForm(found?.State, viewer) ?? $"/cases/{opened}?done=opened";
+    }
+
+    /// <summary>The address of a form that the viewer holds in the case; null when he holds none.</summary>
+    internal static string? OwnForm(CaseState? state, Viewer viewer)
+    {
+        var own = state?.WorkItems.Values.FirstOrDefault(item =>
             item.Assignees.Any(assignee => assignee.Person == viewer.Person)
         );
-        return own is null ? $"/cases/{opened}?done=opened" : $"/work-items/{new WorkItemKey(opened, own.Id)}";
+        return own is null ? null : $"/work-items/{new WorkItemKey(state!.Id, own.Id)}";
     }
 
     /// <summary>A procedure for some members only is not offered where it is known to be for none.</summary>

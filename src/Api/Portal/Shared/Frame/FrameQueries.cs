@@ -1,8 +1,5 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Figures;
-using Procedures.Api.Application.Papers.Books;
-using Procedures.Api.Application.Rules;
 using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Portal.Shared.Frame;
@@ -12,7 +9,7 @@ public sealed record FrameView(
     string Organisation,
     string Name,
     IReadOnlyList<string> Posts,
-    IReadOnlyList<MenuEntry> Entries,
+    ViewerMenu Menu,
     bool Demo,
     DateOnly Today
 );
@@ -34,13 +31,7 @@ internal sealed class FrameQueries(Views views, DemoMode demo, CaseClock clock)
             highest ?? context.Organisations.NameOf(context.Organisations.Root, language == Language.English),
             viewer.Name,
             posts,
-            MenuEntry.For(
-                viewer.Administrator,
-                viewer.KeepsRules(),
-                viewer.KeepsPapers(),
-                HomeQueries.IsFor(viewer, context.Organisations),
-                viewer.Approves
-            ),
+            ViewerMenu.Of(viewer, context.Organisations),
             demo.On && clock.IsMovable,
             viewer.Today
         );

@@ -1,0 +1,110 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Register;
+
+/// <summary>A case on a member's page.</summary>
+/// <param name="Id">null when the viewer may read only this row</param>
+/// <param name="Standing">its result, or who holds which step since when</param>
+public sealed record MemberCase(CaseId? Id, string Number, string Procedure, DateOnly OpenedOn, string Standing);
+
+/// <summary>The cases about a member, and those of his organisations that list him, such as the report of a lost card.</summary>
+public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore definitions, Views views)
+{
+    public async Task<IReadOnlyList<MemberCase>> OfAsync(Viewer viewer, MemberView member, Language language)
+    {
+        var context = views.Context(viewer, language);
+        var withLists = definitions.Published.Where(drawn =>
+            drawn.SubjectKind == Subject.OrganisationKind && MemberColumns(drawn).Any()
+        );
+        var readable = await FindAsync(viewer.ForReads(), member, withLists, context);
+        var rows = readable.Select(state => Row(state, context));
+        if (member.Id == viewer.Person.Value)
+        {
+            // He learns how his ordinary cases stand. Their pages hold what others wrote, and stay closed.
+            var ordinary = new ReadScope(viewer.Person, [OrganisationDirectory.Everywhere], Administrator: false)
+            {
+                IsOpenOnly = true,
+            };
+            var reports = withLists.Where(drawn => drawn.Situations.Any(situation => situation.NamesMember));
+            var own = await FindAsync(ordinary, member, reports, context);
+            rows = rows.UnionBy(own.Select(state => Row(state, context) with { Id = null }), row => row.Number);
+        }
+        return [.. rows.OrderByDescending(row => row.OpenedOn)];
+    }
+
+    private async Task<CaseState[]> FindAsync(
+        ReadScope scope,
+        MemberView member,
+        IEnumerable<Definition> withLists,
+        ViewContext context
+    )
+    {
+        var cell = new OrganisationId(member.Cell.Id);
+        var directory = context.Organisations;
+        var paths = directory
+            .AncestorsAt(cell, context.Today)
+            .Append(cell)
+            .Select(id => directory.PathAt(id, context.Today));
+        var about = await cases.AboutAsync(scope, new PersonId(member.Id));
+        var around = await cases.AtAsync(
+            scope,
+            [.. paths],
+            [.. withLists.Select(drawn => drawn.Id)],
+            context.Today.AddYears(-1)
+        );
+        return [.. about, .. around.Where(state => Lists(state, member.Id))];
+    }
+
+    /// <summary>The first column of each list of members in an intake.</summary>
+    private static IEnumerable<(string Step, string List, string Column)> MemberColumns(Definition definition) =>
+        from step in definition.Nodes.Values.OfType<Intake>()
+        from list in step.Fields
+        where list is { Private: false, Fields: [{ Type: FieldType.Member, Private: false }, ..] }
+        select (step.Id, list.Id, list.Fields[0].Id);
+
+    private bool Lists(CaseState state, int member) =>
+        MemberColumns(views.Definition(state))
+            .Any(at =>
+                state.Visits.TryGetValue(at.Step, out var visit)
+                && Value
+                    .At(visit.Data, at.List)
+                    .Items.OfType<ObjectValue>()
+                    .Any(row => Value.At(row.Json, at.Column).Whole == member)
+            );
+
+    private MemberCase Row(CaseState state, ViewContext context)
+    {
+        var definition = views.Definition(state);
+        return new(
+            state.Id,
+            state.Number,
+            context.Say(definition.Name),
+            state.OpenedAt.Day,
+            Standing(state, definition, context)
+        );
+    }
+
+    private static string Standing(CaseState state, Definition definition, ViewContext context)
+    {
+        if (state.Outcome is { } result)
+            return context.Say(CaseQueries.NameOfResult(result, definition));
+        if (
+            state.Status != CaseStatus.Running
+            || state.WorkItems.Values.FirstOrDefault() is not { Assignees: [var first, ..] } item
+        )
+            return Words.State(state.Status, context);
+        var holder = item.Assignees.FirstOrDefault(assignee => assignee.Person == item.ClaimedBy, first);
+        var step = context.Say(definition[item.Step].Label);
+        var who = $"{context.RoleWithin(holder.Role)} {holder.Name}";
+        var since = context.Day(item.OpenedOn);
+        return context.Say($"{step}: chờ {who} từ {since}", $"{step}: with {who} since {since}");
+    }
+}

@@ -1,0 +1,157 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Cases.Starting;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
+using Procedures.Figures;
+using Procedures.Meetings;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+using Procedures.Votes;
+
+namespace Procedures.Api.Application.Register;
+
+/// <summary>A cell as its secretary sees it first: its meetings, and who needs attention.</summary>
+public sealed class MyCellQueries(
+    SubjectCaseStore cases,
+    MemberStore members,
+    MemberReads reads,
+    ReferenceDataCache register,
+    Views views
+)
+{
+    private const int MeetingsShown = 5;
+
+    /// <summary>The cell of which he is the secretary or the deputy.</summary>
+    public static OrganisationId? CellOf(Viewer viewer) =>
+        viewer.Posts.FirstOrDefault(post => post.Role is Roles.CellSecretary or Roles.CellDeputy)?.Organisation;
+
+    /// <summary>Null for a viewer who leads no cell.</summary>
+    public async Task<MyCellView?> OfAsync(Viewer viewer, Language language)
+    {
+        if (CellOf(viewer) is not { } cell)
+            return null;
+        var context = views.Context(viewer, language);
+        var definitions = register.Current.Definitions;
+        var meetings = await OfLastYearAsync(cell, definitions.ProceduresFeeding(FigureFeed.RegularMeetings), context);
+        var held = await HeldAsync(meetings);
+        var coming = meetings
+            .Select(meeting => Coming(meeting, viewer))
+            .OfType<ComingMeeting>()
+            .MinBy(meeting => meeting.On);
+
+        var reported = definitions.Published.Where(drawn =>
+            drawn is { SubjectKind: Subject.Member, Situations.IsEmpty: false }
+        );
+        var aboutMembers = await OfLastYearAsync(cell, reported.Select(drawn => drawn.Id), context);
+        var open = aboutMembers
+            .Where(state => !state.IsClosed)
+            .ToLookup(state => state.Subject.Person, state => views.Definition(state).Name);
+
+        var roll = await members.RollAsync(cell, viewer.Today);
+        await reads.NoteAsync(viewer, roll.Select(member => member.Person.Value));
+        var rows = roll.Select(member => Row(member, held, open[member.Person], context))
+            .OrderByDescending(member => member.Missed)
+            .ThenBy(member => NameOrder.Of(member.Name), StringComparer.Ordinal);
+        return new MyCellView(context.OrganisationWords(cell), coming, held, [.. rows]);
+    }
+
+    /// <summary>Others may look at a first page, so it shows no need-to-know case, even to its circle.</summary>
+    private Task<CaseState[]> OfLastYearAsync(
+        OrganisationId cell,
+        IEnumerable<string> procedures,
+        ViewContext context
+    ) =>
+        cases.AtAsync(
+            context.Viewer.ForReads() with
+            {
+                IsOpenOnly = true,
+            },
+            [context.Organisations.PathAt(cell, context.Today)],
+            [.. procedures],
+            context.Today.AddYears(-1)
+        );
+
+    private async Task<HeldMeeting[]> HeldAsync(CaseState[] meetings)
+    {
+        var held = new List<HeldMeeting>();
+        foreach (var meeting in meetings.Where(state => state.Outcome == PeriodMeeting.Held).Take(MeetingsShown))
+        {
+            var steps = views.Definition(meeting).Nodes;
+            if (
+                meeting.Visits.FirstOrDefault(step => steps.GetValueOrDefault(step.Key) is Meeting).Value
+                is not { } visit
+            )
+                continue;
+            var rest = Value.At(visit.Data, MeetingFields.Rest).Print();
+            var roll = (await members.RollAsync(meeting.Organisation, visit.EventDate)).ToDictionary(
+                member => member.Person,
+                member => RollStates.KnownOf(member) ?? rest
+            );
+            foreach (var row in Value.At(visit.Data, MeetingFields.Roll).Items.OfType<ObjectValue>())
+            {
+                var state = Value.At(row.Json, MeetingFields.State);
+                if (!state.IsEmpty && Value.At(row.Json, MeetingFields.Member).Whole is { } person)
+                    roll[new PersonId(person)] = state.Print();
+            }
+            held.Add(
+                new HeldMeeting(meeting.Id, visit.EventDate, roll.Where(row => row.Value.Length > 0).ToDictionary())
+            );
+        }
+        return [.. held.OrderBy(meeting => meeting.On)];
+    }
+
+    private ComingMeeting? Coming(CaseState meeting, Viewer viewer)
+    {
+        var definition = views.Definition(meeting);
+        if (meeting.WorkItems.Values.FirstOrDefault(item => definition[item.Step] is Meeting) is not { Step: var step })
+            return null;
+        var invitation = meeting
+            .Parts?.GetValueOrDefault(step)
+            ?.Finished.LastOrDefault(part => part.Voided is null)
+            ?.Data
+            ?? CaseJson.Empty;
+        var postponement = meeting.Visits.GetValueOrDefault(step)?.Data ?? CaseJson.Empty;
+        var day = Value.At(invitation, MeetingFields.PlannedOn).Day
+            ?? Value.At(postponement, MeetingFields.NewDate).Day
+            ?? meeting.Occasion?.Planned;
+        if (day is null)
+            return null;
+        return new ComingMeeting(
+            StartQueries.OwnForm(meeting, viewer) ?? $"/cases/{meeting.Id}",
+            day.Value,
+            Value.At(invitation, MeetingFields.Time).Print(),
+            Value.At(invitation, MeetingFields.Place).Print()
+        );
+    }
+
+    private static CellMember Row(
+        RollMember member,
+        HeldMeeting[] held,
+        IEnumerable<Text> openCases,
+        ViewContext context
+    )
+    {
+        var missed = held.Count(meeting => meeting.Roll.GetValueOrDefault(member.Person) == RollStates.Absent);
+        var notes = new List<Text>();
+        if (missed > 0)
+            notes.Add(new($"Vắng {missed} kỳ không lý do", $"Missed {missed} without a reason"));
+        notes.AddRange(openCases.Select(name => new Text($"Đang làm: {name.Vi}", $"Under way: {name.En}")));
+        if (member.State == MemberStates.Probationary)
+            notes.Add(new("Dự bị", "On probation"));
+        if (member.Exempt)
+            notes.Add(new("Được miễn sinh hoạt", "Excused from meetings"));
+        if (member.TemporaryElsewhere)
+            notes.Add(new("Tạm sinh hoạt nơi khác", "Elsewhere for a time"));
+        if (member.TemporaryHere)
+            notes.Add(new("Tạm sinh hoạt ở đây", "Here for a time"));
+        return new CellMember(member.Person, member.Name, missed, [.. notes.Select(context.Say)])
+        {
+            IsGuest = member.TemporaryHere,
+        };
+    }
+}

@@ -1,0 +1,30 @@
+using Procedures.Votes;
+
+namespace Procedures.Api.Application.Register;
+
+/// <summary>The first page of a cell's secretary.</summary>
+/// <param name="Held">the last regular meetings, oldest first</param>
+public sealed record MyCellView(
+    string Name,
+    ComingMeeting? Coming,
+    IReadOnlyList<HeldMeeting> Held,
+    IReadOnlyList<CellMember> Members
+);
+
+/// <param name="Address">of its form if the viewer holds it, otherwise of its case</param>
+public sealed record ComingMeeting(string Address, DateOnly On, string Time, string Place);
+
+/// <param name="Roll">each member's state, an id of <see cref="RollStates"/></param>
+public sealed record HeldMeeting(CaseId Case, DateOnly On, IReadOnlyDictionary<PersonId, string> Roll)
+{
+    public int Present => Roll.Values.Count(state => state == RollStates.Present);
+    public int Expected => Roll.Values.Count(state => !RollStates.Known.Contains(state));
+}
+
+/// <param name="Missed">how many of the last meetings he missed without a reason</param>
+/// <param name="Notes">why he needs attention; empty when he needs none</param>
+public sealed record CellMember(PersonId Id, string Name, int Missed, IReadOnlyList<string> Notes)
+{
+    /// <summary>Another cell keeps his record.</summary>
+    public bool IsGuest { get; init; }
+}

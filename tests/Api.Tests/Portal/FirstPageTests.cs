@@ -1,0 +1,55 @@
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Records;
+using static Procedures.Api.Tests.Records.TheRecords;
+
+namespace Procedures.Api.Tests.Portal;
+
+public sealed class FirstPageTests(AHost host) : IClassFixture<AHost>
+{
+    [Theory]
+    [InlineData("bithu.thon1", "/my-cell", "Chi bộ, Việc của tôi, Báo việc, Đảng viên")]
+    [InlineData("tochuc.xa01", "/", "Bảng tình hình, Việc của tôi, Báo việc, Đợt công tác")]
+    [InlineData("bithu.xa01", "/", "Bảng tình hình, Việc của tôi, Hồ sơ, Đợt công tác")]
+    [InlineData("vanthu.xa01", "/work", "Việc của tôi, Hồ sơ, Sổ văn bản, Thời hạn")]
+    [InlineData("giupdo.thon1", "/work", "Việc của tôi, Về tôi, Hồ sơ, Hướng dẫn")]
+    public async Task The_first_page_and_the_bottom_bar_follow_the_post(string user, string page, string bar)
+    {
+        var visitor = await Visitor.AtAsync(host, user, "/");
+
+        visitor.Address.ShouldBe(page);
+        visitor.Texts(".bar > ul > li > a").ShouldBe(bar.Split(", "));
+    }
+
+    [Fact]
+    public async Task My_cell_puts_first_who_missed_a_meeting_and_tells_of_no_restricted_case()
+    {
+        const int Cell = 21;
+        var members = await host.PlainMembersAsync(Cell);
+        await host.SendAsync(await host.MeetingAsync(Cell), Held(absent: members[^1])).JsonAsync();
+        await host.OpenAboutAsync("leaving", Cell, members[0]);
+
+        var secretary = await Visitor.AtAsync(host, SecretaryOf(Cell), "/my-cell");
+
+        secretary.Values(".folk a", "href")[0].ShouldBe($"/members/{members[^1]}");
+        secretary
+            .Values(".folk [role=img]", "aria-label")[..2]
+            .ShouldBe(["03/01/2026: Vắng không lý do", "03/01/2026: Có mặt"]);
+        secretary.Texts(".folk")[0].ShouldNotContain("Xin ra khỏi Đảng");
+    }
+
+    [Fact]
+    public async Task The_inbox_shows_and_counts_the_queue_with_his_own_work()
+    {
+        const int Cell = 22;
+        var user = SecretaryOf(Cell);
+        await host.OpenAboutAsync("transfer", Cell, (await host.PlainMembersAsync(Cell))[0]);
+        var own = (await host.GetAsync(user, "/api/work-items?box=mine")).Items();
+        var queued = (await host.GetAsync(user, "/api/work-items?box=queue")).Items().ShouldHaveSingleItem();
+
+        var secretary = await Visitor.AtAsync(host, user, "/work");
+
+        own.ShouldNotBeEmpty();
+        secretary.Values(".task a", "href").ShouldContain($"/work-items/{queued.Text("id")}");
+        secretary.Texts(".tabs [aria-current] .count").ShouldBe([$"{own.Length + 1}"]);
+    }
+}
