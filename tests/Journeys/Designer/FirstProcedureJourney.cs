@@ -123,12 +123,10 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app)
     private static async Task<string> SendAsync(Newcomer hand)
     {
         var page = hand.Page;
-        await hand.PressAsync("Lập hồ sơ", page.GetByRole(AriaRole.Main));
+        await hand.PressAsync("Có việc gì xảy ra?", page.GetByRole(AriaRole.Main));
         await hand.PressAsync(Name, page.GetByRole(AriaRole.Main));
         await hand.PressAsync(page.GetByRole(AriaRole.Button, new() { Name = "Lập hồ sơ", Exact = true }));
-        await Assertions.Expect(page).ToHaveURLAsync(Opened());
-        var @case = new Uri(page.Url).Segments[2];
-        await hand.PressAsync("Làm việc này");
+        var @case = await page.StartedCaseAsync();
         await hand.FillAsync("Nội dung kiến nghị", Asked);
         await hand.TickAsync("Hạ tầng");
         await hand.AttachAsync(
@@ -170,9 +168,6 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app)
         await official.Page.GotoAsync(at);
         return new(official.Page, effort);
     }
-
-    [GeneratedRegex("/cases/[^/]+\\?done=opened$")]
-    private static partial Regex Opened();
 
     [GeneratedRegex("^(Không có lỗi|[0-9]+ nên xem)$")]
     private static partial Regex Checked();

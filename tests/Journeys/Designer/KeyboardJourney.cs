@@ -84,7 +84,7 @@ public sealed class KeyboardJourney(Browser browser, DemoApp shared)
         await hand.TypeAsync(user, await hand.TabToAsync("Tên đăng nhập"));
         await hand.TypeAsync("demo", await hand.TabToAsync("Mật khẩu"));
         await hand.PressAsync("Enter");
-        await Assertions.Expect(hand.Page).ToHaveURLAsync(new Regex("/work$"));
+        await Assertions.Expect(hand.Page).ToHaveURLAsync(new Regex("/(work|my-cell)$"));
         return hand;
     }
 
@@ -92,12 +92,13 @@ public sealed class KeyboardJourney(Browser browser, DemoApp shared)
     private async Task BeginCaseAsync(string url, Blueprint blueprint, string first, string next)
     {
         var hand = await SignInAsync(url, Accounts.CellSecretary);
-        await FollowAsync(hand, "Lập hồ sơ");
+        await FollowAsync(hand, "Có việc gì xảy ra?");
+        await hand.TabToAsync("Xem cả");
+        await hand.PressAsync("Enter");
         await FollowAsync(hand, blueprint.Name);
         await hand.TypeAsync("Người xin vào Đảng 118", await hand.TabToAsync("Họ và tên người xin vào Đảng"));
         await hand.TypeAsync("10/03/1998", await hand.TabToAsync("Ngày sinh"));
         await FollowAsync(hand, "Lập hồ sơ");
-        await FollowAsync(hand, "Làm việc này");
         await FollowAsync(hand, "Điền mẫu");
         await hand.TabToAsync(blueprint.Step(first).WordsOf("accept"));
         await hand.PressAsync("Space");

@@ -202,7 +202,7 @@ public sealed class PublishingJourney(Browser browser)
         await official.Page.GetByLabel("Họ và tên người xin vào Đảng").FillAsync("Người làm đơn 211");
         await official.Page.GetByLabel("Ngày sinh").FillAsync("10/03/1998");
         await official.PressAsync("Lập hồ sơ");
-        var id = new Uri(official.Page.Url).Segments[2];
+        var id = await official.Page.StartedCaseAsync();
 
         // the step gets another id: for a case that waits there it is gone
         await drawer.OpenAsync("request");

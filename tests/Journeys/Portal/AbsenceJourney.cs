@@ -83,7 +83,7 @@ public sealed class AbsenceJourney(Browser browser)
 
         await official.SignInAsync(Accounts.Administrator);
         await page.GotoAsync($"/administration/users/{user}/post");
-        await page.GetByLabel("Tìm tổ chức theo tên").FillAsync("thon 1");
+        await page.GetByLabel("Tên tổ chức và tên xã").FillAsync("thon 1");
         await FindAsync(page);
         await page.Locator("input[name=organisation]").First.CheckAsync();
         await page.GetByLabel("Chức danh", new() { Exact = true }).SelectOptionAsync("cell-deputy");
@@ -117,7 +117,7 @@ public sealed class AbsenceJourney(Browser browser)
         await page.GetByLabel("Mật khẩu mới", new() { Exact = true }).FillAsync("Sông Hồng nước lũ");
         await page.GetByLabel("Nhập lại mật khẩu mới").FillAsync("Sông Hồng nước lũ");
         await official.PressAsync("Đặt mật khẩu");
-        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Việc của tôi" })).ToBeVisibleAsync();
+        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Chi bộ của tôi" })).ToBeVisibleAsync();
         await Assertions.Expect(page.GetByText("Phó bí thư chi bộ").First).ToBeAttachedAsync();
     }
 

@@ -28,7 +28,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app)
         await page.GetByLabel("Họ và tên người xin vào Đảng").FillAsync("Người xin vào Đảng 301");
         await page.GetByLabel("Ngày sinh").FillAsync("10/03/1998");
         await official.PressAsync("Lập hồ sơ");
-        var id = new Uri(page.Url).Segments[2];
+        var id = await page.StartedCaseAsync();
         await official.OpenAsync(await official.ItemAsync(id));
 
         // of the wrong kind: told at the field, the rest kept
@@ -266,14 +266,9 @@ public sealed class ActsJourney(Browser browser, DemoApp app)
             .Trim();
         await official.SignInAsync(Accounts.Administrator);
         await page.GotoAsync($"/cases/{id}/move");
-        await page.GetByLabel("Tổ chức nhận hồ sơ")
-            .SelectOptionAsync(
-                new SelectOptionValue
-                {
-                    Label = await page.Locator("#f-organisation option", new() { HasText = "Chi bộ thôn 3" })
-                        .First.InnerTextAsync(),
-                }
-            );
+        await page.GetByLabel("Tên tổ chức và tên xã").FillAsync("thôn 3");
+        await page.LeaveAsync(() => page.Keyboard.PressAsync("Enter"));
+        await page.GetByRole(AriaRole.Radio, new() { Name = "Chi bộ thôn 3" }).CheckAsync();
         await page.GetByLabel("Lý do").FillAsync("Chuyển sinh hoạt đảng");
         await official.PressAsync("Tiếp tục");
         // what is asked for is shown before it is demanded

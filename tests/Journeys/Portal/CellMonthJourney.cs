@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using Procedures.Journeys.Designer;
 
@@ -93,18 +92,16 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
     private static async Task<string> LetGoAsync(Newcomer hand)
     {
         var page = hand.Page;
-        await hand.GoToAsync("Việc của tôi");
-        await hand.PressAsync("Lập hồ sơ", hand.Content());
-        await hand.PressAsync("Chuyển sinh hoạt đảng", hand.Content());
+        await hand.GoToAsync("Báo việc");
+        await hand.PressAsync("Chuyển đi nơi khác", hand.Content());
         await hand.CheckAsync();
         await hand.AnswerAsync(Leaving);
         await hand.PressAsync(page.GetByRole(AriaRole.Button, new() { Name = "Lập hồ sơ", Exact = true }));
-        await Assertions.Expect(page).ToHaveURLAsync(new Regex("/cases/[^/]+\\?done=opened$"));
-        var @case = new Uri(page.Url).Segments[2];
-        await hand.PressAsync("Làm việc này");
+        var @case = await page.StartedCaseAsync();
         await hand.AnswerAsync("^Công tác mới");
         await hand.PressAsync(page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Tìm tổ chức") }));
-        await hand.PressAsync("Chọn Chi bộ thôn 3");
+        await hand.AnswerAsync("^Chi bộ thôn 3 ");
+        await hand.PressAsync("Chọn");
         await hand.FillAsync("Đã đóng đảng phí đến hết tháng", "1/2026");
         await hand.AnswerAsync("^Tiếp nhận");
         await hand.CheckAsync();

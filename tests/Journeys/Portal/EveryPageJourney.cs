@@ -25,8 +25,11 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app)
         await VisitAsync(
             page,
             width,
-            ("/cases/start", null),
-            ("/cases/start/admission", "start"),
+            ("/my-cell", "my-cell"),
+            ("/members/choose?situation=death", null),
+            ("/guide/transfers", null),
+            ("/cases/start", "start"),
+            ("/cases/start/admission", null),
             ("/cases/start/recognition", null)
         );
         await official.OpenAsync(await official.ItemAsync(id));
@@ -91,11 +94,9 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app)
             ("/rules/vote.cell.admit", null)
         );
         await page.GotoAsync($"/cases/{id}");
-        await page.PictureAsync(
-            width == 360 ? "case-360" : "case-drawing",
-            width,
-            at: width == 360 ? null : "h2:text('Sơ đồ quy trình')"
-        );
+        if (width != 360)
+            await page.Locator(".drawn > summary").ClickAsync();
+        await page.PictureAsync(width == 360 ? "case-360" : "case-drawing", width, at: width == 360 ? null : ".drawn");
         await page.GotoAsync("/members");
         await page.Locator("main table a").First.ClickAsync();
         await CheckAsync(page, null, width);

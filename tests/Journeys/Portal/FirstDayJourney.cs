@@ -56,14 +56,13 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         );
 
         await EnterAsync(secretary.User, secretary.Once);
-        await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Lập hồ sơ", Exact = true }));
-        await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Kết nạp đảng viên" }));
+        await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Có việc gì xảy ra?", Exact = true }));
+        await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Có người muốn vào Đảng" }));
         await page.GetByLabel("Họ và tên người xin vào Đảng").FillAsync(Applicant);
         await page.GetByLabel("Ngày sinh").FillAsync("10/3/1998");
         await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Lập hồ sơ" }));
-        await Assertions.Expect(page).ToHaveURLAsync(new Regex("/cases/[^/]+\\?done=opened$"));
+        var id = await page.StartedCaseAsync();
         await LookAsync("first-case");
-        var id = new Uri(page.Url).Segments[2];
 
         await EnterAsync(officer.User, officer.Once);
         await EnterAsync(leader.User, leader.Once);

@@ -95,7 +95,7 @@ public sealed class MistakesJourney(Browser browser)
     {
         await official.SignInAsync(Secretary);
         await Page.GotoAsync($"/members/{member.Id}");
-        await FollowAsync("Báo từ trần");
+        await FollowAsync("Từ trần");
         await Page.GetByLabel("Ngày từ trần").FillAsync("10/01/2026");
         await PressAsync("Tiếp tục");
         await PressAsync("Gửi đề nghị");
@@ -117,9 +117,9 @@ public sealed class MistakesJourney(Browser browser)
     {
         await Page.GotoAsync($"/members/{twice.Id}/edit");
         await FollowAsync("Gộp với mục khác");
-        await Page.GetByLabel("Tìm theo tên").Last.FillAsync(kept.Name);
+        await Page.GetByLabel("Họ tên hoặc số thẻ").Last.FillAsync(kept.Name);
         await Page.Locator("main button[name=find]").ClickAsync();
-        await Page.Locator($"#f-sameAs-{kept.Id}").CheckAsync();
+        await Page.Locator($".chooser input[value='{kept.Id}']").CheckAsync();
         await Page.GetByLabel("Lý do").FillAsync("Ghi hai lần.");
         await PressAsync("Tiếp tục");
         await PressAsync("Ghi vào sổ");

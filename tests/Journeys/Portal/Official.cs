@@ -29,7 +29,7 @@ internal sealed class Official(IPage page, string url)
         await page.GetByLabel("Mật khẩu").FillAsync("demo");
         await page.GetByRole(AriaRole.Button, new() { Name = "Đăng nhập", Exact = true }).ClickAsync();
         // by the address alone: the event "loaded" of a page that is quick can pass before anybody waits for it
-        await Assertions.Expect(page).ToHaveURLAsync(new Regex("/(work)?$"));
+        await Assertions.Expect(page).ToHaveURLAsync(new Regex("/(work|my-cell)?$"));
         _user = user;
         return this;
     }
@@ -65,7 +65,7 @@ internal sealed class Official(IPage page, string url)
 
     /// <summary>Starts an admission and gives the case's id.</summary>
     public Task<string> StartAdmissionAsync(string applicant, string birthDate = "10/03/1998") =>
-        StartAsync("Kết nạp đảng viên", applicant, birthDate);
+        StartAsync("Có người muốn vào Đảng", applicant, birthDate);
 
     /// <summary>Starts a case about an applicant and gives its id.</summary>
     public async Task<string> StartAsync(string procedure, string applicant, string birthDate = "10/03/1998")
@@ -76,18 +76,24 @@ internal sealed class Official(IPage page, string url)
         await page.GetByLabel("Họ và tên người xin vào Đảng").FillAsync(applicant);
         await page.GetByLabel("Ngày sinh").FillAsync(birthDate);
         await page.GetByRole(AriaRole.Button, new() { Name = "Lập hồ sơ" }).ClickAsync();
-        await Assertions.Expect(page).ToHaveURLAsync(new Regex("/cases/[^/]+\\?done=opened$"));
-        return new Uri(page.Url).Segments[2];
+        return await ShowStartedAsync();
     }
 
     /// <summary>Starts a case about a cell and gives its id.</summary>
     public async Task<string> StartAsync(string procedure, int cell)
     {
         await page.GotoAsync($"/cases/start/{procedure}");
-        await page.GetByLabel("Tổ chức lập hồ sơ").SelectOptionAsync($"{cell}");
+        await page.Locator($".chooser input[value='{cell}']").CheckAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Lập hồ sơ" }).ClickAsync();
-        await Assertions.Expect(page).ToHaveURLAsync(new Regex("/cases/[^/]+\\?done=opened$"));
-        return new Uri(page.Url).Segments[2];
+        return await ShowStartedAsync();
+    }
+
+    /// <summary>Goes on from the first form to the page of the new case.</summary>
+    private async Task<string> ShowStartedAsync()
+    {
+        var id = await page.StartedCaseAsync();
+        await page.GotoAsync($"/cases/{id}");
+        return id;
     }
 
     /// <summary>Signs in as a second person, who approves the newest request.</summary>

@@ -41,7 +41,7 @@ public sealed class ProviderJourney(Browser browser)
         await page.GetByRole(AriaRole.Link, new() { Name = "Đăng nhập lại" }).ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Đăng nhập bằng tài khoản cơ quan" }).ClickAsync();
         await AtProviderAsync();
-        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Việc của tôi" })).ToBeVisibleAsync();
+        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Chi bộ của tôi" })).ToBeVisibleAsync();
 
         // an administrator sees the link and undoes it; the session ends with it
         var administrator = await (await Official.AtAsync(browser, app.Url)).SignInAsync(Accounts.Administrator);

@@ -175,12 +175,12 @@ public sealed class RatingYearJourney(Browser browser)
     {
         await official.SignInAsync(ProvincialOfficer);
         await Page.GotoAsync("/cases/start/rating-complaint");
-        await Page.GetByLabel("Tìm đảng viên theo họ tên").FillAsync(NameOf(Complainant));
+        await Page.GetByLabel("Họ tên hoặc số thẻ").FillAsync(NameOf(Complainant));
         await TapAsync(Page.Locator("main").GetByRole(AriaRole.Button, new() { Name = "Tìm", Exact = true }));
-        await Page.Locator($"#member-{Complainant}").CheckAsync();
+        await Page.Locator($".chooser input[value='{Complainant}']").CheckAsync();
         await CheckAsync();
         await TapAsync(Button("Lập hồ sơ"));
-        var id = new Uri(Page.Url).Segments[2];
+        var id = await Page.StartedCaseAsync();
         await official.CarryAsync(id, "verify");
         await official.OpenAsync(await official.ItemAsync(id));
         await official.PressAsync("Điền mẫu");

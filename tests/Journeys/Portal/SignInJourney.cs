@@ -38,7 +38,7 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
                 "Quản trị",
             ]);
         await page.GetByRole(AriaRole.Button, new() { Name = "bithu.thon1" }).First.ClickAsync();
-        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Việc của tôi" })).ToBeVisibleAsync();
+        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Chi bộ của tôi" })).ToBeVisibleAsync();
     }
 
     [Fact]
@@ -54,7 +54,7 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
         await page.Keyboard.PressAsync("Tab");
         await page.Keyboard.TypeAsync("demo");
         await page.Keyboard.PressAsync("Enter");
-        await Assertions.Expect(page).ToHaveURLAsync(new Regex("/work$"));
+        await Assertions.Expect(page).ToHaveURLAsync(new Regex("/my-cell$"));
         // the address changes before the script that listens for the key has run
         await page.LoadedAsync();
         await page.Keyboard.PressAsync("/");

@@ -130,7 +130,7 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
             .Expect(page.GetByLabel("Họ và tên người xin vào Đảng"))
             .ToHaveValueAsync("Người xin vào Đảng 175");
         await official.PressAsync("Lập hồ sơ");
-        await Assertions.Expect(page).ToHaveURLAsync(Opened());
+        await page.StartedCaseAsync();
         await page.GotoAsync("/cases/start/admission");
         await Assertions.Expect(page.GetByLabel("Họ và tên người xin vào Đảng")).ToHaveValueAsync("");
     }
@@ -188,7 +188,4 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
 
     [GeneratedRegex("^Đã lưu nháp [0-9]{2}:[0-9]{2}$")]
     private static partial Regex Saved();
-
-    [GeneratedRegex("\\?done=opened$")]
-    private static partial Regex Opened();
 }
