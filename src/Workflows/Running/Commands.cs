@@ -57,6 +57,9 @@ public sealed record OpenCase(CaseId Id, OrganisationId Organisation, Subject Su
 
     /// <summary>The step of another case that opens it.</summary>
     public Campaigns.ParentCase? Parent { get; init; }
+
+    /// <summary>Only asks whether it may be opened. No step begins, so the case that comes back must not be stored.</summary>
+    public bool IsPreview { get; init; }
 }
 
 /// <param name="Version">The work item's version that the person saw; null skips the check (robots of ours never do).</param>

@@ -123,7 +123,7 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app)
     private static async Task<string> SendAsync(Newcomer hand)
     {
         var page = hand.Page;
-        await hand.PressAsync("Có việc gì xảy ra?", page.GetByRole(AriaRole.Main));
+        await hand.PressAsync("Lập hồ sơ", page.GetByRole(AriaRole.Main));
         await hand.PressAsync(Name, page.GetByRole(AriaRole.Main));
         await hand.PressAsync(page.GetByRole(AriaRole.Button, new() { Name = "Lập hồ sơ", Exact = true }));
         var @case = await page.StartedCaseAsync();

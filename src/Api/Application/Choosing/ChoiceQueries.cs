@@ -14,6 +14,9 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
     private const int MostShownWhole = 45;
     private const int ShownOfLongList = 20;
 
+    /// <summary>Words that fit more cells than this, such as "thôn", name none.</summary>
+    private const int MostCellsNamed = 500;
+
     /// <summary>Among the viewer's own organisations and those below.</summary>
     public Task<Choices> InReachAsync(Viewer viewer, bool cellsOnly, string? words, Language language)
     {
@@ -81,7 +84,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
         return Choices.None;
     }
 
-    /// <summary>First all words as a name, then more and more of the last ones as a cell.</summary>
+    /// <summary>First all words as a name, then as many of the last ones as possible as a cell.</summary>
     private static IEnumerable<MemberFilter> Readings(MemberFilter filter, ViewContext context)
     {
         yield return filter;
@@ -90,18 +93,19 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
             .. Folded.Of(filter.Query).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(SearchWords.MostWords),
         ];
         var among = filter.Cells ?? OrganisationSearch.InReach(context);
-        for (var ofName = words.Length - 1; ofName >= 0; ofName--)
+        for (var ofName = 0; ofName < words.Length; ofName++)
         {
             if (!char.IsLetter(words[ofName][0]))
                 continue;
             OrganisationId[] cells = [.. OrganisationSearch.Find(among, string.Join(' ', words[ofName..]), context)];
-            if (cells.Length == 0)
-                yield break;
+            if (cells.Length is 0 or > MostCellsNamed)
+                continue;
             yield return filter with
             {
                 Query = string.Join(' ', words[..ofName]),
                 Cells = cells,
             };
+            yield break;
         }
     }
 

@@ -12,6 +12,10 @@ internal static class Starters
 {
     private static readonly HashSet<PersonId> Nobody = [];
 
+    private static readonly DirectoryCache<Seat, OrganisationId[]> ServedBy = new(
+        (directory, day, seat) => [.. directory.WithinAt(seat.At, day).Where(id => seat.Serves(id, directory, day))]
+    );
+
     /// <summary>At which organisations each person gets the work of a post, as its holder or in the holder's place.</summary>
     private static readonly DirectoryCache<RoutedPost, ILookup<PersonId, OrganisationId>> Routed = new(
         (directory, day, post) =>
@@ -40,40 +44,26 @@ internal static class Starters
                 context.Viewer.Person
             ]
             where context.Viewer.Sees(directory.PathAt(seat, today))
-            from id in Candidates(seat, place)
+            from id in Served(seat, place)
             where Fits(definition, directory.TypeAt(id, today))
-            where
-                IsByTable(place)
-                    ? RowsAt(id).Any(row => Named(row, place) == seat)
-                    : directory.Place(place, id, today) == seat
             where Applies(who, id)
             select id
         ).Distinct();
 
-        // The tree below a seat is walked only where a case down there can mean that seat.
-        IEnumerable<OrganisationId> Candidates(OrganisationId seat, string place) =>
-            place switch
-            {
-                _ when only is { } asked => directory.IsWithin(asked, seat, today) ? [asked] : [],
-                Places.Cell => [seat],
-                Places.Province when seat != directory.Root => [],
-                Places.Grassroots when seat == directory.Root => [seat],
-                _ => directory.WithinAt(seat, today),
-            };
+        IEnumerable<OrganisationId> Served(OrganisationId seat, string place)
+        {
+            var matter = IsByTable(place) ? definition.Matter : "";
+            var asked = new Seat(seat, place, context.Competence, matter, definition.SubjectKind == Subject.Member);
+            if (only is not { } one)
+                return ServedBy.Get(directory, today, asked);
+            return directory.IsWithin(one, seat, today) && asked.Serves(one, directory, today) ? [one] : [];
+        }
 
         // a condition about a person waits until he is chosen
         bool Applies(Who who, OrganisationId id) =>
             who.When is null
             || definition.SubjectKind != Subject.OrganisationKind
             || Openings.CanHold(who.When, definition, facts, id, context.Now);
-
-        // whom the case will be about is not known yet, and for some another body is competent
-        IEnumerable<Competence?> RowsAt(OrganisationId id) =>
-            definition.SubjectKind == Subject.Member
-                ? CompetenceTargets.All.Select(target =>
-                    context.Competence.Find(definition.Matter, id, today, directory, target.Equals)
-                )
-                : [context.Competence.Find(definition.Matter, id, today, directory)];
     }
 
     /// <summary>Whether cases of the procedure are offered at organisations of this type.</summary>
@@ -127,5 +117,29 @@ internal static class Starters
     {
         public ImmutableArray<Holder> HoldersAt(OrganisationId id, OrganisationDirectory directory, DateOnly day) =>
             InCircle ? directory.HoldersWithin(Role, id, day, Nobody) : directory.Holders(Role, id, day);
+    }
+
+    /// <summary>An organisation in the part that a drawing gives it, such as "grassroots" or "decider".</summary>
+    private sealed record Seat(
+        OrganisationId At,
+        string Place,
+        CompetenceTable Table,
+        string Matter,
+        bool IsAboutMember
+    )
+    {
+        /// <summary>Whether it has that part in a case at another organisation.</summary>
+        public bool Serves(OrganisationId id, OrganisationDirectory directory, DateOnly day)
+        {
+            if (!IsByTable(Place))
+                return directory.Place(Place, id, day) == At;
+            if (!IsAboutMember)
+                return Named(Table.Find(Matter, id, day, directory), Place) == At;
+            // whom the case will be about is not known yet, and for some another body is competent
+            return OrganisationTypes.IsCell(directory.TypeAt(id, day))
+                && CompetenceTargets.All.Any(target =>
+                    Named(Table.Find(Matter, id, day, directory, target.Equals), Place) == At
+                );
+        }
     }
 }

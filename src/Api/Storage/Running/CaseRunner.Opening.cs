@@ -53,9 +53,11 @@ public sealed partial class CaseRunner
             read: queries => database.ReadAsync(CancellationToken.None, queries),
             number: (_, _) => Task.FromResult(0),
             procedure,
-            command,
-            idempotency: null,
-            isPreview: true
+            command with
+            {
+                IsPreview = true,
+            },
+            idempotency: null
         );
         return result is RunResult.Refused refused && refused.Refusal != Refusal.SpeakFirst ? refused : null;
     }
@@ -72,8 +74,7 @@ public sealed partial class CaseRunner
         Idempotency? idempotency,
         OpeningBlock? block = null,
         PersonId? known = null,
-        bool another = false,
-        bool isPreview = false
+        bool another = false
     )
     {
         long version = 0;
@@ -104,7 +105,7 @@ public sealed partial class CaseRunner
         var isOnePerSubject = definition.Start.Openings.All(opening =>
             opening.Suggest is not null && command.Occasion is null
         );
-        if (!definition.Start.Single || isPreview && definition.Class.IsNeedToKnow())
+        if (!definition.Start.Single || command.IsPreview && definition.Class.IsNeedToKnow())
             subjectKey = null;
         else if (isOnePerSubject && other is not null && !another && definition.Class.IsNeedToKnow())
             return (new RunResult.Refused(Refusal.SpeakFirst), null);
@@ -181,7 +182,7 @@ public sealed partial class CaseRunner
                 );
         }
         var done = new RunResult.Done(accepted.State, accepted.Answer, accepted.State.Version);
-        if (isPreview)
+        if (command.IsPreview)
             return (done, null);
         block?.Unwritten.Add(accepted);
         return (

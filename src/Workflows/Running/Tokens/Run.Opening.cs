@@ -66,6 +66,8 @@ internal sealed partial class Run
                 "By the register this procedure does not apply to this person."
             )
         );
+        if (open.IsPreview)
+            return new Accepted(State, [], Nothing);
         prefill = open.Data;
         foreach (var span in definition.Spans.Where(span => span.StartsAt is null))
             StartSpan(span, Values());
