@@ -64,8 +64,9 @@ internal sealed class SqliteDatabases : Databases
         return ValueTask.CompletedTask;
     }
 
-    private Database Named() =>
-        new("Database:Sqlite", folder.File(string.Create(CultureInfo.InvariantCulture, $"store{++made}.db")));
+    public static Database At(string file) => new("Database:Sqlite", file);
+
+    private Database Named() => At(folder.File(string.Create(CultureInfo.InvariantCulture, $"store{++made}.db")));
 
     private static void Execute(Database database, string sql)
     {

@@ -86,30 +86,32 @@ internal sealed class Host : IAsyncDisposable
     {
         var province = Province;
         var holders = province.Positions.Select(position => position.Person).ToHashSet();
-        var password = PasswordHashes.Hash(DemoAccount.Password);
-        await Get<BulkRegister>()
-            .WriteAsync(
-                new RegisterSeed(
-                    province.Organisations,
-                    province.Positions,
-                    province.Absences,
-                    province.BodyMembers,
-                    () =>
-                        allMembers
-                            ? province.Members()
-                            : province.Members().Where(member => holders.Contains(member.Person)).Concat(beside ?? []),
-                    [
-                        .. province.Accounts.Select(account => new AccountSeed(
-                            account.UserName,
-                            password,
-                            account.Person,
-                            account.Email
-                        )),
-                    ],
-                    DemoProvince.Start
-                )
-            );
+        var members = allMembers
+            ? province.Members()
+            : province.Members().Where(member => holders.Contains(member.Person)).Concat(beside ?? []);
+        await Get<BulkRegister>().WriteAsync(RegisterOf(() => members));
         await Get<DefinitionStore>().ImportAsync(await File.ReadAllTextAsync(ApprovalWork.File), publish: true);
+    }
+
+    /// <summary>The province's organisations, posts and accounts, with these members.</summary>
+    public static RegisterSeed RegisterOf(Func<IEnumerable<MemberRow>> members)
+    {
+        var password = PasswordHashes.Hash(DemoAccount.Password);
+        var accounts = Province.Accounts.Select(account => new AccountSeed(
+            account.UserName,
+            password,
+            account.Person,
+            account.Email
+        ));
+        return new(
+            Province.Organisations,
+            Province.Positions,
+            Province.Absences,
+            Province.BodyMembers,
+            members,
+            [.. accounts],
+            DemoProvince.Start
+        );
     }
 
     public ValueTask DisposeAsync() => services.DisposeAsync();

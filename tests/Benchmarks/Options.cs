@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 
 namespace Procedures.Benchmarks;
 
@@ -7,7 +8,16 @@ namespace Procedures.Benchmarks;
 internal sealed record Options(string Measure, int? Cases, double Seconds, bool Sqlite, bool Postgres)
 {
     public const string Usage =
-        "dotnet run -c Release --project tests/Benchmarks -- [steps|parts|pages|members|board|forms|sheets|open|campaign|rating|deadlines|morning|routing|start|mail|seed|import|size|lists|all] [--cases N] [--seconds S] [--sqlite|--postgres]";
+        "dotnet run -c Release --project tests/Benchmarks -- [steps|parts|pages|every-page|members|board|forms|sheets|open|campaign|rating|deadlines|morning|routing|start|mail|seed|import|size|lists|all] [--cases N] [--seconds S] [--sqlite|--postgres] [--keep FOLDER] [--only REGEX] [--program FOLDER]";
+
+    /// <summary>Where "every-page" keeps its SQLite files from one run to the next.</summary>
+    public string? KeptFolder { get; init; }
+
+    /// <summary>"every-page" visits only the addresses that match.</summary>
+    public Regex Only { get; init; } = new("");
+
+    /// <summary>A build of the product to measure; null: one is published for this run.</summary>
+    public string? ProgramFolder { get; init; }
 
     public static Options Parse(string[] arguments)
     {
@@ -18,6 +28,9 @@ internal sealed record Options(string Measure, int? Cases, double Seconds, bool 
             {
                 "--cases" => options with { Cases = int.Parse(Next(ref i), CultureInfo.InvariantCulture) },
                 "--seconds" => options with { Seconds = double.Parse(Next(ref i), CultureInfo.InvariantCulture) },
+                "--keep" => options with { KeptFolder = Path.GetFullPath(Next(ref i)) },
+                "--program" => options with { ProgramFolder = Path.GetFullPath(Next(ref i)) },
+                "--only" => options with { Only = new(Next(ref i)) },
                 "--sqlite" => options with { Postgres = false },
                 "--postgres" => options with { Sqlite = false },
                 ['-', ..] => throw new FormatException(Usage),

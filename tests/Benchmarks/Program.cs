@@ -1,4 +1,5 @@
 using Procedures.Benchmarks;
+using Procedures.Benchmarks.EveryPage;
 using Procedures.Benchmarks.Importing;
 using Procedures.Benchmarks.Running;
 using Procedures.Benchmarks.Steps;
@@ -11,6 +12,8 @@ try
         return Environment.ExitCode;
     }
     var options = Options.Parse(args);
+    if (options.ProgramFolder is { } program)
+        PublishedProgram.Use(program);
     Console.WriteLine($"{Machine.Describe()}; every commit durable");
     if (options.Measure is "lists" or "all")
         ListBenchmark.Run(options.Cases ?? 147_994);
@@ -35,6 +38,8 @@ try
                 await ImportBenchmark.RunAsync(databases);
             if (options.Measure is "pages" or "all")
                 await PagesBenchmark.RunAsync(databases, options.Cases ?? 100_000);
+            if (options.Measure is "every-page" or "all" && !await EveryPageBenchmark.RunAsync(databases, options))
+                Environment.ExitCode = 1;
             if (options.Measure is "members" or "all")
                 await MemberListBenchmark.RunAsync(databases);
             if (options.Measure is "board" or "all")
@@ -58,7 +63,7 @@ try
                     await StepsBenchmark.RunAsync(databases, cases, lap);
         }
     }
-    return 0;
+    return Environment.ExitCode;
 }
 catch (FormatException)
 {

@@ -9,7 +9,7 @@ namespace Procedures.Benchmarks.Running;
 /// <summary>The published build of the product in a process of its own, as an installation runs it.</summary>
 internal sealed partial class PublishedProgram : IAsyncDisposable
 {
-    private static readonly Lazy<TemporaryFolder> Published = new(Publish);
+    private static Lazy<string> published = new(() => Publish().Path);
 
     private readonly ChildProcess process;
     private readonly Uri url;
@@ -18,7 +18,10 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
 
     public long Resident => Machine.Resident(Machine.ChildOf(process.Id));
 
-    public static void PublishOnce() => _ = Published.Value;
+    public static void PublishOnce() => _ = published.Value;
+
+    /// <summary>Takes a build that is there already.</summary>
+    public static void Use(string folder) => published = new(folder);
 
     /// <summary>Starts it and waits until it is ready.</summary>
     /// <param name="settings">what else it is told</param>
@@ -41,7 +44,7 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
                     $"--{setting.Key}={setting.Value}"
                 ),
             ],
-            Published.Value.Path
+            published.Value
         );
         var program = new PublishedProgram(process, url);
         using var http = new HttpClient { BaseAddress = url };
@@ -54,7 +57,7 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
                     return program;
             }
             catch (HttpRequestException)
-                when (!process.HasEnded && Stopwatch.GetElapsedTime(started) < TimeSpan.FromMinutes(2))
+                when (!process.HasEnded && Stopwatch.GetElapsedTime(started) < TimeSpan.FromMinutes(10))
             {
                 // it does not listen yet
             }

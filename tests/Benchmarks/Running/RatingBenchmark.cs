@@ -133,7 +133,8 @@ internal static class RatingBenchmark
         );
     }
 
-    private static async Task<CaseId> LaunchAsync(Host host)
+    /// <summary>Carries a rating campaign to its launch. <see cref="Launching"/> then opens its cases.</summary>
+    public static async Task<CaseId> LaunchAsync(Host host)
     {
         var open = new OpenCase(
             CaseIds.New(),

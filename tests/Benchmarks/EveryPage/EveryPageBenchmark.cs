@@ -1,0 +1,145 @@
+using Procedures.Api.Host.Demo;
+using Procedures.Benchmarks.Running;
+using Procedures.Tests;
+
+namespace Procedures.Benchmarks.EveryPage;
+
+/// <summary>Visits every page as five people, on the small demo and on the whole province, and judges each.</summary>
+internal static class EveryPageBenchmark
+{
+    private const int Rounds = 3;
+
+    /// <summary>A page that takes more than half of its limit is measured this often again.</summary>
+    private const int FurtherRounds = 4;
+
+    /// <summary>A page that is this slow is measured once only.</summary>
+    private const int HopelessMs = 1_000;
+
+    private const int Slowest = 10;
+    private const int MostBytes = 300 * 1024;
+
+    private static readonly string[] People =
+    [
+        "bithu.thon1",
+        "tochuc.xa01",
+        "chuyenvien.tinh",
+        "bithu.tinh",
+        "quantri",
+    ];
+
+    private static readonly string[] Searches =
+    [
+        DemoPeople.NameOf(16),
+        "Nguyễn",
+        "mất thẻ",
+        "KN 2025/7",
+        "1-QĐ/ĐU",
+        "thôn 6 tháng 12",
+        "thôn 3 xã Mẫu 77",
+        "sinh hoạt thôn 3",
+        "không ai tên này",
+    ];
+
+    /// <returns>whether every page kept its limits</returns>
+    public static async Task<bool> RunAsync(Databases databases, Options options)
+    {
+        var installations = await Installations.OpenAsync(databases, options.KeptFolder);
+        // noon: after everything that was written when the data were made
+        var settings = new Dictionary<string, string?> { ["Clock:Start"] = "2026-03-02T12:00" };
+        await using var small = await PublishedProgram.StartAsync(installations.Small, settings);
+        await using var province = await PublishedProgram.StartAsync(installations.Province, settings);
+        var visitors = new List<Visitor>();
+        var visits = new List<Visit>();
+        foreach (var person in People)
+        {
+            var visitor = new Visitor(
+                person,
+                await small.BrowserAsync(person),
+                await province.BrowserAsync(person),
+                options.Only
+            );
+            visitors.Add(visitor);
+            visits.AddRange(await visitor.ExploreAsync(Starts(), Searches));
+            Console.Error.WriteLine($"{person} has looked around: {visits.Count} pages so far.");
+        }
+
+        var idle = await Machine.IdleAsync();
+        await MeasureAsync(visits, Rounds);
+        var median = Sample.Median(visits.Select(visit => visit.ProvinceMs));
+        await MeasureAsync([.. visits.Where(visit => visit.ProvinceMs > visit.LimitMs(median) / 2)], FurtherRounds);
+        visitors.ForEach(visitor => visitor.Dispose());
+        Console.WriteLine($"\n## Every page, {databases.Name} (idle before: {Table.Percent(idle)})");
+        return Report([.. visits.OrderByDescending(visit => visit.ProvinceMs)], median);
+    }
+
+    private static IEnumerable<string> Starts()
+    {
+        var drawings = Directory.GetFiles(
+            Path.Combine(Repository.Root, "workflows"),
+            "workflow.json",
+            SearchOption.AllDirectories
+        );
+        var startPages = drawings.Select(file => $"/cases/start/{Directory.GetParent(file)!.Name}");
+        return
+        [
+            "/organisations/1",
+            "/organisations/2",
+            "/status/404",
+            "/designer/admission",
+            "/designer/admission/versions",
+            "/lists/members/excel",
+            "/lists/cases/excel",
+            .. startPages,
+        ];
+    }
+
+    private static async Task MeasureAsync(List<Visit> visits, int rounds)
+    {
+        for (var round = 0; round < rounds; round++)
+            foreach (var visit in visits.Where(visit => visit.Province.Count == 0 || visit.ProvinceMs < HopelessMs))
+                await visit.Visitor.MeasureAsync(visit);
+    }
+
+    private static bool Report(Visit[] visits, double median)
+    {
+        Visit[] slow = [.. visits.Where(visit => visit.ProvinceMs > visit.LimitMs(median))];
+        Visit[] oversized = [.. visits.Where(visit => visit.Bytes > MostBytes)];
+        string[] unvisited = [.. PageRoutes.All.Except(visits.Select(visit => visit.Route))];
+        Console.WriteLine(
+            $"\n{visits.Length} visits to {PageRoutes.All.Count - unvisited.Length} of {PageRoutes.All.Count} routes. "
+                + $"The median page of the province takes {Table.Ms(median)} ms. "
+                + $"{slow.Length} are over their limit, and {oversized.Length} are oversized."
+        );
+        Print("The slowest routes", [.. visits.DistinctBy(visit => visit.Route).Take(Slowest)], median);
+        Print("Over their limit", slow, median);
+        Print($"Larger than {Table.Size(MostBytes)}", oversized, median);
+        Console.WriteLine($"\n### Not visited\n\n{string.Join('\n', unvisited.Select(route => $"* `{route}`"))}");
+        return slow.Length == 0 && oversized.Length == 0;
+    }
+
+    private static void Print(string title, Visit[] visits, double median)
+    {
+        if (visits.Length == 0)
+            return;
+        var table = new Table(
+            title,
+            "page",
+            "as",
+            "small demo, ms",
+            "province, ms",
+            "limit, ms",
+            "first time, ms",
+            "size"
+        );
+        foreach (var visit in visits)
+            table.Row(
+                $"`{visit.Name}`",
+                visit.UserName,
+                Table.Ms(visit.SmallMs),
+                Table.Ms(visit.ProvinceMs),
+                Table.Ms(visit.LimitMs(median)),
+                Table.Ms(visit.FirstMs),
+                Table.Size(visit.Bytes)
+            );
+    }
+}
