@@ -33,9 +33,9 @@ public sealed partial class OrganisationDirectory
     )
     {
         Version = version;
-        paths = new(256, FindPath);
         Known = known ?? PostBook.Shipped;
         var all = organisations.ToArray();
+        paths = new(Math.Max(256, 4 * all.Length), FindPath);
         this.organisations = all.ToFrozenDictionary(o => o.Id);
         everChildren = all.SelectMany(o =>
                 o.Parents.Where(p => p.Value is not null).Select(p => (Parent: p.Value!.Value, Child: o.Id)).Distinct()

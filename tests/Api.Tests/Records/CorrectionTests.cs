@@ -66,7 +66,7 @@ public abstract class CorrectionTests(AHost host)
 
         (await AskedAsync()).ShouldNotContain(meeting);
         (await host.RecordsAsync("absence", wrong), await host.RecordsAsync("absence", right)).ShouldBe((0, 1));
-        var counted = await host.Get<MeetingStore>().OfAsync(ReadScope.ForSystem, ["cell-meeting"], ["2026-01"]);
+        var counted = await host.Get<MeetingStore>().OfAsync(ReadScope.ForSystem, "/", ["cell-meeting"], ["2026-01"]);
         var figure = counted.Single(row => row.Cell.Value == 22);
         (figure.Expected - figure.Attended).ShouldBe(1);
         await host.ShouldVerifyAsync();

@@ -40,7 +40,7 @@ internal sealed class AccountList(UserQueries users) : ITakenList
                             one.UserName,
                             one.Name,
                             one.StateWords,
-                            one.Cell.Name,
+                            one.Cell.Label,
                             string.Join(
                                 "; ",
                                 one.Posts.Where(post => post.State == "held")

@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Imports;
 using Procedures.Organisations;
 
@@ -47,7 +48,13 @@ public sealed record PostPageView(
 );
 
 /// <summary>Posts with their holders and accounts, for administrators.</summary>
-public sealed class PostQueries(AccountStore accounts, AccountsInBulk bulk, ImportStore imports, Views views)
+public sealed class PostQueries(
+    AccountStore accounts,
+    AccountsInBulk bulk,
+    ImportStore imports,
+    ProvinceSums sums,
+    Views views
+)
 {
     public const string Open = "open",
         Waiting = "one-time";
@@ -65,7 +72,11 @@ public sealed class PostQueries(AccountStore accounts, AccountsInBulk bulk, Impo
     public async Task<PostPageView> ListAsync(Viewer viewer, PostQuery query, Language language)
     {
         var context = views.Context(viewer, language);
-        var all = await RowsAsync(query.Organisation, context);
+        var all = await sums.GetAsync(
+            (query.Organisation, language, context.SeesSeveralCommunes),
+            () => RowsAsync(query.Organisation, context),
+            await accounts.VersionAsync()
+        );
         var rows = Narrow(all, query.State).ToArray();
         var following = (
             TreePlace.Read(query.Cursor) is { } last

@@ -53,7 +53,7 @@ public sealed class CampaignCaseList(CampaignQueries campaigns) : ITakenList
                 .Select<SubCaseView, SheetValue[]>(one =>
                     [
                         one.Name,
-                        .. board.OfPeople ? [one.Organisation.Name] : Array.Empty<SheetValue>(),
+                        .. board.OfPeople ? [one.Organisation.Label] : Array.Empty<SheetValue>(),
                         .. board.Table.Select((_, at) => (SheetValue)one.Shown.ElementAtOrDefault(at)),
                         one.Waits,
                         one.Holder,

@@ -4,9 +4,11 @@ using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Rules;
 using Procedures.Campaigns;
 using Procedures.Organisations;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Campaigns;
 
@@ -17,18 +19,50 @@ public sealed class CampaignQueries(
     SubCaseStore subCases,
     UnitTableQueries tables,
     PlanQueries plans,
+    ProvinceSums sums,
     ReferenceDataCache register,
     Views views
 )
 {
     private const int UnitsOnPage = 50;
 
+    private static readonly DirectoryCache<OrganisationId, OrganisationId[]> EverWithin = new(
+        (directory, day, unit) =>
+            [.. directory.All.Select(organisation => organisation.Id).Where(id => directory.IsWithin(id, unit, day))]
+    );
+
     /// <summary>Those in which the viewer has something to see, the latest first.</summary>
-    public async Task<Page<CampaignListView>> ListAsync(
+    public Task<Page<CampaignListView>> ListAsync(
         Viewer viewer,
         string? cursor,
         Language language,
         CancellationToken cancel = default
+    ) => PageAsync(viewer, _ => true, cursor, language, cancel);
+
+    /// <summary>The same without the campaigns of lower units, and without the questions that recurring cases ask.</summary>
+    public Task<Page<CampaignListView>> MainAsync(
+        Viewer viewer,
+        string? cursor,
+        Language language,
+        CancellationToken cancel
+    ) => PageAsync(viewer, head => !IsOfLowerUnit(head, viewer) && !IsRoutineQuestion(head), cursor, language, cancel);
+
+    private bool IsOfLowerUnit(CampaignHead head, Viewer viewer) =>
+        viewer.Posts.All(post => post.Organisation != head.Organisation)
+        && viewer.Posts.Any(post =>
+            register.Current.Directory.IsWithin(head.Organisation, post.Organisation, viewer.Today)
+        );
+
+    private bool IsRoutineQuestion(CampaignHead head) =>
+        register.Current.Definitions.Find(head.Version) is { Start.OpensByItself: true } drawing
+        && drawing.Nodes.GetValueOrDefault(head.Step) is Consultation;
+
+    private async Task<Page<CampaignListView>> PageAsync(
+        Viewer viewer,
+        Func<CampaignHead, bool> isWanted,
+        string? cursor,
+        Language language,
+        CancellationToken cancel
     )
     {
         var context = views.Context(viewer, language);
@@ -38,13 +72,20 @@ public sealed class CampaignQueries(
             && Guid.TryParse(id, out var guid)
                 ? (new Instant(moment), new CaseId(guid))
                 : (new Instant(long.MaxValue), new CaseId(Guid.Empty));
-        var page = await campaigns.BeforeAsync(launched, after, cancel);
-        var seen = await access.SeenAsync(viewer, [.. page.Take(SubCaseStore.Size)], cancel);
-        var tallies = await campaigns.TalliesAsync(
-            seen.Select(one => (one.Stored, BoardProcedures.Shown(one.Drawn, null))),
-            context.Today,
-            cancel
-        );
+        var heads = await campaigns.BeforeAsync(viewer.ForReads(), launched, after, cancel);
+        var page = new List<SeenCampaign>();
+        foreach (var some in heads.Where(isWanted).Chunk(SubCaseStore.Size + 1))
+            if (page.Count <= SubCaseStore.Size)
+                page.AddRange(await access.SeenAsync(viewer, await campaigns.OfAsync(some, cancel), cancel));
+        var seen = page.Take(SubCaseStore.Size).ToList();
+        var tallies = new Dictionary<(CaseId, string), Dictionary<OrganisationId, Tally>>();
+        foreach (var alike in seen.GroupBy(campaign => SeesWhole(campaign, viewer)))
+        {
+            var shown = alike.Select(campaign => (campaign.Stored, BoardProcedures.Shown(campaign.Drawn, null)));
+            OrganisationId[]? only = alike.Key ? null : [.. OwnOrganisations(context)];
+            foreach (var (campaign, counts) in await campaigns.TalliesAsync(shown, only, context.Today, cancel))
+                tallies[campaign] = counts;
+        }
         var parts = new Dictionary<string, ILookup<(CaseId, string), (string Counted, int N)>>();
         var items = new List<CampaignListView>(seen.Count);
         foreach (var (stored, drawn, knows, _, _) in seen)
@@ -86,9 +127,7 @@ public sealed class CampaignQueries(
 
         return new(
             items,
-            page.Length > SubCaseStore.Size
-                ? Cursor.Write(page[SubCaseStore.Size - 1].LaunchedAt.Milliseconds, page[SubCaseStore.Size - 1].Id)
-                : null
+            page.Count > seen.Count ? Cursor.Write(seen[^1].Stored.LaunchedAt.Milliseconds, seen[^1].Stored.Id) : null
         );
     }
 
@@ -418,15 +457,24 @@ public sealed class CampaignQueries(
         CancellationToken cancel
     )
     {
-        var all = await campaigns.TalliesAsync(seen.Stored, context.Today, opens, cancel);
-        if (seen.Drawn.Results.Any(result => result.Most is not null))
-            foreach (var tally in all.Values)
-                tally.Allow(seen.Drawn, rule =>
-                    context.Rules.At(rule, seen.Stored.Launch.Period?.End ?? context.Today)
-                );
-        return await OwnAsync(all, seen.Knows, viewer, context, path =>
-            subCases.TallyAsync(seen.Stored, path, context.Today, cancel, opens)
+        var stored = seen.Stored;
+        if (SeesWhole(seen, viewer))
+            return await sums.GetAsync(
+                (stored.Id, stored.Step, opens),
+                async () => WithQuotas(await campaigns.TalliesAsync(stored, context.Today, opens, cancel)),
+                version: (stored.State, stored.Told, await campaigns.CountsVersionAsync(stored))
+            );
+        var own = await campaigns.TalliesAtAsync(stored, OwnOrganisations(context), context.Today, opens, cancel);
+        return await OwnAsync(WithQuotas(own), seen.Knows, viewer, context, path =>
+            subCases.TallyAsync(stored, path, context.Today, cancel, opens)
         );
+
+        Dictionary<OrganisationId, Tally> WithQuotas(Dictionary<OrganisationId, Tally> tallies)
+        {
+            foreach (var tally in tallies.Values)
+                tally.Allow(seen.Drawn, rule => context.Rules.At(rule, stored.Launch.Period?.End ?? context.Today));
+            return tallies;
+        }
     }
 
     /// <param name="all">by grassroots organisation</param>
@@ -462,6 +510,15 @@ public sealed class CampaignQueries(
                 own[unit] = tally;
         return own;
     }
+
+    private static bool SeesWhole(SeenCampaign seen, Viewer viewer) =>
+        seen.Knows || viewer.Sees(OrganisationDirectory.Everywhere);
+
+    /// <summary>Dissolved ones too: what they did is still counted.</summary>
+    private static IEnumerable<OrganisationId> OwnOrganisations(ViewContext context) =>
+        context.Viewer.Posts.SelectMany(post =>
+            EverWithin.Get(context.Organisations, context.Today, post.Organisation)
+        );
 
     /// <summary>The launching organisation for who sees it, else his own.</summary>
     private static OrganisationId TopFor(Viewer viewer, SeenCampaign seen, ViewContext context)

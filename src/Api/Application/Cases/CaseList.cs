@@ -5,6 +5,7 @@ using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.WorkItems;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases;
 
@@ -39,7 +40,11 @@ internal sealed class CaseList(
             Paged.Size,
             filter.Flag("inTrouble"),
             filter.Number("subject")
-        );
+        )
+        {
+            From = TypedDay.Read(filter["since"]),
+            To = TypedDay.Read(filter["until"]),
+        };
         return new(
             new TakenList(
                 ListWords.OfWhom(context, query.Organisation),
@@ -96,11 +101,16 @@ internal sealed class CaseList(
                         ? [context.Both(words => Words.State(status, words).ToLowerInvariant())]
                         : Array.Empty<Text>(),
                     .. query.InTrouble ? [new Text("có lỗi", "in trouble")] : Array.Empty<Text>(),
+                    .. Day("mở từ", "opened from", query.From),
+                    .. Day("mở đến", "opened until", query.To),
                     .. filter.Searched,
                 ],
             }
         );
     }
+
+    private static Text[] Day(string vi, string en, DateOnly? day) =>
+        day is { } known ? [new($"{vi} {Written.Date(known)}", $"{en} {Written.Date(known)}")] : [];
 
     private async Task<Page<Line>?> PageAsync(Viewer viewer, CaseQuery query, CancellationToken cancel)
     {

@@ -25,7 +25,14 @@ public sealed record CaseQuery(
     int Size = 50,
     bool InTrouble = false,
     int? Subject = null
-);
+)
+{
+    /// <summary>Opened on this day or later.</summary>
+    public DateOnly? From { get; init; }
+
+    /// <summary>Opened on this day or earlier.</summary>
+    public DateOnly? To { get; init; }
+}
 
 /// <summary>What a list of deadlines is narrowed to. <c>State</c>: late or open.</summary>
 public sealed record DeadlineQuery(int? Organisation = null, string? State = null, string? Cursor = null, int Size = 50)
@@ -252,7 +259,11 @@ public sealed class CaseQueries(
             Size: query.Size,
             InTrouble: query.InTrouble,
             Subject: query.Subject is { } about ? new PersonId(about) : null
-        );
+        )
+        {
+            From = query.From,
+            To = query.To,
+        };
 
     internal static CaseStatus? Status(string? state) =>
         state switch

@@ -4,7 +4,12 @@ using Procedures.Api.Application.Papers;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>An organisation as pages and the API name it; <c>Type</c> is an id of OrganisationTypes on the case clock's day.</summary>
-public sealed record OrganisationReference(int Id, string Name, string Type);
+public sealed record OrganisationReference(int Id, string Name, string Type)
+{
+    /// <summary>For lists: the name, with its commune where the viewer sees more than one.</summary>
+    [JsonIgnore]
+    public string Label { get; init; } = Name;
+}
 
 /// <summary>Somebody who has a work item, and through which post. <c>How</c>: holder, substitute, deputy, on-behalf, person or colleague.</summary>
 public sealed record AssigneeView(

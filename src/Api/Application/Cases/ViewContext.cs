@@ -49,16 +49,41 @@ public sealed record ViewContext(
     public OrganisationReference Organisation(OrganisationId id) =>
         Organisations.Find(id) is null
             ? new(id.Value, Organisations.NameOf(id, English), OrganisationTypes.Cell)
-            : new(id.Value, Organisations.NameOf(id, English), Organisations.TypeAt(id, Today));
+            : new(id.Value, Organisations.NameOf(id, English), Organisations.TypeAt(id, Today))
+            {
+                Label = string.Join(", ", WithCommune(id)),
+            };
+
+    /// <summary>Every commune has a "Chi bộ thôn 1", so such a viewer needs to read whose it is.</summary>
+    public bool SeesSeveralCommunes =>
+        Viewer.Sees(OrganisationDirectory.Everywhere)
+        || (Viewer.Posts.Length > 1 && Viewer.Posts.DistinctBy(post => CommuneOf(post.Organisation)).Count() > 1);
 
     /// <summary>"Chi bộ thôn 3, Đảng bộ xã A": the organisation and the next one above it, the province left out.</summary>
     public string OrganisationWords(OrganisationId id)
     {
         if (Organisations.Find(id) is null)
             return Organisations.NameOf(id, English);
-        var above = Organisations.AncestorsAt(id, Today).Where(up => up != Organisations.Root).Take(1);
-        return string.Join(", ", above.Prepend(id).Select(each => Organisations.NameOf(each, English)));
+        return string.Join(", ", NamesAbove(id).Prepend(Organisations.NameOf(id, English)));
     }
+
+    /// <summary>The parent, and the commune where the viewer needs it. The province is left out.</summary>
+    public IEnumerable<string> NamesAbove(OrganisationId id) =>
+        Organisations.ParentAt(id, Today) is { } parent && parent != Organisations.Root ? WithCommune(parent) : [];
+
+    private string[] WithCommune(OrganisationId id)
+    {
+        var name = Organisations.NameOf(id, English);
+        if (!SeesSeveralCommunes)
+            return [name];
+        var commune = Organisations.NameOf(CommuneOf(id), English);
+        var saysIt = name.EndsWith(commune.Replace("Đảng bộ ", "", StringComparison.Ordinal), StringComparison.Ordinal);
+        return saysIt ? [name] : [name, commune];
+    }
+
+    /// <summary>The organisation directly below the province to which it belongs.</summary>
+    private OrganisationId CommuneOf(OrganisationId id) =>
+        Organisations.AncestorsAt(id, Today) is [.., var commune, _] ? commune : id;
 
     /// <summary>The working days that count for an organisation.</summary>
     public WorkingCalendar CalendarOf(OrganisationId id) => Calendars.Of(id, Organisations, Today);

@@ -60,11 +60,14 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
         var context = views.Context(viewer, language);
         OrganisationId[] found = [.. OrganisationSearch.Find(among, words, context)];
         var shown = found.Length > MostShownWhole ? found[..ShownOfLongList] : found;
-        var sizes = await members.SizesAsync(shown);
-        return new Choices(
-            [.. shown.Select(id => Organisation(id, sizes.GetValueOrDefault(id), context))],
-            found.Length
-        );
+        return new Choices(await DescribeAsync(shown, context), found.Length);
+    }
+
+    /// <summary>Each with its parents, its secretary and its size.</summary>
+    internal async Task<Choice[]> DescribeAsync(OrganisationId[] organisations, ViewContext context)
+    {
+        var sizes = await members.SizesAsync(organisations);
+        return [.. organisations.Select(id => Organisation(id, sizes.GetValueOrDefault(id), context))];
     }
 
     /// <summary>Among the members in the viewer's reach. The last words may name the cell: "Nam thôn 3".</summary>

@@ -16,6 +16,10 @@ internal static class OrganisationSearch
             [.. Above(id, directory, day).Prepend(id).SelectMany(named => OwnWords.Get(directory, day, named))]
     );
 
+    private static readonly DirectoryCache<OrganisationId, OrganisationId[]> Subtrees = new(
+        (directory, day, id) => [.. directory.WithinAt(id, day)]
+    );
+
     /// <summary>Those whose own name has all the words stand first. Otherwise the order is kept.</summary>
     public static IEnumerable<OrganisationId> Find(
         IEnumerable<OrganisationId> among,
@@ -48,7 +52,7 @@ internal static class OrganisationSearch
         context
             .Viewer.Posts.Select(post => post.Organisation)
             .Distinct()
-            .SelectMany(own => context.Organisations.WithinAt(own, context.Today))
+            .SelectMany(own => Subtrees.Get(context.Organisations, context.Today, own))
             .Distinct();
 
     /// <summary>The whole province, beginning with the neighbours of one organisation.</summary>
@@ -56,7 +60,7 @@ internal static class OrganisationSearch
         context
             .Organisations.AncestorsAt(centre, context.Today)
             .Prepend(centre)
-            .SelectMany(above => context.Organisations.WithinAt(above, context.Today))
+            .SelectMany(above => Subtrees.Get(context.Organisations, context.Today, above))
             .Distinct();
 
     private static IEnumerable<OrganisationId> Above(

@@ -1,8 +1,10 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Rules;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing;
@@ -25,6 +27,11 @@ internal static class Starters
                 .ToLookup(held => held.Person, held => held.At)
     );
 
+    /// <summary>To learn that somebody has no place or only one, the whole tree below him is walked. So it is kept.</summary>
+    private static readonly DirectoryCache<PersonId, ConcurrentDictionary<Grounds, OrganisationId[]>> FirstPlaces = new(
+        (_, _, _) => []
+    );
+
     /// <summary>The cells (for a case about an organisation: the organisations) at which he may open a case. They are found as far as they are asked for.</summary>
     /// <param name="only">no other organisation is looked at</param>
     public static IEnumerable<OrganisationId> PlacesOf(
@@ -32,6 +39,17 @@ internal static class Starters
         ViewContext context,
         OrganisationId? only = null
     )
+    {
+        var places = Find(definition, context, only);
+        if (only is not null || !context.Viewer.Sees(OrganisationDirectory.Everywhere))
+            return places;
+        var first = FirstPlaces
+            .Get(context.Organisations, context.Today, context.Viewer.Person)
+            .GetOrAdd(new(definition.VersionId, context.Competence, context.Rules), _ => [.. places.Take(2)]);
+        return first.Length < 2 ? first : first.Concat(places.Skip(2));
+    }
+
+    private static IEnumerable<OrganisationId> Find(Definition definition, ViewContext context, OrganisationId? only)
     {
         var directory = context.Organisations;
         var today = context.Today;
@@ -111,6 +129,9 @@ internal static class Starters
 
     private static OrganisationId? Named(Competence? row, string place) =>
         place == Places.Decider ? row?.Decider : row?.Proposer;
+
+    /// <summary>What the places of a person depend on, beside the tree and the day.</summary>
+    private sealed record Grounds(string Version, CompetenceTable Competence, RuleBook Rules);
 
     /// <param name="InCircle">a restricted case is opened by the next post, not by a substitute</param>
     private sealed record RoutedPost(string Role, bool InCircle)

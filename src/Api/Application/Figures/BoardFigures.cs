@@ -32,7 +32,8 @@ public sealed class BoardFigures(
     FigureEntries entries,
     FigureLockStore locks,
     ReferenceDataCache register,
-    CaseClock clock
+    CaseClock clock,
+    ProvinceSums sums
 )
 {
     private const string LeastOfficials = "cell.min-official";
@@ -42,7 +43,13 @@ public sealed class BoardFigures(
         OrganisationId unit,
         FigurePeriod period,
         CancellationToken cancel = default
-    ) => await LiveAsync(await RegisterAsync(period, cancel), unit, period, null, cancel);
+    )
+    {
+        // these are locked, so nothing kept goes into them
+        var said = await reads.SaidAsync(period.Until(clock.Today).Last, cancel);
+        var book = await RegisterAsync(period, cancel) with { Profiles = said.Profiles, Seats = said.Seats };
+        return await LiveAsync(book, unit, period, null, cancel);
+    }
 
     /// <summary>The lines of the board.</summary>
     public async Task<ImmutableArray<FigureLine>> LinesAsync(
@@ -64,10 +71,14 @@ public sealed class BoardFigures(
         var lockedBefore = before == period.YearBefore ? await locks.OfAsync(unit, before, cancel) : null;
         // what organisations say of themselves now they had not said a year ago
         var bookBefore = await SaidAsync(book, before.Last, cancel);
+        var live = await sums.OfUnitAsync(unit, period, () => LiveAsync(book, unit, period, counts, cancel));
+        var liveBefore = await sums.OfUnitAsync(unit, (period, before), () =>
+            LiveAsync(bookBefore, unit, before, countsBefore, cancel)
+        );
         return new(
             book,
-            new(period, await LiveAsync(book, unit, period, counts, cancel), locked?.Figures),
-            new(before, await LiveAsync(bookBefore, unit, before, countsBefore, cancel), lockedBefore?.Figures),
+            new(period, live, locked?.Figures),
+            new(before, liveBefore, lockedBefore?.Figures),
             await entries.OfAsync(unit, cancel),
             counts.AdmittedByMonth,
             book.IsKnown(unit, period.YearBefore) ? book.CountsOf(unit, period.YearBefore).AdmittedByMonth : [],
@@ -97,7 +108,7 @@ public sealed class BoardFigures(
 
     private async Task<RegisterFigures> SaidAsync(RegisterFigures book, DateOnly on, CancellationToken cancel)
     {
-        var said = await reads.SaidAsync(on, cancel);
+        var said = await sums.GetAsync(on, () => reads.SaidAsync(on, cancel));
         return book with { Profiles = said.Profiles, Seats = said.Seats };
     }
 

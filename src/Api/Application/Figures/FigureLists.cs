@@ -16,6 +16,7 @@ public sealed class FigureLists(
     FigureCaseLists cases,
     FigureLockStore locks,
     MemberStore members,
+    ProvinceSums sums,
     Views views
 )
 {
@@ -61,13 +62,9 @@ public sealed class FigureLists(
             return await cases.OfAsync(view, unit, days, cursor, size, context, cancel);
         if (figure == Figure.Rhythm)
         {
+            var path = context.Organisations.ReachAt(unit, context.Today);
             var owing = (
-                await reads.MeetingsAsync(
-                    context.Organisations.ReachAt(unit, context.Today),
-                    whole,
-                    context.Today,
-                    cancel
-                )
+                await sums.OfUnitAsync(unit, whole, () => reads.MeetingsAsync(path, whole, context.Today, cancel))
             ).Owing;
             return Organisations(
                 view,
@@ -267,20 +264,10 @@ public sealed class FigureLists(
             null,
             context.Organisations.NameOf(id, context.English),
             context.Organisation(id),
-            AboveOf(id, context),
+            string.Join(", ", context.NamesAbove(id)),
             null
         )
         {
             Address = $"/organisations/{id}",
         };
-
-    private static string AboveOf(OrganisationId id, ViewContext context) =>
-        string.Join(
-            ", ",
-            context
-                .Organisations.AncestorsAt(id, context.Today)
-                .Where(up => up != context.Organisations.Root)
-                .Take(1)
-                .Select(up => context.Organisations.NameOf(up, context.English))
-        );
 }

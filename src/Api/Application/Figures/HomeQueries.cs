@@ -52,6 +52,7 @@ public sealed class HomeQueries(
     FigureStore reads,
     MemberBookCache members,
     FigureEntries entries,
+    ProvinceSums sums,
     Views views
 )
 {
@@ -281,7 +282,7 @@ public sealed class HomeQueries(
         CancellationToken cancel
     )
     {
-        var running = (await campaigns.ListAsync(viewer, null, language, cancel)).Items.FirstOrDefault(one =>
+        var running = (await campaigns.MainAsync(viewer, null, language, cancel)).Items.FirstOrDefault(one =>
             one.State == CampaignStates.Running && one.Scope > 0
         );
         return running is null
@@ -302,12 +303,9 @@ public sealed class HomeQueries(
 
     private async Task<HomeFigure?> MeetingsAsync(OrganisationId unit, ViewContext context, CancellationToken cancel)
     {
-        var counts = await reads.MeetingsAsync(
-            context.Organisations.ReachAt(unit, context.Today),
-            FigurePeriod.Year(context.Today.Year),
-            context.Today,
-            cancel
-        );
+        var path = context.Organisations.ReachAt(unit, context.Today);
+        var year = FigurePeriod.Year(context.Today.Year);
+        var counts = await sums.OfUnitAsync(unit, year, () => reads.MeetingsAsync(path, year, context.Today, cancel));
         return counts is not { Month: Period month, Met: { Percent: { } percent } met }
             ? null
             : new(

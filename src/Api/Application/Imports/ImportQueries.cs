@@ -154,7 +154,6 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
             var place in import
                 .Answers.Keys.Where(key => key.Contains('!', StringComparison.Ordinal))
                 .Order(StringComparer.Ordinal)
-                .Take(100)
         )
             if (await ImportLineStore.FindAsync(database, number, place) is { State: not RowState.Conflict } line)
                 chosen.Add(View(line, import, context));

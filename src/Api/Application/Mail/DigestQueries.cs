@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
@@ -37,6 +38,10 @@ public sealed record DigestLineView(
 /// <summary>Shows a leader his own digest, and switches it.</summary>
 public sealed class DigestQueries(DigestStore store, ReferenceDataCache registers, CaseClock clock)
 {
+    private static readonly DirectoryCache<OrganisationId, Dictionary<PersonId, Leader>> Leaders = new(
+        (directory, day, _) => Leader.Of(directory, day).ToDictionary(leader => leader.Person)
+    );
+
     public async Task<DigestView> ViewAsync(Viewer viewer, Language language, CancellationToken cancel = default)
     {
         var (register, today) = (registers.Current, clock.Today);
@@ -50,8 +55,10 @@ public sealed class DigestQueries(DigestStore store, ReferenceDataCache register
         var soon = MorningMails.Soon(register, today);
         var until = MorningMails.Until(register, today, soon);
         var items = await store.OwnItemsAsync(leader.Person, until, register, today, cancel);
-        foreach (var path in leader.Paths)
-            items.AddRange(await store.ItemsAsync(path, until, register, today, cancel));
+        foreach (var unit in leader.Leads)
+            items.AddRange(await store.ItemsOfLeaderAsync(unit, until, register, today, cancel));
+        if (leader.Administrator)
+            items.AddRange(await store.ParkedAsync(register, today, cancel));
         var found = items
             .DistinctBy(one => (one.Item.Case, one.Item.Deadline))
             .ToDictionary(one => (one.Item.Case, one.Item.Deadline));
@@ -110,5 +117,7 @@ public sealed class DigestQueries(DigestStore store, ReferenceDataCache register
         store.SwitchAsync(viewer.Person, on, cancel);
 
     private Leader? LeaderOf(Viewer viewer) =>
-        Leader.Of(registers.Current.Directory, clock.Today).FirstOrDefault(leader => leader.Person == viewer.Person);
+        Leaders
+            .Get(registers.Current.Directory, clock.Today, registers.Current.Directory.Root)
+            .GetValueOrDefault(viewer.Person);
 }

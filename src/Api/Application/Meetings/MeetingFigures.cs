@@ -1,10 +1,12 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Meetings;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Figures;
 using Procedures.Meetings;
+using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Meetings;
@@ -49,8 +51,26 @@ public sealed record MeetingFiguresView(
 );
 
 /// <summary>Counts what cells have entered of their meetings in a year; nobody reports it.</summary>
-public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache register, Views views)
+public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache register, ProvinceSums sums, Views views)
 {
+    /// <param name="within">null: as high as the viewer sees</param>
+    public Task<MeetingBoard> BoardAsync(Viewer viewer, int year, OrganisationId? within, Language language)
+    {
+        var context = views.Context(viewer, language);
+        var root = context.Organisations.Root;
+        var top = within
+            ?? (viewer.Paths.Length == 1 ? viewer.Posts.MinBy(post => post.Path.Length)!.Organisation : root);
+        return top == root && viewer.Sees(OrganisationDirectory.Everywhere)
+            ? sums.GetAsync((year, language), () => CountAsync(views.ProvinceReader()))
+            : CountAsync(viewer);
+
+        async Task<MeetingBoard> CountAsync(Viewer reader)
+        {
+            var figures = await OfAsync(reader, year, language, top);
+            return new(context.Organisation(top), figures, UnitMeetings.Below(top, figures, context));
+        }
+    }
+
     /// <param name="within">only the cells of this organisation and below</param>
     public async Task<MeetingFiguresView> OfAsync(
         Viewer viewer,
@@ -72,24 +92,25 @@ public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache regist
             .Where(quarter => quarter.Start <= context.Today)
             .ToArray();
         var definitions = register.Current.Definitions;
+        var unit = within ?? context.Organisations.Root;
+        if (context.Organisations.Find(unit) is null)
+            return new(year, ShareView.Of(0, 0), ShareView.Of(0, 0), [], []);
+        var path = context.Organisations.ReachAt(unit, context.Today);
         var regular = await reads.OfAsync(
             viewer.ForReads(),
+            path,
             definitions.ProceduresFeeding(FigureFeed.RegularMeetings),
             [.. months.Select(month => month.Id)],
             cancel
         );
         var thematic = await reads.OfAsync(
             viewer.ForReads(),
+            path,
             definitions.ProceduresFeeding(FigureFeed.ThematicMeetings),
             [.. quarters.Select(quarter => quarter.Id)],
             cancel
         );
         var meetings = regular.AddRange(thematic);
-        if (within is { } unit)
-            meetings =
-            [
-                .. meetings.Where(meeting => context.Organisations.IsWithin(meeting.Cell, unit, context.Today)),
-            ];
         Period[] known =
         [
             .. months.Concat(quarters).Where(period => meetings.Any(meeting => meeting.Period == period.Id)),

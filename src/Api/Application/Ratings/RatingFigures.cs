@@ -94,14 +94,15 @@ public sealed class RatingFigures(RatingStore reads, Views views)
         CancellationToken cancel
     )
     {
+        var seesAll = viewer.Sees(context.Organisations.PathAt(top, context.Today));
         var (key, value) = query.Only?.Split(':', 2) is [var by, var wanted] ? (by, wanted) : (null, null);
         return
         [
             .. (await reads.OfAsync(year, cancel)).Where(one =>
                 one.Count.Object == query.Object
                 && context.Organisations.Find(one.Count.Place) is not null
-                && viewer.Sees(context.Organisations.PathAt(one.Count.Place, context.Today))
                 && context.Organisations.IsWithin(one.Count.Place, top, context.Today)
+                && (seesAll || viewer.Sees(context.Organisations.PathAt(one.Count.Place, context.Today)))
                 && (key is null || AttributeOf(key, one.Count.Place, context) == value)
             ),
         ];

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Choosing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Register;
@@ -120,12 +121,15 @@ public sealed class OrganisationQueries(
                 )
                 .Order(TreePlace.OrderIn(directory, viewer.Today))
                 .SelectMany(id => directory.WithinAt(id, viewer.Today));
-        return words.Length == 0
-            ? ids
-            : ids.Where(id =>
-                Folded.Of(directory.NameOf(id)) is var name
-                && words.All(word => name.Contains(word, StringComparison.Ordinal))
-            );
+        if (words.Length == 0)
+            return ids;
+        OrganisationId[] named = [.. ids.Where(id => HasAllWords(Folded.Of(directory.NameOf(id))))];
+        // "thôn 3 xã Mẫu 77" also names what stands above
+        return named.Length > 0
+            ? named
+            : ids.Intersect(OrganisationSearch.Find(ids, q, views.Context(viewer, Language.Vietnamese)));
+
+        bool HasAllWords(string name) => words.All(word => name.Contains(word, StringComparison.Ordinal));
     }
 
     /// <param name="ids">in the order of the tree</param>

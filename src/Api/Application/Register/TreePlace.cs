@@ -1,4 +1,5 @@
 using System.Globalization;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Database;
 using Procedures.Organisations;
 
@@ -10,8 +11,12 @@ namespace Procedures.Api.Application.Register;
 /// </summary>
 internal static class TreePlace
 {
+    private static readonly DirectoryCache<OrganisationId, int[]> Places = new(
+        (directory, day, id) => [.. directory.AncestorsAt(id, day).Reverse().Append(id).Select(unit => unit.Value)]
+    );
+
     public static int[] Of(OrganisationId id, OrganisationDirectory directory, DateOnly day) =>
-        [.. directory.AncestorsAt(id, day).Reverse().Append(id).Select(one => one.Value)];
+        Places.Get(directory, day, id);
 
     public static IComparer<OrganisationId> OrderIn(OrganisationDirectory directory, DateOnly day) =>
         Comparer<OrganisationId>.Create(

@@ -1,8 +1,10 @@
+using System.Text.Json;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Setup;
@@ -47,6 +49,7 @@ public sealed class FirstDayCommands(
     CaseClock clock,
     FirstDayStore days,
     DailyOpenings openings,
+    ProvinceSums sums,
     DefinitionStore definitions
 )
 {
@@ -75,7 +78,10 @@ public sealed class FirstDayCommands(
         var asSet = ChoiceOf(stored);
         var tomorrow = clock.Today.AddDays(1);
         var day = on ?? (stored?.Day > tomorrow ? stored.Day : tomorrow);
-        var opens = await openings.ForecastAsync(definition, day, RolloutOf(day, choice ?? asSet, stored));
+        var rollout = RolloutOf(day, choice ?? asSet, stored);
+        var opens = await sums.GetAsync((procedure, JsonSerializer.Serialize(rollout)), () =>
+            openings.ForecastAsync(definition, day, rollout)
+        );
         return new FirstDayView(procedure, definition.Name.In(language), stored?.Day, day, opens)
         {
             HasPeriods = HasPeriods(definition),

@@ -17,7 +17,9 @@ internal sealed class DirectoryCache<TKey, TValue>(Func<OrganisationDirectory, D
             known = new OfDay(day, []);
             kept.AddOrUpdate(directory, known);
         }
-        return known.Values.GetOrAdd(key, missing => compute(directory, day, missing));
+        return known.Values.TryGetValue(key, out var value)
+            ? value
+            : known.Values.GetOrAdd(key, compute(directory, day, key));
     }
 
     private sealed record OfDay(DateOnly Day, ConcurrentDictionary<TKey, TValue> Values);

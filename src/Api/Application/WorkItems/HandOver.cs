@@ -35,8 +35,6 @@ public sealed class HandOver(
 )
 {
     /// <summary>More colleagues than these are searched for by name.</summary>
-    private const int MostReceivers = 12;
-
     /// <summary>Who works in the viewer's own organisations and can sign in; who has least to do and is there comes first.</summary>
     public async Task<IReadOnlyList<ReceiverView>> ColleaguesAsync(Viewer viewer, Language language)
     {
@@ -48,14 +46,12 @@ public sealed class HandOver(
             )
             .Select(post => post.Person)
             .Distinct()
-            .Take(60)
             .ToArray();
         return
         [
             .. (await ReceiversAsync(viewer, people, language))
                 .OrderBy(one => one.AwayUntil is not null)
-                .ThenBy(one => one.Items)
-                .Take(MostReceivers),
+                .ThenBy(one => one.Items),
         ];
     }
 

@@ -58,6 +58,9 @@ public sealed class AccountStore(IDatabase database)
         Int
     );
     private static readonly Statement All = new($"select {Columns} order by a.enabled desc, a.user_name");
+    private static readonly Statement ReadVersion = new(
+        "select (select coalesce(max(number), 0) from administration_acts), (select count(*) from accounts where one_time)"
+    );
     private static readonly Statement InOrder = new(
         $"select {Columns} where a.place > 0 order by a.place limit $1",
         Int
@@ -112,6 +115,10 @@ public sealed class AccountStore(IDatabase database)
 
     public async Task<Account?> OfAsync(PersonId person, CancellationToken cancel = default) =>
         await OneAsync(ByPerson.With(person), cancel);
+
+    /// <summary>Changes when an account is given, changed or first used.</summary>
+    public Task<(int LastAct, long Unused)> VersionAsync() =>
+        database.SingleAsync(ReadVersion.With(), row => (row.Int(0), row.Long(1)));
 
     /// <summary>Everybody's, the enabled ones first.</summary>
     public async Task<IReadOnlyList<Account>> AllAsync(CancellationToken cancel = default)

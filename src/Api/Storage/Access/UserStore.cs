@@ -63,7 +63,6 @@ public sealed record AuditLogPart(OrganisationId[] Committees, string[] ActsForA
 /// <summary>Accounts, people who have none, and the protocol. Who may look is asked before.</summary>
 public sealed class UserStore
 {
-    private const int MostOrganisations = 50;
     private const string OfPapers = "paper-%";
     private const string OfRequests = "request-%";
 
@@ -100,8 +99,8 @@ public sealed class UserStore
                 .Select(row => row.Account.UserName);
             rows = rows.Where(row =>
                 named.Contains(row.Account.UserName)
-                || organisations.Contains(row.Person.Cell)
-                || people.Contains(row.Person.Id)
+                || EF.Parameter(organisations).Contains(row.Person.Cell)
+                || EF.Parameter(people).Contains(row.Person.Id)
             );
         }
 #pragma warning disable CA1309 // becomes SQL, where the column's collation compares byte by byte
@@ -119,7 +118,7 @@ public sealed class UserStore
     /// <summary>The first people of the register who fit and have no account.</summary>
     public async Task<ImmutableArray<UserRow>> WithoutAccountAsync(
         string words,
-        int limit = 20,
+        int limit,
         CancellationToken cancel = default
     )
     {
@@ -275,25 +274,23 @@ public sealed class UserStore
         CancellationToken cancel
     ) =>
         [
-            .. (await rows.OrderByDescending(row => row.Number).Take(100).ToListAsync(cancel)).Select(
-                row => new AuditLogRow(
-                    row.Number,
-                    row.At,
-                    row.ActedBy,
-                    row.ActedByName,
-                    row.Act,
-                    row.Person,
-                    row.PersonName,
-                    row.UserName,
-                    row.Role,
-                    row.Organisation,
-                    row.FirstDay,
-                    row.LastDay,
-                    row.OtherName,
-                    row.Reason,
-                    row.Detail
-                )
-            ),
+            .. (await rows.OrderByDescending(row => row.Number).ToListAsync(cancel)).Select(row => new AuditLogRow(
+                row.Number,
+                row.At,
+                row.ActedBy,
+                row.ActedByName,
+                row.Act,
+                row.Person,
+                row.PersonName,
+                row.UserName,
+                row.Role,
+                row.Organisation,
+                row.FirstDay,
+                row.LastDay,
+                row.OtherName,
+                row.Reason,
+                row.Detail
+            )),
         ];
 
     /// <summary>The organisations whose names fit, and who holds posts there.</summary>
@@ -302,8 +299,6 @@ public sealed class UserStore
         await using var db = database.Open();
         var organisations = await db
             .Organisations.Matching(words, row => row.Search)
-            .OrderBy(row => row.Code)
-            .Take(MostOrganisations)
             .Select(row => row.Id)
             .ToArrayAsync(cancel);
         var there = organisations.ToHashSet();

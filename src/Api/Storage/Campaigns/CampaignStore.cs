@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema.Tables;
@@ -30,6 +31,15 @@ public sealed record StoredCampaign(
     int Told
 );
 
+/// <summary>Enough of a campaign to choose it for a list.</summary>
+public sealed record CampaignHead(
+    CaseId Id,
+    string Step,
+    string Version,
+    OrganisationId Organisation,
+    Instant LaunchedAt
+);
+
 /// <summary>Somebody in a scope for whom a case is still to be opened.</summary>
 /// <param name="UnitPath">where he was when the scope was laid down, or moved last</param>
 public readonly record struct PlannedRow(
@@ -44,8 +54,6 @@ public readonly record struct PlannedRow(
 /// <summary>The tables of campaigns. What a board shows is read here and never out of a case.</summary>
 public sealed class CampaignStore(IDatabase database)
 {
-    private const string Counts =
-        $"exists (select 1 from {CaseRows.ForSystem} c where c.id = campaigns.case_id and {CaseRows.NotDiscarded})";
     private static readonly Statement ReadWork = new(
         "select 1 from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item where w.case_id = $1 and w.step = $2 and w.state = 'open' and a.person = $3 and a.box in ('mine', 'queue') limit 1",
         Case,
@@ -66,7 +74,7 @@ public sealed class CampaignStore(IDatabase database)
         Case,
         Str
     );
-    private const int ListSize = 50;
+
     private const string Columns =
         "case_id, step, name, definition_version, organisation, class, state, launched_at, total, launch, moves, told";
 
@@ -89,9 +97,8 @@ public sealed class CampaignStore(IDatabase database)
         $"select {Columns} from campaigns where case_id = $1 order by step",
         Case
     );
-    private static readonly Statement ReadList = new(
-        $"select {Columns} from campaigns where {Counts} and (launched_at < $1 or (launched_at = $1 and case_id < $2)) order by launched_at desc, case_id desc limit {ListSize + 1}",
-        Long,
+    private static readonly ManyStatement ReadMany = new(
+        $"select {Columns} from campaigns where case_id in ($keys)",
         Case
     );
     private static readonly Statement ReadPlanned = new(
@@ -161,9 +168,17 @@ public sealed class CampaignStore(IDatabase database)
         Case,
         Str
     );
-    private static readonly ManyStatement ReadManyCounts = new(
-        "select parent, step, organisation, counted, n from sub_case_counts where parent in ($keys) and n <> 0",
-        Case
+    private static readonly Statement ReadCountsVersion = new(
+        "select count(*), coalesce(sum(n), 0) from sub_case_counts where parent = $1 and step = $2 and n <> 0",
+        Case,
+        Str
+    );
+
+    private static readonly ManyStatement ReadCountsAt = new(
+        "select organisation, counted, n from sub_case_counts where parent = $1 and step = $2 and organisation in ($keys) and n <> 0",
+        Int,
+        Case,
+        Str
     );
 
     // of every procedure that is opened
@@ -251,12 +266,50 @@ public sealed class CampaignStore(IDatabase database)
     public Task<ImmutableArray<StoredCampaign>> OfAsync(CaseId @case, CancellationToken cancel = default) =>
         ListAsync(ReadOne.With(@case), cancel);
 
-    /// <summary>The latest first.</summary>
-    public Task<ImmutableArray<StoredCampaign>> BeforeAsync(
+    /// <summary>
+    /// All that the reader may open or that count somebody in his units, the latest first.
+    /// Need-to-know ones are among them, so the caller asks who may know each.
+    /// </summary>
+    public async Task<List<CampaignHead>> BeforeAsync(
+        ReadScope scope,
         Instant launched,
-        CaseId @case,
-        CancellationToken cancel = default
-    ) => ListAsync(ReadList.With(launched, @case), cancel);
+        CaseId after,
+        CancellationToken cancel
+    )
+    {
+        await using var db = database.Open();
+        var standing = db.CasesVisibleTo(ReadScope.ForSystem).Where(row => row.Outcome != CaseEnds.Discarded);
+        var rows = db.Set<CampaignRow>()
+            .Where(row => row.LaunchedAt < launched || (row.LaunchedAt == launched && row.CaseId.CompareTo(after) < 0))
+            .Where(row => standing.Any(@case => @case.Id == row.CaseId));
+        if (!scope.SeesEverywhere)
+        {
+            var visible = db.CasesVisibleTo(scope);
+            var own = db.Set<SubCaseRow>().Where(Gate.WithinAny<SubCaseRow>(scope.UnitPaths, row => row.UnitPath));
+            rows = rows.Where(row =>
+                visible.Any(@case => @case.Id == row.CaseId) || own.Any(subCase => subCase.Parent == row.CaseId)
+            );
+        }
+        return await rows.OrderByDescending(row => row.LaunchedAt)
+            .ThenByDescending(row => row.CaseId)
+            .Select(row => new CampaignHead(
+                row.CaseId,
+                row.Step,
+                row.DefinitionVersion,
+                row.Organisation,
+                row.LaunchedAt
+            ))
+            .ToListAsync(cancel);
+    }
+
+    /// <summary>The whole campaigns, in the same order.</summary>
+    public async Task<StoredCampaign[]> OfAsync(CampaignHead[] heads, CancellationToken cancel)
+    {
+        var found = new Dictionary<(CaseId, string), StoredCampaign>();
+        var queries = ReadMany.Of(heads.Select(head => head.Id), row => found[(row.Case(0), row.Text(1))] = Read(row));
+        await database.ReadAsync(cancel, [.. queries]);
+        return [.. heads.Select(head => found.GetValueOrDefault((head.Id, head.Step))).OfType<StoredCampaign>()];
+    }
 
     /// <summary>Takes away what a host that died has laid down of a scope.</summary>
     public Task ClearAsync(StoredCampaign campaign, CancellationToken cancel) =>
@@ -452,19 +505,49 @@ public sealed class CampaignStore(IDatabase database)
     )
     {
         var tallies = new Dictionary<OrganisationId, Tally>();
-        await database.ReadAsync(cancel, new Query(ReadCounts.With(campaign.Id, campaign.Step), row =>
-            {
-                var organisation = row.Organisation(0);
-                if (!tallies.TryGetValue(organisation, out var tally))
-                    tallies.Add(organisation, tally = new Tally(today, opens));
-                tally.Add(row.Text(1), row.Int(2));
-            }));
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadCounts.With(campaign.Id, campaign.Step), row => Add(row, tallies, today, opens))
+        );
         return tallies;
     }
 
+    /// <summary>Two cheap sums that change when a sub-case reaches a milestone or a result.</summary>
+    public Task<(long Rows, long Sum)> CountsVersionAsync(StoredCampaign campaign) =>
+        database.SingleAsync(ReadCountsVersion.With(campaign.Id, campaign.Step), row => (row.Long(0), row.Long(1)));
+
+    /// <summary>What is counted in some organisations only.</summary>
+    public async Task<Dictionary<OrganisationId, Tally>> TalliesAtAsync(
+        StoredCampaign campaign,
+        IEnumerable<OrganisationId> organisations,
+        DateOnly today,
+        int? opens,
+        CancellationToken cancel
+    )
+    {
+        var tallies = new Dictionary<OrganisationId, Tally>();
+        Query[] queries =
+        [
+            .. ReadCountsAt.Of(organisations, row => Add(row, tallies, today, opens), campaign.Id, campaign.Step),
+        ];
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
+        return tallies;
+    }
+
+    private static void Add(Row row, Dictionary<OrganisationId, Tally> tallies, DateOnly today, int? opens)
+    {
+        var organisation = row.Organisation(0);
+        if (!tallies.TryGetValue(organisation, out var tally))
+            tallies.Add(organisation, tally = new Tally(today, opens));
+        tally.Add(row.Text(1), row.Int(2));
+    }
+
     /// <summary>The same of several campaigns, by launching case and step; of each what its board shows first.</summary>
+    /// <param name="only">null: one sum of all organisations, under the default id</param>
     public async Task<IReadOnlyDictionary<(CaseId, string), Dictionary<OrganisationId, Tally>>> TalliesAsync(
         IEnumerable<(StoredCampaign Campaign, int? Opens)> list,
+        OrganisationId[]? only,
         DateOnly today,
         CancellationToken cancel
     )
@@ -473,16 +556,34 @@ public sealed class CampaignStore(IDatabase database)
             one => (one.Campaign.Id, one.Campaign.Step),
             one => (one.Opens, Tallies: new Dictionary<OrganisationId, Tally>())
         );
-        Query[] queries = [.. ReadManyCounts.Of(all.Keys.Select(key => key.Id), row =>
-            {
-                if (!all.TryGetValue((row.Case(0), row.Text(1)), out var found))
-                    return;
-                if (!found.Tallies.TryGetValue(row.Organisation(2), out var tally))
-                    found.Tallies.Add(row.Organisation(2), tally = new Tally(today, found.Opens));
-                tally.Add(row.Text(3), row.Int(4));
-            })];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        CaseId[] ids = [.. all.Keys.Select(key => key.Id)];
+        string[] steps = [.. all.Keys.Select(key => key.Step).Distinct()];
+        await using var db = database.Open();
+        var rows = db.Set<SubCaseCountRow>()
+            .Where(row => ids.Contains(row.Parent) && steps.Contains(row.Step) && row.N != 0);
+        rows = only is not null
+            ? rows.Where(row => EF.Parameter(only).Contains(row.Organisation))
+            : rows.GroupBy(row => new
+                {
+                    row.Parent,
+                    row.Step,
+                    row.Counted,
+                })
+                .Select(alike => new SubCaseCountRow
+                {
+                    Parent = alike.Key.Parent,
+                    Step = alike.Key.Step,
+                    Counted = alike.Key.Counted,
+                    N = alike.Sum(row => row.N),
+                });
+        foreach (var row in await rows.ToListAsync(cancel))
+        {
+            if (!all.TryGetValue((row.Parent, row.Step), out var found))
+                continue;
+            if (!found.Tallies.TryGetValue(row.Organisation, out var tally))
+                found.Tallies.Add(row.Organisation, tally = new Tally(today, found.Opens));
+            tally.Add(row.Counted, row.N);
+        }
         return all.ToDictionary(one => one.Key, one => one.Value.Tallies);
     }
 
@@ -543,32 +644,24 @@ public sealed class CampaignStore(IDatabase database)
         return open;
     }
 
-    private async Task<ImmutableArray<StoredCampaign>> ListAsync(Call call, CancellationToken cancel)
-    {
-        var campaigns = ImmutableArray.CreateBuilder<StoredCampaign>();
-        await database.ReadAsync(
-            cancel,
-            new Query(call, row =>
-                campaigns.Add(
-                    new(
-                        row.Case(0),
-                        row.Text(1),
-                        row.Text(2),
-                        row.Text(3),
-                        row.Organisation(4),
-                        (Confidentiality)row.Int(5),
-                        row.Text(6),
-                        row.Instant(7),
-                        row.Int(8),
-                        (CampaignLaunched)CaseJson.ReadEvents(row.Text(9))[0],
-                        row.Int(10),
-                        row.Int(11)
-                    )
-                )
-            )
+    private async Task<ImmutableArray<StoredCampaign>> ListAsync(Call call, CancellationToken cancel) =>
+        [.. await database.ListAsync(call, Read, cancel)];
+
+    private static StoredCampaign Read(Row row) =>
+        new(
+            row.Case(0),
+            row.Text(1),
+            row.Text(2),
+            row.Text(3),
+            row.Organisation(4),
+            (Confidentiality)row.Int(5),
+            row.Text(6),
+            row.Instant(7),
+            row.Int(8),
+            (CampaignLaunched)CaseJson.ReadEvents(row.Text(9))[0],
+            row.Int(10),
+            row.Int(11)
         );
-        return campaigns.ToImmutable();
-    }
 
     /// <summary>Whether the launching step is this person's work.</summary>
     public Task<bool> IsKeeperAsync(StoredCampaign campaign, PersonId person, CancellationToken cancel) =>

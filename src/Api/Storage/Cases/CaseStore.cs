@@ -60,7 +60,16 @@ public sealed record CaseFilter(
     int Size = 50,
     bool InTrouble = false,
     PersonId? Subject = null
-);
+)
+{
+    /// <summary>Opened on this day or later.</summary>
+    public DateOnly? From { get; init; }
+
+    /// <summary>Opened on this day or earlier.</summary>
+    public DateOnly? To { get; init; }
+
+    public CaseSearch Search { get; init; } = new();
+}
 
 public sealed record CaseListRow(
     CaseId Id,
@@ -324,10 +333,19 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
     {
         await using var db = database.Open();
         var rows = db.CasesVisibleTo(scope);
+        var isOfWholeProvince =
+            scope.SeesEverywhere
+            && (filter.Organisation is null || filter.Organisation == register.Current.Directory.Root)
+            && !filter.Search.HasFewPlaces;
+        rows = rows.OpenedWithin(filter.From, filter.To).Found(filter.Search, db, isOfWholeProvince);
         if (filter.Procedure is { } procedure)
-            rows = rows.Where(row => row.Procedure == procedure);
+            rows = rows.Where(row => row.Procedure == procedure)
+                .InAnyStatus(isOfWholeProvince && filter.Search.Period is null);
         if (filter.Status is { } status)
             rows = rows.Where(row => row.Status == status);
+        // said again as a constant, so that the index without the running cases is used
+        if (isOfWholeProvince && filter.Status is not (null or CaseStatus.Running))
+            rows = rows.Where(row => row.Status != CaseStatus.Running);
         if (filter.InTrouble)
             rows = rows.Where(row => row.Faults > 0);
         if (filter.Subject is { } subject)
@@ -461,6 +479,6 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
     private string? PathOf(OrganisationId organisation)
     {
         var directory = register.Current.Directory;
-        return directory.Find(organisation) is null ? null : directory.PathAt(organisation, clock.Today);
+        return directory.Find(organisation) is null ? null : directory.ReachAt(organisation, clock.Today);
     }
 }

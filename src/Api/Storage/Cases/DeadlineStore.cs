@@ -68,9 +68,10 @@ public sealed class DeadlineStore
             var directory = register.Current.Directory;
             if (directory.Find(organisation) is null)
                 return new([], null);
+            var within = Gate.Within<CaseRow>(directory.ReachAt(organisation, clock.Today), row => row.UnitPath);
             cases = filter.Itself
-                ? cases.Where(row => row.Organisation == organisation)
-                : cases.Where(Gate.Within<CaseRow>(directory.PathAt(organisation, clock.Today), row => row.UnitPath));
+                ? cases.Where(row => row.Organisation == organisation).Where(within)
+                : cases.Where(within);
         }
         var known = Gate.SecretCircle(db, scope);
         var rows = db
@@ -80,6 +81,15 @@ public sealed class DeadlineStore
                 && (row.Class < NeedToKnow.From || scope.IsHost || known.Contains(row.CaseId))
             )
             .Join(cases, row => row.CaseId, row => row.Id, (deadline, @case) => new { deadline, @case });
+        // the few cases of a unit are found first, not every deadline of the province
+        if (
+            !scope.SeesEverywhere
+            || filter.Organisation is not null && filter.Organisation != register.Current.Directory.Root
+        )
+        {
+            var ids = cases.Select(row => row.Id);
+            rows = rows.Where(row => ids.Contains(row.deadline.CaseId));
+        }
         var today = filter.Today ?? clock.Today;
         string[] days =
         [

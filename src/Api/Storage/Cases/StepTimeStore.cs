@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Caching.Memory;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
@@ -14,10 +15,15 @@ public sealed record StepTime(string Step, DateOnly OpenedOn, DateOnly? DoneOn, 
 /// How long the steps of a version took in its latest cases, told by their entries. A bounded number of them: a version with a hundred thousand cases costs no more than one
 /// with three hundred, and the latest say more of today than the oldest.
 /// </summary>
-public sealed class StepTimeStore(IDatabase database)
+public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
 {
     public const int MostCases = 300;
     private const int Block = 50;
+
+    private static readonly TimeSpan KeptFor = TimeSpan.FromHours(8);
+
+    /// <summary>The times of a case change only with a new entry or a new day.</summary>
+    private sealed record CaseOnDay(CaseId Id, int Version, DateOnly Day);
 
     /// <param name="scope">the eyes: cases that they may not know of are left out</param>
     /// <returns>in how many cases, and each handling in them</returns>
@@ -28,34 +34,42 @@ public sealed class StepTimeStore(IDatabase database)
         CancellationToken cancel = default
     )
     {
-        List<CaseId> ids;
+        List<CaseOnDay> latest;
         await using (var db = database.Open())
-            ids = await db.CasesVisibleTo(scope)
+            latest = await db.CasesVisibleTo(scope)
                 .Where(row => row.DefinitionVersion == version)
+                .InAnyStatus(scope.SeesEverywhere)
                 .OrderByDescending(row => row.OpenedAt)
                 .Take(MostCases)
-                .Select(row => row.Id)
+                .Select(row => new CaseOnDay(row.Id, row.Version, today))
                 .ToListAsync(cancel);
         var times = ImmutableArray.CreateBuilder<StepTime>();
-        foreach (var block in ids.Chunk(Block))
+        var unread = new List<CaseOnDay>();
+        foreach (var @case in latest)
+            if (cache.Get<List<StepTime>>(@case) is { } kept)
+                times.AddRange(kept);
+            else
+                unread.Add(@case);
+        foreach (var block in unread.Chunk(Block))
         {
-            var cases = block.ToDictionary(id => id, _ => new List<CaseEntry>());
+            var cases = block.ToDictionary(@case => @case.Id, _ => new List<CaseEntry>());
             await database.ReadAsync(
                 cancel,
                 [
-                    .. block.Select(id => new Query(StoredCases.ReadEntries.With(id, int.MaxValue), row =>
+                    .. cases.Keys.Select(id => new Query(StoredCases.ReadEntries.With(id, int.MaxValue), row =>
                         cases[id].Add(Entries.Read(row))
                     )),
                 ]
             );
-            foreach (var entries in cases.Values)
-                Add(entries, today, times);
+            foreach (var @case in block)
+                times.AddRange(cache.Set(@case, TimesOf(cases[@case.Id], today), KeptFor));
         }
-        return (ids.Count, times.ToImmutable());
+        return (latest.Count, times.ToImmutable());
     }
 
-    private static void Add(List<CaseEntry> entries, DateOnly today, ImmutableArray<StepTime>.Builder times)
+    private static List<StepTime> TimesOf(List<CaseEntry> entries, DateOnly today)
     {
+        var times = new List<StepTime>();
         var open = new Dictionary<int, WorkItem>();
         var due = new Dictionary<int, DateOnly>();
         // a step that is done in parts takes from the first opening to the last completion
@@ -114,5 +128,6 @@ public sealed class StepTimeStore(IDatabase database)
                 due.TryGetValue(item.Id, out var day) && day < today
             ))
         );
+        return times;
     }
 }

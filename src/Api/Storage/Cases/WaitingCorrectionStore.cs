@@ -8,8 +8,6 @@ namespace Procedures.Api.Storage.Cases;
 /// <summary>Which officers are asked to agree to corrections. No need-to-know step has such a row.</summary>
 public sealed class WaitingCorrectionStore(IDatabase database)
 {
-    private const int MostListed = 50;
-
     private static readonly Statement Add = new(
         "insert into waiting_corrections (case_id, step, person) values ($1, $2, $3)",
         Case,
@@ -22,14 +20,13 @@ public sealed class WaitingCorrectionStore(IDatabase database)
         Str
     );
     private static readonly Statement Read = new(
-        "select distinct case_id from waiting_corrections where person = $1 order by case_id limit $2",
-        Int,
+        "select distinct case_id from waiting_corrections where person = $1 order by case_id",
         Int
     );
 
     /// <summary>The cases in which somebody is asked. The caller reads each of them through the gate.</summary>
     public Task<List<CaseId>> CasesOfAsync(PersonId officer) =>
-        database.ListAsync(Read.With(officer, MostListed), row => row.Case(0));
+        database.ListAsync(Read.With(officer), row => row.Case(0));
 
     /// <summary>To be written with the entry.</summary>
     internal static IEnumerable<Call> Following(CaseId @case, CaseEntry entry)

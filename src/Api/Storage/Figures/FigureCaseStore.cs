@@ -269,18 +269,12 @@ public sealed class FigureCaseStore(
     )
     {
         var congresses = register.Current.Definitions.ProceduresFeeding(FigureFeed.Congresses);
-        foreach (
-            var stored in await campaigns.BeforeAsync(
-                Instant.StartOf(period.Last.AddDays(1)),
-                new CaseId(Guid.Empty),
-                cancel
-            )
-        )
+        var end = Instant.StartOf(period.Last.AddDays(1));
+        foreach (var head in await campaigns.BeforeAsync(ReadScope.ForSystem, end, new CaseId(Guid.Empty), cancel))
         {
             if (
-                stored.Class.IsNeedToKnow()
-                || register.Current.Definitions.Find(stored.Version)?.Nodes.GetValueOrDefault(stored.Step)?.Campaign
-                    is not { } drawn
+                register.Current.Definitions.Find(head.Version)?.Nodes.GetValueOrDefault(head.Step)?.Campaign
+                is not { } drawn
             )
                 continue;
             var opens = drawn
@@ -289,7 +283,7 @@ public sealed class FigureCaseStore(
                 .Select(one => one.Index)
                 .DefaultIfEmpty(-1)
                 .First();
-            if (opens >= 0)
+            if (opens >= 0 && await campaigns.OfAsync([head], cancel) is [var stored] && !stored.Class.IsNeedToKnow())
                 return (stored, opens);
         }
         return null;

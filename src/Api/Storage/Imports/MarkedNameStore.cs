@@ -2,7 +2,6 @@ using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
-using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Imports;
 
@@ -17,7 +16,7 @@ public sealed class MarkedNameStore(IDatabase database)
         await using var db = database.Open();
         return await db
             .Persons.Where(Gate.WithinAny<PersonRow>(scope.UnitPaths, row => row.UnitPath))
-            .Where(row => row.State == MemberStates.Official || row.State == MemberStates.Probationary)
+            .Where(PersonRow.IsMember)
             // the search column has the same letters without their marks
             .Where(row => row.Name.Length > row.Search.Length)
             .OrderBy(row => row.Sorted)

@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
+using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Digests;
+using Procedures.Organisations;
 using Procedures.Steps;
 using static Procedures.Api.Storage.Database.Column;
 
@@ -40,13 +42,32 @@ public sealed class DigestStore
         Str,
         Str
     );
+    private static readonly Statement ReadOfUnit = new(
+        $"{Items} and d.case_id in (select id from {CaseRows.ForSystem} where unit_path >= $2 and unit_path < $3) order by d.case_id, d.deadline",
+        Day,
+        Str,
+        Str
+    );
+
+    // cases with something late, with work that lies at the province, and the province's own
+    private static readonly Statement ReadOfProvince = new(
+        $"""
+        {Items} and d.case_id in (select case_id from deadlines where due < $2
+        union select case_id from work_item_assignees where organisation = $3 and box in ('mine', 'queue')
+        union select id from {CaseRows.ForSystem} where unit_path = $4) order by d.case_id, d.deadline
+        """,
+        Day,
+        Day,
+        Int,
+        Str
+    );
     private static readonly Statement ReadOwn = new(
-        $"{Items} and (d.case_id, d.work_item) in (select o.case_id, o.item from work_item_assignees o where o.person = $2 and o.box in ('mine', 'queue')) order by d.due, d.case_id, d.deadline",
+        $"{Items} and (d.case_id, d.work_item) in (select o.case_id, o.item from work_item_assignees o where o.person = $2 and o.box in ('mine', 'queue')) order by d.case_id, d.deadline",
         Day,
         Int
     );
     private static readonly Statement ReadParked = new(
-        $"select id, number, subject_name, definition_version, organisation, unit_path, class, opened_at from {CaseRows.ForSystem} where faults > 0 and status in ('running', 'suspended') and unit_path >= $1 and unit_path < $2",
+        $"select id, number, subject_name, definition_version, organisation, unit_path, class, opened_at from {CaseRows.ForSystem} where faults > 0 and status in ('running', 'suspended') and (unit_path || '') >= $1 and (unit_path || '') < $2",
         Str,
         Str
     );
@@ -105,7 +126,38 @@ public sealed class DigestStore
         return gathering.Found;
     }
 
-    /// <summary>The same of the work that somebody has himself, wherever it lies.</summary>
+    /// <summary>The deadlines that can concern the leaders of one unit. It does not read all that is due in the province.</summary>
+    public async Task<List<OpenItem>> ItemsOfLeaderAsync(
+        OrganisationId unit,
+        DateOnly until,
+        ReferenceData register,
+        DateOnly today,
+        CancellationToken cancel
+    )
+    {
+        var gathering = new Gathering(register, today);
+        var path = register.Directory.PathAt(unit, today);
+        var call =
+            unit == register.Directory.Root
+                ? ReadOfProvince.With(until, today, unit, path)
+                : ReadOfUnit.With(until, path, SubCaseStore.EndOf(path));
+        await database.ReadAsync(cancel, new Query(call, gathering.Add));
+        return gathering.Found;
+    }
+
+    /// <summary>The parked cases of the whole province.</summary>
+    public async Task<List<OpenItem>> ParkedAsync(ReferenceData register, DateOnly today, CancellationToken cancel)
+    {
+        const string Everywhere = OrganisationDirectory.Everywhere;
+        var gathering = new Gathering(register, today);
+        await database.ReadAsync(
+            cancel,
+            new Query(ReadParked.With(Everywhere, SubCaseStore.EndOf(Everywhere)), gathering.AddParked)
+        );
+        return gathering.Found;
+    }
+
+    /// <summary>The deadlines of the work that somebody has himself, wherever it lies.</summary>
     public async Task<List<OpenItem>> OwnItemsAsync(
         PersonId person,
         DateOnly until,

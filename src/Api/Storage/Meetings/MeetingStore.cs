@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Meetings;
@@ -16,6 +17,7 @@ public sealed class MeetingStore(IDatabase database)
     /// <summary>One for each cell and period that has a case; who was not concerned after all is left out.</summary>
     public async Task<ImmutableArray<PeriodMeeting>> OfAsync(
         ReadScope scope,
+        string path,
         IReadOnlyCollection<string> procedures,
         IReadOnlyCollection<string> periods,
         CancellationToken cancel = default
@@ -23,6 +25,7 @@ public sealed class MeetingStore(IDatabase database)
     {
         await using var db = database.Open();
         var rows = await db.CasesVisibleTo(scope)
+            .Where(Gate.Within<CaseRow>(path, row => row.UnitPath))
             .Where(row =>
                 procedures.Contains(row.Procedure)
                 && row.Period != null

@@ -200,7 +200,7 @@ public sealed class MemberStore
             var directory = register.Current.Directory;
             rows = directory.Find(organisation) is null
                 ? rows.Where(_ => false)
-                : rows.Where(Gate.Within<PersonRow>(directory.PathAt(organisation, clock.Today), row => row.UnitPath));
+                : rows.Where(Gate.Within<PersonRow>(directory.ReachAt(organisation, clock.Today), row => row.UnitPath));
         }
         if (filter.Cells?.ToArray() is { } cells)
             rows = rows.Where(row => cells.Contains(row.Cell));
@@ -208,7 +208,7 @@ public sealed class MemberStore
             rows = rows.Where(row => people.Contains(row.Id));
         rows = filter.State switch
         {
-            null => rows.Where(row => row.State == MemberStates.Official || row.State == MemberStates.Probationary),
+            null => rows.Where(PersonRow.IsMember),
             // an expulsion shows in no list of those who are told of no sanction: for them he is one of those on no list
             MemberStates.Expelled when !scope.IsHost && ToldOf(scope) is var told => rows.Where(row =>
                 row.State == MemberStates.Expelled && told.Contains(row.Cell)
@@ -218,7 +218,11 @@ public sealed class MemberStore
             ),
             var state => rows.Where(row => row.State == state),
         };
-        return rows.Matching(filter.Query, row => row.Search);
+        if (string.IsNullOrWhiteSpace(filter.Query) || !scope.SeesEverywhere || filter.Organisation is not null)
+            return rows.Matching(filter.Query, row => row.Search);
+        // the names of a province are read from their index, not person by person
+        var named = db.Persons.Matching(filter.Query, row => row.Search).Select(row => row.Id);
+        return rows.Where(row => named.Contains(row.Id));
     }
 
     /// <summary>The cells of whose members he is told what sanctions they have.</summary>
@@ -281,7 +285,7 @@ public sealed class MemberStore
         await using var db = database.Open();
         return await db
             .Persons.Where(row => cells.Contains(row.Cell))
-            .Where(row => row.State == MemberStates.Official || row.State == MemberStates.Probationary)
+            .Where(PersonRow.IsMember)
             .GroupBy(row => row.Cell)
             .Select(cell => new { cell.Key, Size = cell.Count() })
             .ToDictionaryAsync(cell => cell.Key, cell => cell.Size);
@@ -295,7 +299,7 @@ public sealed class MemberStore
             return 0;
         await using var db = database.Open();
         return await db
-            .Persons.Where(Gate.Within<PersonRow>(directory.PathAt(organisation, clock.Today), row => row.UnitPath))
+            .Persons.Where(Gate.Within<PersonRow>(directory.ReachAt(organisation, clock.Today), row => row.UnitPath))
             .CountAsync(row => row.State == MemberStates.Official || row.State == MemberStates.Probationary, cancel);
     }
 

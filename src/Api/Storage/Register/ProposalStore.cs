@@ -44,7 +44,7 @@ public sealed class ProposalStore(IDatabase database)
     );
     private static readonly Statement Open = new($"{Columns} where r.state = 'open' order by r.id");
     private static readonly Statement About = new(
-        $"{Columns} where r.person = $1 and (r.state = 'open' or r.proposed_by = $2) order by r.id desc limit 10",
+        $"{Columns} where r.person = $1 and (r.state = 'open' or r.proposed_by = $2) order by r.id desc",
         Int,
         Int
     );

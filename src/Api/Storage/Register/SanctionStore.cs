@@ -22,8 +22,8 @@ public sealed class SanctionStore(IDatabase database)
     );
     private static readonly Statement ReadStruckOff = new(
         $"""
-        select min(r.valid_from) from persons p join member_rows r on r.person = p.id and r.state = p.state
-        where p.state in ('{MemberStates.StruckOff}', '{MemberStates.StruckOffProbationary}') and r.valid_from >= $1 and r.valid_from < $2 group by p.id
+        select min(r.valid_from) from persons p cross join member_rows r
+        where r.person = p.id and r.state = p.state and p.state in ('{MemberStates.StruckOff}', '{MemberStates.StruckOffProbationary}') and r.valid_from >= $1 and r.valid_from < $2 group by p.id
         """,
         Day,
         Day

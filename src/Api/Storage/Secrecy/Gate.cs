@@ -105,26 +105,36 @@ internal static class Gate
         Expression<Func<string, bool>> range = text =>
             string.Compare(text, first) >= 0 && string.Compare(text, end) < 0;
 #pragma warning restore CA1309
-        return Expression.Lambda<Func<T, bool>>(
-            new Swap(range.Parameters[0], column.Body).Visit(range.Body),
-            column.Parameters
-        );
+        return Of(column, range);
     }
 
     public static IQueryable<T> Matching<T>(this IQueryable<T> rows, string? query, Expression<Func<T, string>> column)
     {
         foreach (var pattern in SearchPatterns.Of(query))
-        {
-            Expression<Func<string, bool>> like = text => EF.Functions.Like(text, pattern, "\\");
-            rows = rows.Where(
-                Expression.Lambda<Func<T, bool>>(
-                    new Swap(like.Parameters[0], column.Body).Visit(like.Body),
-                    column.Parameters
-                )
-            );
-        }
+            rows = rows.Where(Of(column, text => EF.Functions.Like(text, pattern, "\\")));
         return rows;
     }
+
+    /// <summary>Rows in which each word of the query is a word of the column, or begins one.</summary>
+    public static IQueryable<T> WithWords<T>(
+        this IQueryable<T> rows,
+        string? query,
+        Expression<Func<T, string>> column,
+        bool whole
+    )
+    {
+        // the plain patterns are cheaper, so they drop most rows first
+        rows = rows.Matching(query, column);
+        foreach (var pattern in SearchPatterns.OfWords(query, whole))
+            rows = rows.Where(Of(column, text => EF.Functions.Like(" " + text + " ", pattern, "\\")));
+        return rows;
+    }
+
+    private static Expression<Func<T, bool>> Of<T>(
+        Expression<Func<T, string>> column,
+        Expression<Func<string, bool>> test
+    ) =>
+        Expression.Lambda<Func<T, bool>>(new Swap(test.Parameters[0], column.Body).Visit(test.Body), column.Parameters);
 
     private static Expression<Func<T, bool>> Either<T>(Expression<Func<T, bool>> a, Expression<Func<T, bool>> b) =>
         Expression.Lambda<Func<T, bool>>(

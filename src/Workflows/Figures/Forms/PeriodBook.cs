@@ -53,6 +53,13 @@ public sealed class PeriodBook
     /// <summary>Every figure of every form for an organisation and all below it.</summary>
     public IReadOnlyDictionary<string, CountedFigure> Of(OrganisationId unit)
     {
+        // several requests may read one book
+        lock (counted)
+            return Count(unit);
+    }
+
+    private IReadOnlyDictionary<string, CountedFigure> Count(OrganisationId unit)
+    {
         if (counted.TryGetValue(unit, out var known))
             return known;
         var tree = facts.Tree;

@@ -45,8 +45,8 @@ public sealed class FormQueries(FormReports reports, FigureLockStore locks, Refe
         )
             return null;
         var (now, before) = (
-            await reports.BookAsync(period, cancel),
-            await reports.BookAsync(period.YearBefore, cancel)
+            await reports.ShownBookAsync(period, cancel),
+            await reports.ShownBookAsync(period.YearBefore, cancel)
         );
         var (locked, below) = (await locks.OfAsync(unit, period, cancel), await locks.AllAsync(period, cancel));
         var mayKeep = ReportingUnits.MayKeep(unit, viewer.Person, tree, context.Today);

@@ -16,11 +16,19 @@ public sealed class FormReports(
     FigureLockStore locks,
     FormFactStore noted,
     ReferenceDataCache register,
-    CaseClock clock
+    CaseClock clock,
+    ProvinceSums sums
 )
 {
     /// <summary>What every organisation reports for a period, as it stands now.</summary>
-    public async Task<ReportBook> BookAsync(FigurePeriod period, CancellationToken cancel = default)
+    public async Task<ReportBook> BookAsync(FigurePeriod period, CancellationToken cancel = default) =>
+        await WithReportsAsync(await CountAsync(period, cancel), cancel);
+
+    /// <summary>The same for a reader: the register's own count may be one that was kept.</summary>
+    public async Task<ReportBook> ShownBookAsync(FigurePeriod period, CancellationToken cancel) =>
+        await WithReportsAsync(await sums.GetAsync(period, () => CountAsync(period, cancel)), cancel);
+
+    private async Task<PeriodBook> CountAsync(FigurePeriod period, CancellationToken cancel)
     {
         var (book, current) = (await members.CurrentAsync(cancel), register.Current);
         var on = period.Until(clock.Today).Last;
@@ -39,10 +47,16 @@ public sealed class FormReports(
                 cancel
             ),
         };
+        return new(facts);
+    }
+
+    private async Task<ReportBook> WithReportsAsync(PeriodBook counted, CancellationToken cancel)
+    {
+        var period = counted.Period;
         var locked = await locks.AllAsync(period, cancel);
         var typed = await entries.TypedAsync(period, cancel);
         return new(
-            new PeriodBook(facts),
+            counted,
             new(
                 locked.ToDictionary(one => one.Key, one => one.Value.Figures),
                 typed

@@ -36,7 +36,7 @@ public static class OldForms
             }
         );
 
-    /// <summary>Where whoever sent an old form signs in, and from there back to its page. The header's search has no page of its own: back to where it was used.</summary>
+    /// <summary>Where whoever sent an old form signs in, and from there back to its page. The search is posted from any page: back to where it was used.</summary>
     public static string SignInOf(HttpContext http)
     {
         var page =

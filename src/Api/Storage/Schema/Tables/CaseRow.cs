@@ -70,6 +70,9 @@ internal sealed class CaseRow
                 row.Number,
             });
             builder.HasIndex(row => row.SubjectPerson);
+            // a search of the whole province reads the words of the cases that do not recur
+            builder.HasIndex(row => new { row.Search, row.Id }).HasFilter("period is null");
+            builder.HasIndex(row => new { row.Status, row.OpenedAt }).HasFilter("status <> 'running'");
             // the cases of a period, and those of a unit and below among them, counted by how they ended
             builder
                 .HasIndex(row => new

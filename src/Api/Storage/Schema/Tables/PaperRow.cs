@@ -74,6 +74,7 @@ public sealed record PaperRow
                     row.Number,
                 });
             builder.HasIndex(row => row.CaseId);
+            builder.HasIndex(row => row.Serial);
             builder.HasIndex(row => row.File).HasFilter("file is not null");
             // a book is read by its numbers, and the last one is the question of every new paper
             builder.HasIndex(row => new

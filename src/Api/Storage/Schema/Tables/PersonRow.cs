@@ -1,3 +1,4 @@
+using System.Linq.Expressions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 using Procedures.Organisations;
@@ -28,6 +29,10 @@ internal sealed class PersonRow
     public KnownPart JoinKnown { get; init; }
     public DateOnly? ProbationEnd { get; init; }
 
+    /// <summary>Nearly everybody is a member. The empty text keeps SQLite from reading them all by the index of states.</summary>
+    public static Expression<Func<PersonRow, bool>> IsMember =>
+        row => row.State + "" == MemberStates.Official || row.State + "" == MemberStates.Probationary;
+
     internal sealed class Table : IEntityTypeConfiguration<PersonRow>
     {
         public void Configure(EntityTypeBuilder<PersonRow> builder)
@@ -39,6 +44,9 @@ internal sealed class PersonRow
             builder.Property(row => row.Sorted).HasDefaultValue("");
             builder.HasIndex(row => new { row.Sorted, row.Id });
             builder.HasIndex(row => new { row.State, row.ProbationEnd });
+            builder.HasIndex(row => new { row.Cell, row.State });
+            // the few names with a mark that Unicode cannot join with its letter
+            builder.HasIndex(row => row.Sorted).HasFilter("length(name) > length(search)");
         }
     }
 }

@@ -86,6 +86,15 @@ public sealed record SubCaseRow
                 row.UnitPath,
                 row.Row,
             });
+            builder
+                .HasIndex(row => new
+                {
+                    row.Parent,
+                    row.Step,
+                    row.UnitPath,
+                    row.Row,
+                })
+                .HasFilter("state = 'done'");
             builder.HasIndex(row => new { row.Parent, row.NextDue }).HasFilter("next_due is not null");
         }
     }

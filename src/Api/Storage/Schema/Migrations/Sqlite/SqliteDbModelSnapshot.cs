@@ -787,6 +787,14 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.HasIndex("OpenedAt", "Number")
                         .HasDatabaseName("ix_cases_opened_at_number");
 
+                    b.HasIndex("Search", "Id")
+                        .HasDatabaseName("ix_cases_search_id")
+                        .HasFilter("period is null");
+
+                    b.HasIndex("Status", "OpenedAt")
+                        .HasDatabaseName("ix_cases_status_opened_at")
+                        .HasFilter("status <> 'running'");
+
                     b.HasIndex("DefinitionVersion", "Status", "OpenedAt")
                         .HasDatabaseName("ix_cases_definition_version_status_opened_at");
 
@@ -2362,6 +2370,9 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasDatabaseName("ix_papers_file")
                         .HasFilter("file is not null");
 
+                    b.HasIndex("Serial")
+                        .HasDatabaseName("ix_papers_serial");
+
                     b.HasIndex("Issuer", "Series", "Book", "Serial")
                         .HasDatabaseName("ix_papers_issuer_series_book_serial");
 
@@ -2451,6 +2462,13 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
 
                     b.HasKey("Id")
                         .HasName("pk_persons");
+
+                    b.HasIndex("Sorted")
+                        .HasDatabaseName("ix_persons_sorted")
+                        .HasFilter("length(name) > length(search)");
+
+                    b.HasIndex("Cell", "State")
+                        .HasDatabaseName("ix_persons_cell_state");
 
                     b.HasIndex("Search", "BirthDate")
                         .HasDatabaseName("ix_persons_search_birth_date");
@@ -3150,6 +3168,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
 
                     b.HasIndex("Parent", "UnitPath", "Row")
                         .HasDatabaseName("ix_sub_cases_parent_unit_path_row");
+
+                    b.HasIndex("Parent", "Step", "UnitPath", "Row")
+                        .HasDatabaseName("ix_sub_cases_parent_step_unit_path_row")
+                        .HasFilter("state = 'done'");
 
                     b.ToTable("sub_cases", (string)null);
                 });

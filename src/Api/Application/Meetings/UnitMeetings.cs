@@ -1,0 +1,58 @@
+using Procedures.Api.Application.Cases;
+using Procedures.Meetings;
+
+namespace Procedures.Api.Application.Meetings;
+
+/// <summary>The meetings of all cells of a unit.</summary>
+/// <param name="Keeping">its cells that kept every meeting</param>
+/// <param name="Held">by period, of the cells that owed it</param>
+public sealed record UnitMeetings(OrganisationReference Unit, ShareView Keeping, IReadOnlyList<ShareView> Held)
+{
+    /// <summary>Up to this many cells are listed one by one.</summary>
+    private const int MostCells = 100;
+
+    /// <summary>Sums by the units directly below the top, the weakest first. Empty where cells are listed.</summary>
+    internal static UnitMeetings[] Below(OrganisationId top, MeetingFiguresView figures, ViewContext context)
+    {
+        if (figures.Cells.Count <= MostCells)
+            return [];
+        var units = figures.Cells.ToLookup(cell => UnitOf(new(cell.Cell.Id)));
+        if (units.Count == figures.Cells.Count)
+            return [];
+        return
+        [
+            .. units
+                .Select(cells => Sum(context.Organisation(cells.Key), [.. cells], figures.Periods))
+                .OrderByDescending(unit => unit.Keeping.Whole - unit.Keeping.Part)
+                .ThenBy(unit => unit.Unit.Id),
+        ];
+
+        OrganisationId UnitOf(OrganisationId cell) =>
+            context.Organisations.AncestorsAt(cell, context.Today).TakeWhile(above => above != top).LastOrDefault(cell);
+    }
+
+    private static UnitMeetings Sum(
+        OrganisationReference unit,
+        CellMeetingsView[] cells,
+        IReadOnlyList<PeriodFigureView> periods
+    )
+    {
+        string[] over = [.. periods.Where(period => period.IsOver).Select(period => period.Period)];
+        var owingAll = over.Length == 0 ? 0 : cells.Count(cell => over.All(cell.Results.ContainsKey));
+        var held = periods.Select(period =>
+            ShareView.Of(
+                cells.Count(cell => cell.Results.GetValueOrDefault(period.Period) == PeriodMeeting.Held),
+                cells.Count(cell => cell.Results.ContainsKey(period.Period))
+            )
+        );
+        return new(unit, ShareView.Of(cells.Count(cell => cell.Keeps), owingAll), [.. held]);
+    }
+}
+
+/// <summary>What the page of meetings shows.</summary>
+/// <param name="Top">whose cells are counted</param>
+public sealed record MeetingBoard(
+    OrganisationReference Top,
+    MeetingFiguresView Figures,
+    IReadOnlyList<UnitMeetings> Units
+);

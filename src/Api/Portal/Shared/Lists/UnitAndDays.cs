@@ -1,0 +1,38 @@
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Portal.Shared.Forms;
+
+namespace Procedures.Api.Portal.Shared.Lists;
+
+/// <summary>The filter by unit and days as it stands in an address. <see cref="UnitAndDaysFields"/> shows it.</summary>
+internal static class UnitAndDays
+{
+    public const string Unit = "organisation";
+    public const string First = "since";
+    public const string Last = "until";
+
+    /// <summary>The button that leads to the chooser.</summary>
+    public const string Choose = "choose-unit";
+
+    public static bool IsSet(HttpContext http) => http.Request.Query.Keys.Any(name => name is Unit or First or Last);
+
+    public static DateOnly? DayOf(HttpContext http, string name) =>
+        PostedForm.ParseDate(http.Request.Query[name].ToString());
+
+    /// <summary>Where a posted filter leads: to the list, or first to the chooser, which keeps all that was typed.</summary>
+    public static string AddressAfter(IFormCollection form, string list, params (string Name, string? Value)[] others)
+    {
+        var isChoosing = form.ContainsKey(Choose);
+        var address = Addresses.With(
+            list,
+            [.. others, (Unit, isChoosing ? null : form[Unit].ToString()), Day(First), Day(Last)]
+        );
+        return isChoosing ? Addresses.With("/organisations/choose", ("back", address)) : address;
+
+        // a name typed into the wrong box must not reach the address
+        (string, string?) Day(string name) =>
+            (
+                name,
+                string.Concat(form[name].ToString().Trim().Take(20).Select(sign => char.IsLetter(sign) ? '?' : sign))
+            );
+    }
+}

@@ -1,0 +1,95 @@
+using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Storage.Schema;
+using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Running;
+
+namespace Procedures.Api.Storage.Cases;
+
+/// <summary>What the search asks of cases beside the filters of their list. Null: it does not matter.</summary>
+public sealed record CaseSearch
+{
+    public string[]? Numbers { get; init; }
+
+    public PersonId[]? Subjects { get; init; }
+
+    /// <summary>The ways of the organisations whose own cases are meant.</summary>
+    public string[]? Places { get; init; }
+
+    /// <summary>"2025-12", with the procedures that may have cases of it.</summary>
+    public (string Id, string[] Procedures)? Period { get; init; }
+
+    /// <summary>Each begins a word of the case's number, title or subject.</summary>
+    public string? Words { get; init; }
+
+    /// <summary>The cases of few organisations are read whole and sorted.</summary>
+    internal bool HasFewPlaces => Places is { Length: <= 100 };
+}
+
+/// <summary>Conditions on cases, written so that both databases choose the right index.</summary>
+internal static class CaseFilters
+{
+    private static readonly CaseStatus[] Statuses = Enum.GetValues<CaseStatus>();
+
+    /// <summary>Drops no row. It lets SQLite read the newest cases of each status from an index, not sort them all.</summary>
+    public static IQueryable<CaseRow> InAnyStatus(this IQueryable<CaseRow> rows, bool isOfWholeProvince) =>
+        isOfWholeProvince ? rows.Where(row => Statuses.Contains(row.Status)) : rows;
+
+    public static IQueryable<CaseRow> OpenedWithin(this IQueryable<CaseRow> rows, DateOnly? first, DateOnly? last)
+    {
+        if (first is not null)
+        {
+            var start = Instant.StartOf(first.Value);
+            rows = rows.Where(row => row.OpenedAt >= start);
+        }
+        if (last is not null)
+        {
+            var end = ReadScope.EndOf(last.Value);
+            rows = rows.Where(row => row.OpenedAt <= end);
+        }
+        return rows;
+    }
+
+    public static IQueryable<CaseRow> Found(
+        this IQueryable<CaseRow> rows,
+        CaseSearch search,
+        ProceduresDb db,
+        bool isOfWholeProvince
+    )
+    {
+        if (search.Numbers is { } numbers)
+            rows = rows.Where(row => EF.Parameter(numbers).Contains(row.Number));
+        if (search.Subjects is { } subjects)
+            rows = rows.Where(row => subjects.Contains(row.SubjectPerson!.Value));
+        var all = db.CasesVisibleTo(ReadScope.ForSystem);
+        if (search.Period is var (period, procedures))
+            rows = isOfWholeProvince
+                ? rows.Among(
+                    all.Where(row => EF.Parameter(procedures).Contains(row.Procedure) && row.Period == period)
+                        .At(search)
+                )
+                : rows.Where(row => row.Period + "" == period);
+        // Nearly all cases of a province recur. They are found by their member, unit, procedure or period.
+        if (search.Words is { } words)
+            rows = isOfWholeProvince
+                ? rows.Among(all.Where(row => row.Period == null).WithWords(words, row => row.Search, whole: false))
+                : rows.WithWords(words, row => row.Search, whole: false);
+        return rows.At(search);
+    }
+
+    /// <summary>As a subquery, so that the database finds the few cases first and sorts them afterwards.</summary>
+    private static IQueryable<CaseRow> Among(this IQueryable<CaseRow> rows, IQueryable<CaseRow> few)
+    {
+        var ids = few.Select(row => row.Id);
+        return rows.Where(row => ids.Contains(row.Id));
+    }
+
+    private static IQueryable<CaseRow> At(this IQueryable<CaseRow> rows, CaseSearch search) =>
+        search.Places switch
+        {
+            null => rows,
+            var places when search.HasFewPlaces => rows.Where(row => EF.Parameter(places).Contains(row.UnitPath)),
+            // not by the index of units: the newest cases are read until a page is full
+            var places => rows.Where(row => EF.Parameter(places).Contains(row.UnitPath + "")),
+        };
+}

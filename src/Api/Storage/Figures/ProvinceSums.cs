@@ -1,0 +1,43 @@
+using Microsoft.Extensions.Caching.Memory;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+
+namespace Procedures.Api.Storage.Figures;
+
+/// <summary>
+/// Keeps what pages count over a whole province for one minute, so that the next click does not count it again.
+/// A change of the tree, the rules or the register ends the minute at once. Work in cases shows after it.
+/// Nothing is kept in a small installation, and no command decides by a kept sum.
+/// </summary>
+public sealed class ProvinceSums(IDatabase database, ReferenceDataCache register, CaseClock clock, IMemoryCache cache)
+{
+    internal const int LeastOrganisations = 1_000;
+
+    private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(1);
+
+    private static readonly Statement ReadLastRows = new(
+        "select (select coalesce(max(id), 0) from records), (select coalesce(max(id), 0) from member_rows)"
+    );
+
+    /// <param name="key">everything else that the sum depends on. A sum must not depend on who asks</param>
+    /// <param name="version">a sum of another version is replaced</param>
+    public async Task<T> GetAsync<T>(object key, Func<Task<T>> count, object? version = null)
+    {
+        var current = register.Current;
+        if (current.Directory.All.Count() < LeastOrganisations)
+            return await count();
+        var lastRows = await database.SingleAsync(ReadLastRows.With(), row => (row.Long(0), row.Long(1)));
+        var stamp = (current, clock.Today, lastRows, version);
+        var place = (typeof(T), key);
+        if (cache.Get<Kept<T>>(place) is { } kept && kept.Stamp.Equals(stamp))
+            return kept.Sum;
+        return cache.Set(place, new Kept<T>(stamp, await count()), Lifetime).Sum;
+    }
+
+    /// <summary>Keeps the sum of the province only. A commune is counted anew each time.</summary>
+    public Task<T> OfUnitAsync<T>(OrganisationId unit, object key, Func<Task<T>> count) =>
+        unit == register.Current.Directory.Root ? GetAsync(key, count) : count();
+
+    private sealed record Kept<T>(object Stamp, T Sum);
+}

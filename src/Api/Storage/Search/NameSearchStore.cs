@@ -1,0 +1,43 @@
+using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Secrecy;
+
+namespace Procedures.Api.Storage.Search;
+
+public sealed record NamedMember(PersonId Id, string Name, DateOnly? BirthDate, OrganisationId Cell);
+
+/// <summary>Finds members by their names, within the units of whoever asks.</summary>
+public sealed class NameSearchStore(IDatabase database)
+{
+    /// <summary>
+    /// Those with exactly this name. Without any, those in whose name each word begins a word.
+    /// Where these are too many, whole words count: "An" is not crowded out by "Anh".
+    /// </summary>
+    /// <param name="places">the ways of their cells; null: any</param>
+    public async Task<List<NamedMember>> FindAsync(ReadScope scope, string words, string[]? places, int most)
+    {
+        await using var db = database.Open();
+        var members = db
+            .Persons.Where(Gate.WithinAny<PersonRow>(scope.UnitPaths, row => row.UnitPath))
+            .Where(PersonRow.IsMember);
+        if (places is not null)
+            members = members.Where(row => EF.Parameter(places).Contains(row.UnitPath));
+        var name = Folded.Of(words);
+        var exact = await ReadAsync(members.Where(row => row.Search == name));
+        if (exact.Count > 0)
+            return exact;
+        var beginning = await ReadAsync(members.WithWords(words, row => row.Search, whole: false));
+        if (beginning.Count < most)
+            return beginning;
+        var whole = await ReadAsync(members.WithWords(words, row => row.Search, whole: true));
+        return [.. whole.Union(beginning).Take(most)];
+
+        Task<List<NamedMember>> ReadAsync(IQueryable<PersonRow> rows) =>
+            rows.OrderBy(row => row.Search)
+                .ThenBy(row => row.BirthDate)
+                .Take(most)
+                .Select(row => new NamedMember(row.Id, row.Name, row.BirthDate, row.Cell))
+                .ToListAsync();
+    }
+}

@@ -1,0 +1,48 @@
+using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Api.Storage.Search;
+
+/// <summary>A paper with the case that issued it. One that a clerk noted in the register has no case.</summary>
+public sealed record NumberedPaper(PaperRow Row, string? Procedure, string? SubjectName);
+
+/// <summary>Finds papers by their number. A need-to-know paper is found by nobody: its circle opens the case.</summary>
+public sealed class PaperSearchStore(IDatabase database, ReferenceDataCache register)
+{
+    /// <summary>The papers of the cases that the reader sees, and those noted in the registers that he keeps.</summary>
+    public async Task<List<NumberedPaper>> FindAsync(ReadScope scope, int serial, OrganisationId[] keptRegisters)
+    {
+        await using var db = database.Open();
+        var numbered = db.Papers.Where(row => row.Serial == serial);
+        var ofCases = await numbered
+            .Join(
+                db.CasesVisibleTo(scope with { IsOpenOnly = true }),
+                paper => paper.CaseId,
+                @case => @case.Id,
+                (paper, @case) => new NumberedPaper(paper, @case.Procedure, @case.SubjectName)
+            )
+            .ToListAsync();
+        var noted = await numbered
+            .Where(row => row.CaseId == null && keptRegisters.Contains(row.Issuer))
+            .Select(row => new NumberedPaper(row, null, null))
+            .ToListAsync();
+        var open = ofCases
+            .GroupBy(paper => (paper.Procedure, paper.Row.Step, paper.Row.Code))
+            .Where(alike => !IsSecret(alike.First()));
+        return [.. open.SelectMany(alike => alike), .. noted];
+    }
+
+    /// <summary>What one version of the procedure made secret stays so.</summary>
+    private bool IsSecret(NumberedPaper paper) =>
+        register
+            .Current.Definitions.AllOf(paper.Procedure!)
+            .Any(version =>
+                (version.Nodes.GetValueOrDefault(paper.Row.Step) is HumanStep step && step.Class.IsNeedToKnow())
+                || version.Dossier.Any(line => line.Code == paper.Row.Code && line.Class.IsNeedToKnow())
+            );
+}
